@@ -6,7 +6,7 @@ import { z } from "zod";
 const requireHere = createRequire(import.meta.url);
 
 /** Next.js would need a compiler to read its settings, so a build contains them. */
-export async function loadBuiltSettings(appFolder: string): Promise<void> {
+export async function preloadBuiltNextConfig(appFolder: string): Promise<void> {
   const file = path.join(appFolder, ".next", "required-server-files.json");
   const { config } = z.object({ config: z.unknown() }).parse(JSON.parse(readFileSync(file, "utf8")));
   process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(config);

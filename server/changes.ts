@@ -24,7 +24,7 @@ let lastSessionCheck: Promise<void> = Promise.resolve();
  * users: the session is checked again with every beat and after every change of accounts or sessions. The first event
  * contains the changes `within` the milliseconds since the page started to load.
  */
-export function sendChanges(
+export function streamChangeEvents(
   runtime: Runtime,
   req: IncomingMessage,
   res: ServerResponse,
@@ -35,7 +35,7 @@ export function sendChanges(
   let sentMs = Number.NEGATIVE_INFINITY;
   let isCheckQueued = false;
 
-  function send(): void {
+  function flushChangedTopics(): void {
     timer = null;
     sentMs = performance.now();
     res.write(`data: ${[...changedTopics].join(" ")}\n\n`);
@@ -45,10 +45,10 @@ export function sendChanges(
   function queueSessionCheck(): void {
     if (isCheckQueued) return;
     isCheckQueued = true;
-    lastSessionCheck = lastSessionCheck.then(checkSession);
+    lastSessionCheck = lastSessionCheck.then(endStreamIfSignedOut);
   }
 
-  async function checkSession(): Promise<void> {
+  async function endStreamIfSignedOut(): Promise<void> {
     // Changes from here on need another check.
     isCheckQueued = false;
     if (res.destroyed) return;
@@ -77,7 +77,7 @@ export function sendChanges(
     onChange(topics) {
       for (const topic of topics) changedTopics.add(topic);
       if (topics.includes("account")) queueSessionCheck();
-      timer ??= setTimeout(send, Math.max(gatherMs, sentMs + pauseMs - performance.now()));
+      timer ??= setTimeout(flushChangedTopics, Math.max(gatherMs, sentMs + pauseMs - performance.now()));
     },
     end: () => res.end(),
   });

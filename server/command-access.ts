@@ -5,7 +5,7 @@ import { toReachableAddress, writeCommandAccess } from "#core/kernel/settings/co
 import { formatOwnAddress, type Runtime } from "#core/runtime/index.ts";
 
 /** Tells commands on this host how to reach the server. It also starts if a full disk prevents that. */
-export function offerCommandAccess(runtime: Runtime, server: Server, env: Env): void {
+export function writeCliAddressAndToken(runtime: Runtime, server: Server, env: Env): void {
   const { port } = server.address() as AddressInfo;
   const address = toReachableAddress(formatOwnAddress({ ...env, SNAPKEEP_PORT: port }));
   try {

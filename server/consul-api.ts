@@ -11,7 +11,7 @@ import {
   sendConsulStyleError,
   sendText,
 } from "./consul-responses.ts";
-import { sendSnapshot } from "./consul-snapshot.ts";
+import { takeAndSendSnapshot } from "./consul-snapshot.ts";
 
 /** How long a client can send a body that is ignored. */
 const discardMsMax = 30 * 60_000;
@@ -20,7 +20,7 @@ const discardMsMax = 30 * 60_000;
  * Whether a request uses an address for `CONSUL_HTTP_ADDR`, also a mistyped one. The pages would respond to those with
  * 404, or with a redirect that curl saves as the archive.
  */
-export const isForConsul = (req: IncomingMessage): boolean =>
+export const isConsulApiRequest = (req: IncomingMessage): boolean =>
   /^\/+(?:consul\/|(?!api\/)(?:[^/?]+\/+)?v1\/)/.test(req.url ?? "");
 
 /**
@@ -63,7 +63,7 @@ async function routeRequest(exchange: ConsulExchange, request: ConsulRequest): P
   }
   if (request.isMalformed) throw createMalformedQueryError();
   if (path === undefined)
-    return sendSnapshot(exchange, await authenticateCaller(exchange, request.token), {
+    return takeAndSendSnapshot(exchange, await authenticateCaller(exchange, request.token), {
       cluster,
       datacenter,
       isStale,
@@ -74,7 +74,7 @@ async function routeRequest(exchange: ConsulExchange, request: ConsulRequest): P
   const caller = await authenticateCaller(exchange, request.token);
   sendAgentResponse(
     res,
-    await runtime.consulApi.agent(caller, { cluster, datacenter, path, query }, context),
+    await runtime.consulApi.answerAgentRequest(caller, { cluster, datacenter, path, query }, context),
     isPretty,
   );
 }

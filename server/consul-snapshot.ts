@@ -15,14 +15,14 @@ const idleMs = 10 * 60_000;
  * Takes a snapshot and sends its archive while it is being stored. If it fails during the transfer, the connection is
  * closed.
  */
-export async function sendSnapshot(
+export async function takeAndSendSnapshot(
   { runtime, res, context }: ConsulExchange,
   caller: TicketOwner,
   request: SnapshotRequest,
 ): Promise<void> {
-  const { delivery, begun, finished } = await runtime.consulApi.save(caller, request, context);
-  if (isResponseClosed(res)) return delivery.close();
-  onResponseClosed(res, () => void delivery.close());
+  const { delivery, begun, finished } = await runtime.consulApi.takeAndOpenSnapshot(caller, request, context);
+  if (isResponseClosed(res)) return delivery.endDelivery();
+  onResponseClosed(res, () => void delivery.endDelivery());
   const pieces = delivery.readPieces();
   // The response starts with the first bytes. Before that, an error can have its own response.
   const first = await pieces.next();

@@ -3,7 +3,7 @@ import https from "node:https";
 import { loadSecureContext } from "#core/kernel/network/trust.ts";
 import { tunnelAddressSuffixes } from "#core/runtime/index.ts";
 import { forwardedHeader, type InstanceSigner } from "./forwarded.ts";
-import { endWhenSent } from "./problem.ts";
+import { endAfterDrainingRequest } from "./problem.ts";
 import { createTunnelAgent } from "./tunnel.ts";
 import { isResponseClosed, onResponseClosed } from "./when-closed.ts";
 
@@ -148,7 +148,7 @@ function relayResponse(peerResponse: IncomingMessage, req: IncomingMessage, res:
   peerResponse.pipe(res, { end: false });
   peerResponse.once("close", () => {
     req.unpipe();
-    if (peerResponse.complete) endWhenSent(res);
+    if (peerResponse.complete) endAfterDrainingRequest(res);
     else res.destroy();
   });
 }

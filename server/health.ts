@@ -13,7 +13,7 @@ export type HealthSource = {
  * @param readyText the answer of `/readyz` if nothing is wrong.
  * @returns whether the request was one of these.
  */
-export function answerHealth(
+export function answerIfHealthRequest(
   { version, readiness }: HealthSource,
   req: IncomingMessage,
   res: ServerResponse,

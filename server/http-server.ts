@@ -15,16 +15,16 @@ import { AppError, errorTable, toAppError } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
 import { buildHttpProblem } from "#core/kernel/operations/http-problem.ts";
 import { type Runtime, toClientNetwork } from "#core/runtime/index.ts";
-import { answerConsulClient, isForConsul } from "./consul-api.ts";
-import { answerHealth } from "./health.ts";
+import { answerConsulClient, isConsulApiRequest } from "./consul-api.ts";
+import { answerIfHealthRequest } from "./health.ts";
 import { countResponseStatus, metricsPath, sendMetrics } from "./metrics.ts";
 import { assertSameOrigin } from "./origin.ts";
 import { isServerAction, lingerMs, sendProblem } from "./problem.ts";
-import { hostHeader, type IdentifiedRequest, identifyRequest } from "./request-context.ts";
+import { hostHeader, type IdentifiedRequest, identifyRequestAndSetHeaders } from "./request-context.ts";
 import { normalizeRequestTarget } from "./request-target.ts";
 import { handleStream, isStreamRequest } from "./streams.ts";
 import { renameStyleAttributes } from "./style-attributes.ts";
-import { createHopCounter } from "./trusted-proxies.ts";
+import { createTrustedHopCounter } from "./trusted-proxies.ts";
 import { onResponseClosed } from "./when-closed.ts";
 
 /** The timeout for small request bodies, which all except streams are. */
@@ -61,7 +61,7 @@ export function createConfiguredServer(listener: RequestListener): Server {
 /** Answers all requests, including streams. */
 export function createListener(runtime: Runtime, pages: PageHandler, options: Options): RequestListener {
   const { ownOrigin, hsts, signForwarded, requestsPerMinute } = runtime.web;
-  const countProxyHops = createHopCounter(runtime.web);
+  const countProxyHops = createTrustedHopCounter(runtime.web);
   const https = runtime.baseUrl.startsWith("https:");
   const rateLimit = createRateLimit(requestsPerMinute);
   // Not Next's own, which would run before the style attributes are renamed.
@@ -72,7 +72,7 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
     res: ServerResponse,
     { context, isFollowUp }: IdentifiedRequest,
   ): Promise<void> {
-    if (!isFollowUp) await rateLimit.count(req, context.address);
+    if (!isFollowUp) await rateLimit.countRequestOrThrow(req, context.address);
     assertSameOrigin(req, ownOrigin);
     // Next compares the Origin again, with the requested host. Behind many proxies, that is our own address.
     if (ownOrigin !== null) req.headers[hostHeader] = new URL(ownOrigin).host;
@@ -94,15 +94,17 @@ export function createListener(runtime: Runtime, pages: PageHandler, options: Op
     const target = normalizeRequestTarget(req.url ?? "/");
     req.url = target ?? "/";
     const isForwarded = req.headers["x-forwarded-for"] !== undefined;
-    const identified = identifyRequest(req, countProxyHops(req), signForwarded);
+    const identified = identifyRequestAndSetHeaders(req, countProxyHops(req), signForwarded);
     const { context, isFollowUp } = identified;
     if (isForwarded && !isFollowUp) runtime.web.noteProxy();
     countResponseStatus(res);
     setSecurityHeaders(req, res, { https, hsts, dev: options.dev });
-    if (answerHealth(runtime, req, res)) return;
+    if (answerIfHealthRequest(runtime, req, res)) return;
     res.setHeader("X-Request-Id", context.requestId);
-    if (target !== null && isForConsul(req)) {
-      void answerConsulClient({ runtime, req, res, context }, () => rateLimit.count(req, context.address));
+    if (target !== null && isConsulApiRequest(req)) {
+      void answerConsulClient({ runtime, req, res, context }, () =>
+        rateLimit.countRequestOrThrow(req, context.address),
+      );
       return;
     }
     const work = target === null ? Promise.reject(createNotFoundError()) : serve(req, res, identified);
@@ -138,7 +140,7 @@ function createRateLimit(requestsPerMinute: number) {
 
   return {
     /** @throws AppError `rate_limited` with the time of the next attempt. */
-    async count(req: IncomingMessage, address: string): Promise<void> {
+    async countRequestOrThrow(req: IncomingMessage, address: string): Promise<void> {
       if (req.url?.startsWith("/_next/static/")) return;
       try {
         await limiter.consume(toClientNetwork(address));

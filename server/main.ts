@@ -6,7 +6,7 @@ import next from "next";
 import {
   type Env,
   listExistingOddPaths,
-  listServiceLinks,
+  listKubernetesServiceVariables,
   listUnknownVariables,
   readEnv,
 } from "#core/kernel/env.ts";
@@ -18,17 +18,17 @@ import {
   isAnyFolderBlocked,
   type Runtime,
   readDatabaseUrl,
-  removeFormerPrograms,
+  removeOldProgramCopies,
 } from "#core/runtime/index.ts";
-import { loadBuiltSettings } from "./built-settings.ts";
-import { offerCommandAccess } from "./command-access.ts";
-import { exitWithoutWaiting } from "./exit-without-waiting.ts";
+import { preloadBuiltNextConfig } from "./built-settings.ts";
+import { writeCliAddressAndToken } from "./command-access.ts";
+import { killOwnProcess } from "./exit-without-waiting.ts";
 import { createConfiguredServer, createListener, type PageHandler } from "./http-server.ts";
 import { listen } from "./listen.ts";
 import { listenForMetrics } from "./metrics.ts";
-import { prepareSetupTokenMessage } from "./setup-token.ts";
+import { syncTokenFileAndBuildMessage } from "./setup-token.ts";
 import { startStandby } from "./start-standby.ts";
-import { createStaticFiles } from "./static-files.ts";
+import { createStaticFileHandler } from "./static-files.ts";
 
 const here = path.dirname(fileURLToPath(import.meta.url));
 /** In a build, all files are beside the program. Otherwise they are in the checkout. */
@@ -59,8 +59,8 @@ function shareWithNext(runtime: Runtime): void {
 type PreparedPages = { handler: PageHandler; close(): Promise<void> };
 
 /** Loads Next.js with its bundle. It needs the runtime only for rendering. */
-async function preparePages(env: Env, dev: boolean): Promise<PreparedPages> {
-  if (isBuilt) await loadBuiltSettings(appFolder);
+async function prepareNextHandler(env: Env, dev: boolean): Promise<PreparedPages> {
+  if (isBuilt) await preloadBuiltNextConfig(appFolder);
   const app = next({
     dev,
     dir: appFolder,
@@ -70,7 +70,9 @@ async function preparePages(env: Env, dev: boolean): Promise<PreparedPages> {
   });
   await app.prepare();
   const pages = app.getRequestHandler();
-  const serveStaticFile = dev ? () => false : createStaticFiles(path.join(appFolder, ".next", "static"));
+  const serveStaticFile = dev
+    ? () => false
+    : createStaticFileHandler(path.join(appFolder, ".next", "static"));
   return {
     handler: async (req, res) => {
       if (!serveStaticFile(req, res)) await requests.run({}, () => pages(req, res));
@@ -86,16 +88,16 @@ async function main(): Promise<void> {
   for (const name of listUnknownVariables()) log.warn({ name }, "unknown setting; check the spelling");
   for (const name of listExistingOddPaths())
     log.warn({ name }, "path contains a comment, quotes, ~ or a variable, and is used as it is written");
-  const names = listServiceLinks();
+  const names = listKubernetesServiceVariables();
   if (names.length > 0)
     log.warn(
       { names },
       "ignored service variables from Kubernetes; set enableServiceLinks: false to remove them",
     );
   let getActiveRuntime: () => Runtime | null = () => null;
-  const openMetrics = () => listenForMetrics(env, () => getActiveRuntime());
+  const startMetricsServer = () => listenForMetrics(env, () => getActiveRuntime());
   // The active instance can have this port, if it runs on the same host. The attempt below then has to succeed.
-  let metrics = await openMetrics().catch((error: unknown) => {
+  let metrics = await startMetricsServer().catch((error: unknown) => {
     log.debug({ err: error }, "metrics port isn't available yet");
     return null;
   });
@@ -103,7 +105,7 @@ async function main(): Promise<void> {
   const standby = url === null ? null : await startStandby({ env, log, url, migrationsFolder });
   if (standby !== null) stopOnSignal(standby.stop);
   // Loads the pages while this instance is waiting.
-  const preloadedPages = standby === null ? null : preparePages(env, dev);
+  const preloadedPages = standby === null ? null : prepareNextHandler(env, dev);
   preloadedPages?.catch(() => undefined);
   const lease = await standby?.lease;
   const runtime = await buildRuntime({ env, log, migrationsFolder, lease }).catch(async (error: unknown) => {
@@ -111,24 +113,24 @@ async function main(): Promise<void> {
     await lease?.release();
     throw error;
   });
-  removeFormerPrograms(runtime.dataFolder, here, lease !== undefined);
+  removeOldProgramCopies(runtime.dataFolder, here, lease !== undefined);
   shareWithNext(runtime);
-  const pages = await (preloadedPages ?? preparePages(env, dev));
+  const pages = await (preloadedPages ?? prepareNextHandler(env, dev));
   const listener = createListener(runtime, pages.handler, { dev });
   const server = standby?.server ?? createConfiguredServer(listener);
   const getDatabaseFault = () => lease?.getFault() ?? null;
   getActiveRuntime = () => (getDatabaseFault() === null ? runtime : null);
   try {
-    metrics ??= await openMetrics();
+    metrics ??= await startMetricsServer();
     if (standby === null) await listen(server, env);
   } catch (error) {
     await runtime.stop().catch(() => undefined);
     throw error;
   }
   standby?.serveWith(listener, getDatabaseFault);
-  offerCommandAccess(runtime, server, env);
+  writeCliAddressAndToken(runtime, server, env);
   printLine(`Snapkeep is ready at ${runtime.baseUrl}`);
-  for (const line of prepareSetupTokenMessage(runtime, env)) printLine(line);
+  for (const line of syncTokenFileAndBuildMessage(runtime, env)) printLine(line);
   const { version, dataFolder } = runtime;
   log.info({ version, commit, node: process.version, address: runtime.baseUrl, dataFolder }, "started");
   stopOnSignal(async () => {
@@ -175,7 +177,7 @@ function stopOnSignal(next: () => Promise<void>): void {
 }
 
 process.on("exit", (exitCode) => {
-  if (isAnyFolderBlocked()) exitWithoutWaiting(exitCode);
+  if (isAnyFolderBlocked()) killOwnProcess(exitCode);
 });
 
 main().catch((error: unknown) => {

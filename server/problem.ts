@@ -24,14 +24,14 @@ export function sendProblem(res: ServerResponse, thrown: unknown, requestId: str
     connection: "close",
   });
   res.write(body);
-  endWhenSent(res);
+  endAfterDrainingRequest(res);
 }
 
 /**
  * Closing the connection while data arrives would reset it, and the client might not read the reason. So the response
  * is sent completely, and further data is ignored for a while.
  */
-export function endWhenSent(res: ServerResponse): void {
+export function endAfterDrainingRequest(res: ServerResponse): void {
   const { req } = res;
   if (req.complete || req.destroyed) {
     res.end();

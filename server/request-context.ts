@@ -40,7 +40,7 @@ export type IdentifiedRequest = { context: RequestContext; isFollowUp: boolean }
  * @param trustedHops the number of our own proxies in front.
  * @param signForwarded the signature of instances that pass requests on. Null: there are no other instances.
  */
-export function identifyRequest(
+export function identifyRequestAndSetHeaders(
   req: IncomingMessage,
   trustedHops: number,
   signForwarded: InstanceSigner | null = null,

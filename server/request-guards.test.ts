@@ -3,8 +3,8 @@ import type { IncomingMessage } from "node:http";
 import { expect, it } from "vitest";
 import { buildForwardedHeader, forwardedHeader } from "./forwarded.ts";
 import { assertSameOrigin } from "./origin.ts";
-import { clientAddressHeader, identifyRequest } from "./request-context.ts";
-import { createHopCounter } from "./trusted-proxies.ts";
+import { clientAddressHeader, identifyRequestAndSetHeaders } from "./request-context.ts";
+import { createTrustedHopCounter } from "./trusted-proxies.ts";
 
 const own = "https://snapkeep.example";
 const peer = "192.0.2.1";
@@ -60,7 +60,8 @@ it.each<[string, string, object, string[]]>([
 ])("a request through %s comes from %s", (_, address, headers, proxyAddresses) => {
   const req = request(headers);
   expect(
-    identifyRequest(req, createHopCounter({ trustedHops: 1, proxyAddresses })(req), sign).context.address,
+    identifyRequestAndSetHeaders(req, createTrustedHopCounter({ trustedHops: 1, proxyAddresses })(req), sign)
+      .context.address,
   ).toBe(address);
   expect(req.headers).not.toHaveProperty("x-forwarded-for");
 });
@@ -72,8 +73,8 @@ it.each([
   ["no seal", false, { "x-snapkeep-seal": undefined }],
 ])("a request with %s counts as a part of an earlier one: %s", (_, isFollowUp, change) => {
   const first = request({});
-  identifyRequest(first, 0);
-  expect(identifyRequest(request({ ...first.headers, ...change }), 0)).toMatchObject({
+  identifyRequestAndSetHeaders(first, 0);
+  expect(identifyRequestAndSetHeaders(request({ ...first.headers, ...change }), 0)).toMatchObject({
     isFollowUp,
     context: { address: peer },
   });

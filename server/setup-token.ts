@@ -15,7 +15,7 @@ function isStdoutJournal({ JOURNAL_STREAM: journal }: Env): boolean {
  * The message about the setup token while there is no account. If the log is stored and forwarded, the token goes into
  * a file instead.
  */
-export function prepareSetupTokenMessage(
+export function syncTokenFileAndBuildMessage(
   { setupToken: token, baseUrl }: Pick<Runtime, "setupToken" | "baseUrl">,
   env: Env,
 ): string[] {

@@ -73,7 +73,7 @@ beforeEach(async () => {
   standby = createStandby({ ...proxies, signature: () => sign, log });
   server = createConfiguredServer(standby.listener);
   origin = await listen(server);
-  standby.follow({ active: `${active}${tunnelAddressSuffixes.preferred}`, fault: null });
+  standby.updateActiveInstance({ active: `${active}${tunnelAddressSuffixes.preferred}`, fault: null });
 });
 afterEach(() => {
   server.closeAllConnections();
@@ -172,10 +172,13 @@ it.each([
     from.pipe(to).pipe(from);
   });
   await once(tap.listen(0, "127.0.0.1"), "listening");
-  standby.follow({ active: `http://127.0.0.1:${(tap.address() as AddressInfo).port}${mark}`, fault: null });
+  standby.updateActiveInstance({
+    active: `http://127.0.0.1:${(tap.address() as AddressInfo).port}${mark}`,
+    fault: null,
+  });
   expect(await ask(`${origin}/page`, { Cookie: "a-secret" })).toEqual([200, "/page for 127.0.0.9"]);
   expect([seen.includes("a-secret"), seen.includes("/page for")]).toEqual([isReadable, isReadable]);
-  standby.follow({ active: null, fault: null });
+  standby.updateActiveInstance({ active: null, fault: null });
   tap.close();
 });
 
@@ -187,7 +190,10 @@ it.each([
   let requests = 0;
   const other = createConfiguredServer((_req, res) => void res.end(String(++requests)));
   prepare(other);
-  standby.follow({ active: `${await listen(other)}${tunnelAddressSuffixes.required}`, fault: null });
+  standby.updateActiveInstance({
+    active: `${await listen(other)}${tunnelAddressSuffixes.required}`,
+    fault: null,
+  });
   expect([(await ask(`${origin}/page`))[0], (await ask(`${origin}/readyz`))[0], requests]).toEqual([
     503, 503, 0,
   ]);
@@ -203,20 +209,26 @@ it.each([
     req.pipe(request(`${active}${url}`, { method, headers, agent: false }, (answer) => answer.pipe(res)));
   });
   mesh.on("connect", (_req, socket) => socket.end(refusal));
-  standby.follow({ active: `${await listen(mesh)}${tunnelAddressSuffixes.preferred}`, fault: null });
+  standby.updateActiveInstance({
+    active: `${await listen(mesh)}${tunnelAddressSuffixes.preferred}`,
+    fault: null,
+  });
   expect(await Promise.all([ask(`${origin}/page`), ask(`${origin}/readyz`)])).toEqual([
     [200, "/page for 127.0.0.9"],
     [200, "standing by\n"],
   ]);
   expect(logged).toEqual([expect.stringContaining("aren't encrypted")]);
-  standby.follow({ active: null, fault: null });
+  standby.updateActiveInstance({ active: null, fault: null });
   mesh.close();
 });
 
 it("never changes to plain HTTP after a tunnel has worked", async () => {
   const other = createConfiguredServer((_req, res) => void res.setHeader("Connection", "close").end());
   acceptTunnels(other, () => sign);
-  standby.follow({ active: `${await listen(other)}${tunnelAddressSuffixes.preferred}`, fault: null });
+  standby.updateActiveInstance({
+    active: `${await listen(other)}${tunnelAddressSuffixes.preferred}`,
+    fault: null,
+  });
   expect((await ask(`${origin}/page`))[0]).toBe(200);
   other.removeAllListeners("connect");
   expect((await ask(`${origin}/page`))[0]).toBe(503);
@@ -233,9 +245,9 @@ it("names the database's fault while it waits, and while it is active without it
       ]);
     expect(await ask(`${origin}/healthz`)).toEqual([200, "ok\n"]);
   }
-  standby.follow({ active: null, fault });
+  standby.updateActiveInstance({ active: null, fault });
   await expectFault();
-  standby.follow({ active: null, fault: null });
+  standby.updateActiveInstance({ active: null, fault: null });
   standby.serveWith(
     (_req, res) => res.end("served here"),
     () => fault,
@@ -246,7 +258,7 @@ it("names the database's fault while it waits, and while it is active without it
 });
 
 it("an address that is no longer the active one's causes an error instead of a forwarding loop", async () => {
-  standby.follow({ active: origin, fault: null });
+  standby.updateActiveInstance({ active: origin, fault: null });
   const [status, said] = await ask(`${origin}/page`);
   expect([status, JSON.parse(said).detail]).toEqual([
     503,
@@ -258,7 +270,7 @@ it("an address that is no longer the active one's causes an error instead of a f
 it("reports that it is on standby, and that it can't forward without an active instance", async () => {
   expect(await ask(`${origin}/readyz`)).toEqual([200, "standing by\n"]);
   expect(await ask(`${origin}/healthz`)).toEqual([200, "ok\n"]);
-  standby.follow({ active: null, fault: null });
+  standby.updateActiveInstance({ active: null, fault: null });
   expect(await ask(`${origin}/readyz`)).toEqual([503, "No instance is active.\n"]);
   expect(await ask(`${origin}/healthz`)).toEqual([200, "ok\n"]);
   const answer = await fetch(`${origin}/api/v1/snapshots`, { method: "POST" });
@@ -266,7 +278,7 @@ it("reports that it is on standby, and that it can't forward without an active i
 });
 
 it("a page requested without an active instance is served by the next one", async () => {
-  standby.follow({ active: null, fault: null });
+  standby.updateActiveInstance({ active: null, fault: null });
   const asked = ask(`${origin}/page`, { Accept: "text/html,*/*" });
   const meanwhile = await ask(`${origin}/page`);
   expect(meanwhile[0]).toBe(503);
@@ -280,7 +292,7 @@ it("a page requested without an active instance is served by the next one", asyn
 it("open connections end when another instance becomes the active one", async () => {
   const changes = await fetch(`${origin}${changesPath}`, { headers: headers() });
   const rest = changes.text();
-  standby.follow({ active: null, fault: null });
+  standby.updateActiveInstance({ active: null, fault: null });
   await expect(rest).rejects.toThrow();
 });
 

@@ -14,10 +14,10 @@ import {
   probePeerFault,
 } from "./forward-request.ts";
 import { buildForwardedHeader, forwardedHeader, type InstanceSigner } from "./forwarded.ts";
-import { answerHealth } from "./health.ts";
+import { answerIfHealthRequest } from "./health.ts";
 import { sendProblem } from "./problem.ts";
 import { resolveClientAddress } from "./request-context.ts";
-import { createHopCounter, type ProxySettings } from "./trusted-proxies.ts";
+import { createTrustedHopCounter, type ProxySettings } from "./trusted-proxies.ts";
 
 /** How long a browser that opens a page waits for the next active instance. */
 const patienceMs = 20_000;
@@ -55,7 +55,7 @@ export type StandbyOptions = ProxySettings & {
 
 /** Answers requests while this instance waits, by passing them on to the active one, and while it has no database. */
 export function createStandby({ signature: getSigner, log, ...proxies }: StandbyOptions) {
-  const countProxyHops = createHopCounter(proxies);
+  const countProxyHops = createTrustedHopCounter(proxies);
   let activeStatus: ActiveInstanceStatus = { active: null, fault: null };
   let peer: PeerInstance | null = null;
   let activeHere: { listener: RequestListener; fault: () => string | null } | null = null;
@@ -139,7 +139,7 @@ export function createStandby({ signature: getSigner, log, ...proxies }: Standby
 
   return {
     /** Updates which instance is active. */
-    follow(next: ActiveInstanceStatus): void {
+    updateActiveInstance(next: ActiveInstanceStatus): void {
       if (next.active !== activeStatus.active) {
         // Open requests to a host that disappeared would never end.
         peer?.agent.destroy();
@@ -159,7 +159,7 @@ export function createStandby({ signature: getSigner, log, ...proxies }: Standby
         res.writeHead(notActiveStatus, { Connection: "close" }).end();
         return;
       }
-      if (answerHealth(health, req, res, "standing by")) return;
+      if (answerIfHealthRequest(health, req, res, "standing by")) return;
       forwardToActive(req, res).catch((error: unknown) => {
         if (isPage(req) && !res.headersSent) sendWaitingPage(res, toAppError(error).userMessage);
         else sendProblem(res, error, newRequestId());

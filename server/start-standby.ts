@@ -1,7 +1,7 @@
 import type { Server } from "node:http";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { becomeActive, createStandbySignerLoader, type Lease } from "#core/runtime/index.ts";
+import { createStandbySignerLoader, type Lease, waitForActiveLease } from "#core/runtime/index.ts";
 import { createConfiguredServer } from "./http-server.ts";
 import { listen } from "./listen.ts";
 import { createStandby, type Standby } from "./standby.ts";
@@ -40,7 +40,11 @@ export async function startStandby(options: {
   const stopping = new AbortController();
   return {
     server,
-    lease: becomeActive({ ...options, onWaiting: standby.follow, signal: stopping.signal }),
+    lease: waitForActiveLease({
+      ...options,
+      onWaiting: standby.updateActiveInstance,
+      signal: stopping.signal,
+    }),
     serveWith: standby.serveWith,
     async stop() {
       stopping.abort();

@@ -6,7 +6,7 @@ import path from "node:path";
 import { text } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { createStaticFiles } from "./static-files.ts";
+import { createStaticFileHandler } from "./static-files.ts";
 
 let folder: string;
 let server: Server;
@@ -16,7 +16,7 @@ beforeAll(async () => {
   writeFileSync(path.join(folder, "secret.js"), "of the server");
   writeFileSync(path.join(folder, "static", "chunks", "a.js"), "code");
   writeFileSync(path.join(folder, "static", "chunks", "a.js.gz"), gzipSync("code"));
-  const give = createStaticFiles(path.join(folder, "static"));
+  const give = createStaticFileHandler(path.join(folder, "static"));
   server = createServer((req, res) => {
     if (!give(req, res)) res.writeHead(404).end(`for somebody else: ${req.url}`);
   });

@@ -11,7 +11,9 @@ const yearSeconds = 365 * 24 * 3_600;
  * @param folder the build's files for browsers; nothing else may be accessible.
  * @returns whether the file exists. If not, the request must be handled elsewhere.
  */
-export function createStaticFiles(folder: string): (req: IncomingMessage, res: ServerResponse) => boolean {
+export function createStaticFileHandler(
+  folder: string,
+): (req: IncomingMessage, res: ServerResponse) => boolean {
   // Names change with the contents, so browsers can cache them forever.
   const serveFile = sirv(folder, { gzip: true, immutable: true, maxAge: yearSeconds });
   return (req, res) => {

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { createRenamer } from "./style-attributes.ts";
+import { createStyleAttributeRenamer } from "./style-attributes.ts";
 
 const renamed = (pieces: string[]): string => {
-  const renamer = createRenamer();
-  const done = pieces.map((piece) => renamer.chunk(Buffer.from(piece)));
-  return Buffer.concat([...done, renamer.rest()]).toString();
+  const renamer = createStyleAttributeRenamer();
+  const done = pieces.map((piece) => renamer.rewriteChunk(Buffer.from(piece)));
+  return Buffer.concat([...done, renamer.flushPendingBytes()]).toString();
 };
 
 describe("style attributes", () => {
@@ -25,14 +25,14 @@ describe("style attributes", () => {
       fc.property(fc.array(word), fc.array(fc.nat(60)), (words, cuts) => {
         const text = Buffer.from(words.join(""));
         const positions = [...new Set(cuts.map((cut) => Math.min(cut, text.length)))].sort((a, b) => a - b);
-        const renamer = createRenamer();
+        const renamer = createStyleAttributeRenamer();
         const out: Buffer[] = [];
         let from = 0;
         for (const to of [...positions, text.length]) {
-          out.push(Buffer.from(renamer.chunk(Buffer.from(text.subarray(from, to)))));
+          out.push(Buffer.from(renamer.rewriteChunk(Buffer.from(text.subarray(from, to)))));
           from = to;
         }
-        out.push(renamer.rest());
+        out.push(renamer.flushPendingBytes());
         expect(Buffer.concat(out).toString()).toBe(text.toString().replaceAll(' style="', ' cssom="'));
       }),
     );

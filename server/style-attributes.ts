@@ -13,18 +13,18 @@ const renamedAttribute = Buffer.from(' cssom="');
 export function renameStyleAttributes(res: ServerResponse): void {
   const write = res.write.bind(res) as (chunk: Buffer) => boolean;
   const end = res.end.bind(res) as (chunk?: Buffer) => ServerResponse;
-  const rename = createRenamer();
+  const rename = createStyleAttributeRenamer();
   const isHtml = () => String(res.getHeader("content-type") ?? "").startsWith("text/html");
 
-  const renameInChunk = (chunk: unknown, encoding: unknown): Buffer => {
+  const renameStyleAttributesInChunk = (chunk: unknown, encoding: unknown): Buffer => {
     const bytes = toBytes(chunk, encoding);
-    return isHtml() ? rename.chunk(bytes) : bytes;
+    return isHtml() ? rename.rewriteChunk(bytes) : bytes;
   };
   res.write = ((chunk: unknown, encoding?: unknown, done?: unknown) => {
     const callback = [encoding, done].find((argument) => typeof argument === "function") as
       | (() => void)
       | undefined;
-    const flowing = write(renameInChunk(chunk, encoding));
+    const flowing = write(renameStyleAttributesInChunk(chunk, encoding));
     callback?.();
     return flowing;
   }) as typeof res.write;
@@ -36,8 +36,8 @@ export function renameStyleAttributes(res: ServerResponse): void {
     const last =
       chunk === undefined || chunk === null || typeof chunk === "function"
         ? null
-        : renameInChunk(chunk, encoding);
-    const rest = Buffer.concat([last ?? Buffer.alloc(0), rename.rest()]);
+        : renameStyleAttributesInChunk(chunk, encoding);
+    const rest = Buffer.concat([last ?? Buffer.alloc(0), rename.flushPendingBytes()]);
     return rest.length === 0 ? end() : end(rest);
   }) as typeof res.end;
 }
@@ -49,10 +49,10 @@ function toBytes(chunk: unknown, encoding: unknown): Buffer {
 }
 
 /** Replaces text in a stream. The possible start of a match waits for the next piece. */
-export function createRenamer() {
+export function createStyleAttributeRenamer() {
   let pendingBytes: Buffer = Buffer.alloc(0);
   return {
-    chunk(piece: Buffer): Buffer {
+    rewriteChunk(piece: Buffer): Buffer {
       const bytes = pendingBytes.length === 0 ? piece : Buffer.concat([pendingBytes, piece]);
       for (
         let at = bytes.indexOf(styleAttribute);
@@ -65,7 +65,7 @@ export function createRenamer() {
       pendingBytes = bytes.subarray(bytes.length - keep);
       return bytes.subarray(0, bytes.length - keep);
     },
-    rest(): Buffer {
+    flushPendingBytes(): Buffer {
       const last = pendingBytes;
       pendingBytes = Buffer.alloc(0);
       return last;

@@ -9,7 +9,7 @@ export type ProxySettings = {
 };
 
 /** @returns a function that says how many of our proxies a request has passed. */
-export function createHopCounter({
+export function createTrustedHopCounter({
   trustedHops,
   proxyAddresses,
 }: ProxySettings): (req: IncomingMessage) => number {

@@ -11,7 +11,7 @@ import { storedDeletionCheck } from "#core/inspect/changes/losses/search-store.t
 import { storedLostCounts, storedParts } from "#core/inspect/changes/losses/store.ts";
 import { storedFormerLossReport } from "#core/inspect/changes/losses/upgrade.ts";
 import { parseKindChanges, parsePathChanges } from "#core/inspect/changes/rows.ts";
-import { onUnreadable, type UnreadableValue } from "#core/kernel/stored-json.ts";
+import { addUnreadableJsonListener, type UnreadableValue } from "#core/kernel/stored-json.ts";
 import { storedAlertAction } from "#core/monitoring/alerts/notifications/alert-message.ts";
 import { parseChosenAlerts } from "#core/monitoring/alerts/notifications/pending-messages.ts";
 import { parseLatestMessages } from "#core/monitoring/alerts/notifications/receipts.ts";
@@ -42,7 +42,7 @@ beforeAll(() => {
     execFileSync("tar", ["xzf", file, "--no-same-owner", "--strip-components=1", "-C", folder]);
     return folder;
   });
-  return onUnreadable((value) => unreadable.push(value));
+  return addUnreadableJsonListener((value) => unreadable.push(value));
 });
 afterAll(() => folders.forEach(removeTempFolder));
 

@@ -53,8 +53,11 @@ async function loadClusters(): Promise<KnownClusters> {
     hasOthers = false,
     removed = [],
   } = client.getQueryData(clustersQuery.queryKey) ?? {};
-  const toNamed = ({ id, name }: { id: string; name: string }) => ({ clusterId: id, clusterName: name });
-  return { clusters: clusters.map(toNamed), hasOthers, removed: removed.map(toNamed) };
+  const toClusterIdAndName = ({ id, name }: { id: string; name: string }) => ({
+    clusterId: id,
+    clusterName: name,
+  });
+  return { clusters: clusters.map(toClusterIdAndName), hasOthers, removed: removed.map(toClusterIdAndName) };
 }
 
 /** The administrator has every permission, so that list is complete. */

@@ -10,7 +10,7 @@ import { Overview } from "./datacenters/_components/overview.tsx";
 import { findSoleDatacenter } from "./datacenters/_lib/only-datacenter.ts";
 import { fitsOverviewCards } from "./datacenters/_lib/overview-cards.ts";
 import { loadDatacenterQueries } from "./datacenters/page-queries.ts";
-import { cardsQuery } from "./datacenters/queries.ts";
+import { datacenterCardsQuery } from "./datacenters/queries.ts";
 import { approvalsQuery } from "./schedules/index.ts";
 
 export const metadata: Metadata = { title: "Overview" };
@@ -34,5 +34,7 @@ async function loadPageQueries(url: DatacenterUrl) {
   if (list === undefined) return [];
   const dc = findSoleDatacenter(list);
   if (dc !== null) return loadDatacenterQueries(dc, url);
-  return fitsOverviewCards(list) ? [cardsQuery(await readRequestTimeZone()), latestSnapshotsQuery] : [];
+  return fitsOverviewCards(list)
+    ? [datacenterCardsQuery(await readRequestTimeZone()), latestSnapshotsQuery]
+    : [];
 }

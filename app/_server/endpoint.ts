@@ -2,7 +2,12 @@ import "server-only";
 import { AppError } from "#core/kernel/errors.ts";
 import { buildHttpProblem } from "#core/kernel/operations/http-problem.ts";
 import { resolveApiCaller } from "./caller.ts";
-import { createJsonResponse, handleApiRequest, readBody, toProblemResponse } from "./route.ts";
+import {
+  createJsonResponse,
+  readJsonObjectBody,
+  runWithProblemResponse,
+  toProblemResponse,
+} from "./route.ts";
 import { getRuntime } from "./runtime.ts";
 import { recordSessionActivity } from "./session.ts";
 
@@ -13,7 +18,7 @@ const apiPath = "/api/v1";
  * and the path.
  */
 export function serveEndpoint(request: Request): Promise<Response> {
-  return handleApiRequest(async (context) => {
+  return runWithProblemResponse(async (context) => {
     // Before looking for the endpoint, so that unauthenticated callers can't find out which exist.
     const caller = await resolveApiCaller(context.address, context.requestId);
     if (caller === null) throw new AppError({ code: "unauthenticated", userMessage: "Sign in to continue." });
@@ -29,7 +34,7 @@ export function serveEndpoint(request: Request): Promise<Response> {
     if (match.endpoint.bytes !== undefined) return createNoEndpointResponse([], context.requestId);
     const { endpoint } = match;
     const hasBody = endpoint.method === "POST" || endpoint.method === "PUT";
-    const input = hasBody ? await readBody(request) : Object.fromEntries(searchParams);
+    const input = hasBody ? await readJsonObjectBody(request) : Object.fromEntries(searchParams);
     const output = await runtime.execute(endpoint.operation, caller, { ...input, ...match.params }, context);
     return createJsonResponse(output, endpoint.status, context);
   });

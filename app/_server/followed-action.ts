@@ -10,7 +10,7 @@ import type {
 import type { Operations } from "#core/runtime/index.ts";
 import { createServerAction } from "./action.ts";
 import { loadQuery, type QueryToLoad } from "./load-query.ts";
-import { isSameCaller } from "./session.ts";
+import { isCallerUnchanged } from "./session.ts";
 
 const everyMs = 250;
 
@@ -25,7 +25,7 @@ type Follow<State> = {
  * Creates a server action that starts a long operation. Its response streams the results of the page's queries until
  * the operation has ended, so the browser needn't request them.
  */
-export function createFollowedAction<Name extends keyof Operations, State extends { state: string }>(
+export function createStreamingServerAction<Name extends keyof Operations, State extends { state: string }>(
   name: Name,
   follow: Follow<State>,
 ) {
@@ -46,7 +46,7 @@ async function* streamQueryResults<State extends { state: string }>(
   { query, next }: Follow<State>,
 ): AsyncGenerator<StreamedQueryResults> {
   // Otherwise the browser requests the rest, with its current permissions.
-  while (await isSameCaller()) {
+  while (await isCallerUnchanged()) {
     const client = new QueryClient();
     const { queryKey } = query(id);
     await loadQuery(client, { queryKey });

@@ -30,11 +30,13 @@ type Props = {
 export async function Prefetch({ queries, children }: Props) {
   const client = getRequestQueryClient();
   const requestedHashes = new Set<string>();
-  const load = (query: QueryToLoad) => {
+  const loadAndTrackQuery = (query: QueryToLoad) => {
     requestedHashes.add(hashKey(query.queryKey));
     return loadQuery(client, query);
   };
-  const loading = queries.map(async (pendingQueries) => Promise.all([await pendingQueries].flat().map(load)));
+  const loading = queries.map(async (pendingQueries) =>
+    Promise.all([await pendingQueries].flat().map(loadAndTrackQuery)),
+  );
   await Promise.race([Promise.all(loading), waitForDeadline()]);
   const state = dehydrate(client, {
     shouldDehydrateQuery: ({ queryHash, state: { status } }) =>

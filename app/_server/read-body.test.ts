@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { readBody } from "./read-body.ts";
+import { readJsonObjectBody } from "./read-body.ts";
 
 const kb = 1024;
 
@@ -19,7 +19,9 @@ const textBody = (text: string) => new Request("http://any", { method: "POST", b
 describe("the body of a request", () => {
   it("without a length is read no further than is allowed", async () => {
     const { body, givenBytes } = endless();
-    await expect(readBody({ headers: new Headers(), body })).rejects.toMatchObject({ code: "too_large" });
+    await expect(readJsonObjectBody({ headers: new Headers(), body })).rejects.toMatchObject({
+      code: "too_large",
+    });
     expect(givenBytes()).toBeLessThan(1_000 * kb);
   });
 
@@ -31,19 +33,21 @@ describe("the body of a request", () => {
         controller.close();
       },
     });
-    expect(await readBody({ headers: new Headers(), body })).toEqual({ username: "größe 🔑" });
-    expect(await readBody(textBody(""))).toEqual({});
+    expect(await readJsonObjectBody({ headers: new Headers(), body })).toEqual({ username: "größe 🔑" });
+    expect(await readJsonObjectBody(textBody(""))).toEqual({});
   });
 
   it("is no internal error if the caller hangs up", async () => {
     const body = new ReadableStream({ pull: (controller) => controller.error(new Error("aborted")) });
-    await expect(readBody({ headers: new Headers(), body })).rejects.toMatchObject({ code: "invalid_input" });
+    await expect(readJsonObjectBody({ headers: new Headers(), body })).rejects.toMatchObject({
+      code: "invalid_input",
+    });
   });
 
   it.each(["[]", "null", '"text"', "{", "1"])(
     "%s is refused, and the error doesn't quote it",
     async (text) => {
-      await expect(readBody(textBody(text))).rejects.toMatchObject({
+      await expect(readJsonObjectBody(textBody(text))).rejects.toMatchObject({
         code: "invalid_input",
         message: "The request body must be a JSON object.",
       });

@@ -8,15 +8,17 @@ const bodyBytesMax = 256 * 1024;
  * @throws AppError `too_large` as soon as the limit is reached. Without a Content-Length only reading shows the size,
  * and unauthenticated callers could fill the memory.
  */
-export async function readBody(request: Pick<Request, "headers" | "body">): Promise<Record<string, unknown>> {
+export async function readJsonObjectBody(
+  request: Pick<Request, "headers" | "body">,
+): Promise<Record<string, unknown>> {
   if (Number(request.headers.get("content-length") ?? 0) > bodyBytesMax) throw createTooLargeError();
-  const text = await readText(request.body);
+  const text = await readSizeLimitedText(request.body);
   const body: unknown = text === "" ? {} : parseJson(text);
   if (typeof body !== "object" || body === null || Array.isArray(body)) throw createNotAnObjectError();
   return body as Record<string, unknown>;
 }
 
-async function readText(body: Request["body"]): Promise<string> {
+async function readSizeLimitedText(body: Request["body"]): Promise<string> {
   if (body === null) return "";
   const pieces: Uint8Array[] = [];
   let bytes = 0;

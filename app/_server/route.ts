@@ -5,10 +5,10 @@ import type { RequestContext } from "#core/kernel/operations/operation.ts";
 import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
 
-export { readBody } from "./read-body.ts";
+export { readJsonObjectBody } from "./read-body.ts";
 
 /** Converts errors to responses for the whole JSON API. */
-export async function handleApiRequest(
+export async function runWithProblemResponse(
   work: (context: RequestContext) => Promise<Response>,
 ): Promise<Response> {
   const context = await readRequestContext("route");

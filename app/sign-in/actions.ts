@@ -34,7 +34,9 @@ export async function signIn(input: SignInInput): Promise<ActionResult<SignInSte
 }
 
 export async function secondFactor(input: SecondFactorInput): Promise<ActionResult<SignInStep>> {
-  return runSignInStep((sessions, received, context) => sessions.secondFactor(input, received, context));
+  return runSignInStep((sessions, received, context) =>
+    sessions.signInWithTwoFactorCode(input, received, context),
+  );
 }
 
 export async function beginPasskey(): Promise<ActionResult<Awaited<ReturnType<Sessions["beginPasskey"]>>>> {
@@ -43,7 +45,7 @@ export async function beginPasskey(): Promise<ActionResult<Awaited<ReturnType<Se
 }
 
 export async function passkey(input: PasskeySignInInput): Promise<ActionResult<SignInStep>> {
-  return runSignInStep((sessions, received, context) => sessions.passkey(input, received, context));
+  return runSignInStep((sessions, received, context) => sessions.signInWithPasskey(input, received, context));
 }
 
 /** @returns the address of the identity provider's page */

@@ -89,14 +89,14 @@ function ProviderButton({ provider, next }: { provider: string; next: string }) 
   );
 }
 
-async function askBrowser(): Promise<ActionResult<SignInStep | null>> {
+async function signInWithPasskey(): Promise<ActionResult<SignInStep | null>> {
   const response = await askForPasskey();
   return response === null ? { ok: true, data: null } : passkey({ response });
 }
 
 /** Needs no username, because the browser lists its passkeys for this host. */
 function PasskeyButton({ onStep }: { onStep: (missing: SignInStep) => void }) {
-  const attempt = useSignInStep(askBrowser, { done: (missing) => onStep(missing) });
+  const attempt = useSignInStep(signInWithPasskey, { done: (missing) => onStep(missing) });
   return (
     <>
       <PlainButton

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { type ActionResult, unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { type ActionResult, awaitActionData } from "#app/_client/server-actions/action-result.ts";
 
 type Ends<Input, Answer> = {
   done: (answer: Answer, input: Input) => void;
@@ -15,10 +15,10 @@ export function useSignInStep<Input, Answer>(
   ends: Ends<Input, Answer>,
 ) {
   const [state, setState] = useState<{ busy: boolean; error: unknown }>({ busy: false, error: null });
-  async function run(input: Input): Promise<void> {
+  async function submitStep(input: Input): Promise<void> {
     setState({ busy: true, error: null });
     try {
-      const answer = await unwrapAsync(ask(input));
+      const answer = await awaitActionData(ask(input));
       if (answer === null) setState({ busy: false, error: null });
       else ends.done(answer, input);
     } catch (error) {
@@ -26,5 +26,5 @@ export function useSignInStep<Input, Answer>(
       ends.failed?.();
     }
   }
-  return { ...state, run, forget: () => setState({ busy: false, error: null }) };
+  return { ...state, run: submitStep, forget: () => setState({ busy: false, error: null }) };
 }

@@ -2,7 +2,12 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { listExistingOddPaths, listServiceLinks, listUnknownVariables, readEnv } from "./env.ts";
+import {
+  listExistingOddPaths,
+  listKubernetesServiceVariables,
+  listUnknownVariables,
+  readEnv,
+} from "./env.ts";
 
 describe("without any variable", () => {
   it("Snapkeep listens on loopback only, and keeps its data in .snapkeep", () => {
@@ -145,9 +150,11 @@ describe("Snapkeep's variables", () => {
     };
     const { SNAPKEEP_PORT, SNAPKEEP_METRICS_PORT } = readEnv(source);
     expect([SNAPKEEP_PORT, SNAPKEEP_METRICS_PORT]).toEqual([8680, undefined]);
-    expect(listServiceLinks(source)).toEqual(Object.keys(source));
+    expect(listKubernetesServiceVariables(source)).toEqual(Object.keys(source));
     expect(listUnknownVariables(source)).toEqual([]);
-    expect(listServiceLinks({ SNAPKEEP_PORT: "8680", SNAPKEEP_METRICS_PORT: "9090" })).toEqual([]);
+    expect(listKubernetesServiceVariables({ SNAPKEEP_PORT: "8680", SNAPKEEP_METRICS_PORT: "9090" })).toEqual(
+      [],
+    );
   });
 
   it("all errors are reported at once, without the values", () => {

@@ -3,9 +3,9 @@ import path from "node:path";
 import { z } from "zod";
 import { AppError } from "./errors.ts";
 import { readSecretFile } from "./files/secret-file.ts";
-import { takeProxyVariables } from "./network/proxy-variables.ts";
+import { readEnvAndHideProxyVariables } from "./network/proxy-variables.ts";
 import { ignoredInRehearsal, rehearsalFileName } from "./settings/rehearsal.ts";
-import { isOddPath, normalizeSettingValue } from "./settings/setting-text.ts";
+import { hasShellSyntaxInPath, normalizeSettingValue } from "./settings/setting-text.ts";
 
 const text = z.string().trim().optional();
 /** Consul reads booleans like Go's ParseBool. */
@@ -68,16 +68,16 @@ type Variables = Record<string, string | undefined>;
  * Kubernetes sets variables with the addresses of nearby services. For a service called snapkeep, they look
  * like settings: SNAPKEEP_PORT=tcp://10.43.57.32:80.
  */
-function isServiceLink([name, value]: [string, string | undefined]): boolean {
+function isKubernetesServiceVariable([name, value]: [string, string | undefined]): boolean {
   const isAddress = /_PORT$/.test(name) && /^(?:tcp|udp|sctp):\/\//i.test(value?.trim() ?? "");
   return isAddress || /_SERVICE_(?:HOST|PORT(?:_\w+)?)$|_PORT_\d+_(?:TCP|UDP|SCTP)(?:_\w+)?$/.test(name);
 }
 
-/** The variables of {@link isServiceLink} that look like settings. They are ignored. */
-export function listServiceLinks(source: Variables = process.env): string[] {
+/** The variables of {@link isKubernetesServiceVariable} that look like settings. They are ignored. */
+export function listKubernetesServiceVariables(source: Variables = process.env): string[] {
   return Object.entries(source)
     .filter(([name]) => name.startsWith("SNAPKEEP_"))
-    .filter(isServiceLink)
+    .filter(isKubernetesServiceVariable)
     .map(([name]) => name);
 }
 
@@ -85,7 +85,7 @@ export function listServiceLinks(source: Variables = process.env): string[] {
 function normalizeVariables(source: Variables): Record<string, string> {
   return Object.fromEntries(
     Object.entries(source)
-      .filter((entry) => !isServiceLink(entry))
+      .filter((entry) => !isKubernetesServiceVariable(entry))
       .map(([name, value = ""]) => [name, normalizeSettingValue(name, value, source.HOME)] as const)
       .filter(([, value]) => value.trim() !== ""),
   );
@@ -93,7 +93,7 @@ function normalizeVariables(source: Variables): Record<string, string> {
 
 const listOddPaths = (source: Variables) =>
   Object.entries(normalizeVariables(source)).filter(
-    ([name, value]) => name in schema.shape && isOddPath(name, value),
+    ([name, value]) => name in schema.shape && hasShellSyntaxInPath(name, value),
   );
 
 /** Paths that are probably not what was meant, but exist and are therefore used as they are written. */
@@ -308,7 +308,7 @@ type RenewableSecret = Exclude<(typeof fileSecrets)[number], "SNAPKEEP_SECRET" |
  * @returns a function that gives the current secret. It reads the secret's file each time, and keeps the last value
  * while the file is missing, empty or invalid.
  */
-export function followSecret(env: Env, name: RenewableSecret): () => string | undefined {
+export function createSecretFileReader(env: Env, name: RenewableSecret): () => string | undefined {
   const file = env[`${name}_FILE`];
   let secret = env[name];
   return () => {
@@ -323,13 +323,13 @@ export function followSecret(env: Env, name: RenewableSecret): () => string | un
 
 /** Variables with our prefix that aren't settings. Without a warning, a typing mistake would go unnoticed. */
 export function listUnknownVariables(source: Variables = process.env): string[] {
-  const links = new Set(listServiceLinks(source));
+  const links = new Set(listKubernetesServiceVariables(source));
   return Object.keys(source).filter(
     (name) => /^SNAPKEEP_/i.test(name) && !Object.hasOwn(schema.shape, name) && !links.has(name),
   );
 }
 
-const hasRehearsal = (source: Variables): boolean =>
+const hasRehearsalMarkerFile = (source: Variables): boolean =>
   existsSync(
     path.join(schema.shape.SNAPKEEP_DATA.parse(normalizeVariables(source).SNAPKEEP_DATA), rehearsalFileName),
   );
@@ -341,13 +341,13 @@ const hasRehearsal = (source: Variables): boolean =>
  * @throws AppError `invalid_input` with one sentence per invalid variable.
  */
 export function readEnv(
-  variables: Variables = takeProxyVariables(),
-  isRehearsal = hasRehearsal(variables),
+  variables: Variables = readEnvAndHideProxyVariables(),
+  isRehearsal = hasRehearsalMarkerFile(variables),
 ): Env {
   const source = isRehearsal
     ? Object.fromEntries(Object.entries(variables).filter(([name]) => !ignoredInRehearsal.test(name)))
     : variables;
-  const refuse = (lines: string[]) =>
+  const createInvalidEnvError = (lines: string[]) =>
     new AppError({
       code: "invalid_input",
       userMessage: `Invalid environment variables: ${lines.join("; ")}.`,
@@ -357,10 +357,12 @@ export function readEnv(
     ([name, value]) => /_(?:DATA|ARCHIVES)$/.test(name) && !existsSync(value.trim()),
   );
   if (oddPaths.length > 0)
-    throw refuse(
+    throw createInvalidEnvError(
       oddPaths.map(([name]) => `${name}: must be a full path, without ~, variables, quotes or a comment`),
     );
   const result = schema.safeParse(readFileSecrets(normalizeVariables(source)));
   if (result.success) return { ...result.data, isRehearsal };
-  throw refuse(result.error.issues.map((issue) => `${issue.path.join(".")}: ${issue.message}`));
+  throw createInvalidEnvError(
+    result.error.issues.map((issue) => `${issue.path.join(".")}: ${issue.message}`),
+  );
 }

@@ -74,7 +74,7 @@ export type AppErrorInit = {
    * A sentence for the user: what failed, in Consul's own words if Consul responded. Never contains a secret.
    */
   userMessage: string;
-  /** Another server's words without secrets, for administrators and the log. `createForeignError` sets it. */
+  /** Another server's words without secrets, for administrators and the log. `createRedactedRemoteError` sets it. */
   said?: string;
   /** For the log only; defaults to the full text. */
   message?: string;

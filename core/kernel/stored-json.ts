@@ -7,7 +7,7 @@ export type UnreadableValue = { name: string; fault: string };
 const listeners = new Set<(value: UnreadableValue) => void>();
 
 /** Reports each read of an unreadable value in this process. @returns a function that ends the reports. */
-export function onUnreadable(listener: (value: UnreadableValue) => void): () => void {
+export function addUnreadableJsonListener(listener: (value: UnreadableValue) => void): () => void {
   listeners.add(listener);
   return () => void listeners.delete(listener);
 }

@@ -1,13 +1,13 @@
 import { randomBytes } from "node:crypto";
 import path from "node:path";
 import { createDeletion } from "#core/backup/deletion/index.ts";
-import { logDatabaseRestore, readDatabaseRestoreNote } from "#core/backup/self/index.ts";
-import { createSeenTime, type Lease } from "#core/engine/db/index.ts";
+import { auditRestoreAndClearNote, readDatabaseRestoreNote } from "#core/backup/self/index.ts";
+import { createObservedTimeClock, type Lease } from "#core/engine/db/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { prepareFetch } from "#core/kernel/network/dispatcher.ts";
+import { installGlobalFetchDispatcher } from "#core/kernel/network/dispatcher.ts";
 import { version } from "#core/kernel/release.ts";
 import { saveArchivesFolderPath } from "#core/kernel/settings/archives-folder.ts";
 import { type Clock, systemClock } from "#core/kernel/time/clock.ts";
@@ -48,21 +48,21 @@ export type RuntimeOptions = TestIntervals & {
 };
 
 /** What the services of all features share. */
-export type Base = Awaited<ReturnType<typeof openBase>>;
+export type Base = Awaited<ReturnType<typeof openDatabaseAndBaseServices>>;
 /** The part of `Base` that a command on the Snapkeep host has, too. */
 export type CommonBase = Omit<
   Base,
-  "images" | "isChecked" | "isRestored" | "seenTime" | "unreadableValues" | "close"
+  "images" | "isChecked" | "isRestored" | "seenTime" | "unreadableValues" | "closeDatabaseAndUnlock"
 >;
 
 /**
  * Opens the data folder, the database and the audit log.
  * @param opened gets a function for everything that a failed start has to close.
  */
-export async function openBase(options: RuntimeOptions, opened: (() => unknown)[]) {
+export async function openDatabaseAndBaseServices(options: RuntimeOptions, opened: (() => unknown)[]) {
   const { env, log, migrationsFolder, lease = null, clock: wallClock = systemClock } = options;
   checkSettings(env);
-  prepareFetch(env, env.SNAPKEEP_OIDC_ISSUER);
+  installGlobalFetchDispatcher(env, env.SNAPKEEP_OIDC_ISSUER);
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   prepareDataFolder(dataFolder);
   const permissionWarning = checkDataFolderPermissions(dataFolder);
@@ -76,7 +76,7 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
     onWritten: events.publishTableWrites,
     lease,
   });
-  opened.push(database.close);
+  opened.push(database.closeDatabaseAndUnlock);
   const unreadable = watchUnreadableValues({ clock: wallClock, log });
   opened.push(unreadable.stop);
   const { db } = database;
@@ -89,7 +89,7 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
   const { applied, copy } = db.migration;
   if (applied.length > 0) log.info({ migration: { count: applied.length, copy } }, "database migrated");
 
-  const seenTime = await createSeenTime({ db, clock: wallClock, log });
+  const seenTime = await createObservedTimeClock({ db, clock: wallClock, log });
   const { clock } = seenTime;
   const box = await loadServerKeyring({ env, dataFolder, db, log });
   const platform = createPlatformServices({
@@ -102,9 +102,9 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
     version,
     whenActive: lease?.whenHeld,
   });
-  await platform.audit.prepare();
+  await platform.audit.prepareChainAndSearchIndex();
   const restored = await readDatabaseRestoreNote(db);
-  await logDatabaseRestore(db, platform.audit);
+  await auditRestoreAndClearNote(db, platform.audit);
   const localStore = createLocalStore(platform.archivesFolder);
   return {
     ...database,
@@ -119,9 +119,9 @@ export async function openBase(options: RuntimeOptions, opened: (() => unknown)[
     box,
     deletion: createDeletion({ db, archives: options.aroundStore?.(localStore) ?? localStore, clock }),
     unreadableValues: unreadable.listNames,
-    async close(): Promise<void> {
+    async closeDatabaseAndUnlock(): Promise<void> {
       unreadable.stop();
-      await database.close();
+      await database.closeDatabaseAndUnlock();
     },
     /** Whether this is the first start after the database was restored from a backup. */
     isRestored: restored !== null,

@@ -1,5 +1,5 @@
-import { findUnrecordedCopies } from "#core/backup/destinations/index.ts";
-import { explainDamage } from "#core/engine/db/index.ts";
+import { recordExistingCopies } from "#core/backup/destinations/index.ts";
+import { toDamageErrorIfCorrupt } from "#core/engine/db/index.ts";
 import { upgradeLosses } from "#core/inspect/changes/index.ts";
 import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
@@ -14,14 +14,14 @@ import { createReadiness } from "./api/readiness.ts";
 import { createStreams } from "./api/streams.ts";
 import { createAuditChainWorker } from "./background/audit-chain-worker.ts";
 import { createAuditIntentCloser } from "./background/audit-intent-closer.ts";
-import { endInterruptedWork } from "./background/end-interrupted.ts";
+import { cleanUpOrResumeInterruptedWork } from "./background/end-interrupted.ts";
 import { createScheduler } from "./background/scheduler.ts";
 import { createWorkers } from "./background/workers.ts";
-import { openBase, type RuntimeOptions } from "./base.ts";
+import { openDatabaseAndBaseServices, type RuntimeOptions } from "./base.ts";
 import { createCommandCaller } from "./callers/command-caller.ts";
 import { createCallerIdentifier } from "./callers/identify-caller.ts";
 import { createSessions } from "./callers/sessions.ts";
-import { checkDatabaseOrigin } from "./database/database-origin.ts";
+import { detectOldDatabaseAndCountStart } from "./database/database-origin.ts";
 import { createDiskReserve } from "./database/disk-reserve.ts";
 import { resolveSqlitePath } from "./database/open-server-database.ts";
 import { executeAllOrNone } from "./execution/all-or-none.ts";
@@ -32,7 +32,7 @@ import { restrictForRehearsal } from "./execution/rehearsal.ts";
 import { cleanUpArchivesDeletedElsewhere } from "./instances/deleted-elsewhere.ts";
 import { createInstanceSigner } from "./instances/instance-signature.ts";
 import { createOperations, type ExecuteByName, type Operations } from "./operations.ts";
-import { handleIdentityProviderChange } from "./provider-change.ts";
+import { resetTwoFactorTrustOnNewIssuer } from "./provider-change.ts";
 import { createServices } from "./services.ts";
 import { applySettingsFile } from "./settings-file/apply.ts";
 import { readSavedConfigs } from "./settings-file/empty-files.ts";
@@ -47,12 +47,12 @@ export async function buildRuntime(options: RuntimeOptions) {
   } catch (error) {
     // A failed start releases everything, above all the data folder.
     for (const close of opened.toReversed()) await close();
-    throw explainDamage(resolveSqlitePath(options.env), error);
+    throw toDamageErrorIfCorrupt(resolveSqlitePath(options.env), error);
   }
 }
 
 async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
-  const base = await openBase(options, opened);
+  const base = await openDatabaseAndBaseServices(options, opened);
   const { audit, box, clock, dataFolder, db, env, events, log } = base;
   const { access, baseUrl, clusters, deletion, images, isRestored, managed, tokens, version } = base;
   const services = createServices(base, options);
@@ -88,7 +88,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const reserve = createDiskReserve({ dataFolder, log }, options.reserveBytesMax);
   const openIntents = createAuditIntentCloser({ audit, tickets, log });
   const chainWatch = createAuditChainWorker({ audit, log, keepDays: env.SNAPKEEP_AUDIT_KEEP_DAYS ?? null });
-  const databaseOrigin = await checkDatabaseOrigin({
+  const databaseOrigin = await detectOldDatabaseAndCountStart({
     env,
     db,
     log,
@@ -98,9 +98,9 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     oldDatabase,
   });
   await clusters.syncEnvironment(env);
-  if (base.mayBeNew) await findUnrecordedCopies({ drivers, snapshots, log, clock, store: copyStore });
+  if (base.mayBeNew) await recordExistingCopies({ drivers, snapshots, log, clock, store: copyStore });
   await upgradeLosses({ clusters, clock, store: lossStore });
-  await endInterruptedWork(services, openIntents);
+  await cleanUpOrResumeInterruptedWork(services, openIntents);
   if (options.lease !== undefined) await cleanUpArchivesDeletedElsewhere({ deletion, env, log });
   const scheduler = createScheduler(services, execute, options);
   await applySettingsFile(env.SNAPKEEP_SETTINGS ?? null, {
@@ -117,7 +117,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
         ),
       ),
   });
-  await handleIdentityProviderChange({ access, db, env, log }, execute);
+  await resetTwoFactorTrustOnNewIssuer({ access, db, env, log }, execute);
   await scheduler.cleanUpAfterCrash();
   const workers = createWorkers({ ...services, scheduler, reserve, openIntents, chainWatch, repeats });
   workers.start();
@@ -153,7 +153,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       signForwarded: options.lease === undefined ? null : createInstanceSigner(box),
       requestsPerMinute: env.SNAPKEEP_REQUESTS_PER_MINUTE,
       /** A request came through a proxy. */
-      noteProxy: proxy.note,
+      noteProxy: proxy.recordUntrustedProxy,
     },
     log,
     /** Logs errors outside of operations, too. */
@@ -171,7 +171,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     streams: createStreams({ tickets, snapshots, comparisons, audit, contents, clock }),
     consulApi: createConsulApi({ clusters, health, snapshots, tokens, audit, baseUrl, execute }),
     /** The setup token to print if there are no users yet. */
-    setupToken: await access.prepareSetup(),
+    setupToken: await access.issueSetupTokenIfNoUsers(),
 
     runSchedules: scheduler.scheduleClock.checkNow,
     followOutages: services.outages.runRound,
@@ -193,7 +193,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       await workers.stop();
       await clusters.close();
       await databaseOrigin.stop();
-      await base.close();
+      await base.closeDatabaseAndUnlock();
     },
   };
 }

@@ -106,7 +106,7 @@ export function createEvents() {
       [...publishedAtMs].filter(([, atMs]) => atMs >= performance.now() - ms).map(([topic]) => topic),
     isFollowed: () => followers.size > 0,
     /** For Snapkeep's own listener. */
-    listen(onChange: Follower["onChange"]): void {
+    setOwnListener(onChange: Follower["onChange"]): void {
       ownListener = onChange;
     },
     /** @returns a function that ends the subscription */

@@ -6,7 +6,7 @@ import {
   createRetentionOperations,
 } from "#core/backup/retention/index.ts";
 import { createScheduleOperations } from "#core/backup/schedules/index.ts";
-import { createSnapshotOperations, loadSnapshotTarget } from "#core/backup/snapshots/index.ts";
+import { createSnapshotOperations, loadSnapshotAuditTarget } from "#core/backup/snapshots/index.ts";
 import {
   createChangeOperations,
   createLossOperations,
@@ -86,7 +86,7 @@ function createFeatureOperations(deps: OperationDeps) {
   return {
     ...createAuditOperations({
       audit,
-      loadSnapshotTarget: (id) => loadSnapshotTarget(snapshots, id),
+      loadSnapshotTarget: (id) => loadSnapshotAuditTarget(snapshots, id),
       rollbacks: restoreStore,
       issueTicket: tickets.issue,
     }),

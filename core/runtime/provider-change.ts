@@ -9,7 +9,7 @@ const issuerKey = "sign-in.issuer";
  * The statement that the provider enforces two factors says nothing about another provider, so a new issuer withdraws
  * it. The server checks this, because a command's shell may lack the provider's settings.
  */
-export async function handleIdentityProviderChange(
+export async function resetTwoFactorTrustOnNewIssuer(
   { access, db, env, log }: Pick<Base, "access" | "db" | "env" | "log">,
   execute: ExecuteByName,
 ): Promise<void> {

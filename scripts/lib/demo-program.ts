@@ -1,8 +1,6 @@
 /** What a program of the demo reports to demo-children.mjs. */
 type Message =
-  | { kind: "doing"; text: string }
-  | { kind: "ready"; result: object }
-  | { kind: "failed"; text: string };
+  { kind: "doing"; text: string } | { kind: "ready"; result: object } | { kind: "failed"; text: string };
 
 const send = (message: Message): Promise<unknown> =>
   new Promise((resolve) => process.send?.(message, undefined, undefined, resolve));

@@ -4,7 +4,7 @@ import {
   type AuditColumns,
   type ChainLink,
   computeChainHash,
-  createSeals,
+  createChainSigners,
   hashedColumns,
   toCanonicalFields,
   toCanonicalText,
@@ -140,7 +140,7 @@ export async function fillLog(
   chainKey = testChainKey,
   after: ChainLink = { entry: 0, hash: firstPreviousHash },
 ): Promise<void> {
-  const seals = createSeals(chainKey);
+  const seals = createChainSigners(chainKey);
   const names = [...hashedColumns, "hash", "seal"];
   const [entryValue, ...values] = names.map((_, at) => `"row"."value" ->> ${at}`);
   const insertSql = `INSERT INTO "AuditEntry" (${names.map((name) => `"${name}"`).join(", ")})

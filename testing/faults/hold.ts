@@ -2,12 +2,7 @@ import type { ArchiveWriter, RemovableStore } from "#core/engine/storage/index.t
 
 /** Steps of the archive store where an operation can be paused: before or right after the step. */
 export type HoldPoint =
-  | "create:before"
-  | "commit:before"
-  | "commit:after"
-  | "remove:before"
-  | "remove:after"
-  | "open:before";
+  "create:before" | "commit:before" | "commit:after" | "remove:before" | "remove:after" | "open:before";
 
 export type Hold = ReturnType<typeof createHold>;
 

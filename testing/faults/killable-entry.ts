@@ -5,7 +5,7 @@ import { readEnv } from "#core/kernel/env.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { systemClock } from "#core/kernel/time/clock.ts";
-import { becomeActive, buildRuntime } from "#core/runtime/index.ts";
+import { buildRuntime, waitForActiveLease } from "#core/runtime/index.ts";
 import { migrationsFolder } from "../fresh-records.ts";
 import { testRequest } from "../runtime.ts";
 import { openTestServer } from "../test-server.ts";
@@ -23,7 +23,7 @@ async function main(): Promise<void> {
   const aheadMs = Number(process.env.CLOCK_AHEAD_MS);
   const clock = { ...systemClock, nowMs: () => Date.now() + aheadMs };
   const url = process.env.WITH_LEASE === undefined ? undefined : env.SNAPKEEP_DATABASE_URL;
-  const lease = url === undefined ? null : await becomeActive({ env, log, url, migrationsFolder });
+  const lease = url === undefined ? null : await waitForActiveLease({ env, log, url, migrationsFolder });
   const runtime = await buildRuntime({
     env,
     log,

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect } from "vitest";
-import { type Repeat, withRepeat } from "#app/_ui/timetable/repeats.ts";
+import { type Repeat, rebuildCronForRepeat } from "#app/_ui/timetable/repeats.ts";
 import { defaultBackupPlan } from "#app/(console)/schedules/_lib/default-schedules.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { clusterId } from "../runtime.ts";
@@ -50,7 +50,7 @@ export async function liveCalmMonth(world: BucketWorld, repeat: Repeat): Promise
   await world.snapkeep.execute("drills.saveSchedule", { clusterId, datacenter: "dc1", ...drill });
   await liveThroughRun(world, 0);
 
-  await save({ cron: withRepeat(schedule.cron, repeat), timeZone });
+  await save({ cron: rebuildCronForRepeat(schedule.cron, repeat), timeZone });
   for (const { lateMinutes, restarts } of chances(runsOf[repeat])) {
     if (restarts) await world.restart();
     await liveThroughRun(world, lateMinutes);

@@ -1,4 +1,4 @@
-import { listAncestorIds, listFoldersToOpen } from "./_components/key-path.ts";
+import { listAncestorFolderIds, listFoldersToOpen } from "./_components/key-path.ts";
 import { isTableKind } from "./_components/kinds.ts";
 import {
   contentsSummaryQuery,
@@ -21,7 +21,11 @@ export function buildContentsQueries(id: string, { records, text, pattern, prefi
   const summary = contentsSummaryQuery(id);
   if (isTableKind(records))
     return [summary, recordsQuery({ id, kind: records, ...(text === "" ? {} : { text }) })];
-  const folders = ["", ...listFoldersToOpen(prefix ?? ""), ...(key === null ? [] : listAncestorIds(key))];
+  const folders = [
+    "",
+    ...listFoldersToOpen(prefix ?? ""),
+    ...(key === null ? [] : listAncestorFolderIds(key)),
+  ];
   return [
     summary,
     ...[...new Set(folders)].map((folder) => keyChildrenQuery({ id, prefix: folder, limit: keysPerPage })),

@@ -1,7 +1,7 @@
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { isMissing } from "#core/backup/snapshots/names.ts";
+import { isArchiveMissing } from "#core/backup/snapshots/names.ts";
 
 type End = { tone: "good" | "warn" | "bad"; title: string; message: string };
 
@@ -23,7 +23,9 @@ export function toFinishedSnapshotToast(row: SnapshotRow): End | null {
     case "corrupt":
       return {
         tone: "bad",
-        title: isMissing(row) ? `Archive of ${subject} is missing.` : `Snapshot of ${subject} is corrupt.`,
+        title: isArchiveMissing(row)
+          ? `Archive of ${subject} is missing.`
+          : `Snapshot of ${subject} is corrupt.`,
         message: row.failureText ?? "",
       };
     case "taking":

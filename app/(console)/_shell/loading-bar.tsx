@@ -8,9 +8,9 @@ export function LoadingBar() {
   // React resets this when the navigation's transition ends, however it ends.
   const [isLoading, setLoading] = useOptimistic(false);
   useEffect(() => {
-    const show = () => setLoading(true);
-    window.addEventListener(navigationEvent, show);
-    return () => window.removeEventListener(navigationEvent, show);
+    const showLoadingBar = () => setLoading(true);
+    window.addEventListener(navigationEvent, showLoadingBar);
+    return () => window.removeEventListener(navigationEvent, showLoadingBar);
   }, [setLoading]);
   return isLoading && <div className={css.bar} role="progressbar" aria-label="Loading page" />;
 }

@@ -35,15 +35,20 @@ async function selectListOption(list: HTMLElement, text: string): Promise<void> 
 }
 
 /** Fills one field after the other, because a choice can add further fields. @returns the unfilled fields */
-async function fillFields(scope: Element, savedFields: readonly KeptField[]): Promise<KeptField[]> {
+async function fillFieldsAndListUnfilled(
+  scope: Element,
+  savedFields: readonly KeptField[],
+): Promise<KeptField[]> {
   const open: KeptField[] = [];
   let isInTime = createTimeLimitCheck(patienceMs);
   for (const savedField of savedFields) {
     const { label, nth, value } = savedField;
     const find = () => readFormFields(scope).filter((field) => field.label === label)[nth];
-    const isReady = () => find()?.value === value || find()?.element.matches(":enabled");
+    const isFieldFilledOrEnabled = () => find()?.value === value || find()?.element.matches(":enabled");
     const field =
-      value === null ? undefined : await waitFor(() => (isReady() ? find() : undefined), isInTime);
+      value === null
+        ? undefined
+        : await waitFor(() => (isFieldFilledOrEnabled() ? find() : undefined), isInTime);
     if (field !== undefined && field.value !== value) {
       // A list in a closed section shows no options, and the user has to see what to check.
       field.element.closest("details")?.setAttribute("open", "");
@@ -59,7 +64,10 @@ async function fillFields(scope: Element, savedFields: readonly KeptField[]): Pr
 }
 
 /** Buttons that end in "…" only open a dialog. Without one of that name, the user opens it. */
-async function fillDialog({ title, fields }: NonNullable<KeptInput["dialog"]>): Promise<KeptField[] | null> {
+async function reopenAndFillDialog({
+  title,
+  fields,
+}: NonNullable<KeptInput["dialog"]>): Promise<KeptField[] | null> {
   const { pathname } = window.location;
   const find = () => listOpenDialogs().find((openDialog) => readDialogTitle(openDialog) === title);
   const buttons = [...document.querySelectorAll<HTMLElement>("#page button")];
@@ -68,15 +76,15 @@ async function fillDialog({ title, fields }: NonNullable<KeptInput["dialog"]>): 
     showToast({ id, tone: "warn", autoClose: false, title: `Open “${title}” again to get your input back` });
   const dialog = await waitFor(find, () => window.location.pathname === pathname);
   hideToast(id);
-  return dialog === undefined ? null : fillFields(dialog, fields);
+  return dialog === undefined ? null : fillFieldsAndListUnfilled(dialog, fields);
 }
 
 /** Puts back what `saveInputForReload` saved before the reload, and names what is left to enter. It submits nothing. */
 export async function refillForms({ href, page, dialog }: KeptInput): Promise<void> {
   const main = document.getElementById("page");
   if (href !== window.location.href || main === null) return;
-  const inDialog = dialog?.fields.length ? fillDialog(dialog) : [];
-  const [ofPage, ofDialog] = await Promise.all([fillFields(main, page), inDialog]);
+  const inDialog = dialog?.fields.length ? reopenAndFillDialog(dialog) : [];
+  const [ofPage, ofDialog] = await Promise.all([fillFieldsAndListUnfilled(main, page), inDialog]);
   if (ofDialog === null || ![...page, ...(dialog?.fields ?? [])].some(({ value }) => value !== "")) return;
   const open = [...ofPage, ...ofDialog].map(({ label, value }) =>
     typeof value === "string" ? `${label} (${value})` : label,

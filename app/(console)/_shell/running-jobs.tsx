@@ -9,7 +9,7 @@ import { toWholePercent } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useNow } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 
 type Job = { href: string; text: string };
 
@@ -31,7 +31,7 @@ export function RunningJobs() {
   const [first] = jobs;
   if (first === undefined) return null;
   const isSingleJob = jobs.length === 1;
-  const text = isSingleJob ? first.text : pluralize(jobs.length, "job running", "jobs running");
+  const text = isSingleJob ? first.text : formatCountWithNoun(jobs.length, "job running", "jobs running");
   return (
     <Link href={isSingleJob ? first.href : chooseJobListHref(jobs)} className="nowrap" aria-label={text}>
       <StateBadge state="running" word={<ShortJobText text={text} />} />

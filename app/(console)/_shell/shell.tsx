@@ -3,10 +3,10 @@ import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
 import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from "react";
 import { HydrationSignal } from "#app/_client/browser/hydration-signal.ts";
-import { followChanges, reloadMissedChanges } from "#app/_client/requests/change-stream.ts";
+import { reloadMissedChanges, reloadQueriesOnServerChanges } from "#app/_client/requests/change-stream.ts";
 import { isPageOutdated, keptInputKey, saveInputForReload } from "#app/_client/server-actions/upgrade.ts";
-import { watchActivity } from "#app/_client/session/activity.ts";
-import { sessionEnded, watchTyping } from "#app/_client/session/session-end.ts";
+import { keepSessionAliveOnInput } from "#app/_client/session/activity.ts";
+import { sessionEnded, trackLastTypedField } from "#app/_client/session/session-end.ts";
 import { useViewer } from "#app/_client/session/use-viewer.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { type KnownClusters, rememberClustersForLabels } from "#app/_client/shared-data/datacenter-label.ts";
@@ -36,10 +36,10 @@ function DatacenterLabels({ clusters, ...rest }: KnownClusters): null {
 export function Shell({ children, ...knownClusters }: KnownClusters & { children: ReactNode }) {
   const client = useQueryClient();
   const path = usePathname();
-  useEffect(() => followChanges(client), [client]);
+  useEffect(() => reloadQueriesOnServerChanges(client), [client]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: with every page that has come.
   useEffect(() => reloadMissedChanges(client), [client, path]);
-  useReturnToLink();
+  useRefocusLinkAfterBack();
   return (
     <>
       <DatacenterLabels {...knownClusters} />
@@ -90,8 +90,8 @@ const id = "session-end";
 /** Shown over an open form. Redirecting to the sign-in page would lose the input. */
 function SessionEnd(): null {
   const isEnded = sessionEnded.useValue((value) => value);
-  useEffect(watchTyping, []);
-  useEffect(watchActivity, []);
+  useEffect(trackLastTypedField, []);
+  useEffect(keepSessionAliveOnInput, []);
   useEffect(() => {
     if (!isEnded) return;
     showToast({
@@ -179,7 +179,7 @@ function JobWatcher() {
 const waitMs = 2_000;
 
 /** After Back, focuses the link that the user had followed, and scrolls its row into view. */
-function useReturnToLink(): void {
+function useRefocusLinkAfterBack(): void {
   const path = usePathname();
   const previousPath = useRef(path);
   const isBack = useRef(false);

@@ -2,7 +2,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { toServerMs } from "#app/_client/requests/server-clock.ts";
-import { type Staleness, watchStaleness } from "#app/_client/requests/staleness.ts";
+import { type Staleness, watchForOutdatedPageData } from "#app/_client/requests/staleness.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import css from "./stale-banner.module.css";
@@ -11,7 +11,7 @@ import css from "./stale-banner.module.css";
 export function StaleBanner() {
   const client = useQueryClient();
   const [staleness, setStaleness] = useState<Staleness | null>(null);
-  useEffect(() => watchStaleness(client, setStaleness), [client]);
+  useEffect(() => watchForOutdatedPageData(client, setStaleness), [client]);
   if (staleness === null) return null;
   return (
     <div className={css.banner}>

@@ -3,20 +3,20 @@ import { ActionIcon } from "@mantine/core";
 import { IconChevronRight, IconSearch } from "@tabler/icons-react";
 import { usePathname, useRouter } from "next/navigation";
 import { useEffect } from "react";
-import { isTyping } from "#app/_client/browser/is-typing.ts";
+import { shouldIgnoreShortcut } from "#app/_client/browser/is-typing.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
-import { type Crumb, useTrail } from "#app/_ui/layout/crumbs.tsx";
+import { type Crumb, useBreadcrumbs } from "#app/_ui/layout/crumbs.tsx";
 import { findAreaByPath, navigationAreas } from "./areas.ts";
 import { TopBarClock } from "./clock.tsx";
 import { RunningJobs } from "./running-jobs.tsx";
-import { GlobalSearchField, useGlobalSearch } from "./search/search-field.tsx";
+import { GlobalSearchField, useGlobalSearchFocus } from "./search/search-field.tsx";
 import css from "./shell.module.css";
 import { openShortcuts } from "./shortcut-store.ts";
 
 export function TopBar() {
-  const find = useGlobalSearch();
-  useKeyboard(find.focus);
+  const find = useGlobalSearchFocus();
+  useGlobalShortcuts(find.focus);
   return (
     <header className={css.top}>
       <span className={css.mobileOnly}>
@@ -38,7 +38,7 @@ export function TopBar() {
 
 function Trail() {
   const path = usePathname();
-  const trail = useTrail();
+  const trail = useBreadcrumbs();
   const items: readonly Crumb[] = trail ?? [{ label: findAreaByPath(path)?.name ?? "Snapkeep" }];
   return (
     <nav aria-label="Breadcrumb" className="grow">
@@ -62,7 +62,7 @@ function CrumbText({ item, last }: { item: Crumb; last: boolean }) {
 const sequenceMs = 1_200;
 
 /** Ctrl K, `g` and an area's letter, `/` and `?`. No shortcut restores or deletes. */
-function useKeyboard(focusFind: () => void): void {
+function useGlobalShortcuts(focusFind: () => void): void {
   const router = useRouter();
   useEffect(() => {
     let goUntil = 0;
@@ -72,7 +72,14 @@ function useKeyboard(focusFind: () => void): void {
         focusFind();
         return;
       }
-      if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented || isTyping(event)) return;
+      if (
+        event.ctrlKey ||
+        event.metaKey ||
+        event.altKey ||
+        event.defaultPrevented ||
+        shouldIgnoreShortcut(event)
+      )
+        return;
       if (performance.now() < goUntil) {
         goUntil = 0;
         const area = navigationAreas.find((candidate) => candidate.key === event.key);

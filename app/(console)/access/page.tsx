@@ -9,7 +9,7 @@ import { RolesMatrix } from "./_components/roles-matrix.tsx";
 import { SignInFacts } from "./_components/sign-in-facts.tsx";
 import { TokensView } from "./_components/tokens-view.tsx";
 import { UsersView } from "./_components/users-view.tsx";
-import { listGrantableRoles } from "./_lib/grantable.ts";
+import { mapRolesToGrantableScopes } from "./_lib/grantable.ts";
 import { policyQuery, tokensQuery, usersQuery } from "./queries.ts";
 
 export const metadata: Metadata = { title: "Access" };
@@ -29,7 +29,7 @@ export default async function AccessPage({ searchParams }: Props) {
     case "tokens":
       return (
         <Prefetch queries={[tokensQuery, clustersQuery]}>
-          <TokensView grantable={listGrantableRoles(viewer.grants)} />
+          <TokensView grantable={mapRolesToGrantableScopes(viewer.grants)} />
         </Prefetch>
       );
     case "roles":

@@ -6,7 +6,7 @@ import { readRequestTimeZone } from "#app/_server/request.ts";
 import { silencesQuery } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { chooseShownSnapshotId } from "./_lib/shown-snapshot.ts";
-import { liveKeyQuery, pickQuery, timelineQuery } from "./queries.ts";
+import { liveKeyComparisonQuery, pickedSnapshotQuery, timelineQuery } from "./queries.ts";
 
 /** Everything that the page of a datacenter shows. */
 export async function loadDatacenterQueries(dc: Datacenter, url: DatacenterUrl) {
@@ -16,12 +16,12 @@ export async function loadDatacenterQueries(dc: Datacenter, url: DatacenterUrl) 
     url,
     ...(await Promise.all([prefetchResult(page), prefetchFirstPage(timeline)])),
   );
-  return [page, timeline, silencesQuery, ...(id === null ? [] : [pickQuery(dc, id, url)])];
+  return [page, timeline, silencesQuery, ...(id === null ? [] : [pickedSnapshotQuery(dc, id, url)])];
 }
 
 /** The first row of a key's history. The other queries don't wait for it, because Consul can be slow. */
 export async function listLiveKeyQueries(dc: Datacenter, url: DatacenterUrl) {
   if (url.key === "") return [];
   const timeline = await prefetchFirstPage(timelineQuery(dc, url, await readRequestTimeZone()));
-  return timeline?.key?.versions === undefined ? [] : [liveKeyQuery(dc, url.key)];
+  return timeline?.key?.versions === undefined ? [] : [liveKeyComparisonQuery(dc, url.key)];
 }

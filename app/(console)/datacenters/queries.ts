@@ -32,7 +32,7 @@ export const timelineQuery = (
   });
 
 /** Snapkeep doesn't hear of a write to Consul, so this asks again even while the server reports changes. */
-export const liveKeyQuery = (dc: Datacenter, key: string) => ({
+export const liveKeyComparisonQuery = (dc: Datacenter, key: string) => ({
   ...apiQuery<LiveKeyComparison>("verdicts", `${buildDatacenterApiPath(dc)}/live-key`, {
     input: { key },
     every: () => 15_000,
@@ -40,10 +40,10 @@ export const liveKeyQuery = (dc: Datacenter, key: string) => ({
   staleTime: 10_000,
 });
 
-export const cardsQuery = (timeZone: string) =>
+export const datacenterCardsQuery = (timeZone: string) =>
   apiListQuery<CardList>("verdicts", "/verdicts/cards", { input: { timeZone } });
 
-export const pickQuery = (dc: Datacenter, snapshotId: string, { key, row }: DatacenterUrl) =>
+export const pickedSnapshotQuery = (dc: Datacenter, snapshotId: string, { key, row }: DatacenterUrl) =>
   apiListQuery<PickedSnapshot>(
     "verdicts",
     `${buildDatacenterApiPath(dc)}${apiPath`/snapshots/${snapshotId}`}`,

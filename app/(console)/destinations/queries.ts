@@ -11,5 +11,5 @@ export const destinationsQuery = apiQuery<DestinationList>("copies", "/destinati
 export const coverageQuery = apiQuery<AssessedCoverage>("copies", "/copies/coverage");
 
 /** Previews the effect of the form's retention rules on the copies of a destination. */
-export const keepPreviewQuery = (id: string, input: Omit<CopyRulesPreviewInput, "id">) =>
+export const copyRetentionPreviewQuery = (id: string, input: Omit<CopyRulesPreviewInput, "id">) =>
   apiListQuery<RetentionEffect>("copies", `/destinations/${id}/preview`, { input, every: false });

@@ -28,7 +28,7 @@ export const partialRestoreQuery = (id: string) =>
   });
 
 /** Asked again when a snapshot is taken. */
-export const latestSnapshotQuery = (id: string) =>
+export const latestSnapshotCheckQuery = (id: string) =>
   apiQuery<LatestSnapshotCheck>("snapshots", apiPath`/recoveries/${id}/latest-snapshot`, { every: quietMs });
 
 /** @param show the action or result to list; empty for all. */

@@ -1,10 +1,12 @@
 "use server";
 
 import { createServerAction } from "#app/_server/action.ts";
-import { createFollowedAction } from "#app/_server/followed-action.ts";
+import { createStreamingServerAction } from "#app/_server/followed-action.ts";
 import { preflightQuery } from "./queries.ts";
 
-export const startPreflight = createFollowedAction("restores.startPreflight", { query: preflightQuery });
+export const startPreflight = createStreamingServerAction("restores.startPreflight", {
+  query: preflightQuery,
+});
 export const revealImpactValue = createServerAction("comparisons.reveal");
 export const checkToken = createServerAction("restores.checkToken");
 export const startRestore = createServerAction("restores.start");

@@ -8,7 +8,7 @@ import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import { SchedulesView } from "./_components/schedules-view.tsx";
 import {
   approvalsQuery,
-  isForecastInView,
+  hasFewDatacenters,
   keptSnapshotsQuery,
   recentRunsQuery,
   retentionOutlookQuery,
@@ -33,7 +33,7 @@ export default async function SchedulesPage(props: PageSearchProps) {
   // Old links: the runs were on this page before they had their own.
   if (cursor !== null) redirect(`/schedules/runs?${new URLSearchParams({ cursor })}`);
   const forecast = prefetchResult(schedulesQuery).then((list) =>
-    isForecastInView(list) ? [retentionOutlookQuery(false)] : [],
+    hasFewDatacenters(list) ? [retentionOutlookQuery(false)] : [],
   );
   return (
     <Prefetch queries={[...queries, forecast]}>

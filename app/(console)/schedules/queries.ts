@@ -32,7 +32,7 @@ export const retentionOutlookQuery = (isAll: boolean) =>
   });
 
 /** The forecast reads every snapshot. Below a longer table it is out of view, so it waits until the user scrolls there. */
-export const isForecastInView = (list: ScheduleList | undefined): boolean =>
+export const hasFewDatacenters = (list: ScheduleList | undefined): boolean =>
   list !== undefined && list.places.length <= 10;
 
 export const storedSnapshotsQuery = apiQuery<{ datacenters: RetentionOutlookView["places"] }>(

@@ -4,5 +4,5 @@ export { TakeHost } from "./_components/take/take-host.tsx";
 export { formatStalenessBadge } from "./_lib/staleness-badge.ts";
 export { openTakeDialog, showTakeProgress } from "./_lib/take-store.ts";
 export { openUploadDialog } from "./_lib/upload-store.ts";
-export { usePin } from "./_lib/use-snapshot-actions.tsx";
+export { usePinSnapshot } from "./_lib/use-snapshot-actions.tsx";
 export { takeSnapshot } from "./actions.ts";

@@ -1,5 +1,5 @@
 /** True if a key press belongs to a field, menu or dialog instead of the page. Checkboxes in rows don't count. */
-export function isTyping(event: KeyboardEvent): boolean {
+export function shouldIgnoreShortcut(event: KeyboardEvent): boolean {
   const target = event.target;
   if (!(target instanceof HTMLElement)) return false;
   if (document.querySelector("[role='dialog'][aria-modal='true'], [role='alertdialog'][aria-modal='true']"))

@@ -13,7 +13,7 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** Some browsers refuse their storage altogether. */
-function readText(name: string): string {
+function readLocalStorageText(name: string): string {
   try {
     return window.localStorage.getItem(name) ?? "";
   } catch {
@@ -31,7 +31,7 @@ export function useLocalStorageValue<Value>(
 ): [Value, (value: Value) => void] {
   const text = useSyncExternalStore(
     subscribe,
-    () => readText(name),
+    () => readLocalStorageText(name),
     () => "",
   );
   const keep = useCallback(
@@ -45,11 +45,11 @@ export function useLocalStorageValue<Value>(
     },
     [name],
   );
-  return [useMemo(() => read(fromJson(text)), [read, text]), keep];
+  return [useMemo(() => read(parseJsonOrNull(text)), [read, text]), keep];
 }
 
 /** Parses stored text. null if there is none or it isn't JSON; the caller checks the value. */
-function fromJson(text: string | undefined): unknown {
+function parseJsonOrNull(text: string | undefined): unknown {
   try {
     return JSON.parse(text ?? "null");
   } catch {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findConflict } from "./outdated-form.ts";
+import { findConcurrentEditConflict } from "./outdated-form.ts";
 
 const rules = (daily: number, weekly: number) => ({ rules: { daily, weekly } });
 const opened = rules(3, 12);
@@ -12,11 +12,15 @@ it.each([
   ["the same field", rules(3, 52), typed],
   ["no rules at all", { rules: null }, typed],
 ])("a form is only refused if it would undo a change: someone has saved %s", (_, saved, merged) => {
-  expect(findConflict<{ rules: object | null }>({ opened, typed, saved })?.merged ?? null).toEqual(merged);
+  expect(
+    findConcurrentEditConflict<{ rules: object | null }>({ opened, typed, saved })?.merged ?? null,
+  ).toEqual(merged);
 });
 
 it("the error names the change", () => {
-  expect(findConflict({ opened, typed, saved: rules(30, 12) })?.error.message).toContain("daily: 3 → 30");
+  expect(findConcurrentEditConflict({ opened, typed, saved: rules(30, 12) })?.error.message).toContain(
+    "daily: 3 → 30",
+  );
 });
 
 it.each([
@@ -25,5 +29,5 @@ it.each([
   ["kept an item that the user removes", ["a", "b", "theirs"], ["b"], ["b", "theirs"]],
 ])("a list gets the changes of both sides: someone has %s", (_, savedList, typedList, list) => {
   const versions = { opened: { list: ["a", "b"] }, typed: { list: typedList }, saved: { list: savedList } };
-  expect(findConflict(versions)?.merged).toEqual({ list });
+  expect(findConcurrentEditConflict(versions)?.merged).toEqual({ list });
 });

@@ -9,7 +9,7 @@ type Versions<Values> = { opened: Values; typed: Values; saved: Values };
  * A form saves all of its fields, so it would undo what someone else has saved since it was opened.
  * @returns null if it undoes nothing. Otherwise the error to show, and the saved values with the user's own changes.
  */
-export function findConflict<Values extends Record<string, unknown>>(
+export function findConcurrentEditConflict<Values extends Record<string, unknown>>(
   versions: Versions<Values>,
 ): { error: Error; merged: Values } | null {
   const { opened, typed, saved } = versions;

@@ -1,7 +1,7 @@
 "use client";
 
 import { useState } from "react";
-import { findConflict } from "./outdated-form.ts";
+import { findConcurrentEditConflict } from "./outdated-form.ts";
 
 type Form<Saved, Values> = {
   /** Loads what is saved now. undefined: it was removed, which the server reports when the form is saved. */
@@ -12,7 +12,7 @@ type Form<Saved, Values> = {
 };
 
 /**
- * Keeps a form from undoing another user's change. Pass `assertUnchanged` to `useAction`.
+ * Keeps a form from undoing another user's change. Pass `assertUnchanged` to `useActionAndRefresh`.
  * @param opened what the form edits, or null if it creates something.
  */
 export function useConflictCheck<Saved, Values extends Record<string, unknown>>(
@@ -20,15 +20,19 @@ export function useConflictCheck<Saved, Values extends Record<string, unknown>>(
   { fetchCurrent, toFormValues, typed, onMerged }: Form<Saved, Values>,
 ) {
   const [saved, setSaved] = useState(opened);
-  async function assertUnchanged(): Promise<void> {
+  async function mergeAndThrowOnConflict(): Promise<void> {
     if (saved === null) return;
     const current = await fetchCurrent(saved);
     if (current === undefined) return;
-    const conflict = findConflict({ opened: toFormValues(saved), typed, saved: toFormValues(current) });
+    const conflict = findConcurrentEditConflict({
+      opened: toFormValues(saved),
+      typed,
+      saved: toFormValues(current),
+    });
     if (conflict === null) return;
     setSaved(current);
     onMerged(conflict.merged, current);
     throw conflict.error;
   }
-  return { saved, setSaved, assertUnchanged };
+  return { saved, setSaved, assertUnchanged: mergeAndThrowOnConflict };
 }

@@ -4,7 +4,7 @@ import {
   keepPreviousData,
   queryOptions,
 } from "@tanstack/react-query";
-import { type ActionResult, unwrapAsync } from "../server-actions/action-result.ts";
+import { type ActionResult, awaitActionData } from "../server-actions/action-result.ts";
 import { choosePollInterval } from "./change-stream.ts";
 
 /** The key of a query: its topic in the stream of changes, its path below `/api/v1`, and its input. */
@@ -64,7 +64,7 @@ export function actionQuery<Answer>(
 ) {
   return queryOptions<Answer, Error, Answer, ApiQueryKey>({
     queryKey: [topic, operation, {}],
-    queryFn: () => unwrapAsync(action({})),
+    queryFn: () => awaitActionData(action({})),
   });
 }
 

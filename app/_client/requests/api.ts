@@ -24,11 +24,11 @@ export class ApiError extends Error {
 }
 
 /** The object doesn't exist, or the user may no longer see it. */
-export const isGoneError = (error: unknown): boolean => error instanceof ApiError && error.status === 404;
+export const isNotFoundError = (error: unknown): boolean => error instanceof ApiError && error.status === 404;
 
 let answeredMs = Date.now();
 /** When Snapkeep last sent data, at first with the page. Unlike a monotonic clock, the date counts a laptop's sleep. */
-export const getLastResponseMs = (): number => answeredMs;
+export const getLastResponseAtMs = (): number => answeredMs;
 
 type Problem = Partial<{
   code: PublicError["code"];
@@ -47,7 +47,7 @@ type GetInit = {
 
 /** Reads `path` as JSON. Throws ApiError; a lost session leads to the sign-in page, or keeps a half-written form. */
 export async function getJson<T>(path: string, init: GetInit = {}): Promise<T> {
-  const { url, ...request } = toRequest(path);
+  const { url, ...request } = toGetOrPostRequest(path);
   const askedMs = Date.now();
   const response = await fetch(url, {
     ...request,
@@ -56,7 +56,7 @@ export async function getJson<T>(path: string, init: GetInit = {}): Promise<T> {
     ...(init.signal === undefined ? {} : { signal: init.signal }),
   }).catch(async (cause: unknown) => {
     if (cause instanceof DOMException && cause.name === "AbortError") throw cause;
-    throw cause instanceof TypeError && (await isRedirecting())
+    throw cause instanceof TypeError && (await isProxyRedirecting())
       ? createRedirectedError()
       : createUnreachableError();
   });
@@ -78,14 +78,14 @@ const sessionPath = "/api/v1/session";
 const sessionCheckMs = 10_000;
 
 /** The smallest request that needs Snapkeep, its database and a session. @returns its failure, or null. */
-export const checkSession = (): Promise<ApiError | null> =>
+export const fetchSessionError = (): Promise<ApiError | null> =>
   getJson(sessionPath, { signal: AbortSignal.timeout(sessionCheckMs) }).then(
     () => null,
     (error: unknown) => (error instanceof ApiError ? error : createUnreachableError()),
   );
 
 /** Proxies limit addresses to 8 KB, but a key can have a longer name. Longer queries are sent as a body. */
-function toRequest(path: string): { url: string } & RequestInit {
+function toGetOrPostRequest(path: string): { url: string } & RequestInit {
   const headers = { accept: "application/json", [backgroundHeader]: "1" };
   if (path.length <= addressCharsMax) return { url: path, headers };
   const [url = path, query = ""] = path.split("?", 2);
@@ -95,8 +95,8 @@ function toRequest(path: string): { url: string } & RequestInit {
 const addressCharsMax = 4_000;
 
 /** A redirect to the sign-on page of another site fails like a lost connection. Only an unfollowed one can be seen. */
-async function isRedirecting(): Promise<boolean> {
-  const { url, ...request } = toRequest(sessionPath);
+async function isProxyRedirecting(): Promise<boolean> {
+  const { url, ...request } = toGetOrPostRequest(sessionPath);
   const signal = AbortSignal.timeout(sessionCheckMs);
   const response = await fetch(url, { ...request, redirect: "manual", cache: "no-store", signal }).catch(
     () => null,

@@ -33,7 +33,7 @@ export function reloadMissedChanges(client: QueryClient): void {
  * Reloads data when the server reports a change. One tab, chosen with Web Locks, keeps the stream open for all tabs,
  * because a browser has only six connections per server. Without Web Locks or the stream, pages poll.
  */
-export function followChanges(client: QueryClient): () => void {
+export function reloadQueriesOnServerChanges(client: QueryClient): () => void {
   if (!("locks" in navigator)) return () => undefined;
   const channel = new BroadcastChannel(name);
   const stop = new AbortController();
@@ -87,7 +87,7 @@ function keepStreamOpen(broadcast: (message: string | null) => void, stop: Abort
     let reopenTimer: ReturnType<typeof setTimeout>;
     // 0 for the start of the page load, because the server rendered the page after that.
     let lastMessageMs = 0;
-    const open = () => {
+    const connectEventSource = () => {
       source = new EventSource(`/stream/changes?within=${Math.ceil(performance.now() - lastMessageMs)}`);
       source.onmessage = ({ data }) => {
         lastMessageMs = performance.now();
@@ -97,10 +97,13 @@ function keepStreamOpen(broadcast: (message: string | null) => void, stop: Abort
         broadcast(null);
         const wasRefused = source.readyState === EventSource.CLOSED;
         source.close();
-        reopenTimer = setTimeout(open, wasRefused ? reopenAfterMs.refused : reopenAfterMs.ended);
+        reopenTimer = setTimeout(
+          connectEventSource,
+          wasRefused ? reopenAfterMs.refused : reopenAfterMs.ended,
+        );
       };
     };
-    open();
+    connectEventSource();
     stop.addEventListener("abort", () => {
       source.close();
       clearTimeout(reopenTimer);

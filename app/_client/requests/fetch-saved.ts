@@ -1,4 +1,4 @@
-import { type ActionResult, unwrapAsync } from "../server-actions/action-result.ts";
+import { type ActionResult, awaitActionData } from "../server-actions/action-result.ts";
 import { getJson } from "./api.ts";
 import type { apiQuery } from "./api-query.ts";
 
@@ -9,7 +9,7 @@ const timeoutMs = 10_000;
  * Reads what is saved now. The page's own queries can be some seconds behind.
  * @param source a query, or a server action for what the JSON API doesn't have.
  */
-export function fetchSaved<Answer>(
+export function fetchFreshBeforeSave<Answer>(
   source:
     | ReturnType<typeof apiQuery<Answer>>
     | ((input: Record<string, never>) => Promise<ActionResult<Answer>>),
@@ -21,7 +21,7 @@ export function fetchSaved<Answer>(
     );
     const answer =
       typeof source === "function"
-        ? unwrapAsync(source({}))
+        ? awaitActionData(source({}))
         : getJson<Answer>(`/api/v1${source.queryKey[1]}`, { signal });
     answer.then(resolve, reject);
   });

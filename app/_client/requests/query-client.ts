@@ -1,6 +1,6 @@
 import { type MutationOptions, QueryClient } from "@tanstack/react-query";
 import { sendAfterPendingActions } from "../server-actions/sending.ts";
-import { withConfirmation } from "../session/confirmation.ts";
+import { retryAfterReauthentication } from "../session/confirmation.ts";
 import { withQuery } from "../url/with-query.ts";
 import { ApiError, getJson } from "./api.ts";
 import type { ApiQueryKey } from "./api-query.ts";
@@ -17,7 +17,7 @@ class ConfirmingClient extends QueryClient {
     // The library passes its own result through here again.
     if (mutationFn === undefined || defaulted === options) return defaulted;
     const mutateWithConfirmation: typeof mutationFn = (...input) =>
-      withConfirmation(() => sendAfterPendingActions(() => mutationFn(...input)));
+      retryAfterReauthentication(() => sendAfterPendingActions(() => mutationFn(...input)));
     return { ...defaulted, mutationFn: mutateWithConfirmation };
   }
 }

@@ -1,5 +1,5 @@
 import type { Query, QueryClient } from "@tanstack/react-query";
-import { ApiError, checkSession, getLastResponseMs } from "./api.ts";
+import { ApiError, fetchSessionError, getLastResponseAtMs } from "./api.ts";
 
 /** Why the page may be out of date, and when its data was last known to be current. */
 export type Staleness = { reason: string; sinceMs: number };
@@ -29,16 +29,16 @@ export const pickPanelError = (query: Loaded): Error | null => (isFailedReload(q
 const failedReloads = { type: "active", predicate: ({ state }: Query) => isFailedReload(state) } as const;
 
 /** Reports every few seconds whether the page is out of date, and loads its data again as soon as that works. */
-export function watchStaleness(
+export function watchForOutdatedPageData(
   client: QueryClient,
   report: (staleness: Staleness | null) => void,
 ): () => void {
   let silence: Staleness | null = null;
   let isChecking = false;
 
-  async function check(): Promise<void> {
-    const sinceMs = getLastResponseMs();
-    const error = await checkSession();
+  async function probeServerAndRefetch(): Promise<void> {
+    const sinceMs = getLastResponseAtMs();
+    const error = await fetchSessionError();
     // Requests from the time of the silence may never end, so this replaces them.
     if (error === null && silence !== null) void client.invalidateQueries();
     else if (error === null) void client.refetchQueries(failedReloads, { cancelRefetch: false });
@@ -56,8 +56,9 @@ export function watchStaleness(
   async function checkAndReport(): Promise<void> {
     if (isChecking || document.hidden) return;
     isChecking = true;
-    const isQuiet = Math.abs(Date.now() - getLastResponseMs()) >= quietMs;
-    if (isQuiet || !navigator.onLine || silence !== null || findOldestFailure() !== null) await check();
+    const isQuiet = Math.abs(Date.now() - getLastResponseAtMs()) >= quietMs;
+    if (isQuiet || !navigator.onLine || silence !== null || findOldestFailure() !== null)
+      await probeServerAndRefetch();
     isChecking = false;
     report(silence ?? findOldestFailure());
   }

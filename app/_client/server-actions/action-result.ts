@@ -1,7 +1,7 @@
 import type { PublicError } from "#core/kernel/errors.ts";
 import { ApiError } from "../requests/api.ts";
 import { awaitActionResponse } from "./sending.ts";
-import { explainUpgrade } from "./upgrade.ts";
+import { handleUpgradeAndRethrow } from "./upgrade.ts";
 
 /** The result of every server action. Actions never throw, because Next.js would remove the error's message. */
 export type ActionResult<T> = { ok: true; data: T } | { ok: false; error: PublicError };
@@ -12,7 +12,7 @@ export function unwrapActionResult<T>(result: ActionResult<T>): T {
   throw new ApiError(result.error);
 }
 
-/** `unwrapActionResult` for a promise. For changes, use `useAction`, which includes it. */
-export async function unwrapAsync<T>(result: Promise<ActionResult<T>>): Promise<T> {
-  return unwrapActionResult(await awaitActionResponse(result).catch(explainUpgrade));
+/** `unwrapActionResult` for a promise. For changes, use `useActionAndRefresh`, which includes it. */
+export async function awaitActionData<T>(result: Promise<ActionResult<T>>): Promise<T> {
+  return unwrapActionResult(await awaitActionResponse(result).catch(handleUpgradeAndRethrow));
 }

@@ -20,7 +20,7 @@ export const isUpgradeError = (error: unknown): error is Error & { name: typeof 
   error instanceof Error && error.name === errorName;
 
 /** Passes on the failure of an action. After an upgrade, it says so, and any reload keeps the input. */
-export function explainUpgrade(error: unknown): never {
+export function handleUpgradeAndRethrow(error: unknown): never {
   if (isUpgradeError(error)) {
     error.message = "Snapkeep was upgraded since this page was loaded. Reload it, then try again.";
     window.addEventListener("pagehide", saveInputForReload);

@@ -1,14 +1,14 @@
 "use client";
 
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { type ActionResult, unwrapAsync } from "./action-result.ts";
+import { type ActionResult, awaitActionData } from "./action-result.ts";
 
 /**
  * Runs a server action for the user, then reloads all data on the page. Stays pending until the new data is shown.
  * @param onDone runs before that, for example to close a dialog.
  * @param check throws if the action must not be sent.
  */
-export function useAction<Output, Input = void>(
+export function useActionAndRefresh<Output, Input = void>(
   action: (input: Input) => Promise<ActionResult<Output>>,
   onDone?: (output: Output, input: Input) => unknown,
   check?: () => Promise<void>,
@@ -19,7 +19,7 @@ export function useAction<Output, Input = void>(
     gcTime: 0,
     async mutationFn(input: Input) {
       if (check !== undefined) await check();
-      return unwrapAsync(action(input));
+      return awaitActionData(action(input));
     },
     onSuccess: (output, input) => {
       onDone?.(output, input);

@@ -24,7 +24,7 @@ export function useStreamedResults() {
   const client = useQueryClient();
   const [followedId, setFollowedId] = useState<string | null>(null);
 
-  async function follow({ id, queryKey, results }: FollowedActionResponse): Promise<void> {
+  async function streamResultsIntoCache({ id, queryKey, results }: FollowedActionResponse): Promise<void> {
     setFollowedId(id);
     try {
       for await (const batch of streamUntilSilent(results, silentMs))
@@ -40,5 +40,5 @@ export function useStreamedResults() {
     setFollowedId((current) => (current === id ? null : current));
   }
 
-  return { followedId, follow };
+  return { followedId, follow: streamResultsIntoCache };
 }

@@ -5,15 +5,15 @@ const everyMs = 60_000;
 let reportedMs = 0;
 
 /** Keeps the session from being idle. Other requests of a page don't, because it also makes them without a user. */
-export function reportActivity(): void {
+export function keepSessionAlive(): void {
   if (performance.now() - reportedMs < everyMs) return;
   reportedMs = performance.now();
   void fetch("/api/v1/session", { cache: "no-store" }).catch(() => undefined);
 }
 
-export function watchActivity(): () => void {
+export function keepSessionAliveOnInput(): () => void {
   const stop = new AbortController();
   for (const type of ["pointerdown", "pointermove", "keydown", "wheel"])
-    window.addEventListener(type, reportActivity, { capture: true, passive: true, signal: stop.signal });
+    window.addEventListener(type, keepSessionAlive, { capture: true, passive: true, signal: stop.signal });
   return () => stop.abort();
 }

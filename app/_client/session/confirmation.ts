@@ -4,14 +4,14 @@ import { createStore } from "../store.ts";
 /** The actions that wait until the user has confirmed their identity. The dialog is open while there are any. */
 export const waitingActions = createStore<readonly ((isConfirmed: boolean) => void)[]>([]);
 
-export function endConfirmation(isConfirmed: boolean): void {
+export function endReauthentication(isConfirmed: boolean): void {
   const pendingActions = waitingActions.get();
   waitingActions.set([]);
   for (const resume of pendingActions) resume(isConfirmed);
 }
 
 /** Runs an action. If it needs a recent sign-in, asks for one and runs it again with the same input. */
-export async function withConfirmation<T>(action: () => Promise<T>): Promise<T> {
+export async function retryAfterReauthentication<T>(action: () => Promise<T>): Promise<T> {
   try {
     return await action();
   } catch (error) {

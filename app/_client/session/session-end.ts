@@ -7,13 +7,13 @@ export const sessionEnded = createStore(false);
 const reasonsToStay = [hasUnsavedText];
 
 /** Keeps the page open after the end of the session for as long as leaving it would lose something. */
-export function keepPageOpenWhile(reason: () => boolean): void {
+export function deferSignInRedirectWhile(reason: () => boolean): void {
   reasonsToStay.push(reason);
 }
 
 let typedInto: EventTarget | null = null;
 
-export function watchTyping(): () => void {
+export function trackLastTypedField(): () => void {
   const rememberTypedField = (event: Event) => {
     typedInto = event.target;
   };

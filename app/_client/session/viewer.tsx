@@ -20,7 +20,7 @@ export function ViewerProvider({ viewer, rights, children }: Value & { children:
 }
 
 export function useViewer(): Viewer {
-  return useValue().viewer;
+  return useViewerContext().viewer;
 }
 
 /**
@@ -33,7 +33,7 @@ export function useCan(permission: Permission, scope?: Scope): AccessDecision {
 
 /** The same as a function, for a list of actions. */
 export function useAccessDecider(): (permission: Permission, scope?: Scope) => AccessDecision {
-  const { rights } = useValue();
+  const { rights } = useViewerContext();
   return (permission, scope) => {
     const right = rights[permission];
     if (right === undefined) return { allowed: false, reason: "Not allowed" };
@@ -44,13 +44,13 @@ export function useAccessDecider(): (permission: Permission, scope?: Scope) => A
 
 /** The same as a function, for many scopes. */
 export function useScopePermissionCheck(permission: Permission): (scope: Scope) => boolean {
-  const right = useValue().rights[permission];
+  const right = useViewerContext().rights[permission];
   return (scope) => right !== undefined && isAllowedInScope(right, scope);
 }
 
 /** The same for any permission. */
 export function usePermissionCheck(): (permission: Permission, scope?: Scope) => boolean {
-  const { rights } = useValue();
+  const { rights } = useViewerContext();
   return useCallback(
     (permission, scope) => {
       const right = rights[permission];
@@ -71,7 +71,7 @@ function isAllowedInScope({ reach }: PermissionCoverage, scope: Scope | undefine
   return scope === undefined ? reach.length > 0 : reach.some((grant) => isRoleValidInScope(grant, scope));
 }
 
-function useValue(): Value {
+function useViewerContext(): Value {
   const value = useContext(ViewerContext);
   if (value === null) throw new Error("useViewer needs the console layout around it");
   return value;

@@ -1,5 +1,5 @@
 import type { SnapshotRow, SnapshotState } from "#core/backup/snapshots/contract.ts";
-import { isMissing, lastContactQuietMs, statesWithArchive } from "#core/backup/snapshots/names.ts";
+import { isArchiveMissing, lastContactQuietMs, statesWithArchive } from "#core/backup/snapshots/names.ts";
 
 /** The row changes soon, so the page polls every second. */
 export function isSnapshotInProgress(row: { state: SnapshotState }): boolean {
@@ -16,7 +16,7 @@ type Archived = Pick<SnapshotRow, "state" | "failureCode">;
 /** Why there is no archive to open; null if there is one. */
 export function explainNoArchive(row: Archived): string | null {
   if (isSnapshotInProgress(row)) return "Still in progress";
-  if (isMissing(row)) return "The archive is missing";
+  if (isArchiveMissing(row)) return "The archive is missing";
   return isArchiveExpected(row) ? null : "No archive stored";
 }
 

@@ -10,7 +10,7 @@ export type { TimetableQueryInput };
 const typingPauseMs = 250;
 
 /** Describes a schedule that isn't saved yet. */
-export function useTimetable({ cron, timeZone }: TimetableQueryInput): SchedulePreview | undefined {
+export function useSchedulePreview({ cron, timeZone }: TimetableQueryInput): SchedulePreview | undefined {
   const table = useMemo(() => ({ cron, timeZone }), [cron, timeZone]);
   const [debouncedTimetable] = useDebouncedValue(table, typingPauseMs);
   return useQuery(timetableQuery(debouncedTimetable)).data;

@@ -10,9 +10,9 @@ export type UrlParams<State> = { [Name in keyof State]: UrlParam<State[Name]> };
 
 export function readParams<State extends object>(params: UrlParams<State>, query: URLSearchParams): State {
   const entries = Object.entries(params).map(([name, param]) => {
-    const { read, otherwise } = param as UrlParam<unknown>;
+    const { read: parseEnumList, otherwise } = param as UrlParam<unknown>;
     const text = query.get(name);
-    return [name, (text === null ? null : read(text)) ?? otherwise];
+    return [name, (text === null ? null : parseEnumList(text)) ?? otherwise];
   });
   return Object.fromEntries(entries) as State;
 }
@@ -40,12 +40,12 @@ export function createEnumParam<const Word extends string>(words: readonly Word[
 export function createEnumListParam<const Word extends string>(
   words: readonly Word[],
 ): UrlParam<Word[] | null> {
-  const read = (text: string) => {
+  const parseEnumList = (text: string) => {
     const validValues = text
       .split(",")
       .map((part) => words.find((word) => word === part))
       .filter((word) => word !== undefined);
     return validValues.length === 0 && text !== "" ? null : validValues;
   };
-  return { read, write: (chosen) => chosen.join(","), otherwise: null };
+  return { read: parseEnumList, write: (chosen) => chosen.join(","), otherwise: null };
 }

@@ -24,15 +24,15 @@ let writtenMs = Number.NEGATIVE_INFINITY;
 
 const readQueryString = (): string => new URLSearchParams(window.location.search).toString();
 
-function stopWriting(): void {
+function cancelScheduledUrlWrite(): void {
   if (writing !== null) clearTimeout(writing.timer);
   writing = null;
 }
 
-function write(historyMode: HistoryMode): void {
+function writePendingQueryToUrl(historyMode: HistoryMode): void {
   const query = pendingQuery.get();
   const hasLeftPage = writing !== null && writing.path !== window.location.pathname;
-  stopWriting();
+  cancelScheduledUrlWrite();
   // Another page was opened meanwhile, or the address didn't change.
   if (query === null || hasLeftPage || query === readQueryString()) {
     pendingQuery.set(null);
@@ -49,12 +49,15 @@ function write(historyMode: HistoryMode): void {
 }
 
 function scheduleUrlWrite(ms: number): void {
-  writing ??= { timer: setTimeout(() => write("replace"), ms), path: window.location.pathname };
+  writing ??= {
+    timer: setTimeout(() => writePendingQueryToUrl("replace"), ms),
+    path: window.location.pathname,
+  };
 }
 
 /** Back also undoes a change that Next.js hasn't applied yet, so there is nothing left to apply. */
 function discardPendingQuery(): void {
-  stopWriting();
+  cancelScheduledUrlWrite();
   pendingQuery.set(null);
 }
 if (typeof window !== "undefined") window.addEventListener("popstate", discardPendingQuery);
@@ -83,7 +86,7 @@ export function useUrlState<State extends object>(
       }
       pendingQuery.set(query.toString());
       const waitMs = writtenMs + typingMs - performance.now();
-      if (historyMode === "push" || waitMs <= 0) write(historyMode);
+      if (historyMode === "push" || waitMs <= 0) writePendingQueryToUrl(historyMode);
       else scheduleUrlWrite(waitMs);
     },
     [params],

@@ -62,7 +62,7 @@ export function DatacenterSelect({
       })),
   ];
   const popupRole = needsSearchField(options) ? "dialog" : "listbox";
-  const pick = (key: string) => {
+  const selectDatacenterByKey = (key: string) => {
     const dc = datacenters.find((other) => toScopeKey(other) === key);
     onChange(dc === undefined ? null : { clusterId: dc.clusterId, datacenter: dc.datacenter });
   };
@@ -104,7 +104,7 @@ export function DatacenterSelect({
             options={options}
             value={chosenKey}
             close={close}
-            onPick={pick}
+            onPick={selectDatacenterByKey}
           />
         )}
       </Popup>

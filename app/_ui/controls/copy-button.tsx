@@ -12,7 +12,7 @@ type Props = {
 
 /** Copies `text` and confirms it for two seconds, visibly and for screen readers. */
 export function CopyButton({ text, label, size = "xs" }: Props) {
-  const [copied, copy] = useCopy();
+  const [copied, copy] = useCopyToClipboard();
   return (
     <ActionIcon variant="ghost" size={size} aria-label={label} title={label} onClick={() => copy(text)}>
       {copied ? <IconCheck size={14} className="c-good" aria-hidden /> : <IconCopy size={14} aria-hidden />}
@@ -24,7 +24,7 @@ export function CopyButton({ text, label, size = "xs" }: Props) {
 }
 
 /** Copies a text. `copied` is true for the next two seconds. */
-export function useCopy(): [copied: boolean, copy: (text: string) => void] {
+export function useCopyToClipboard(): [copied: boolean, copy: (text: string) => void] {
   const [copied, setCopied] = useState(false);
   useEffect(() => {
     if (!copied) return;

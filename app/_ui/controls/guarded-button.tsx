@@ -2,7 +2,7 @@
 
 import { Button, type ButtonProps } from "@mantine/core";
 import type { ReactNode } from "react";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { Tip } from "../popups/tip.tsx";
@@ -30,7 +30,7 @@ export function GuardedButton({
   href,
   ...rest
 }: Props) {
-  const decision = useCanAll(permission, scopes);
+  const decision = useCanInAllScopes(permission, scopes);
   const disabledReason = decision.allowed ? reason : decision.reason;
   if (disabledReason !== null) {
     return (

@@ -26,7 +26,7 @@ export function LinkTabs<Name extends string>({
   className,
 }: Props<Name>) {
   const Way = still || onSelect !== undefined ? "a" : Link;
-  const select = (name: Name) => (event: MouseEvent) => {
+  const createTabClickHandler = (name: Name) => (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     onSelect?.(name);
@@ -38,7 +38,7 @@ export function LinkTabs<Name extends string>({
           key={name}
           href={href}
           className={css.tab}
-          {...(onSelect && { onClick: select(name) })}
+          {...(onSelect && { onClick: createTabClickHandler(name) })}
           {...(name === current ? { "aria-current": "page" } : {})}
         >
           {words}

@@ -35,7 +35,7 @@ export function PatternField({
     setText(value);
   }, [value]);
 
-  function send(next: string) {
+  function submitPatternNow(next: string) {
     clearTimeout(timer.current);
     sent.current = next;
     onChange(next);
@@ -44,17 +44,17 @@ export function PatternField({
   function handleChange(next: string) {
     setText(next);
     clearTimeout(timer.current);
-    timer.current = setTimeout(() => send(next), pauseMs);
+    timer.current = setTimeout(() => submitPatternNow(next), pauseMs);
   }
 
   function clear() {
     setText("");
-    send("");
+    submitPatternNow("");
     field.current?.focus();
   }
 
   function onKeyDown(event: KeyboardEvent<HTMLInputElement>) {
-    if (event.key === "Enter") send(text);
+    if (event.key === "Enter") submitPatternNow(text);
     if (event.key !== "Escape") return;
     event.preventDefault();
     if (text === "") event.currentTarget.blur();

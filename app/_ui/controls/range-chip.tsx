@@ -3,7 +3,7 @@ import { IconCheck } from "@tabler/icons-react";
 import { lazy, Suspense } from "react";
 import popup from "../popups/popup.module.css";
 import { PopupChip } from "../popups/popup-chip.tsx";
-import { useTimes } from "../text/time.tsx";
+import { useTimeFormatters } from "../text/time.tsx";
 import { describeTimeRange, listRecentCalendarSpans, type TimeRange } from "../text/time-range.ts";
 
 const RangeFields = lazy(() =>
@@ -24,7 +24,7 @@ type Props = {
 
 /** A filter by time: a span up to now, or between two days or times. */
 export function RangeChip({ label, title, value, range, presets, onChange }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const chosen = presets.find((preset) => preset.value === value);
   return (
     <PopupChip
@@ -35,7 +35,7 @@ export function RangeChip({ label, title, value, range, presets, onChange }: Pro
       onClear={() => onChange(null)}
     >
       {(close) => {
-        const pick = (next: string) => {
+        const pickRangeAndClose = (next: string) => {
           close();
           onChange(next);
         };
@@ -49,14 +49,14 @@ export function RangeChip({ label, title, value, range, presets, onChange }: Pro
                 data-popup-item
                 data-autofocus={value === preset.value || undefined}
                 aria-pressed={value === preset.value}
-                onClick={() => pick(preset.value)}
+                onClick={() => pickRangeAndClose(preset.value)}
               >
                 {preset.label}
                 {value === preset.value && <IconCheck size={14} className={popup.end} aria-hidden />}
               </button>
             ))}
             <Suspense>
-              <RangeFields range={chosen === undefined ? range : null} onPick={pick} />
+              <RangeFields range={chosen === undefined ? range : null} onPick={pickRangeAndClose} />
             </Suspense>
           </>
         );

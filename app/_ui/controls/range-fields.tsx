@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { type FormEvent, useId, useState } from "react";
 import form from "../popups/popup-form.module.css";
-import { useTimes } from "../text/time.tsx";
+import { useTimeFormatters } from "../text/time.tsx";
 import { formatUrlTimeRange, type TimeRange } from "../text/time-range.ts";
 import { parseTypedRange, toRangeTexts } from "../text/typed-range.ts";
 
@@ -15,16 +15,16 @@ const fields = [
 
 /** Text fields, because the browser's date fields take neither a weekday nor a time that is pasted from a log. */
 export function RangeFields({ range, onPick }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const hintId = useId();
   const [texts, setTexts] = useState(() => toRangeTexts(range, times));
   const typed = parseTypedRange(texts, times);
-  function apply(event: FormEvent) {
+  function submitTypedRange(event: FormEvent) {
     event.preventDefault();
     if (typed.range !== null) onPick(formatUrlTimeRange(typed.range));
   }
   return (
-    <form className={`${form.form} ${form.two}`} onSubmit={apply}>
+    <form className={`${form.form} ${form.two}`} onSubmit={submitTypedRange}>
       {fields.map(({ end, label, example }) => (
         <label key={end}>
           {label}

@@ -2,7 +2,7 @@
  * Saves data that the page already has. The address is a blob, because browsers keep the addresses of downloads and it
  * must not contain the data.
  */
-export function saveFile(content: string | Uint8Array<ArrayBuffer>, fileName: string): void {
+export function downloadAsFile(content: string | Uint8Array<ArrayBuffer>, fileName: string): void {
   const type = typeof content === "string" ? "text/plain" : "application/octet-stream";
   const address = URL.createObjectURL(new Blob([content], { type }));
   const link = document.createElement("a");

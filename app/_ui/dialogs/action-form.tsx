@@ -7,7 +7,7 @@ import { ErrorNote } from "../status/error-panel.tsx";
 import { ModalFooter } from "./modal-footer.tsx";
 
 export type ActionFormProps = {
-  /** The result of `useAction`. */
+  /** The result of `useActionAndRefresh`. */
   act: { isPending: boolean; error: unknown };
   onAct: () => void;
   onClose: () => void;
@@ -29,7 +29,7 @@ const firstField =
   ":is(input, textarea, select, button[aria-haspopup]):not(:disabled, [hidden], [type=radio]:not(:checked))";
 
 /** A Mantine dialog gives the focus to the element with this attribute, otherwise to its close button. */
-const markFirstField = (fields: HTMLElement | null): void =>
+const markFirstFieldForAutofocus = (fields: HTMLElement | null): void =>
   fields?.querySelector(firstField)?.setAttribute("data-autofocus", "");
 
 /** The form can be longer than its dialog, so an error could be out of view. */
@@ -52,7 +52,7 @@ export function ActionForm(props: ActionFormProps) {
         if (!danger && blocked === null) onAct();
       }}
     >
-      <div className="stack" style={{ gap: 16 }} ref={danger ? undefined : markFirstField}>
+      <div className="stack" style={{ gap: 16 }} ref={danger ? undefined : markFirstFieldForAutofocus}>
         {children}
         {error !== null && (
           <div ref={scrollIntoView}>

@@ -1,7 +1,7 @@
 "use client";
 import type { ReactNode } from "react";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "./action-dialog.tsx";
 import { toastIfAwaitingApproval } from "./approval-toast.ts";
 
@@ -19,7 +19,7 @@ type Props = {
 
 /** Asks before removing a setting. */
 export function RemoveDialog({ what, remove, onRemoved, children, ...common }: Props) {
-  const removal = useAction(remove, (output) =>
+  const removal = useActionAndRefresh(remove, (output) =>
     toastIfAwaitingApproval(output) ? common.onClose() : (onRemoved ?? common.onClose)(),
   );
   return (

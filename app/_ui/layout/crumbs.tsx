@@ -35,6 +35,6 @@ export function Crumbs({ items }: { items: readonly Crumb[] }) {
   return null;
 }
 
-export function useTrail(): readonly Crumb[] | null {
+export function useBreadcrumbs(): readonly Crumb[] | null {
   return trail.useValue((crumbs) => crumbs);
 }

@@ -59,7 +59,7 @@ export function LazyContent({ fallback = null, children }: ContentProps) {
             onArrival={(frame) => {
               setLoaded(true);
               if (clicked.current.length > 0) findByChildIndexPath(frame, clicked.current)?.click();
-              if (sent.current !== null) keepFoldsOpen(sent.current, frame);
+              if (sent.current !== null) copyOpenDetailsState(sent.current, frame);
             }}
           >
             {children}
@@ -85,7 +85,7 @@ function LoadedContent({ onArrival, children }: LoadedContentProps) {
 }
 
 /** A fold works before any script runs, so there may be no click to repeat. */
-function keepFoldsOpen(sent: HTMLElement, frame: HTMLElement): void {
+function copyOpenDetailsState(sent: HTMLElement, frame: HTMLElement): void {
   for (const fold of sent.querySelectorAll("details[open]")) {
     const matchingFold = findByChildIndexPath(frame, findChildIndexPath(sent, fold));
     if (matchingFold instanceof HTMLDetailsElement) matchingFold.open = true;

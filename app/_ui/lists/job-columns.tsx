@@ -3,7 +3,7 @@ import { Link } from "../controls/link.tsx";
 import { StateText } from "../status/state-text.tsx";
 import type { BadgeSpec } from "../status/states.ts";
 import type { TableColumn } from "../table/column.ts";
-import { Ago, Time, useTimes } from "../text/time.tsx";
+import { Ago, Time, useTimeFormatters } from "../text/time.tsx";
 
 export function createStateColumn<Row>(toBadge: (row: Row) => BadgeSpec): TableColumn<Row> {
   return {
@@ -28,7 +28,7 @@ export function createStartTimeColumn<Row>(
 }
 
 function Start({ at, href, name }: { at: string; href: string; name: string }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   return (
     <>
       <Link href={href} prefetch={false} aria-label={`Open ${name} ${times.exact(at)}`} data-opens>

@@ -24,7 +24,7 @@ export function OptionList({ label, role, options, value, onPick, close }: Props
   const withSearch = needsSearchField(options);
   const matches = filterRows(options, query, (option) => option.label);
   const searchLabel = `Search ${toMidSentenceCase(label)}`;
-  const pick = (option: ListOption) => {
+  const pickOptionAndClose = (option: ListOption) => {
     close();
     onPick(option.value);
   };
@@ -36,7 +36,7 @@ export function OptionList({ label, role, options, value, onPick, close }: Props
     event.preventDefault();
     // `prod/dc1` also matches `preprod/dc1`, which comes first.
     const match = matches.find((option) => option.label === query.trim()) ?? matches[0];
-    if (match !== undefined && query.trim() !== "") pick(match);
+    if (match !== undefined && query.trim() !== "") pickOptionAndClose(match);
   };
   return (
     <>
@@ -72,7 +72,7 @@ export function OptionList({ label, role, options, value, onPick, close }: Props
               data-popup-item
               data-mantine-stop-propagation="true"
               data-autofocus={(!withSearch && isChosen) || undefined}
-              onClick={() => pick(option)}
+              onClick={() => pickOptionAndClose(option)}
               onKeyDown={closeOnTab}
             >
               {option.icon}

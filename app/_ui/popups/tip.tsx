@@ -20,7 +20,7 @@ export function Tip({ text, children, className }: Props) {
   useEffect(() => () => clearTimeout(timer.current), []);
   useEffect(() => {
     if (!isShown) return;
-    positionTooltip(bubble.current, frame.current);
+    showAndPositionTooltip(bubble.current, frame.current);
     const onKey = (event: KeyboardEvent) => event.key === "Escape" && setShown(false);
     const onScroll = () => setShown(false);
     window.addEventListener("keydown", onKey);
@@ -62,7 +62,7 @@ const gapPx = 6;
 const edgePx = 8;
 
 /** Places the tooltip above the control, or below it if there is no room. */
-function positionTooltip(bubble: HTMLElement | null, frame: HTMLElement | null): void {
+function showAndPositionTooltip(bubble: HTMLElement | null, frame: HTMLElement | null): void {
   if (bubble === null || frame === null) return;
   bubble.showPopover();
   const at = frame.getBoundingClientRect();

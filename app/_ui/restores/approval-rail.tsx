@@ -4,8 +4,8 @@ import { Button } from "@mantine/core";
 import { IconCheck, IconLink } from "@tabler/icons-react";
 import { lazy, type ReactNode } from "react";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
-import { useCopy } from "../controls/copy-button.tsx";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
+import { useCopyToClipboard } from "../controls/copy-button.tsx";
 import { DialogSlot } from "../dialogs/dialog-slot.tsx";
 import { useDialog } from "../dialogs/use-dialog.ts";
 import { FactList, type LabeledValue } from "../layout/facts.tsx";
@@ -74,7 +74,7 @@ export function ApprovalRail(props: Props) {
 
 function ApproverButtons({ name, requester, isExpired, approveText, onApprove, onDecline }: Props) {
   const dialog = useDialog<string>();
-  const approve = useAction(onApprove);
+  const approve = useActionAndRefresh(onApprove);
   return (
     <div className={layout.submit}>
       {approve.isError && <ErrorNote title="Could not approve the restore." error={approve.error} />}
@@ -101,8 +101,8 @@ function ApproverButtons({ name, requester, isExpired, approveText, onApprove, o
 }
 
 function RequesterButtons({ isExpired, onWithdraw }: Props) {
-  const [isCopied, copy] = useCopy();
-  const withdraw = useAction(onWithdraw);
+  const [isCopied, copy] = useCopyToClipboard();
+  const withdraw = useActionAndRefresh(onWithdraw);
   return (
     <div className={layout.submit}>
       {withdraw.isError && <ErrorNote title="Could not withdraw the request." error={withdraw.error} />}

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import type { OfferedSnapshot, SnapshotChoice } from "#core/restore/full/contract.ts";
 import { Link } from "../controls/link.tsx";
-import { useTimes } from "../text/time.tsx";
+import { useTimeFormatters } from "../text/time.tsx";
 import { AlternativeItem, AlternativeList } from "./alternatives.tsx";
 import { formatRestorePoint } from "./restore-text.ts";
 
@@ -11,7 +11,7 @@ type Props = { choice: SnapshotChoice; buildSnapshotHref: (snapshotId: string) =
 
 /** The latest snapshot and the last complete one. Restoring either one loses data, so neither button stands out. */
 export function BothSnapshots({ choice: { latest, complete, reason }, buildSnapshotHref }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const renderOption = (name: string, { id, takenAt, countsText }: OfferedSnapshot, loses: string) => (
     <AlternativeItem
       title={`The ${name} snapshot (${formatRestorePoint(takenAt, times)})`}

@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { IdentityView } from "#core/restore/full/contract.ts";
 import { formatKeyName } from "../values/key-name.tsx";
 
@@ -12,7 +12,9 @@ export function ConsulMigrationNotes({ done, className }: Props) {
       {done.map(({ text, count, example }) => (
         <li key={text} className="fs12">
           {text}{" "}
-          <span className="t3">{count === 1 ? formatKeyName(example) : pluralize(count, "record")}</span>
+          <span className="t3">
+            {count === 1 ? formatKeyName(example) : formatCountWithNoun(count, "record")}
+          </span>
         </li>
       ))}
     </ul>

@@ -2,7 +2,7 @@
 
 import { useState } from "react";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "../dialogs/action-dialog.tsx";
 import { ReasonField, validateReason } from "./reason-field.tsx";
 
@@ -18,7 +18,7 @@ type Props = {
 /** Asks the approver for the reason, which the requester reads. */
 export function DeclineDialog({ name, requester, onDecline, ...common }: Props) {
   const [reason, setReason] = useState("");
-  const decline = useAction(onDecline, common.onClose);
+  const decline = useActionAndRefresh(onDecline, common.onClose);
   return (
     <ActionDialog
       {...common}

@@ -5,7 +5,7 @@ import type { Times } from "../text/times.ts";
 export const restoreStages = ["Snapshot and target", "Review impact", "Restore", "Check result"] as const;
 
 /** Which of the four stages a restore is in. */
-export function getRestoreStage(row: Pick<RestoreRow, "state" | "phase">): number {
+export function getRestoreStepNumber(row: Pick<RestoreRow, "state" | "phase">): number {
   if (row.state === "waiting") return 1;
   return row.state === "running" && row.phase !== "comparing" ? 2 : 3;
 }

@@ -1,7 +1,7 @@
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { RetentionEffect } from "#core/backup/retention/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 
 type Props = {
   effect: RetentionEffect;
@@ -28,11 +28,11 @@ export function RetentionEffectNote({
         tone={expiring === 0 ? "good" : "idle"}
         title={isChanged ? "Saving won't delete anything." : "Nothing is due for deletion."}
       >
-        {`${pluralize(kept, ...words)} will be kept${soon}.`}
+        {`${formatCountWithNoun(kept, ...words)} will be kept${soon}.`}
       </Note>
     );
   }
-  const deletedText = `${pluralize(deleted, ...words)}, ${formatBytes(freedBytes)}`;
+  const deletedText = `${formatCountWithNoun(deleted, ...words)}, ${formatBytes(freedBytes)}`;
   return (
     <Note
       tone="warn"

@@ -13,7 +13,7 @@ type Props = {
 
 /** The counts of retention rules, for snapshots or for copies in a destination. */
 export function RuleFields({ value, onChange, ageHint }: Props) {
-  const set = (name: keyof RuleCounts) => (count: number) => onChange({ [name]: count });
+  const createCountSetter = (name: keyof RuleCounts) => (count: number) => onChange({ [name]: count });
   return (
     <>
       <div className={css.rules}>
@@ -24,7 +24,7 @@ export function RuleFields({ value, onChange, ageHint }: Props) {
             value={value[rule]}
             min={0}
             max={ruleMax}
-            onChange={set(rule)}
+            onChange={createCountSetter(rule)}
           />
         ))}
       </div>
@@ -35,7 +35,7 @@ export function RuleFields({ value, onChange, ageHint }: Props) {
         min={0}
         max={leastDaysMax}
         suffix=" d"
-        onChange={set("leastDays")}
+        onChange={createCountSetter("leastDays")}
       />
     </>
   );

@@ -1,5 +1,5 @@
 import { Button } from "@mantine/core";
-import { isGoneError } from "#app/_client/requests/api.ts";
+import { isNotFoundError } from "#app/_client/requests/api.ts";
 import { Link } from "../controls/link.tsx";
 import { ErrorPanel } from "./error-panel.tsx";
 
@@ -20,16 +20,16 @@ type Props = {
 export function LoadError({ what, id, error, onRetry, list, gone, goesOn }: Props) {
   return (
     <ErrorPanel
-      title={isGoneError(error) ? `No ${what} with ID ${id}` : `Could not load the ${what}`}
+      title={isNotFoundError(error) ? `No ${what} with ID ${id}` : `Could not load the ${what}`}
       error={error}
-      {...(isGoneError(error) ? {} : { onRetry })}
+      {...(isNotFoundError(error) ? {} : { onRetry })}
       actions={
         <Button size="xs" component={Link} href={list.href}>
           {list.words}
         </Button>
       }
     >
-      {isGoneError(error) ? gone : goesOn}
+      {isNotFoundError(error) ? gone : goesOn}
     </ErrorPanel>
   );
 }

@@ -1,7 +1,7 @@
 "use client";
 import { type KeyboardEvent, type MouseEvent, useState } from "react";
 import { handleSliderKey } from "../controls/slider-step.ts";
-import { useTimes } from "../text/time.tsx";
+import { useTimeFormatters } from "../text/time.tsx";
 import css from "./outcome-strip.module.css";
 
 /** `none`: nothing happened and nothing was scheduled. */
@@ -30,12 +30,12 @@ type Props = {
  */
 export function OutcomeStrip({ cells, label, columns }: Props) {
   const [activeIndex, setShown] = useState<number | null>(null);
-  const { short } = useTimes();
+  const { short } = useTimeFormatters();
   const last = cells.length - 1;
   const at = Math.min(activeIndex ?? last, last);
   const cell = cells[at];
   if (cell === undefined) return null;
-  function move(event: KeyboardEvent): void {
+  function moveTipByKey(event: KeyboardEvent): void {
     if (event.key === "Escape") setShown(null);
     const next = handleSliderKey(event, at, last);
     if (next !== null) setShown(next);
@@ -62,7 +62,7 @@ export function OutcomeStrip({ cells, label, columns }: Props) {
         onMouseLeave={() => setShown(null)}
         onFocus={() => setShown(at)}
         onBlur={() => setShown(null)}
-        onKeyDown={move}
+        onKeyDown={moveTipByKey}
       >
         {cells.map(({ key, outcome }, index) => (
           <i key={key} data-outcome={outcome} data-shown={index === activeIndex || undefined}>

@@ -19,7 +19,7 @@ import {
   IconUsers,
 } from "@tabler/icons-react";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { isMissing } from "#core/backup/snapshots/names.ts";
+import { isArchiveMissing } from "#core/backup/snapshots/names.ts";
 
 /** Colour means state. `run` is work in progress. */
 export type UiTone = "good" | "warn" | "late" | "bad" | "idle" | "run";
@@ -68,7 +68,7 @@ export type StateName = keyof typeof states;
 
 /** The state to show for a snapshot. The API calls a missing archive `corrupt`, too. */
 export function toSnapshotStateName(row: Pick<SnapshotRow, "state" | "failureCode">): StateName {
-  return isMissing(row) ? "archiveMissing" : row.state;
+  return isArchiveMissing(row) ? "archiveMissing" : row.state;
 }
 
 export function getStateSpec(state: StateName): StateSpec {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { filterRows, readSort, sortRows, toNextSortParam } from "./arrange.ts";
+import { filterRows, parseSortParam, sortRows, toNextSortParam } from "./arrange.ts";
 import type { TableColumn } from "./column.ts";
 
 type Row = { name: string; keys: number | null };
@@ -24,12 +24,12 @@ test.each([
   ["note", "dc10 Zürich dc2 ams"],
   ["-", "dc10 Zürich dc2 ams"],
 ])("sort=%s gives %s: equal rows keep their order, and unknown values come last", (text, expected) => {
-  expect(joinNames(sortRows(rows, readSort(columns, text)))).toBe(expected);
+  expect(joinNames(sortRows(rows, parseSortParam(columns, text)))).toBe(expected);
 });
 
 test("a heading sorts in its default direction first, and then reverses the order", () => {
   const after = (text: string) =>
-    [name, keys].map((column) => toNextSortParam(column, readSort(columns, text)));
+    [name, keys].map((column) => toNextSortParam(column, parseSortParam(columns, text)));
   expect(after("")).toEqual(["name", "-kv-keys"]);
   expect(after("name")).toEqual(["-name", "-kv-keys"]);
   expect(after("-kv-keys")).toEqual(["name", "kv-keys"]);

@@ -4,7 +4,7 @@ import { getColumnId, type TableColumn, type TableSortDirection } from "./column
 export type Sort<Row> = { column: TableColumn<Row>; direction: TableSortDirection };
 
 /** Reads `name` or `-name`. An address can name a column that doesn't exist or doesn't sort. */
-export function readSort<Row>(
+export function parseSortParam<Row>(
   columns: readonly TableColumn<Row>[],
   text: string | undefined,
 ): Sort<Row> | null {

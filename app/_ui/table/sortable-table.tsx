@@ -5,7 +5,7 @@ import { fieldParam } from "#app/_client/url/url-params.ts";
 import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import filterBar from "../controls/filter-bar.module.css";
 import { formatNumber } from "../text/format.ts";
-import { filterRows, readSort, sortRows } from "./arrange.ts";
+import { filterRows, parseSortParam, sortRows } from "./arrange.ts";
 import type { TableColumn } from "./column.ts";
 import { DataTable, type TableProps } from "./data-table.tsx";
 import { withSortHeading } from "./sort-heading.tsx";
@@ -33,7 +33,7 @@ export function SortableTable<Row>({ defaultSort, filter, toolbar, name, ...tabl
   const [sortText, setSort] = useTableParam(name, "sort");
   const [words, setWords] = useTableParam(name, "filter");
   const sort = useMemo(
-    () => readSort(table.columns, sortText) ?? readSort(table.columns, defaultSort),
+    () => parseSortParam(table.columns, sortText) ?? parseSortParam(table.columns, defaultSort),
     [table.columns, sortText, defaultSort],
   );
   const sorted = useMemo(() => sortRows(table.rows, sort), [table.rows, sort]);

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import {
   formatAge,
   formatBytes,
   formatBytesChange,
-  formatChange,
   formatDigest,
   formatDuration,
   formatNumber,
   formatRpo,
+  formatSignedNumber,
   toMidSentenceCase,
   toWholePercent,
 } from "./format.ts";
@@ -22,11 +22,11 @@ describe("numbers", () => {
     expect(formatNumber(-42)).toBe("−42");
     expect(formatNumber(0)).toBe("0");
     expect(formatNumber(null)).toBe("—");
-    expect(formatChange(1_909)).toBe("+1,909");
-    expect(formatChange(-3)).toBe("−3");
-    expect(formatChange(0)).toBe("0");
-    expect(pluralize(1, "snapshot")).toBe("1 snapshot");
-    expect(pluralize(1204, "snapshot")).toBe("1,204 snapshots");
+    expect(formatSignedNumber(1_909)).toBe("+1,909");
+    expect(formatSignedNumber(-3)).toBe("−3");
+    expect(formatSignedNumber(0)).toBe("0");
+    expect(formatCountWithNoun(1, "snapshot")).toBe("1 snapshot");
+    expect(formatCountWithNoun(1204, "snapshot")).toBe("1,204 snapshots");
   });
   it("turn into whole percent, rounded down and inside 0 to 100", () => {
     expect(toWholePercent(141, 212)).toBe(66);

@@ -1,5 +1,5 @@
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
-import { formatInUnits, formatRpo, unknownText } from "#core/kernel/text/time-text.ts";
+import { formatDurationInUnits, formatRpo, unknownText } from "#core/kernel/text/time-text.ts";
 
 export { formatRpo, unknownText };
 
@@ -15,7 +15,7 @@ export function formatNumber(value: number | null | undefined): string {
 }
 
 /** `+1,909` or `−12`; `0` stays bare. */
-export function formatChange(value: number | null | undefined): string {
+export function formatSignedNumber(value: number | null | undefined): string {
   if (value === null || value === undefined) return unknownText;
   return value > 0 ? `+${formatNumber(value)}` : formatNumber(value);
 }
@@ -51,13 +51,13 @@ export function formatDuration(ms: number | null | undefined): string {
   if (ms < secondMs) return `${Math.round(ms)} ms`;
   const tenths = Math.floor(ms / 100) / 10;
   if (tenths < 10) return `${tenths} s`;
-  return formatInUnits(ms, 2);
+  return formatDurationInUnits(ms, 2);
 }
 
 /** An age, rounded down: `42 min`, `3 h`, `6 d`. With two units: `1 h 52 min`. */
 export function formatAge(ms: number | null | undefined, options: { units?: 1 | 2 } = {}): string {
   if (ms === null || ms === undefined) return unknownText;
-  return formatInUnits(Math.max(0, ms), options.units ?? 1);
+  return formatDurationInUnits(Math.max(0, ms), options.units ?? 1);
 }
 
 /** First and last four digits: `8c1f…e07a`. The copy button gives all. */

@@ -1,7 +1,7 @@
 import { renderToString } from "react-dom/server";
 import { expect, it } from "vitest";
 import { LocalTimes, WrittenAtContext } from "./local-times.tsx";
-import { markUtcInPhrase } from "./server-times.ts";
+import { appendUtcToPhraseTimes } from "./server-times.ts";
 import { TimeProvider } from "./time.tsx";
 
 const nowMs = Date.parse("2026-10-27T23:59:00Z");
@@ -14,7 +14,7 @@ it.each(["starts at 14:00 UTC", "starts at 14:00", "14:00 UTC"])("the key %j kee
   const html = renderToString(
     <TimeProvider nowMs={nowMs} timeZone="America/New_York">
       <WrittenAtContext value={nowMs}>
-        <LocalTimes text={markUtcInPhrase(phrase)} />
+        <LocalTimes text={appendUtcToPhraseTimes(phrase)} />
       </WrittenAtContext>
     </TimeProvider>,
   );

@@ -15,16 +15,16 @@ const markedTime = new RegExp(
 const bareTime = new RegExp(`${lead}(?:${date})?${clock}(?=[.,]?(?:$| (?!UTC)))`, "g");
 
 /** Adds the zone where the server leaves it out. Not for what users wrote, whose zone is unknown. */
-export const markUtc = (text: string): string => text.replace(bareTime, "$& UTC");
+export const appendUtcToTimes = (text: string): string => text.replace(bareTime, "$& UTC");
 
-export const markUtcInPhrase = (phrase: Phrase): Phrase =>
-  phrase.map((part) => (part.isName ? part : { ...part, text: markUtc(part.text) }));
+export const appendUtcToPhraseTimes = (phrase: Phrase): Phrase =>
+  phrase.map((part) => (part.isName ? part : { ...part, text: appendUtcToTimes(part.text) }));
 
 /**
  * Writes the UTC times of a text in the page's zone.
  * @param writtenAt completes times without a day or year. If it is null, those stay in UTC.
  */
-export function toLocalTimes(text: string, times: Times, writtenAt: number | null): string {
+export function localizeUtcTimesInText(text: string, times: Times, writtenAt: number | null): string {
   return text.replace(markedTime, (whole: string, ...parts: (string | undefined)[]) => {
     const [isoDay, weekday, day, month, year, time = ""] = parts;
     const dayKey = isoDay ?? (writtenAt === null ? "" : toDayKey(day, month, year, writtenAt));

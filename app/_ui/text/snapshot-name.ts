@@ -1,6 +1,6 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { isTakenForLoss, lossCheckLabel, type SnapshotSource } from "#core/backup/snapshots/names.ts";
+import { isTakenByLossCheck, lossCheckLabel, type SnapshotSource } from "#core/backup/snapshots/names.ts";
 import type { Times } from "./times.ts";
 
 type Origin = Pick<SnapshotRow, "clusterName" | "datacenter"> & { clusterId?: string | null };
@@ -34,5 +34,5 @@ export const snapshotSourceLabels: Record<SnapshotSource, string> = {
 
 export function describeSnapshotSource(row: Pick<SnapshotRow, "source" | "byName" | "isFoundCopy">): string {
   if (row.isFoundCopy) return "Found copy";
-  return isTakenForLoss(row) ? lossCheckLabel : snapshotSourceLabels[row.source];
+  return isTakenByLossCheck(row) ? lossCheckLabel : snapshotSourceLabels[row.source];
 }

@@ -2,7 +2,7 @@
 
 import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 import { Link } from "../controls/link.tsx";
-import { useTimes } from "./time.tsx";
+import { useTimeFormatters } from "./time.tsx";
 import type { Times } from "./times.ts";
 
 type Noted = { note: string; noteRestoredTo?: string | undefined };
@@ -16,7 +16,7 @@ export function formatSnapshotNote({ note, noteRestoredTo }: Noted, times: Times
 
 /** The same, with a link to the restore. */
 export function SnapshotNote({ row }: { row: Noted }) {
-  const text = formatSnapshotNote(row, useTimes());
+  const text = formatSnapshotNote(row, useTimeFormatters());
   const restore = parseRestoreNote(row.note);
   if (restore === null) return text;
   return (

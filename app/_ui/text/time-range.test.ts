@@ -5,13 +5,13 @@ import {
   listRecentCalendarSpans,
   parseUrlTimeRange,
 } from "./time-range.ts";
-import { createTimes } from "./times.ts";
+import { createTimeFormatters } from "./times.ts";
 import { parseTypedRange, toRangeTexts } from "./typed-range.ts";
 
-const berlin = createTimes("Europe/Berlin", Date.parse("2026-10-29T12:00:00Z"));
+const berlin = createTimeFormatters("Europe/Berlin", Date.parse("2026-10-29T12:00:00Z"));
 
 it("the current and previous month and quarter are offered as date ranges, also in January", () => {
-  expect(listRecentCalendarSpans(createTimes("UTC", Date.parse("2027-01-15T12:00:00Z")))).toEqual([
+  expect(listRecentCalendarSpans(createTimeFormatters("UTC", Date.parse("2027-01-15T12:00:00Z")))).toEqual([
     { value: "2027-01-01..2027-01-31", label: "January 2027" },
     { value: "2026-12-01..2026-12-31", label: "December 2026" },
     { value: "2027-01-01..2027-03-31", label: "Q1 2027" },

@@ -21,11 +21,11 @@ export function parseUrlTimeRange(text: string): TimeRange | null {
 }
 
 export function formatUrlTimeRange({ fromMs, toMs }: TimeRange): string {
-  const write = (ms: number | null, backMs: number): string => {
+  const formatRangeBoundary = (ms: number | null, backMs: number): string => {
     if (ms === null) return "";
     return ms % dayMs === 0 ? toIsoString(ms - backMs).slice(0, 10) : toIsoString(ms).replace(".000", "");
   };
-  return `${write(fromMs, 0)}..${write(toMs, dayMs)}`;
+  return `${formatRangeBoundary(fromMs, 0)}..${formatRangeBoundary(toMs, dayMs)}`;
 }
 
 const toIsoString = (ms: number): string => new Date(ms).toISOString();

@@ -4,7 +4,7 @@ import { syncWithServerTime, toServerMs } from "#app/_client/requests/server-clo
 import type { TimeInput } from "#core/kernel/text/time-text.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { formatAge, formatDuration } from "./format.ts";
-import { computeAgeMs, createTimes, type Times } from "./times.ts";
+import { computeAgeMs, createTimeFormatters, type Times } from "./times.ts";
 import { useZoneChoice } from "./zone-choice.ts";
 
 // One timer for the whole page, so that all times change together. It stops if no component needs it.
@@ -12,7 +12,7 @@ let current = 0;
 let timer: ReturnType<typeof setInterval> | undefined;
 const listeners = new Set<() => void>();
 
-function subscribe(listener: () => void): () => void {
+function subscribeToClockTicks(listener: () => void): () => void {
   listeners.add(listener);
   timer ??= setInterval(() => {
     current = toServerMs(Date.now());
@@ -28,7 +28,7 @@ function subscribe(listener: () => void): () => void {
 }
 
 const ServerNow = createContext(0);
-const PageTimes = createContext(createTimes("UTC", 0));
+const PageTimes = createContext(createTimeFormatters("UTC", 0));
 
 type ProviderProps = { nowMs: number; timeZone: string; children: ReactNode };
 
@@ -48,18 +48,18 @@ export function TimeProvider({ nowMs, timeZone, children }: ProviderProps) {
 
 function InZone({ timeZone, children }: Omit<ProviderProps, "nowMs">) {
   const now = useNow(minuteMs);
-  const times = useMemo(() => createTimes(timeZone, now), [timeZone, now]);
+  const times = useMemo(() => createTimeFormatters(timeZone, now), [timeZone, now]);
   return <PageTimes value={times}>{children}</PageTimes>;
 }
 
 /** Writes times in the page's zone. Its `now` is the current minute. */
-export const useTimes = (): Times => useContext(PageTimes);
+export const useTimeFormatters = (): Times => useContext(PageTimes);
 
 /** A text that depends on the current time. The component renders again only if the text changes. */
-export function useTicking(toText: (now: number) => string): string {
+export function useTextUpdatedEverySecond(toText: (now: number) => string): string {
   const serverNow = useContext(ServerNow);
   return useSyncExternalStore(
-    subscribe,
+    subscribeToClockTicks,
     () => toText(current === 0 ? serverNow || Date.now() : current),
     () => toText(serverNow),
   );
@@ -67,7 +67,7 @@ export function useTicking(toText: (now: number) => string): string {
 
 /** The server's current time in ms, updated every `stepMs` (at least a second). */
 export function useNow(stepMs = 1_000): number {
-  return Number(useTicking((now) => String(Math.floor(now / stepMs) * stepMs)));
+  return Number(useTextUpdatedEverySecond((now) => String(Math.floor(now / stepMs) * stepMs)));
 }
 
 function toIsoString(at: TimeInput): string | undefined {
@@ -78,8 +78,8 @@ type AgoProps = { at: TimeInput; units?: 1 | 2; suffix?: string; className?: str
 
 /** The current age: `42 min`. Use `suffix=" ago"` unless the time itself is beside it. */
 export function Ago({ at, units = 1, suffix = "", className }: AgoProps) {
-  const text = useTicking((now) => formatAge(computeAgeMs(at, now), { units }));
-  const times = useTimes();
+  const text = useTextUpdatedEverySecond((now) => formatAge(computeAgeMs(at, now), { units }));
+  const times = useTimeFormatters();
   return (
     <time dateTime={toIsoString(at)} title={times.title(at)} className={className}>
       {text}
@@ -90,14 +90,14 @@ export function Ago({ at, units = 1, suffix = "", className }: AgoProps) {
 
 /** The remaining time: `in 18 min`. */
 export function Until({ at }: { at: string }) {
-  return useTicking(
+  return useTextUpdatedEverySecond(
     (now) => `in ${formatDuration(Math.max(60_000, Math.round((Date.parse(at) - now) / 60_000) * 60_000))}`,
   );
 }
 
 type TimeProps = {
   at: TimeInput;
-  /** See `createTimes`. A screen uses either `exact` or `short`. */
+  /** See `createTimeFormatters`. A screen uses either `exact` or `short`. */
   as?: "exact" | "short" | "time" | "minute" | "day" | "title";
   className?: string;
 };
@@ -111,7 +111,7 @@ export function Time({ at, as = "exact", className }: TimeProps) {
       title={dateTime?.replace("T", " ").replace(/\..*/, " UTC")}
       className={className}
     >
-      {useTimes()[as](at)}
+      {useTimeFormatters()[as](at)}
     </time>
   );
 }

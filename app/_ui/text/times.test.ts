@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { normalizeTimeZone } from "#core/kernel/time/time-zone.ts";
-import { createTimes } from "./times.ts";
+import { createTimeFormatters } from "./times.ts";
 
 const now = Date.parse("2026-10-27T23:30:00Z");
-const berlin = createTimes("Europe/Berlin", now);
+const berlin = createTimeFormatters("Europe/Berlin", now);
 
 it.each([
   ["UTC", "13:07 UTC"],
@@ -15,7 +15,7 @@ it.each([
   ["Etc/Unknown", "13:07 UTC"],
   ["", "13:07 UTC"],
 ])("in the zone %j, a time is %s", (zone, text) => {
-  expect(createTimes(normalizeTimeZone(zone), now).short("2026-10-27T13:07:00Z")).toBe(text);
+  expect(createTimeFormatters(normalizeTimeZone(zone), now).short("2026-10-27T13:07:00Z")).toBe(text);
 });
 
 it("a time has the offset of its own day, and a year only if that differs", () => {

@@ -14,9 +14,9 @@ import { createTimeZoneConverter, toUtcMoments } from "#core/kernel/time/time-zo
 export const shortWeekdayNames = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"] as const;
 
 /** Writes times in one zone. Dates have a year only if it isn't the current one. */
-export type Times = ReturnType<typeof createTimes>;
+export type Times = ReturnType<typeof createTimeFormatters>;
 
-export function createTimes(timeZone: string, now: number) {
+export function createTimeFormatters(timeZone: string, now: number) {
   const zone = createTimeZoneConverter(timeZone);
   const today = zone.toLocal(now);
   /** `local` is the zone's local time in ms as if it were UTC, so the UTC formatters can format it. */
@@ -30,7 +30,7 @@ export function createTimes(timeZone: string, now: number) {
   const day = createFormatter(
     (local) => `${shortWeekdayNames[new Date(local).getUTCDay()]} ${formatUtcDate(local, today)}`,
   );
-  const withoutZone = (write: (local: number) => string) =>
+  const createZoneIfAmbiguousFormatter = (write: (local: number) => string) =>
     createFormatter((local, at) =>
       toUtcMoments(zone, local).length > 1 ? `${write(local)} ${zoneName(at)}` : write(local),
     );
@@ -49,9 +49,9 @@ export function createTimes(timeZone: string, now: number) {
     /** `Thu 23 Jul 02:32:04 CEST` */
     title: createFormatter((local, at) => `${day(at)} ${formatUtcTime(local)} ${zoneName(at)}`),
     /** `02:32:04`, below a heading that names the zone. Only the hour that the clocks repeat names it, too. */
-    time: withoutZone(formatUtcTime),
+    time: createZoneIfAmbiguousFormatter(formatUtcTime),
     /** The same without seconds. */
-    minute: withoutZone(formatUtcMinute),
+    minute: createZoneIfAmbiguousFormatter(formatUtcMinute),
     /** `23 Jul` */
     date: createFormatter((local) => formatUtcDate(local, today)),
     /** `Thu 23 Jul` */

@@ -7,12 +7,12 @@ export type RangeTexts = { from: string; to: string };
 
 /** The texts that `parseTypedRange` reads as this range. */
 export function toRangeTexts(range: TimeRange | null, times: Times): RangeTexts {
-  const write = (ms: number | null | undefined, backMs: number): string => {
+  const formatRangeBoundary = (ms: number | null | undefined, backMs: number): string => {
     if (ms === null || ms === undefined) return "";
     if (isDayStart(ms, times)) return times.dayKey(ms - backMs);
     return `${times.dayKey(ms)} ${ms % minuteMs === 0 ? times.minute(ms) : times.time(ms)}`;
   };
-  return { from: write(range?.fromMs, 0), to: write(range?.toMs, 1) };
+  return { from: formatRangeBoundary(range?.fromMs, 0), to: formatRangeBoundary(range?.toMs, 1) };
 }
 
 /**

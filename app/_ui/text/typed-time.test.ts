@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { createTimes } from "./times.ts";
+import { createTimeFormatters } from "./times.ts";
 import { parseTypedTime } from "./typed-time.ts";
 
 // It is already Thursday in Berlin.
-const berlin = createTimes("Europe/Berlin", Date.parse("2026-10-28T23:30:00Z"));
+const berlin = createTimeFormatters("Europe/Berlin", Date.parse("2026-10-28T23:30:00Z"));
 
 it.each([
   ["Tuesday 14:00", "2026-10-27T13:00Z"],
@@ -56,6 +56,6 @@ it.each([
 });
 
 it("a day without a midnight starts when the clocks jump", () => {
-  const day = parseTypedTime("2026-09-06", createTimes("America/Santiago", 0), "past");
+  const day = parseTypedTime("2026-09-06", createTimeFormatters("America/Santiago", 0), "past");
   expect(day).toMatchObject({ atMs: Date.parse("2026-09-06T04:00Z") });
 });

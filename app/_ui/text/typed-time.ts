@@ -60,11 +60,12 @@ export function parseTypedTime(
           ["", times.zoneName(at).toLowerCase()].includes(zoneText),
         );
   // A time that daylight saving skips has no UTC time, so it is compared in local time.
-  const isAfter = (ms: number, at: number | undefined) => (at === undefined ? local > toLocal(ms) : at > ms);
+  const isTypedTimeAfter = (ms: number, at: number | undefined) =>
+    at === undefined ? local > toLocal(ms) : at > ms;
   let meant = local;
   if (startMs !== null) {
-    if (!isAfter(startMs, toUtcTimes(local).at(-1))) meant += repeatMs;
-  } else if (direction === "past" && isAfter(times.now + minuteMs - 1, toUtcTimes(local)[0]))
+    if (!isTypedTimeAfter(startMs, toUtcTimes(local).at(-1))) meant += repeatMs;
+  } else if (direction === "past" && isTypedTimeAfter(times.now + minuteMs - 1, toUtcTimes(local)[0]))
     meant -= repeatMs;
   const [atMs, againMs = null] = toUtcTimes(meant).filter((at) => startMs === null || at > startMs);
   if (atMs !== undefined) return { kind: "time", atMs, againMs };

@@ -1,15 +1,15 @@
 "use client";
-import { type TimetableQueryInput, useTimetable } from "#app/_client/shared-data/use-timetable.ts";
+import { type TimetableQueryInput, useSchedulePreview } from "#app/_client/shared-data/use-timetable.ts";
 import { formatUtcMinute } from "#core/kernel/text/time-text.ts";
-import { Time, Until, useTimes } from "../text/time.tsx";
+import { Time, Until, useTimeFormatters } from "../text/time.tsx";
 import css from "./timetable.module.css";
 
 const shownRuns = 3;
 
 /** The next times of a schedule, saved or not, in the page's time zone and in its own. */
 export function NextTimes({ table }: { table: TimetableQueryInput }) {
-  const data = useTimetable(table);
-  const times = useTimes();
+  const data = useSchedulePreview(table);
+  const times = useTimeFormatters();
   const next = data?.next.slice(0, shownRuns) ?? [];
   if (next.length === 0) {
     return (

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import {
+  describeCronDays,
   describeCronRepeat,
-  describeDays,
   detectCronRepeat,
   type Repeat,
+  rebuildCronForRepeat,
   repeats,
-  withRepeat,
 } from "./repeats.ts";
 
 it.each([
@@ -22,11 +22,11 @@ it.each([
 
 it("each preset is recognized from its cron expression, and choosing it keeps the time where it can", () => {
   for (const repeat of Object.keys(repeats) as Repeat[]) {
-    expect(detectCronRepeat(withRepeat("32 5 * * 1", repeat))).toBe(repeat);
-    expect(detectCronRepeat(withRepeat("no cron", repeat))).toBe(repeat);
+    expect(detectCronRepeat(rebuildCronForRepeat("32 5 * * 1", repeat))).toBe(repeat);
+    expect(detectCronRepeat(rebuildCronForRepeat("no cron", repeat))).toBe(repeat);
   }
-  expect(withRepeat(withRepeat("32 5 * * 1", "hourly"), "daily")).toBe("32 4 * * *");
-  expect(withRepeat("32 5 * * 1", "daily")).toBe("32 5 * * *");
+  expect(rebuildCronForRepeat(rebuildCronForRepeat("32 5 * * 1", "hourly"), "daily")).toBe("32 4 * * *");
+  expect(rebuildCronForRepeat("32 5 * * 1", "daily")).toBe("32 5 * * *");
 });
 
 it("presets have their own description, and other cron expressions use the server's", () => {
@@ -52,10 +52,14 @@ it.each([
 });
 
 it("a schedule's days are one word", () => {
-  expect(["32 4 * * *", "0 16 * * 7", "0 4 1 * *"].map(describeDays)).toEqual(["Daily", "Sundays", "Custom"]);
+  expect(["32 4 * * *", "0 16 * * 7", "0 4 1 * *"].map(describeCronDays)).toEqual([
+    "Daily",
+    "Sundays",
+    "Custom",
+  ]);
 });
 
 it("a new time keeps the day, and a new day keeps the time", () => {
-  expect(withRepeat("32 5 * * 7", "weekly", { hour: 0, minute: 5 })).toBe("5 0 * * 0");
-  expect(withRepeat("32 5 * * 1", "weekly", { weekday: 3 })).toBe("32 5 * * 3");
+  expect(rebuildCronForRepeat("32 5 * * 7", "weekly", { hour: 0, minute: 5 })).toBe("5 0 * * 0");
+  expect(rebuildCronForRepeat("32 5 * * 1", "weekly", { weekday: 3 })).toBe("32 5 * * 3");
 });

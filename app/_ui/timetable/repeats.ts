@@ -38,8 +38,11 @@ export function parseCronTime(cron: string): RepeatTime {
   };
 }
 
-export const withRepeat = (cron: string, repeat: Repeat, change: Partial<RepeatTime> = {}): string =>
-  repeats[repeat].toCron({ ...parseCronTime(cron), ...change });
+export const rebuildCronForRepeat = (
+  cron: string,
+  repeat: Repeat,
+  change: Partial<RepeatTime> = {},
+): string => repeats[repeat].toCron({ ...parseCronTime(cron), ...change });
 
 function parseCronNumber(text: string | undefined, max: number, otherwise: number): number {
   const value = /^\d{1,2}$/.test(text ?? "") ? Number(text) : otherwise;
@@ -96,7 +99,7 @@ export function describeScheduleWithZone(schedule: {
 }
 
 /** Only the days of a schedule: `Daily`, `Mondays`. */
-export function describeDays(cron: string): string {
+export function describeCronDays(cron: string): string {
   const repeat = detectCronRepeat(cron);
   if (repeat === "weekly") return pluralWeekdayNames[parseCronTime(cron).weekday] ?? repeats.weekly.label;
   return repeat === "daily" ? repeats.daily.label : "Custom";

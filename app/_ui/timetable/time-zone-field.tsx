@@ -1,7 +1,7 @@
 "use client";
 import { TextInput } from "@mantine/core";
 import { useId, useSyncExternalStore } from "react";
-import { useTimetable } from "#app/_client/shared-data/use-timetable.ts";
+import { useSchedulePreview } from "#app/_client/shared-data/use-timetable.ts";
 
 type Props = {
   value: string;
@@ -11,7 +11,7 @@ type Props = {
 
 /** Selects the time zone of schedules or retention rules, and lets the server check it. */
 export function TimeZoneField({ value, onChange, description }: Props) {
-  const problem = useTimetable({ cron: "@daily", timeZone: value })?.problem;
+  const problem = useSchedulePreview({ cron: "@daily", timeZone: value })?.problem;
   const zones = useId();
   return (
     <>

@@ -1,9 +1,9 @@
 "use client";
 import { SegmentedControl, TextInput } from "@mantine/core";
 import { useState } from "react";
-import { type TimetableQueryInput, useTimetable } from "#app/_client/shared-data/use-timetable.ts";
+import { type TimetableQueryInput, useSchedulePreview } from "#app/_client/shared-data/use-timetable.ts";
 import { RepeatTimeFields } from "./repeat-time-fields.tsx";
-import { detectCronRepeat, parseCronTime, type Repeat, repeats, withRepeat } from "./repeats.ts";
+import { detectCronRepeat, parseCronTime, type Repeat, rebuildCronForRepeat, repeats } from "./repeats.ts";
 import css from "./timetable.module.css";
 
 type Props = {
@@ -15,11 +15,11 @@ type Props = {
 
 /** Selects a common schedule with its time, or a cron expression. */
 export function TimetableFields({ value, onChange, choices }: Props) {
-  const data = useTimetable(value);
+  const data = useSchedulePreview(value);
   // An expression can look like a common schedule while it is being typed.
   const [isCustom, setCustom] = useState(false);
   const repeat = isCustom ? undefined : choices.find((choice) => choice === detectCronRepeat(value.cron));
-  const set = (cron: string, custom: boolean) => {
+  const setCronAndCustomMode = (cron: string, custom: boolean) => {
     setCustom(custom);
     onChange({ ...value, cron });
   };
@@ -29,7 +29,11 @@ export function TimetableFields({ value, onChange, choices }: Props) {
         aria-label="Repeat"
         className={css.repeat}
         value={repeat ?? "cron"}
-        onChange={(next) => (next === "cron" ? setCustom(true) : set(withRepeat(value.cron, next), false))}
+        onChange={(next) =>
+          next === "cron"
+            ? setCustom(true)
+            : setCronAndCustomMode(rebuildCronForRepeat(value.cron, next), false)
+        }
         data={[
           ...choices.map((choice) => ({ value: choice, label: repeats[choice].label })),
           { value: "cron", label: "Custom" },
@@ -45,13 +49,13 @@ export function TimetableFields({ value, onChange, choices }: Props) {
           spellCheck={false}
           maxLength={100}
           styles={{ input: { fontFamily: "var(--font-mono)" } }}
-          onChange={(event) => set(event.currentTarget.value, true)}
+          onChange={(event) => setCronAndCustomMode(event.currentTarget.value, true)}
         />
       ) : (
         <RepeatTimeFields
           repeat={repeat}
           value={parseCronTime(value.cron)}
-          onChange={(change) => set(withRepeat(value.cron, repeat, change), false)}
+          onChange={(change) => setCronAndCustomMode(rebuildCronForRepeat(value.cron, repeat, change), false)}
         />
       )}
     </div>

@@ -1,7 +1,7 @@
 import { diffTexts } from "#core/engine/archive/contract.ts";
 import { formatBytes, formatNumber } from "../text/format.ts";
 import { chooseValueForm, maskMark, maskPattern, type ReadableValue, toDisplayText } from "./display-text.ts";
-import { describeLineEnds, dropCarriageReturns, findLineEnds, type LineEnds } from "./line-ends.ts";
+import { describeLineEnds, detectLineEndStyle, dropCarriageReturns, type LineEnds } from "./line-ends.ts";
 import type { TextDiffLine } from "./text-diff-rows.ts";
 import { type DisplayedKeyValue, isSameValue, type ValuePair } from "./value-pair.ts";
 import { fromBase64, indentJson } from "./value-view-text.ts";
@@ -17,7 +17,7 @@ const createNotesOnlyResult = (...notes: string[]): Comparison => ({ notes, line
 
 /** How two values of a key differ. */
 export function compareValues({ before, after }: ValuePair): Comparison {
-  const lineEnds = describeLineEnds(readLineEnds(before), readLineEnds(after));
+  const lineEnds = describeLineEnds(detectValueLineEndStyle(before), detectValueLineEndStyle(after));
   const lineEndNotes = lineEnds === null ? [] : [lineEnds];
   if (before === null || after === null) return createNotesOnlyResult(...lineEndNotes);
   const { notes, lines } = compareContents(before, after);
@@ -27,10 +27,10 @@ export function compareValues({ before, after }: ValuePair): Comparison {
   return { notes: [...notes, ...lineEndNotes, ...flagNotes], lines };
 }
 
-function readLineEnds(side: DisplayedKeyValue | null): LineEnds {
+function detectValueLineEndStyle(side: DisplayedKeyValue | null): LineEnds {
   if (side === null || side.value.state === "closed" || chooseValueForm(side.value) === "binary")
     return "none";
-  return findLineEnds(toDisplayText(side.value));
+  return detectLineEndStyle(toDisplayText(side.value));
 }
 
 function compareContents(before: DisplayedKeyValue, after: DisplayedKeyValue): Comparison {
@@ -54,7 +54,7 @@ function compareContents(before: DisplayedKeyValue, after: DisplayedKeyValue): C
 function toComparableTexts(before: ReadableValue, after: ReadableValue): [string, string] {
   const a = toDisplayText(before);
   const b = toDisplayText(after);
-  if (findLineEnds(a) === "mixed" || findLineEnds(b) === "mixed") return [a, b];
+  if (detectLineEndStyle(a) === "mixed" || detectLineEndStyle(b) === "mixed") return [a, b];
   return [dropCarriageReturns(a), dropCarriageReturns(b)];
 }
 
@@ -69,7 +69,7 @@ function compareTexts(before: ReadableValue, after: ReadableValue): Comparison {
     if (lines !== null) return { notes: ["The JSON is indented to show the changes."], lines };
   }
   const lines = diffLines(a, b);
-  if (lines !== null) return { notes, lines: spacing === null ? lines : lines.map(showSpaces) };
+  if (lines !== null) return { notes, lines: spacing === null ? lines : lines.map(showSpacesIfChanged) };
   const line = formatNumber(findFirstDifference(a.split("\n"), b.split("\n")) + 1);
   return createNotesOnlyResult(
     ...notes,
@@ -87,7 +87,9 @@ function diffLines(before: string, after: string): TextDiffLine[] | null {
       kind: line.kind,
       beforeLine: line.before,
       afterLine: line.after,
-      parts: markWholeMasks(line.parts.map(({ text, changed }) => ({ text, marked: changed }))),
+      parts: extendHighlightsOverRedactions(
+        line.parts.map(({ text, changed }) => ({ text, marked: changed })),
+      ),
       lacksLineEnd: line.open && doEndsDiffer,
     }));
 }
@@ -107,7 +109,10 @@ const sameJsonNote = "Only the formatting or the order of fields differs.";
 const isSameJson = (a: string, b: string): boolean =>
   diffTexts(a, b, { pretty: true, charactersMax: 0 }).kind === "lines";
 
-const showSpaces = (line: TextDiffLine): TextDiffLine => ({ ...line, showsSpaces: line.kind !== "same" });
+const showSpacesIfChanged = (line: TextDiffLine): TextDiffLine => ({
+  ...line,
+  showsSpaces: line.kind !== "same",
+});
 
 function findFirstDifference<Item>(a: ArrayLike<Item>, b: ArrayLike<Item>): number {
   let at = 0;
@@ -118,7 +123,7 @@ function findFirstDifference<Item>(a: ArrayLike<Item>, b: ArrayLike<Item>): numb
 type Parts = TextDiffLine["parts"];
 
 /** A comparison of words can end a changed part inside a mask. This marks each such mask as a whole. */
-function markWholeMasks(parts: Parts): Parts {
+function extendHighlightsOverRedactions(parts: Parts): Parts {
   if (!parts.some(({ text }) => text.includes(maskMark))) return parts;
   const line = parts.map(({ text }) => text).join("");
   const isMarked = parts.flatMap(({ text, marked }) => Array<boolean>(text.length).fill(marked));

@@ -19,20 +19,21 @@ export function copySelectedLines(event: ClipboardEvent<HTMLElement>): void {
   const text = lines
     .filter((line) => line.dataset.line === column)
     .map(
-      (line, index) => (index === 0 || "continues" in line.dataset ? "" : "\n") + readSelected(line, range),
+      (line, index) =>
+        (index === 0 || "continues" in line.dataset ? "" : "\n") + readSelectedText(line, range),
     )
     .join("");
   event.clipboardData.setData("text/plain", text);
   event.preventDefault();
 }
 
-function readSelected(node: Node, range: Range): string {
+function readSelectedText(node: Node, range: Range): string {
   if (!range.intersectsNode(node)) return "";
   if (node instanceof Text) {
     const start = node === range.startContainer ? range.startOffset : 0;
     return node.data.slice(start, node === range.endContainer ? range.endOffset : undefined);
   }
-  const selectedText = [...node.childNodes].map((child) => readSelected(child, range)).join("");
+  const selectedText = [...node.childNodes].map((child) => readSelectedText(child, range)).join("");
   const original = node instanceof HTMLElement ? node.dataset.copy : undefined;
   if (original === undefined || selectedText === "") return selectedText;
   // A run of spaces has one symbol for each, and can be selected in part.

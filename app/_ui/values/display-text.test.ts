@@ -7,7 +7,7 @@ import {
   toCopiedText,
   toDisplayText,
   toHexCells,
-  toLines,
+  wrapIntoNumberedLines,
 } from "./display-text.ts";
 import { formatHexLine } from "./value-view-text.ts";
 
@@ -52,14 +52,14 @@ it("the text of any value stands for exactly its bytes", () => {
 });
 
 it("a text is cut into lines, and long lines into pieces with whole characters and masks", () => {
-  expect(toLines("ab\ncdefg\n", 3)).toEqual([
+  expect(wrapIntoNumberedLines("ab\ncdefg\n", 3)).toEqual([
     { text: "ab", number: 1 },
     { text: "cde", number: 2 },
     { text: "fg", number: null },
     { text: "", number: 3 },
   ]);
-  expect(toLines("ab🦊c", 3).map(({ text }) => text)).toEqual(["ab🦊", "c"]);
-  expect(toLines(toDisplayText(masked), 2).map(({ text }) => toCopiedText(text))).toEqual([
+  expect(wrapIntoNumberedLines("ab🦊c", 3).map(({ text }) => text)).toEqual(["ab🦊", "c"]);
+  expect(wrapIntoNumberedLines(toDisplayText(masked), 2).map(({ text }) => toCopiedText(text))).toEqual([
     "pw",
     "=••••••••",
     "",

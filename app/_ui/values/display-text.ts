@@ -31,7 +31,8 @@ function splitAtMasks(value: ReadableValue): { bytes: Uint8Array; fingerprint: s
 export function toDisplayText(value: ReadableValue): string {
   return splitAtMasks(value)
     .map(
-      ({ bytes, fingerprint }) => decodeBytes(bytes) + (fingerprint === null ? "" : maskMark + fingerprint),
+      ({ bytes, fingerprint }) =>
+        decodeUtf8KeepingInvalidBytes(bytes) + (fingerprint === null ? "" : maskMark + fingerprint),
     )
     .join("");
 }
@@ -40,7 +41,7 @@ export function toDisplayText(value: ReadableValue): string {
 const highBytes =
   /([\xc2-\xdf][\x80-\xbf]|(?:\xe0[\xa0-\xbf]|\xed[\x80-\x9f]|[\xe1-\xec\xee\xef][\x80-\xbf])[\x80-\xbf]|(?:\xf0[\x90-\xbf]|\xf4[\x80-\x8f]|[\xf1-\xf3][\x80-\xbf])[\x80-\xbf]{2})|[\x80-\xff]/g;
 
-function decodeBytes(bytes: Uint8Array): string {
+function decodeUtf8KeepingInvalidBytes(bytes: Uint8Array): string {
   const text = decodeUtf8Lossy(bytes);
   if (!text.includes("\ufffd")) return text;
   return Array.from(bytes, (byte) => String.fromCharCode(byte))
@@ -78,7 +79,10 @@ export function splitCharacters(text: string): string[] {
 }
 
 /** Splits text into lines, and long lines into parts: the layout of a megabyte in one line takes minutes. */
-export function toLines(text: string, charsMax: number): { text: string; number: number | null }[] {
+export function wrapIntoNumberedLines(
+  text: string,
+  charsMax: number,
+): { text: string; number: number | null }[] {
   const lines: { text: string; number: number | null }[] = [];
   const pieces = new RegExp(`(?:${maskPattern.source}|.){1,${charsMax}}`, "gsu");
   for (const [index, line] of text.split("\n").entries()) {

@@ -2,9 +2,9 @@
 import { IconArrowRight } from "@tabler/icons-react";
 import { Fragment, useMemo, useState } from "react";
 import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import classes from "./field-changes.module.css";
-import { toLeaves } from "./field-leaves.ts";
+import { flattenOneSidedFields } from "./field-leaves.ts";
 import { isShortFieldValue, RecordFieldText } from "./field-value.tsx";
 import { markInvisibleCharacters } from "./invisible-characters.ts";
 
@@ -17,7 +17,7 @@ type Props = {
 /** The different fields of a record, with automatic changes last. */
 export function FieldChanges({ fields, isRewritten = false }: Props) {
   const [isExpanded, setAll] = useState(false);
-  const leaves = useMemo(() => toLeaves(fields), [fields]);
+  const leaves = useMemo(() => flattenOneSidedFields(fields), [fields]);
   const significantFields = leaves.filter((field) => !field.churn);
   const churn = leaves.filter((field) => field.churn);
   const visibleFields =
@@ -43,7 +43,8 @@ export function FieldChanges({ fields, isRewritten = false }: Props) {
           aria-expanded={isExpanded}
           onClick={() => setAll(!isExpanded)}
         >
-          {isExpanded ? "Hide" : "Show"} {pluralize(churn.length, "field")} that Consul updates automatically
+          {isExpanded ? "Hide" : "Show"} {formatCountWithNoun(churn.length, "field")} that Consul updates
+          automatically
         </button>
       )}
     </>

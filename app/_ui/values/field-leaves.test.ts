@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
-import { toLeaves } from "./field-leaves.ts";
+import { flattenOneSidedFields } from "./field-leaves.ts";
 
 it("splits a record into its values and skips empty ones", () => {
   const service = {
@@ -12,7 +12,7 @@ it("splits a record into its values and skips empty ones", () => {
     Native: false,
     ModifyIndex: 7,
   };
-  expect(toLeaves([{ path: "Service", after: service, churn: false }])).toEqual([
+  expect(flattenOneSidedFields([{ path: "Service", after: service, churn: false }])).toEqual([
     { path: "Service.ID", after: "web-1", churn: false },
     { path: "Service.Port", after: 8_000, churn: false },
     { path: "Service.Tags", after: ["v2"], churn: false },
@@ -27,5 +27,5 @@ it("keeps secrets, bytes and changed fields whole", () => {
     { path: "Hash", before: { base64: "AAE=" }, churn: false },
     { path: "Rules", before: { a: 1 }, after: { a: 2 }, churn: false },
   ];
-  expect(toLeaves(fields)).toEqual(fields);
+  expect(flattenOneSidedFields(fields)).toEqual(fields);
 });

@@ -11,7 +11,7 @@ const indexNames = /(?:^|\.)(?:CreateIndex|ModifyIndex)$/;
  * Splits the fields of a record on only one side down to single values, because a whole service as one block of JSON is
  * unreadable. Leaves out empty, false and zero values, which Consul adds automatically, and indexes.
  */
-export function toLeaves(fields: readonly ComparedField[]): ComparedField[] {
+export function flattenOneSidedFields(fields: readonly ComparedField[]): ComparedField[] {
   const leaves: ComparedField[] = [];
   for (const field of fields) {
     if (field.before !== undefined && field.after !== undefined) leaves.push(field);
@@ -29,7 +29,7 @@ function addLeaves(
   side: "before" | "after",
   depth: number,
 ): void {
-  if (isEmpty(value)) return;
+  if (isEmptyOrZeroValue(value)) return;
   if (isMap(value) && depth < depthMax && leaves.length < leavesMax) {
     for (const [name, inner] of Object.entries(value))
       addLeaves(leaves, field, `${path}.${name}`, inner, side, depth + 1);
@@ -39,7 +39,7 @@ function addLeaves(
   leaves.push(side === "before" ? { ...leaf, before: value } : { ...leaf, after: value });
 }
 
-function isEmpty(value: Value): boolean {
+function isEmptyOrZeroValue(value: Value): boolean {
   if (value === null || value === "" || value === false || value === 0) return true;
   return typeof value === "object" && Object.keys(value).length === 0;
 }

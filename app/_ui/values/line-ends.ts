@@ -1,13 +1,13 @@
 export type LineEnds = "LF" | "CRLF" | "mixed" | "none";
 
-export function findLineEnds(text: string): LineEnds {
+export function detectLineEndStyle(text: string): LineEnds {
   if (!text.includes("\r\n")) return text.includes("\n") ? "LF" : "none";
   return /(?<!\r)\n/.test(text) ? "mixed" : "CRLF";
 }
 
 /** Drops the CR of each line end, unless the line ends are mixed. Then it shows which lines have one. */
 export function dropCarriageReturns(text: string): string {
-  return findLineEnds(text) === "CRLF" ? text.replaceAll("\r\n", "\n") : text;
+  return detectLineEndStyle(text) === "CRLF" ? text.replaceAll("\r\n", "\n") : text;
 }
 
 /** The note about the line ends of one text, or of two that are compared. LF needs none. */

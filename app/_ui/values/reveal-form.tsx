@@ -2,7 +2,7 @@
 import { Button, TextInput } from "@mantine/core";
 import { IconEye, IconEyeOff } from "@tabler/icons-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import { revealReasonCharsMax, revealReasonCharsMin } from "#core/inspect/contents/names.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { Tip } from "../popups/tip.tsx";
@@ -26,7 +26,7 @@ type Props = {
  * log.
  */
 export function RevealForm({ title, what, scopes, pending, error, onReveal }: Props) {
-  const verdict = useCanAll("secret.reveal", scopes);
+  const verdict = useCanInAllScopes("secret.reveal", scopes);
   const [reason, setReason] = useState("");
   const ready = reason.trim().length >= revealReasonCharsMin;
   return (

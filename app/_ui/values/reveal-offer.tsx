@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { IconEye } from "@tabler/icons-react";
 import type { ComponentProps, ReactNode } from "react";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { RevealForm } from "./reveal-form.tsx";
 import { countSecrets, findRedactionRule, type ValuePair } from "./value-pair.ts";
 import css from "./value-view.module.css";
@@ -52,7 +52,7 @@ function describeRedaction(values: ValuePair): ReactNode {
   }
   const secrets = countSecrets(values);
   if (secrets === 0) return null;
-  return `${pluralize(secrets, "secret")} ${secrets === 1 ? "is" : "are"} redacted. Snapkeep can miss others.`;
+  return `${formatCountWithNoun(secrets, "secret")} ${secrets === 1 ? "is" : "are"} redacted. Snapkeep can miss others.`;
 }
 
 /** The button that had the focus is gone. */

@@ -4,7 +4,7 @@ import { IconCopy, IconDownload } from "@tabler/icons-react";
 import { type ReactNode, useMemo } from "react";
 import type { RevealedValue } from "#core/inspect/contents/contract.ts";
 import { CopyButton } from "../controls/copy-button.tsx";
-import { saveFile } from "../controls/save-file.ts";
+import { downloadAsFile } from "../controls/save-file.ts";
 import { formatBytes } from "../text/format.ts";
 import { decodeUtf8Lossy, fromBase64, indentJson, toSafeFileName } from "./value-view-text.ts";
 
@@ -25,7 +25,7 @@ export function SaveButtons({ name, value, isIndented }: Props) {
       )}
       <IconButton
         label={value.isCut ? `Download the first ${formatBytes(bytes.length)}` : "Download value"}
-        onClick={() => saveFile(bytes, toSafeFileName(name))}
+        onClick={() => downloadAsFile(bytes, toSafeFileName(name))}
       >
         <IconDownload size={14} aria-hidden />
       </IconButton>

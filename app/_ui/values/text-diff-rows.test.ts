@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import {
   countHiddenLinesBefore,
   cutMiddle,
-  foldLines,
+  foldUnchangedLines,
   limitHunkLines,
   type TextDiffLine,
   toSideBySideRows,
@@ -72,8 +72,11 @@ describe("long texts", () => {
       createEqualLine(6, 5),
       added(6),
     ];
-    expect(foldLines({ lines }, 1)).toEqual([{ lines: lines.slice(1, 4) }, { lines: lines.slice(5) }]);
-    expect(foldLines({ lines }, 1, [{ first: 4, count: 1 }])).toEqual([{ lines: lines.slice(1) }]);
+    expect(foldUnchangedLines({ lines }, 1)).toEqual([
+      { lines: lines.slice(1, 4) },
+      { lines: lines.slice(5) },
+    ]);
+    expect(foldUnchangedLines({ lines }, 1, [{ first: 4, count: 1 }])).toEqual([{ lines: lines.slice(1) }]);
   });
 
   it("lose the middle of a line, and say how much", () => {

@@ -67,7 +67,7 @@ export function limitHunkLines(hunks: readonly TextDiffHunk[], linesMax: number)
 export type LineRange = { first: number; count: number };
 
 /** Leaves out the equal lines that are more than `contextLines` away from a change, unless the user has unfolded them. */
-export function foldLines(
+export function foldUnchangedLines(
   { lines }: TextDiffHunk,
   contextLines: number,
   unfolded: readonly LineRange[] = [],

@@ -1,13 +1,13 @@
 "use client";
 import { Fragment, useEffect, useRef, useState } from "react";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { copySelectedLines } from "./copy-selected-lines.ts";
 import { toCopiedText } from "./display-text.ts";
 import css from "./text-diff.module.css";
 import {
   countHiddenLinesBefore,
   cutMiddle,
-  foldLines,
+  foldUnchangedLines,
   type LineRange,
   limitHunkLines,
   type TextDiffHunk,
@@ -40,7 +40,9 @@ export function TextDiffViewer({ hunks, view, label, contextLines }: Props) {
   const [unfolded, setUnfolded] = useState<readonly LineRange[]>([]);
   const [limit, setLimit] = useState(linesMax);
   const folded =
-    contextLines === undefined ? hunks : hunks.flatMap((hunk) => foldLines(hunk, contextLines, unfolded));
+    contextLines === undefined
+      ? hunks
+      : hunks.flatMap((hunk) => foldUnchangedLines(hunk, contextLines, unfolded));
   const beyondLimit = folded.reduce((sum, hunk) => sum + hunk.lines.length, 0) - limit;
   const visibleHunks = limitHunkLines(folded, limit);
   useEffect(() => scrollToFirstChange(frame.current), []);
@@ -68,7 +70,7 @@ export function TextDiffViewer({ hunks, view, label, contextLines }: Props) {
         // biome-ignore lint/suspicious/noArrayIndexKey: hunks have no other name
         <div key={index} className={css.hunk}>
           <Gap
-            first={findLastNumber(visibleHunks[index - 1]) + 1}
+            first={getLastAfterLineNumber(visibleHunks[index - 1]) + 1}
             count={countHiddenLinesBefore(hunk, visibleHunks[index - 1])}
             onUnfold={onUnfold}
           />
@@ -78,12 +80,12 @@ export function TextDiffViewer({ hunks, view, label, contextLines }: Props) {
       {beyondLimit > 0 ? (
         <button type="button" className={css.all} onClick={() => showMore(linesMax)}>
           Show {beyondLimit > linesMax && `${linesMax} of `}
-          {pluralize(beyondLimit, "more line")}
+          {formatCountWithNoun(beyondLimit, "more line")}
         </button>
       ) : (
         <Gap
-          first={findLastNumber(folded.at(-1)) + 1}
-          count={findLastNumber(hunks.at(-1)) - findLastNumber(folded.at(-1))}
+          first={getLastAfterLineNumber(folded.at(-1)) + 1}
+          count={getLastAfterLineNumber(hunks.at(-1)) - getLastAfterLineNumber(folded.at(-1))}
           onUnfold={onUnfold}
         />
       )}
@@ -97,11 +99,11 @@ function scrollToFirstChange(frame: HTMLElement | null): void {
   if (frame && line) frame.scrollTop = line.offsetTop - frame.clientHeight / 2;
 }
 
-const findLastNumber = (hunk: TextDiffHunk | undefined): number => hunk?.lines.at(-1)?.afterLine ?? 0;
+const getLastAfterLineNumber = (hunk: TextDiffHunk | undefined): number => hunk?.lines.at(-1)?.afterLine ?? 0;
 
 function Gap({ first, count, onUnfold }: LineRange & { onUnfold: ((range: LineRange) => void) | null }) {
   if (count === 0) return null;
-  const words = pluralize(count, "unchanged line");
+  const words = formatCountWithNoun(count, "unchanged line");
   if (onUnfold === null) return <div className={css.gap}>{words}</div>;
   const step = Math.min(count, linesMax);
   // At the top of the text, the lines next to the first change come first.
@@ -110,7 +112,7 @@ function Gap({ first, count, onUnfold }: LineRange & { onUnfold: ((range: LineRa
     <button
       type="button"
       className={css.gap}
-      title={`Show ${pluralize(step, "line")}`}
+      title={`Show ${formatCountWithNoun(step, "line")}`}
       onClick={() => onUnfold(range)}
     >
       {words}
@@ -172,7 +174,7 @@ function Part({ text, showsSpaces }: { text: string; showsSpaces: boolean | unde
           data-copy={middle}
           onClick={() => setShownChars(shownChars + partCharsMax)}
         >
-          … {pluralize(hidden, "more character")} …
+          … {formatCountWithNoun(hidden, "more character")} …
         </button>
       )}
       <ValueText text={tail} showsSpaces={showsSpaces} />

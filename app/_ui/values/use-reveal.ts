@@ -9,7 +9,7 @@ type Shown<T> = { value: T; untilMs: number };
  * Shows a revealed value for a minute. It exists only in this component: not in the query cache, not in the mutation's
  * result, and not in a page that the browser keeps for the Back button.
  */
-export function useReveal<T>(reveal: (reason: string) => Promise<T>) {
+export function useTimedReveal<T>(reveal: (reason: string) => Promise<T>) {
   const [revealed, setShown] = useState<Shown<T> | null>(null);
   const [secondsLeft, setSecondsLeft] = useState<number>(revealSeconds);
   const mutation = useMutation({

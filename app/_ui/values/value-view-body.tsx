@@ -7,7 +7,7 @@ import { compareValues } from "./compare-values.ts";
 import { RevealedBar } from "./reveal-form.tsx";
 import { RevealOffer, type RevealPurpose } from "./reveal-offer.tsx";
 import { type TextDiffView, TextDiffViewer } from "./text-diff.tsx";
-import { useReveal } from "./use-reveal.ts";
+import { useTimedReveal } from "./use-reveal.ts";
 import { findRedactionRule, isSameValue, type ValuePair } from "./value-pair.ts";
 import css from "./value-view.module.css";
 import { ValueLines } from "./value-view-lines.tsx";
@@ -40,7 +40,7 @@ export function ValueViewBody({
   onReveal,
 }: ValueViewProps) {
   const [purpose, setPurpose] = useState<RevealPurpose | null>(null);
-  const reveal = useReveal(async (reason) => {
+  const reveal = useTimedReveal(async (reason) => {
     const revealed = await onReveal(reason);
     setPurpose(null);
     return revealed;

@@ -5,7 +5,13 @@ import { useWidth } from "#app/_client/browser/use-width.ts";
 import { shownValueBytesMax } from "#core/inspect/contents/names.ts";
 import { formatBytes } from "../text/format.ts";
 import { copySelectedLines } from "./copy-selected-lines.ts";
-import { chooseValueForm, type ReadableValue, toDisplayText, toHexCells, toLines } from "./display-text.ts";
+import {
+  chooseValueForm,
+  type ReadableValue,
+  toDisplayText,
+  toHexCells,
+  wrapIntoNumberedLines,
+} from "./display-text.ts";
 import { dropCarriageReturns } from "./line-ends.ts";
 import type { DisplayedKeyValue } from "./value-pair.ts";
 import { ValueText } from "./value-text.tsx";
@@ -84,7 +90,7 @@ function TextLines({ text }: { text: string }) {
 function LongText({ text }: { text: string }) {
   const frame = useRef<HTMLDivElement>(null);
   const lineChars = Math.max(20, Math.floor((useWidth(frame) - marginsPx) / charWidthPx));
-  const lines = useMemo(() => toLines(text, lineChars), [text, lineChars]);
+  const lines = useMemo(() => wrapIntoNumberedLines(text, lineChars), [text, lineChars]);
   return (
     <div ref={frame} className={css.frame} onCopy={copySelectedLines}>
       <Lines count={lines.length}>

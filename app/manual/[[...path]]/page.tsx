@@ -14,7 +14,7 @@ type Props = PageSearchProps & { params: Promise<{ path?: string[] }> };
 
 const readPageHref = async ({ params }: Props) => ["/manual", ...((await params).path ?? [])].join("/");
 const manual = cache(() => openManual(getManualRoot()));
-const pageAt = cache((href: string) => manual().page(href));
+const pageAt = cache((href: string) => manual().renderPage(href));
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
   return { title: pageAt(await readPageHref(props))?.title ?? "Docs" };
@@ -29,5 +29,5 @@ export default async function ManualPage(props: Props) {
   if (page === null && href !== "/manual") notFound();
   const words = (await readSearchParams({ q: fieldParam }, props)).q.trim().slice(0, searchCharsMax);
   const search = words === "" ? null : { words, sections: searchSections(manual().sections(), words) };
-  return <ManualFrame search={search} href={href} page={page} chapters={manual().chapters()} />;
+  return <ManualFrame search={search} href={href} page={page} chapters={manual().listChapters()} />;
 }

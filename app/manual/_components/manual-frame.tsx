@@ -4,7 +4,7 @@ import bar from "#app/_ui/controls/filter-bar.module.css";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { type ManualSection, searchCharsMax } from "#app/_ui/text/manual-sections.ts";
 import { HighlightedText } from "#app/_ui/text/marked.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { Chapter } from "../_lib/manual.ts";
 import type { Rendered } from "../_lib/render.ts";
 import { resultsMax } from "../_lib/search.ts";
@@ -123,7 +123,7 @@ function SearchResults({ words, sections }: ManualSearch) {
         <p>
           {sections.length === 0
             ? `No section matches “${words}”. Try fewer or other words.`
-            : `${sections.length < resultsMax ? "Found" : "Showing the best"} ${pluralize(sections.length, "section")} for “${words}”.`}
+            : `${sections.length < resultsMax ? "Found" : "Showing the best"} ${formatCountWithNoun(sections.length, "section")} for “${words}”.`}
         </p>
       </header>
       <section>

@@ -14,12 +14,12 @@ import { partialRestore } from "#core/restore/partial/contract.ts";
 import { readPage } from "#testing/manual.ts";
 import { formerAnchors, formerPages } from "./former-anchors.ts";
 import { openManual } from "./manual.ts";
-import { render, toManualHref } from "./render.ts";
+import { renderManualMarkdown, toManualHref } from "./render.ts";
 import { topics } from "./topics.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const manual = openManual(root);
-const pages = new Map(manual.hrefs.map((href) => [href, manual.page(href)?.html ?? ""]));
+const pages = new Map(manual.hrefs.map((href) => [href, manual.renderPage(href)?.html ?? ""]));
 
 function isBroken(link: string): boolean {
   if (link.startsWith("/screenshots/")) return !existsSync(path.join(root, "public", link));
@@ -75,14 +75,14 @@ it("the former addresses of renamed and moved headings and pages still lead to a
 
 it("the chapters list every page of docs/ once", () => {
   const listed = manual
-    .chapters()
+    .listChapters()
     .flatMap(({ pages }) => pages.map(({ href }) => `${path.basename(href)}.md`));
   const files = readdirSync(path.join(root, "docs")).filter((file) => file.endsWith(".md"));
   expect(listed.toSorted()).toEqual(files.toSorted());
 });
 
 it("begins with Getting started", () => {
-  expect(manual.chapters()[0]?.pages[0]?.href).toBe("/manual/getting-started");
+  expect(manual.listChapters()[0]?.pages[0]?.href).toBe("/manual/getting-started");
 });
 
 it("the README's table of contents has the same chapters and pages, in the same order", () => {
@@ -92,12 +92,12 @@ it("the README's table of contents has the same chapters and pages, in the same 
     hrefs: links.match(/docs\/[\w-]+\.md/g)?.map(toManualHref),
   }));
   expect(rows).toEqual(
-    manual.chapters().map(({ title, pages }) => ({ title, hrefs: pages.map(({ href }) => href) })),
+    manual.listChapters().map(({ title, pages }) => ({ title, hrefs: pages.map(({ href }) => href) })),
   );
 });
 
 it("no page about an emergency has more than 1,500 words", () => {
-  const emergencies = manual.chapters().find(({ title }) => title === "Emergencies")?.pages ?? [];
+  const emergencies = manual.listChapters().find(({ title }) => title === "Emergencies")?.pages ?? [];
   const countWords = (href: string) => readPage(`${path.basename(href)}.md`).match(/\S+/g)?.length ?? 0;
   expect(emergencies).not.toEqual([]);
   expect(emergencies.filter(({ href }) => countWords(href) > 1_500)).toEqual([]);
@@ -109,15 +109,17 @@ it("shows no file outside the manual, and HTML only as text", () => {
     "/manual/../package.json",
     "/manual/files/deploy/../LICENSE",
   ])
-    expect(manual.page(href)).toBeNull();
-  expect(render("docs/a.md", "<script>1</script>\n\na <b>b</b>").html).not.toMatch(/<script|<b>/);
+    expect(manual.renderPage(href)).toBeNull();
+  expect(renderManualMarkdown("docs/a.md", "<script>1</script>\n\na <b>b</b>").html).not.toMatch(
+    /<script|<b>/,
+  );
 });
 
 it("the search has each heading of each page, with its anchor", () => {
   const sections = manual.sections();
   const headings = manual
-    .chapters()
-    .flatMap((chapter) => chapter.pages.flatMap(({ href }) => manual.page(href)?.headings ?? []));
+    .listChapters()
+    .flatMap((chapter) => chapter.pages.flatMap(({ href }) => manual.renderPage(href)?.headings ?? []));
   expect(sections).toHaveLength(headings.length);
   expect(sections.map(({ href }) => href).filter(isBroken)).toEqual([]);
 });

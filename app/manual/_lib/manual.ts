@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import manualFiles from "./files.json" with { type: "json" };
-import { type Rendered, render, toManualHref } from "./render.ts";
+import { type Rendered, renderManualMarkdown, toManualHref } from "./render.ts";
 import { type Section, splitIntoSections } from "./sections.ts";
 
 export type PageName = { href: string; title: string };
@@ -64,7 +64,7 @@ const extractTitle = (markdown: string): string => /^# (.+)$/m.exec(markdown)?.[
 /** Reads the manual on each request, so that it takes no memory. @param root has the files as the checkout does */
 export function openManual(root: string) {
   const toFullPath = (file: string) => path.join(/* turbopackIgnore: true */ root, file);
-  const read = (file: string) => readFileSync(toFullPath(file), "utf8");
+  const readManualFile = (file: string) => readFileSync(toFullPath(file), "utf8");
   const isFolder = (file: string) => statSync(toFullPath(file)).isDirectory();
   const listFilesRecursively = (folder: string) =>
     readdirSync(toFullPath(folder), { recursive: true, encoding: "utf8" }).map((name) => `${folder}/${name}`);
@@ -76,8 +76,8 @@ export function openManual(root: string) {
 
   /** Folders become lists of links, and samples become code. */
   function readAsMarkdown(file: string): string {
-    if (file.endsWith(".md")) return read(file);
-    if (!isFolder(file)) return `# \`${file}\`\n\n~~~~~~\n${read(file).trimEnd()}\n~~~~~~`;
+    if (file.endsWith(".md")) return readManualFile(file);
+    if (!isFolder(file)) return `# \`${file}\`\n\n~~~~~~\n${readManualFile(file).trimEnd()}\n~~~~~~`;
     const items = files
       .filter((child) => child.startsWith(`${file}/`) && !isFolder(child))
       .map((child) => `- [\`${path.relative(file, child)}\`](${path.relative(path.dirname(file), child)})`);
@@ -87,20 +87,20 @@ export function openManual(root: string) {
   return {
     hrefs: files.map(toManualHref),
 
-    page(href: string): (Rendered & { title: string }) | null {
+    renderPage(href: string): (Rendered & { title: string }) | null {
       const file = files.find((candidate) => toManualHref(candidate) === href);
       if (file === undefined) return null;
       const markdown = readAsMarkdown(file);
-      return { ...render(file, markdown), title: extractTitle(markdown) };
+      return { ...renderManualMarkdown(file, markdown), title: extractTitle(markdown) };
     },
 
     /** The sections of the pages in the table of contents. */
     sections: (): Section[] =>
       files
         .filter((file) => /^docs\/[^/]+\.md$/.test(file))
-        .flatMap((file) => splitIntoSections(file, read(file))),
+        .flatMap((file) => splitIntoSections(file, readManualFile(file))),
 
-    chapters(): Chapter[] {
+    listChapters(): Chapter[] {
       const names = files
         .map((file) => /^docs\/([^/]+)\.md$/.exec(file)?.[1])
         .filter((name) => name !== undefined);
@@ -108,7 +108,10 @@ export function openManual(root: string) {
         title,
         pages: pageNames
           .filter((name) => names.includes(name))
-          .map((name) => ({ href: `/manual/${name}`, title: extractTitle(read(`docs/${name}.md`)) })),
+          .map((name) => ({
+            href: `/manual/${name}`,
+            title: extractTitle(readManualFile(`docs/${name}.md`)),
+          })),
       }));
     },
   };

@@ -23,7 +23,7 @@ function toPageLink(file: string, link: string): string {
 }
 
 /** Renders Markdown with GitHub's anchors. A table row that begins with a name in code gets an anchor, too. */
-export function render(file: string, markdown: string): Rendered {
+export function renderManualMarkdown(file: string, markdown: string): Rendered {
   const slugger = new Slugger();
   const headings: Heading[] = [];
   const renderer: RendererObject = {

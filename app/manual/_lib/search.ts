@@ -7,7 +7,7 @@ const lineCharsMax = 160;
 /** How much of a long line stays before its first match. */
 const leadChars = 40;
 
-const has = (text: string, word: RegExp): boolean => text.search(word) >= 0;
+const matchesPattern = (text: string, word: RegExp): boolean => text.search(word) >= 0;
 const countMatches = (text: string, word: RegExp): number => text.match(word)?.length ?? 0;
 
 /**
@@ -19,19 +19,21 @@ export function searchSections(sections: readonly Section[], typed: string): Man
   if (words.length === 0) return [];
   return sections
     .filter(({ heading, page, text }) =>
-      words.every((word) => has(`${heading} ${page}`, word) || has(text, word)),
+      words.every((word) => matchesPattern(`${heading} ${page}`, word) || matchesPattern(text, word)),
     )
-    .filter(({ heading, text }) => words.some((word) => has(heading, word) || has(text, word)))
+    .filter(({ heading, text }) =>
+      words.some((word) => matchesPattern(heading, word) || matchesPattern(text, word)),
+    )
     .map((section) => ({
       section,
-      isInHeading: words.every((word) => has(section.heading, word)),
+      isInHeading: words.every((word) => matchesPattern(section.heading, word)),
       score: scoreSection(section, words),
     }))
     .sort((a, b) => Number(b.isInHeading) - Number(a.isInHeading) || b.score - a.score)
     .slice(0, resultsMax)
     .map(({ section }) => {
       const { href, heading, page } = section;
-      return { href, heading, page, line: findBestLine(section, words) };
+      return { href, heading, page, line: buildBestMatchExcerpt(section, words) };
     });
 }
 
@@ -44,22 +46,24 @@ const buildPhrasePattern = (words: readonly RegExp[]): RegExp =>
  */
 function scoreSection({ heading, page, text }: Section, words: readonly RegExp[]): number {
   const phrase = buildPhrasePattern(words);
-  const hasOwnRow = has(text, new RegExp(`^\\| [\`*]*${phrase.source}`, "im"));
+  const hasOwnRow = matchesPattern(text, new RegExp(`^\\| [\`*]*${phrase.source}`, "im"));
   const scoreInText = (word: RegExp): number => {
     const count = countMatches(text, word);
     return count / (count + 1 + text.length / 2_000);
   };
   const scoreInHeading = (word: RegExp): number =>
-    has(heading, word) ? 0.5 + 1 / heading.split(" ").length : 0;
-  const scores = words.map((word) => scoreInHeading(word) + (has(page, word) ? 0.3 : 0) + scoreInText(word));
+    matchesPattern(heading, word) ? 0.5 + 1 / heading.split(" ").length : 0;
+  const scores = words.map(
+    (word) => scoreInHeading(word) + (matchesPattern(page, word) ? 0.3 : 0) + scoreInText(word),
+  );
   return scores.reduce((sum, score) => sum + score, 0) + 2 * scoreInText(phrase) + (hasOwnRow ? 1 : 0);
 }
 
 /** The first line with the most words. If only the heading has them, that is the start of the section. */
-function findBestLine(section: Section, words: readonly RegExp[]): MarkedText {
+function buildBestMatchExcerpt(section: Section, words: readonly RegExp[]): MarkedText {
   const lines = listSectionLines(section);
   const wanted = [...words, buildPhrasePattern(words)];
-  const counts = lines.map((line) => wanted.filter((word) => has(line, word)).length);
+  const counts = lines.map((line) => wanted.filter((word) => matchesPattern(line, word)).length);
   const line = lines[counts.indexOf(Math.max(...counts))] ?? "";
   const anyWord = new RegExp(`(${words.map(({ source }) => source).join("|")})`, "i");
   return truncateAroundMatch(line, line.search(anyWord)).split(anyWord);

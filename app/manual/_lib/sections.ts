@@ -1,5 +1,5 @@
 import type { ManualSection } from "#app/_ui/text/manual-sections.ts";
-import { render, toManualHref } from "./render.ts";
+import { renderManualMarkdown, toManualHref } from "./render.ts";
 
 /** `text` is the Markdown up to the next heading, without the addresses of links. */
 export type Section = Omit<ManualSection, "line"> & { text: string };
@@ -10,7 +10,7 @@ const codeOrHeading = /^```[\s\S]*?^```|^#+ .+/gm;
 /** Renders only the headings, which is much faster than the whole page. */
 export function splitIntoSections(file: string, markdown: string): Section[] {
   const starts = [...markdown.matchAll(codeOrHeading)].filter(([line]) => line.startsWith("#"));
-  const { headings } = render(file, starts.map(([line]) => line).join("\n"));
+  const { headings } = renderManualMarkdown(file, starts.map(([line]) => line).join("\n"));
   const texts = starts.map((start, at) =>
     markdown.slice(start.index + start[0].length, starts[at + 1]?.index),
   );

@@ -4,7 +4,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useEffect, useRef } from "react";
 import { pickFieldErrors, pickFormError } from "#app/_client/forms/field-errors.ts";
 import { ApiError } from "#app/_client/requests/api.ts";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { SetupInput } from "#core/platform/access/contract.ts";
@@ -43,7 +43,7 @@ export function AdminStep() {
   const queries = useQueryClient();
   const create = useMutation({
     mutationFn: ({ withPolicy, ...input }: SetupInput & { withPolicy: boolean }) =>
-      unwrapAsync(createFirstAdmin(input, withPolicy)),
+      awaitActionData(createFirstAdmin(input, withPolicy)),
     // With the policy, loading the page again leads through the setup of two-factor authentication.
     onSuccess: (_, { withPolicy }) =>
       withPolicy ? window.location.reload() : queries.invalidateQueries({ queryKey: sessionQuery.queryKey }),

@@ -1,7 +1,7 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { lazy, type ReactNode, useEffect, useState } from "react";
-import { watchActivity } from "#app/_client/session/activity.ts";
+import { keepSessionAliveOnInput } from "#app/_client/session/activity.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
@@ -28,7 +28,7 @@ export function FirstRun({ brand, viewer: atStart }: { brand: ReactNode; viewer:
   const [cluster, setCluster] = useState<ClusterView | null>(null);
   const viewer = session.data ?? null;
   const isSignedIn = viewer !== null;
-  useEffect(() => (isSignedIn ? watchActivity() : undefined), [isSignedIn]);
+  useEffect(() => (isSignedIn ? keepSessionAliveOnInput() : undefined), [isSignedIn]);
   const current = viewer === null ? 1 : cluster === null ? 2 : 3;
   const toStepState = (number: number): StepState =>
     number < current ? "done" : number === current ? "on" : "wait";

@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { IconIdBadge2 } from "@tabler/icons-react";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { ConfirmationView } from "#core/platform/access/contract.ts";
@@ -17,7 +17,7 @@ export function ConfirmAtProvider({ ways, provider, onConfirmed }: Props) {
   const begin = useMutation({ mutationFn: redirectTabToProvider });
   const { data: now } = useQuery({
     queryKey: ["confirmation", "now"],
-    queryFn: () => unwrapAsync(getConfirmation({})),
+    queryFn: () => awaitActionData(getConfirmation({})),
     enabled: begin.isSuccess,
     refetchInterval: 2_000,
     refetchOnWindowFocus: "always",
@@ -53,7 +53,7 @@ export function ConfirmAtProvider({ ways, provider, onConfirmed }: Props) {
 async function redirectTabToProvider(tab: Window | null): Promise<void> {
   if (tab === null) throw new Error("The browser blocked the new tab. Allow pop-ups for this site.");
   try {
-    tab.location.assign(await unwrapAsync(beginProviderAgain()));
+    tab.location.assign(await awaitActionData(beginProviderAgain()));
   } catch (error) {
     tab.close();
     throw error;

@@ -1,20 +1,20 @@
 "use client";
 import { Button, Modal } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
-import { endConfirmation } from "#app/_client/session/confirmation.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { endReauthentication } from "#app/_client/session/confirmation.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { getConfirmation } from "./actions.ts";
 import { ConfirmationMethods } from "./confirmation-methods.tsx";
 
-const cancel = () => endConfirmation(false);
+const cancel = () => endReauthentication(false);
 
 export function ConfirmDialog() {
   // Read once for each opening, so that it stays the user who began the action.
   const { data, error } = useQuery({
     queryKey: ["confirmation"],
-    queryFn: () => unwrapAsync(getConfirmation({})),
+    queryFn: () => awaitActionData(getConfirmation({})),
     staleTime: "static",
     gcTime: 0,
   });
@@ -36,7 +36,7 @@ export function ConfirmDialog() {
         {data === undefined ? (
           <ErrorNote title="Could not load your sign-in methods." error={error} />
         ) : (
-          <ConfirmationMethods ways={data} onConfirmed={() => endConfirmation(true)} />
+          <ConfirmationMethods ways={data} onConfirmed={() => endReauthentication(true)} />
         )}
       </div>
       <ModalFooter hint="Your input is kept.">

@@ -1,6 +1,6 @@
 "use client";
 import { lazy, Suspense, useEffect } from "react";
-import { endConfirmation, waitingActions } from "#app/_client/session/confirmation.ts";
+import { endReauthentication, waitingActions } from "#app/_client/session/confirmation.ts";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 
 const ConfirmDialog = lazy(() =>
@@ -8,10 +8,10 @@ const ConfirmDialog = lazy(() =>
 );
 
 /** Every open dialog closes on Esc, and the one below this one has the user's input. */
-function closeOnlyThisDialog(event: KeyboardEvent): void {
+function cancelConfirmationOnEscape(event: KeyboardEvent): void {
   if (event.key !== "Escape" || waitingActions.get().length === 0) return;
   event.stopImmediatePropagation();
-  endConfirmation(false);
+  endReauthentication(false);
 }
 
 /** Shows the dialog for a recent sign-in above any page. Must come before other dialogs, to get their keys first. */
@@ -19,8 +19,8 @@ export function ConfirmHost() {
   const isOpen = waitingActions.useValue((waiting) => waiting.length > 0);
   useReturnFocus(isOpen);
   useEffect(() => {
-    window.addEventListener("keydown", closeOnlyThisDialog, true);
-    return () => window.removeEventListener("keydown", closeOnlyThisDialog, true);
+    window.addEventListener("keydown", cancelConfirmationOnEscape, true);
+    return () => window.removeEventListener("keydown", cancelConfirmationOnEscape, true);
   }, []);
   return <Suspense>{isOpen && <ConfirmDialog />}</Suspense>;
 }

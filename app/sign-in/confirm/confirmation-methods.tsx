@@ -4,7 +4,7 @@ import { IconKey } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { pickFieldErrors, pickFormError } from "#app/_client/forms/field-errors.ts";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { ConfirmationView, SignInProof } from "#core/platform/access/contract.ts";
@@ -38,7 +38,7 @@ function WithPasskey({ onConfirmed }: Props) {
     mutationFn: async () => {
       const response = await askForPasskey();
       if (response === null) return;
-      await unwrapAsync(confirmIdentity({ proof: { with: "passkey", response } }));
+      await awaitActionData(confirmIdentity({ proof: { with: "passkey", response } }));
       onConfirmed();
     },
   });
@@ -86,7 +86,7 @@ function WithText({ ways, onConfirmed }: Props) {
   const confirm = useMutation({
     // Not cached, because the input is a secret.
     gcTime: 0,
-    mutationFn: (proof: Typed) => unwrapAsync(confirmIdentity({ proof })),
+    mutationFn: (proof: Typed) => awaitActionData(confirmIdentity({ proof })),
     onSuccess: onConfirmed,
   });
   const submit = (event: FormEvent<HTMLFormElement>) => {

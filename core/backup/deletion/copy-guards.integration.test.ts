@@ -26,7 +26,7 @@ async function tryToDelete(start: Step, change: Step, afterOtherWasRead: Step = 
   await fixture.addCopies({ "s@a": {}, "t@a": {}, "t@b": {}, "u@b": {} });
   const copy = await fixture.copy("s@a");
   await inTurn(start, change)(fixture);
-  const isClaimed = await fixture.deletion.claimCopy(copy, async ({ id }) => {
+  const isClaimed = await fixture.deletion.claimCopyIfSafeToDelete(copy, async ({ id }) => {
     if (!fixture.deletion.wasRecentlyVerified(id)) await fixture.read(id);
     await afterOtherWasRead(fixture);
   });
@@ -71,7 +71,7 @@ describe("the only copy of a local archive", () => {
   /** The deletion of another copy reads the archive. */
   const readBefore: Step = async (r) => {
     await r.addCopies({ "s@b": {} });
-    await r.deletion.claimCopy(await r.copy("s@b"), async () => undefined);
+    await r.deletion.claimCopyIfSafeToDelete(await r.copy("s@b"), async () => undefined);
   };
   const freezeFileTime: Step = (r) => {
     r.disk.stat = async () => ({ bytes: 10, changedAtMs: 1 });

@@ -31,12 +31,12 @@ async function fixtureWith(name: string, around?: (driver: RemovableDriver) => R
 describe("an object in a destination", () => {
   type Removal = (fixture: DeletionFixture, driver: Driver, name: string) => Promise<unknown>;
   const asTrial: Removal = (r, driver, name) => r.deletion.removeTestObject(driver, name, stored);
-  const asBackup: Removal = (r, driver, name) => r.deletion.removeBackup(driver, name);
+  const asBackup: Removal = (r, driver, name) => r.deletion.removeDatabaseBackupFile(driver, name);
   const asReplaced =
     (before: (fixture: DeletionFixture) => unknown): Removal =>
     async (r, driver, objectName) => {
       await before(r);
-      await r.deletion.removeReplaced(driver, "s@a", { objectName });
+      await r.deletion.removeReplacedObject(driver, "s@a", { objectName });
     };
   const asCopy: Removal = async (r, driver, objectName) => {
     await r.addCopies({ "t@a": { state: "expired" } });
@@ -104,7 +104,7 @@ describe("an object in a destination", () => {
     for (const version of [2, 3]) writeFileSync(`${fixture.copyFile("s@a")}.${version}`, "other bytes");
     const copy = await fixture.setCopy("s@a", { version: "1", state: "expired" });
     expect(await fixture.deletion.readCopy(driver, copy)).toBe("good");
-    await fixture.deletion.removeReplaced(driver, copy.id, { ...copy, version: "2" });
+    await fixture.deletion.removeReplacedObject(driver, copy.id, { ...copy, version: "2" });
     expect(fixture.filesIn("a")).toEqual(["s@a", "s@a.1", "s@a.3"]);
     await fixture.deletion.removeCopy(driver, copy);
     expect(fixture.filesIn("a")).toEqual(["s@a", "s@a.3"]);

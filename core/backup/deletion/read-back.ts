@@ -3,7 +3,7 @@ import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { Driver } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { createForeignError } from "#core/kernel/text/foreign-text.ts";
+import { createRedactedRemoteError } from "#core/kernel/text/foreign-text.ts";
 
 /**
  * The result of reading a whole copy. `undecryptable`: it is encrypted, and no known key can decrypt it. `hidden`: it is
@@ -12,7 +12,7 @@ import { createForeignError } from "#core/kernel/text/foreign-text.ts";
 export type CopyCondition = "good" | "hidden" | "damaged" | "gone" | "undecryptable";
 
 /** Reads a copy from its first byte to its last and compares its hash with the archive's. */
-export async function readBackCopy(
+export async function verifyStoredCopy(
   driver: Driver,
   { objectName, sha256, version }: { objectName: string; sha256: string; version: string | null },
 ): Promise<CopyCondition> {
@@ -36,7 +36,7 @@ export async function hashStream(source: Readable, signal?: AbortSignal): Promis
     if (cause instanceof AppError) throw cause;
     const said = cause instanceof Error ? cause.message : String(cause);
     const failure = { code: "storage_failed", userMessage: "Could not read the whole copy." } as const;
-    throw createForeignError(failure, { said, secrets: [], cause });
+    throw createRedactedRemoteError(failure, { said, secrets: [], cause });
   });
   return hash.digest("hex");
 }

@@ -10,7 +10,7 @@ import type {
 import { createConflictError, isAppError } from "#core/kernel/errors.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { createOneDayCache } from "./one-day-cache.ts";
-import { type CopyCondition, hashStream, readBackCopy } from "./read-back.ts";
+import { type CopyCondition, hashStream, verifyStoredCopy } from "./read-back.ts";
 import {
   type CopyReadSettings,
   type CopyToDelete,
@@ -45,11 +45,11 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     if (remover === undefined) throw new Error("a driver that was not opened through guardDriver");
     return remover;
   }
-  async function readCopy(
+  async function verifyAndRememberCopy(
     driver: Driver,
     copy: { id: string; objectName: string; sha256: string; version: string | null },
   ): Promise<CopyCondition> {
-    const condition = await readBackCopy(driver, copy).catch((error: unknown) => {
+    const condition = await verifyStoredCopy(driver, copy).catch((error: unknown) => {
       verifiedCopies.delete(copy.id);
       throw error;
     });
@@ -73,7 +73,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     /** The archive store for all other code. */
     archives: archives as ArchiveStore,
     /** Removes the functions that delete from an opened destination. */
-    guardDriver(
+    withoutDeleteMethods(
       removableDriver: RemovableDriver,
       { id, sealedConfig, sealedKeys }: CopyReadSettings,
     ): Driver {
@@ -81,7 +81,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       removers.set(driver, { ...removableDriver, location: { id, sealedConfig, sealedKeys } });
       return driver;
     },
-    readCopy,
+    readCopy: verifyAndRememberCopy,
     /** Whether a copy was read in full within the last day. */
     wasRecentlyVerified: (copyId: string): boolean => verifiedCopies.get(copyId) !== null,
 
@@ -132,7 +132,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
      * @param verifyOtherCopy checks the location of a copy in another destination, and reads it with `readCopy` unless that
      * happened within the last day. @returns whether the copy can be deleted.
      */
-    async claimCopy(
+    async claimCopyIfSafeToDelete(
       copy: CopyToDelete,
       verifyOtherCopy: (copy: DeletionCopyRow) => Promise<void>,
     ): Promise<boolean> {
@@ -154,7 +154,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       await getRemover(driver).remove(objectName, version);
     },
     /** Deletes the object that a verified copy has replaced: the unencrypted one or a damaged version. */
-    async removeReplaced(
+    async removeReplacedObject(
       driver: Driver,
       copyId: string,
       old: { objectName: string; version?: string | null },
@@ -172,7 +172,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       });
     },
     /** Removes an old database backup. */
-    async removeBackup(driver: Driver, name: string): Promise<void> {
+    async removeDatabaseBackupFile(driver: Driver, name: string): Promise<void> {
       if (!name.startsWith(backupPrefix)) throw new Error(`${name} is no backup`);
       await getRemover(driver).remove(name);
     },

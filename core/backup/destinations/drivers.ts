@@ -13,7 +13,12 @@ import { type SecretBox, tryDecryptSecret } from "#core/kernel/encryption/secret
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
-import { type DestinationKeys, lostKeys, parseDestinationKeys, toDriverKeys } from "./encryption/keys.ts";
+import {
+  type DestinationKeys,
+  lostKeys,
+  parseDestinationKeys,
+  toDriverKeysOrThrowIfLost,
+} from "./encryption/keys.ts";
 import type { DestinationRecord } from "./store.ts";
 
 export type Drivers = ReturnType<typeof createDrivers>;
@@ -28,7 +33,7 @@ export function createDrivers({
 }: {
   box: SecretBox;
   targets: TargetPolicy;
-  deletion: Pick<DeletionService, "guardDriver">;
+  deletion: Pick<DeletionService, "withoutDeleteMethods">;
   managed: Pick<ManagedSettings, "applyRenewedCredentials">;
   isRehearsal: boolean;
 }) {
@@ -48,7 +53,7 @@ export function createDrivers({
     const text = tryDecryptSecret(box, sealedKeys, buildKeysContext(id));
     return text === null ? lostKeys : parseDestinationKeys(text);
   };
-  async function connect(config: DriverConfig, signal: AbortSignal) {
+  async function openDriverReadOnlyInRehearsal(config: DriverConfig, signal: AbortSignal) {
     const writableDriver = await openDriver(config, { targets, signal });
     return isRehearsal
       ? createReadOnlyDriver(writableDriver, () => createRehearsalError("destinations"))
@@ -86,7 +91,7 @@ export function createDrivers({
       box.encrypt(JSON.stringify(config), buildConfigContext(id)),
     /** Opens a location that no destination has yet. */
     async openUnsaved(config: DriverConfig, signal: AbortSignal): Promise<Driver> {
-      return deletion.guardDriver(await connect(config, signal), {
+      return deletion.withoutDeleteMethods(await openDriverReadOnlyInRehearsal(config, signal), {
         id: "",
         sealedConfig: "",
         sealedKeys: null,
@@ -95,10 +100,10 @@ export function createDrivers({
     /** @param signal aborts all its operations. */
     async open(destination: DestinationRecord, signal: AbortSignal): Promise<Driver> {
       const config = managed.applyRenewedCredentials(destination.id, decryptConfig(destination));
-      const driver = await connect(config, signal);
+      const driver = await openDriverReadOnlyInRehearsal(config, signal);
       const keys = decryptKeys(destination);
-      const driverKeys = keys === null ? null : await toDriverKeys(keys);
-      return deletion.guardDriver(
+      const driverKeys = keys === null ? null : await toDriverKeysOrThrowIfLost(keys);
+      return deletion.withoutDeleteMethods(
         driverKeys === null ? driver : createEncryptingDriver(driver, driverKeys),
         destination,
       );

@@ -1,12 +1,12 @@
 export { createCopier } from "./copying/copier.ts";
 export { parseCopyName, toSafeFolderName } from "./copying/object-name.ts";
-export { createSharedLossDetector } from "./coverage/shared-loss.ts";
+export { createSameDiskOrHostDetector } from "./coverage/shared-loss.ts";
 export { createDrivers, type Drivers } from "./drivers.ts";
 export { parseDestinationKeys, withNewIdentity } from "./encryption/keys.ts";
 export { toCopyRetention } from "./expiry/destination-rules.ts";
 export { createListingTimes } from "./listing/listing-times.ts";
 export { isBackupFolder } from "./listing/reconcile.ts";
-export { findUnrecordedCopies } from "./listing/unrecorded-copies.ts";
+export { recordExistingCopies } from "./listing/unrecorded-copies.ts";
 export { createDestinationOperations } from "./operations.ts";
 export { fingerprintDataFolder, readMarker } from "./ownership/marker.ts";
 export { createOwnership } from "./ownership/ownership.ts";

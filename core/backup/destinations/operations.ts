@@ -3,7 +3,7 @@ import { retentionEffect } from "#core/backup/retention/contract.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { canReadForeignMessages } from "#core/platform/access/contract.ts";
+import { canReadExternalErrorTexts } from "#core/platform/access/contract.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import { toStartedBy } from "#core/platform/jobs/index.ts";
 import { destinationAuditFields } from "./audit-fields.ts";
@@ -55,7 +55,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       audit: "none",
       auditAction: "copy.coverage",
       target: () => ({ kind: "copy", id: null, label: "copies" }),
-      run: ({ reach, caller }) => destinationService.readCoverage(reach, canReadForeignMessages(caller)),
+      run: ({ reach, caller }) => destinationService.readCoverage(reach, canReadExternalErrorTexts(caller)),
     }),
     "copies.saveDestination": defineOperation({
       api: ["PUT /destinations", "Add or update a destination"],
@@ -70,7 +70,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       target: (_, { id, name }) =>
         id === undefined ? { ...destinationsTarget, label: name } : loadAuditTarget(id),
       before: (input, caller) =>
-        destinationService.checkLocation(input, { isSystem: caller?.kind === "system" }),
+        destinationService.assertLocationAllowed(input, { isSystem: caller?.kind === "system" }),
       run: async (context, input) => {
         const { before, after } = await destinationService.save(input, context.caller.name, context.tx);
         context.changed(before && destinationService.toAudited(before), destinationService.toAudited(after));
@@ -115,7 +115,9 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       auditAction: "destination.copy_older",
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, onlyLatest }) => {
-        await (onlyLatest ? destinationService.copyLatest(id) : destinationService.copyOlder(id, context.tx));
+        await (onlyLatest
+          ? destinationService.copyLatest(id)
+          : destinationService.includeOlderSnapshots(id, context.tx));
         return { id };
       },
     }),
@@ -127,7 +129,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       auditAction: "destination.retry",
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
-        await destinationService.retry(id, context.tx);
+        await destinationService.retryCopiesNow(id, context.tx);
         return { id };
       },
     }),
@@ -140,7 +142,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       auditAction: "destination.confirm",
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
-        await destinationService.confirm(id, context.tx);
+        await destinationService.confirmLocationAndRecheckCopies(id, context.tx);
         return { id };
       },
     }),
@@ -159,7 +161,11 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       auditFields: ["databaseChoice"],
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, getsDatabase }) => {
-        const { before, after } = await destinationService.chooseDatabase(id, getsDatabase, context.tx);
+        const { before, after } = await destinationService.setGetsDatabaseBackups(
+          id,
+          getsDatabase,
+          context.tx,
+        );
         context.changed(before, after);
         return { id };
       },
@@ -176,7 +182,9 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       signIn: "recent",
       auditAction: "destination.make_kit",
       target: (_, { id }) => loadAuditTarget(id),
-      run: async (context, { id }) => ({ recoveryKey: await destinationService.beginKeys(id, context.tx) }),
+      run: async (context, { id }) => ({
+        recoveryKey: await destinationService.createPendingRecoveryKey(id, context.tx),
+      }),
     }),
     "copies.confirmKeys": defineOperation({
       api: ["POST /destinations/{id}/encrypt", "Turn on encryption, confirmed with the recovery key"],
@@ -191,7 +199,11 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, recoveryKey }) => {
         const isApproved = context.request.cause?.kind === "approval";
-        await destinationService.confirmKeys(id, isApproved ? null : recoveryKey, context.tx);
+        await destinationService.activateKeysAndEncryptCopies(
+          id,
+          isApproved ? null : recoveryKey,
+          context.tx,
+        );
         return { id };
       },
     }),
@@ -236,7 +248,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       auditAction: "copy.list",
       target: () => ({ kind: "copy", id: null, label: "copies" }),
       run: (context, input) =>
-        destinationService.listCopies(input, context.reach, canReadForeignMessages(context.caller)),
+        destinationService.listCopies(input, context.reach, canReadExternalErrorTexts(context.caller)),
     }),
     "copies.bringBack": defineOperation({
       api: ["POST /copies/{id}/bring-back", "Restore a deleted snapshot to the history from a copy"],

@@ -58,7 +58,7 @@ export function createDestinationSaver(deps: {
      * @param isSystem the settings file must not keep Snapkeep from starting. There, a wrong location ends in an alert.
      * @throws AppError if a new location overlaps with the archive folder, or lacks needed archives.
      */
-    async checkLocation(input: SaveInput, { isSystem }: { isSystem: boolean }): Promise<void> {
+    async assertLocationAllowed(input: SaveInput, { isSystem }: { isSystem: boolean }): Promise<void> {
       const before = input.id === undefined ? null : await find(input.id);
       const { savedConfig, config, isMoved } = resolveLocation(input, before);
       if (config === undefined || (savedConfig !== null && !isMoved)) return;

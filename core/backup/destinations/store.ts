@@ -50,7 +50,10 @@ export function createCopyStore({ prisma, dialect }: Database) {
     update: (id: string, data: Prisma.CopyUncheckedUpdateInput) =>
       prisma.copy.update({ where: { id }, data: data.text === undefined ? data : { said: null, ...data } }),
     /** Only if the row still has the state with which it was read. @returns whether it was changed. */
-    async updateIf({ id, state }: Pick<Copy, "id" | "state">, data: Prisma.CopyUpdateManyMutationInput) {
+    async updateIfStateUnchanged(
+      { id, state }: Pick<Copy, "id" | "state">,
+      data: Prisma.CopyUpdateManyMutationInput,
+    ) {
       return (await prisma.copy.updateMany({ where: { id, state }, data })).count > 0;
     },
     remove: (id: string) => prisma.copy.deleteMany({ where: { id } }),
@@ -103,7 +106,7 @@ export function createCopyStore({ prisma, dialect }: Database) {
         take: copyBatchSize,
       }),
     /** Clears the failures to extend locks, when the destination no longer needs them. */
-    async forgetLocks(destinationId: string): Promise<void> {
+    async clearLockFailures(destinationId: string): Promise<void> {
       // Few copies have failed attempts, so only their index is used.
       const failedCopies = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "id" FROM "Copy" ${dialect.indexedBy("Copy_attempts_idx")}

@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { createTimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import { ruleNames } from "./names.ts";
 import { type PeriodicRule, type RetentionCandidate, type RetentionRules, toPeriodNumber } from "./plan.ts";
@@ -25,11 +25,11 @@ export function explainRetentionDeletion(
   // Any good snapshot of the same period replaces a stale one.
   const before = state === "stale" ? Math.max(...goodTimes.filter((time) => time < takenAt)) : Number.NaN;
   const neighborTimes = [next, before].filter(Number.isFinite);
-  const isLast = (rule: PeriodicRule): boolean =>
+  const isAloneInPeriod = (rule: PeriodicRule): boolean =>
     neighborTimes.every((time) => toPeriodNumber(rule, time, zone) !== toPeriodNumber(rule, takenAt, zone));
   const activeRules = ruleNames.filter((rule): rule is PeriodicRule => rule !== "last" && rules[rule] > 0);
-  const countingRule = activeRules.findLast(isLast);
-  const replacingRule = activeRules.find((rule) => !isLast(rule));
+  const countingRule = activeRules.findLast(isAloneInPeriod);
+  const replacingRule = activeRules.find((rule) => !isAloneInPeriod(rule));
   const latest =
     countingRule !== undefined
       ? `the latest ${formatCountedNoun(rules[countingRule], `${countingRule} snapshot`)}`
@@ -41,7 +41,7 @@ export function explainRetentionDeletion(
     return `${other} is kept for that ${units[replacingRule]}`;
   }
   return latest === null
-    ? `Retention keeps snapshots for ${pluralize(rules.leastDays, "day")}`
+    ? `Retention keeps snapshots for ${formatCountWithNoun(rules.leastDays, "day")}`
     : `Retention keeps only ${latest}`;
 }
 

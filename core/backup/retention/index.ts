@@ -1,7 +1,7 @@
 export { assertKeepsSomething } from "./assert-rules.ts";
 export { type LossHoldFinder, loadSharedHoldFinder, type SharedHoldDeps } from "./holds.ts";
 export { createKeptOperations } from "./kept-operations.ts";
-export { createOldDatabase, type OldDatabase, type OldDatabaseCause } from "./old-database.ts";
+export { createOutdatedDatabaseGuard, type OldDatabase, type OldDatabaseCause } from "./old-database.ts";
 export { createOutlookOperations, createRetentionOperations } from "./operations.ts";
 export { createOutlook } from "./outlook.ts";
 export {

@@ -12,7 +12,7 @@ type Deps = {
     acceptFoundSnapshots: (destinationId: string, tx: Tx) => Promise<number>;
     countUnacceptedSnapshots: (destinationId: string) => Promise<number>;
   };
-  oldDatabase: Pick<OldDatabase, "read" | "release">;
+  oldDatabase: Pick<OldDatabase, "read" | "releaseKeptSnapshots">;
   /** Updates open pages and the alerts. */
   onReleased: () => void;
 };
@@ -21,7 +21,11 @@ const rowsMax = 200;
 const emptyList: KeptList = { count: 0, bytes: 0, rows: [] };
 const target = { kind: "retention", id: null, label: "retention" };
 
-async function listKept({ retentionStore, copyStore, oldDatabase }: Deps): Promise<KeptList> {
+async function listSnapshotsAwaitingRelease({
+  retentionStore,
+  copyStore,
+  oldDatabase,
+}: Deps): Promise<KeptList> {
   const oldDatabaseFinding = await oldDatabase.read();
   // The list reads all snapshots and copies, and is usually empty.
   const unacceptedCounts = await Promise.all(
@@ -53,7 +57,7 @@ async function listKept({ retentionStore, copyStore, oldDatabase }: Deps): Promi
 
 async function releaseKept({ retentionStore, copyStore, oldDatabase }: Deps, tx: Tx): Promise<void> {
   const isOld = (await oldDatabase.read(tx)) !== null;
-  if (isOld) await oldDatabase.release(tx);
+  if (isOld) await oldDatabase.releaseKeptSnapshots(tx);
   let acceptedCount = 0;
   for (const id of await retentionStore.listDestinationIds())
     acceptedCount += await copyStore.acceptFoundSnapshots(id, tx);
@@ -70,7 +74,7 @@ export const createKeptOperations = (deps: Deps) => ({
     auditAction: "retention.kept",
     target: () => target,
     // The list covers all clusters.
-    run: async ({ reach }) => (reach === null ? listKept(deps) : emptyList),
+    run: async ({ reach }) => (reach === null ? listSnapshotsAwaitingRelease(deps) : emptyList),
   }),
   "retention.releaseKept": defineOperation({
     api: ["POST /retention/kept/release", "Apply the rules to all snapshots that are kept beyond them"],

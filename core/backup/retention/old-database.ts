@@ -32,14 +32,14 @@ const finding = z.object({
 const storedFinding = defineStoredJson("the hold on earlier snapshots", finding);
 
 type Finding = z.infer<typeof finding>;
-export type OldDatabase = ReturnType<typeof createOldDatabase>;
+export type OldDatabase = ReturnType<typeof createOutdatedDatabaseGuard>;
 
 /**
  * Remembers that this database may lack changes: a pin, longer rules, or the fact that another instance needs a copy.
  * The snapshots from before then stay, with their copies, until an administrator releases them, or the
  * destinations prove that the database was only moved (core/runtime/database/moved-database.ts).
  */
-export function createOldDatabase(deps: {
+export function createOutdatedDatabaseGuard(deps: {
   store: Pick<
     RetentionStore,
     | "countSnapshotsBefore"
@@ -67,13 +67,13 @@ export function createOldDatabase(deps: {
     const text = await store.readOldDatabase(tx);
     return text === null ? null : storedFinding.readOr(text, unreadable);
   }
-  async function read(tx?: Tx): Promise<Finding | null> {
+  async function readOpenFinding(tx?: Tx): Promise<Finding | null> {
     const lastFinding = await readLastFinding(tx);
     return lastFinding?.isReleased ? null : lastFinding;
   }
 
-  async function note(cause: OldDatabaseCause): Promise<void> {
-    const before = await read();
+  async function markDatabaseOutdated(cause: OldDatabaseCause): Promise<void> {
+    const before = await readOpenFinding();
     // If the database is a copy, that explains all later findings, so their causes don't replace it.
     const { text, isCopy } = before?.isCopy
       ? before
@@ -87,36 +87,37 @@ export function createOldDatabase(deps: {
 
   /** Call it if a destination isn't as this database left it. Then only an administrator can end the hold. */
   async function ruleOutMove(destinationId: string): Promise<void> {
-    const openFinding = await read();
+    const openFinding = await readOpenFinding();
     if (openFinding?.witnesses.includes(destinationId))
       await store.putOldDatabase(JSON.stringify({ ...openFinding, witnesses: [] }));
   }
 
   return {
-    read,
-    note,
+    read: readOpenFinding,
+    note: markDatabaseOutdated,
     ruleOutMove,
     /** Call it for a snapshot that this database should know. An earlier finding may already explain it. */
-    async noteNewerSnapshot(takenAt: Date): Promise<void> {
+    async markOutdatedIfUnexplained(takenAt: Date): Promise<void> {
       const explainedMs = (await readLastFinding())?.atMs ?? Number.NEGATIVE_INFINITY;
-      if (takenAt.getTime() > explainedMs && takenAt.getTime() <= clock.nowMs()) await note("newer copies");
+      if (takenAt.getTime() > explainedMs && takenAt.getTime() <= clock.nowMs())
+        await markDatabaseOutdated("newer copies");
     },
     /** Call it when an administrator has given a destination to this instance. The snapshots still stay. */
-    async noteOriginal(): Promise<void> {
-      const openFinding = await read();
+    async markDatabaseAsOriginal(): Promise<void> {
+      const openFinding = await readOpenFinding();
       if (openFinding?.isCopy) await store.putOldDatabase(JSON.stringify({ ...openFinding, isCopy: false }));
     },
     /** @returns null if nothing waits for a release. */
     async readView(): Promise<OldDatabaseView | null> {
-      const openFinding = await read();
+      const openFinding = await readOpenFinding();
       if (openFinding === null) return null;
       const since = new Date(openFinding.atMs);
       const snapshots = await store.countSnapshotsBefore(since, new Date(openFinding.seenMs));
       return snapshots === 0 ? null : { text: openFinding.text, since: since.toISOString(), snapshots };
     },
     /** @throws AppError `conflict` if nothing is kept, or if another instance needs the copies. */
-    async release(tx: Tx): Promise<void> {
-      const openFinding = await read(tx);
+    async releaseKeptSnapshots(tx: Tx): Promise<void> {
+      const openFinding = await readOpenFinding(tx);
       if (openFinding === null) throw createConflictError("No snapshots are waiting to be released.");
       const name = await store.findDestinationUsedElsewhere(tx);
       if (name !== null)

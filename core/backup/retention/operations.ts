@@ -1,7 +1,7 @@
 import { z } from "zod";
 import {
-  loadDatacenterTarget,
-  loadSnapshotTarget,
+  loadDatacenterAuditTarget,
+  loadSnapshotAuditTarget,
   type SnapshotService,
 } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
@@ -28,7 +28,7 @@ const auditFields = [...ruleNames, "leastDays", "timeZone", "enabled"];
 
 export const createOutlookOperations = (deps: {
   outlook: RetentionOutlook;
-  oldDatabase: Pick<OldDatabase, "release">;
+  oldDatabase: Pick<OldDatabase, "releaseKeptSnapshots">;
   /** Updates open pages and the alerts. */
   onReleased: () => void;
 }) => ({
@@ -62,7 +62,7 @@ export const createOutlookOperations = (deps: {
     auditAction: "retention.release",
     target: () => ({ ...retentionTarget, scopes: [everywhere] }),
     run: async (context) => {
-      await deps.oldDatabase.release(context.tx);
+      await deps.oldDatabase.releaseKeptSnapshots(context.tx);
       context.afterCommit(deps.onReleased);
       return {};
     },
@@ -106,7 +106,7 @@ export function createRetentionOperations(deps: {
       audit: "none",
       auditAction: "retention.why",
       seenWith: "snapshot.read",
-      target: (_, { id }) => loadSnapshotTarget(snapshots, id),
+      target: (_, { id }) => loadSnapshotAuditTarget(snapshots, id),
       run: (_, { id }) => retention.explainWhyKept(id),
     }),
     "retention.save": defineOperation({
@@ -119,7 +119,7 @@ export function createRetentionOperations(deps: {
       auditAction: "retention.set",
       auditFields,
       seenWith: "cluster.read",
-      target: (_, input) => loadDatacenterTarget(clusters, input),
+      target: (_, input) => loadDatacenterAuditTarget(clusters, input),
       run: async (context, input) => {
         const { before, after } = await retention.save(input, context.caller.name, context.tx);
         context.changed(before, after);
@@ -137,7 +137,7 @@ export function createRetentionOperations(deps: {
       auditFields,
       seenWith: "snapshot.read",
       target: async (_, { id }) => ({
-        ...(await loadDatacenterTarget(clusters, await retention.find(id))),
+        ...(await loadDatacenterAuditTarget(clusters, await retention.find(id))),
         kind: "retention",
         id,
       }),

@@ -111,7 +111,7 @@ export function createOutlook(deps: OutlookDeps) {
     datacenters: readonly RetentionDatacenter[],
   ): Promise<RetentionOutlookView["places"]> {
     const storedTotals = await snapshots.sumKeptByDatacenter();
-    return datacenters.map((dc) => toDatacenter(dc, storedTotals));
+    return datacenters.map((dc) => toStorageSummary(dc, storedTotals));
   }
 
   async function readWithForecast(
@@ -157,7 +157,7 @@ function pickFirstRows(rows: readonly Row[], limit: number): Row[] {
   return [...first, ...rowsOnHold].slice(0, limit);
 }
 
-function toDatacenter(
+function toStorageSummary(
   { clusterId, clusterName, datacenter, retention }: RetentionDatacenter,
   storedTotals: Awaited<ReturnType<SnapshotService["sumKeptByDatacenter"]>>,
 ): RetentionOutlookView["places"][number] {

@@ -119,7 +119,7 @@ function collectKeepReasons(
 ): Map<string, readonly KeepReason[]> {
   const reasons = new Map<string, KeepReason[]>(candidates.map(({ id }) => [id, []]));
   // Ages only count Snapkeep's running time. Future downtime is unknown, so `until` is the earliest possible deletion.
-  const keep: Keep = ({ id, nowByItsClock = now }, by, until = null, isCertain = false) =>
+  const addKeepReason: Keep = ({ id, nowByItsClock = now }, by, until = null, isCertain = false) =>
     void reasons
       .get(id)
       ?.push({ by, until: until === null ? null : until + Math.min(0, now - nowByItsClock), isCertain });
@@ -127,25 +127,25 @@ function collectKeepReasons(
   const counted: RetentionCandidate[] = [];
   for (const snapshot of candidates) {
     const { nowByItsClock = now } = snapshot;
-    if (snapshot.pinned) keep(snapshot, "pinned");
+    if (snapshot.pinned) addKeepReason(snapshot, "pinned");
     const minimumAgeEnd = Math.max(snapshot.takenAt, snapshot.receivedAt) + rules.leastDays * dayMs;
-    if (minimumAgeEnd > nowByItsClock) keep(snapshot, "age", minimumAgeEnd, true);
-    if (snapshot.takenAt > nowByItsClock) keep(snapshot, "ahead");
-    else if (snapshot.state === "corrupt") keep(snapshot, "damaged");
+    if (minimumAgeEnd > nowByItsClock) addKeepReason(snapshot, "age", minimumAgeEnd, true);
+    if (snapshot.takenAt > nowByItsClock) addKeepReason(snapshot, "ahead");
+    else if (snapshot.state === "corrupt") addKeepReason(snapshot, "damaged");
     else counted.push(snapshot);
   }
   counted.sort(
     (a, b) =>
       countClockSetBacks(a) - countClockSetBacks(b) || b.takenAt - a.takenAt || (a.id < b.id ? 1 : -1),
   );
-  keepLatest(counted, keep);
+  keepProtectedSnapshots(counted, addKeepReason);
 
   const verified = counted.filter(({ state }) => state === "verified");
-  keepLast(verified, rules.last, keep);
+  keepLast(verified, rules.last, addKeepReason);
   const zone = createTimeZoneConverter(rules.timeZone);
   for (const rule of ruleNames) {
     if (rule !== "last" && rules[rule] > 0)
-      keepPeriods(counted, rule, { limit: rules[rule], zone, keep, now });
+      keepPeriods(counted, rule, { limit: rules[rule], zone, keep: addKeepReason, now });
   }
   return reasons;
 }
@@ -167,7 +167,7 @@ export function findGuaranteedKeepTime(reasons: readonly KeepReason[]): number |
 }
 
 /** Always keeps the latest good, proven and full snapshots, and all that are newer than any good one. */
-function keepLatest(counted: readonly RetentionCandidate[], keep: Keep): void {
+function keepProtectedSnapshots(counted: readonly RetentionCandidate[], keep: Keep): void {
   const latestGoodIndex = counted.findIndex(({ state }) => state === "verified");
   for (const snapshot of latestGoodIndex === -1 ? counted : counted.slice(0, latestGoodIndex))
     keep(snapshot, "alone");
@@ -208,7 +208,12 @@ const wrongPeriods = 2;
 function keepPeriods(
   counted: readonly RetentionCandidate[],
   rule: PeriodicRule,
-  { limit, zone, keep, now }: { limit: number; zone: TimeZoneConverter; keep: Keep; now: number },
+  {
+    limit,
+    zone,
+    keep: addKeepReason,
+    now,
+  }: { limit: number; zone: TimeZoneConverter; keep: Keep; now: number },
 ): void {
   const { toNumber, toStartMs, longestMs } = periods[rule];
   const toPeriod = (utc: number): number => toNumber(zone.toLocal(utc));
@@ -221,7 +226,7 @@ function keepPeriods(
   let oldestMs = 0;
   let periodSnapshot: RetentionCandidate | null = null;
   let period = Number.NaN;
-  const closePeriod = () => {
+  const keepPeriodSnapshotIfInLimit = () => {
     if (periodSnapshot === null) return;
     const runningPeriod = toPeriod(now - computeAgeMs(periodSnapshot));
     if (keptPeriods.size >= limit && !keptPeriods.has(runningPeriod)) return;
@@ -230,7 +235,7 @@ function keepPeriods(
     count += 1;
     oldestMs = Math.max(oldestMs, computeAgeMs(periodSnapshot));
     const openPeriod = toPeriod((periodSnapshot.nowByItsClock ?? now) - lateMs);
-    keep(periodSnapshot, rule, zone.toUtc(toStartMs(period + limit)), period < openPeriod);
+    addKeepReason(periodSnapshot, rule, zone.toUtc(toStartMs(period + limit)), period < openPeriod);
   };
   for (const snapshot of counted) {
     // Most of a long history is too old for the rule, and asking the zone is slow.
@@ -241,9 +246,9 @@ function keepPeriods(
       snapshotPeriod !== period ||
       countClockSetBacks(snapshot) !== countClockSetBacks(periodSnapshot)
     ) {
-      closePeriod();
+      keepPeriodSnapshotIfInLimit();
       [period, periodSnapshot] = [snapshotPeriod, snapshot];
     } else if (periodSnapshot.state === "stale" && snapshot.state === "verified") periodSnapshot = snapshot;
   }
-  closePeriod();
+  keepPeriodSnapshotIfInLimit();
 }

@@ -108,7 +108,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   }
 
   /** Like `loadKeepReasons`, and also says whether a loss keeps each snapshot. */
-  async function judgeWithLosses(dc: Datacenter, rules: RetentionRules) {
+  async function loadKeepReasonsAndLossHolds(dc: Datacenter, rules: RetentionRules) {
     const findLossHold = await deps.loadLossHoldFinder(dc);
     return (await loadKeepReasons(dc, rules)).map((judgement) => ({
       ...judgement,
@@ -223,9 +223,11 @@ export function createRetentionService(deps: RetentionServiceDeps) {
             ? datacenterOverrides.every((override) => override.datacenter !== dc.datacenter)
             : dc.datacenter === datacenter),
       );
-      const byDatacenter = await Promise.all(affectedDatacenters.map((dc) => judgeWithLosses(dc, rules)));
+      const byDatacenter = await Promise.all(
+        affectedDatacenters.map((dc) => loadKeepReasonsAndLossHolds(dc, rules)),
+      );
       const judged = byDatacenter.flat();
-      const timetable = isValidTimetable({ cron, timeZone }, now) ? { cron, timeZone } : null;
+      const timetable = isValidCronSchedule({ cron, timeZone }, now) ? { cron, timeZone } : null;
       const until = now + dayMs;
       const runs =
         timetable === null ? [] : listRunTimesUntil(timetable, new Date(now), new Date(until)).map(Number);
@@ -263,7 +265,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
         (dc) => dc.clusterId === clusterId && dc.datacenter === datacenter,
       );
       if (!ownDatacenter?.retention?.enabled) return { isOn: false, text: "", reasons: [] };
-      const judgement = (await judgeWithLosses(ownDatacenter, ownDatacenter.retention)).find(
+      const judgement = (await loadKeepReasonsAndLossHolds(ownDatacenter, ownDatacenter.retention)).find(
         ({ row }) => row.id === id,
       );
       const reasons = judgement?.reasons ?? [];
@@ -292,7 +294,7 @@ const toView = ({ by, until }: KeepReason) => ({
   until: until === null ? null : new Date(until).toISOString(),
 });
 
-function isValidTimetable(table: { cron: string; timeZone: string }, now: number): boolean {
+function isValidCronSchedule(table: { cron: string; timeZone: string }, now: number): boolean {
   try {
     assertCronSchedule(table, new Date(now));
     return true;

@@ -116,7 +116,10 @@ describe("a snapshot that no rule keeps", () => {
     ["it has waited 14 days for its first copy", inTurn(wantCopies, (r) => r.pass(12 * dayMs))],
     ["it was taken after many records were removed", emptyAfter(ago(2 * dayMs + 1))],
     ["it was taken after the database was found to be outdated", addLater(ago(-1))],
-    ["an outdated database was released", inTurn(outdate, (r) => r.oldDatabase.release(r.db.prisma))],
+    [
+      "an outdated database was released",
+      inTurn(outdate, (r) => r.oldDatabase.releaseKeptSnapshots(r.db.prisma)),
+    ],
     ["a warning followed it 30 days ago", lose({ level: "warning", seenAt: daysAgo(30) })],
     ["its critical loss ended 30 days ago", lose({ endedAt: daysAgo(30), seenAt: daysAgo(30) })],
     ["a loss lacks a snapshot from before it", loseWithoutSnapshot({ snapshotAt: daysAgo(3) })],

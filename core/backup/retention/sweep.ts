@@ -31,7 +31,7 @@ export type SweepDeps = HoldDeps & {
   remove: (id: string, request: RequestContext) => Promise<unknown>;
   unpin: (id: string, request: RequestContext) => Promise<unknown>;
   /** Ends the holds that are no longer needed, before each round. */
-  endHolds?: () => Promise<void>;
+  resumeRetentionIfOnlyMoved?: () => Promise<void>;
   /** Datacenters with a running restore, by `toScopeKey`. */
   listRestoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** Searches the new snapshots of a datacenter for losses. @returns false if that isn't possible yet */
@@ -56,7 +56,9 @@ export function createSweep(deps: SweepDeps) {
       await deps.unpin(id, createSystemRequest()).catch((error: unknown) => {
         log.info({ err: error, snapshotId: id }, "expired pin could not be removed yet");
       });
-    await deps.endHolds?.().catch((error: unknown) => log.warn({ err: error }, "hold could not be ended"));
+    await deps
+      .resumeRetentionIfOnlyMoved?.()
+      .catch((error: unknown) => log.warn({ err: error }, "hold could not be ended"));
     const rounds: DatacenterSweep[] = [];
     for (const dc of await retention.listDatacenters()) {
       const rules = dc.retention;
@@ -65,26 +67,26 @@ export function createSweep(deps: SweepDeps) {
       if (await isRestoring(dc)) continue;
       const round = { held: dc, rules, swept: { deleted: 0, freedBytes: 0, kept: 0, text: null } };
       rounds.push(round);
-      await sweep(round, []);
+      await tryDeleteExpired(round, []);
     }
-    await keepReserve(rounds);
-    await freeDiskSpace(rounds);
+    await deleteToKeepDiskReserve(rounds);
+    await deleteHeldSnapshotsIfDiskFull(rounds);
     for (const { held, swept } of rounds) await recordRun(held, swept, now);
     await store.removeRunsBefore(getExpiryCutoff(clock, runsKeptMs));
   }
 
   /** Deletes the snapshots that only a notice keeps before the disk is full, so that they never make a new snapshot fail. */
-  async function keepReserve(rounds: readonly DatacenterSweep[]): Promise<void> {
+  async function deleteToKeepDiskReserve(rounds: readonly DatacenterSweep[]): Promise<void> {
     let missingBytes = await snapshots.readMissingReserveBytes();
     for (const round of rounds)
-      if (missingBytes > 0) missingBytes -= await sweep(round, ["notice"], missingBytes);
+      if (missingBytes > 0) missingBytes -= await tryDeleteExpired(round, ["notice"], missingBytes);
   }
 
   /**
    * A full disk could stop backups forever: no snapshot succeeds, and nothing is deleted until one does. So holds are
    * ignored, one kind after the other, until the next snapshot fits.
    */
-  async function freeDiskSpace(rounds: readonly DatacenterSweep[]): Promise<void> {
+  async function deleteHeldSnapshotsIfDiskFull(rounds: readonly DatacenterSweep[]): Promise<void> {
     const attempts = await Promise.all(rounds.map(({ held }) => snapshots.findLatestAttempt(held)));
     // A quota doesn't show in the free space.
     const hasFailed = attempts.some(
@@ -99,7 +101,7 @@ export function createSweep(deps: SweepDeps) {
     ];
     for (const ignoredHolds of holdsToIgnoreInOrder)
       for (const round of rounds)
-        if (missingBytes > 0) missingBytes -= await sweep(round, ignoredHolds, missingBytes);
+        if (missingBytes > 0) missingBytes -= await tryDeleteExpired(round, ignoredHolds, missingBytes);
     holdsIgnoredAt = new Date(clock.nowMs());
   }
 
@@ -107,7 +109,7 @@ export function createSweep(deps: SweepDeps) {
    * @returns how many bytes it freed. Without ignored holds, it deletes everything that it can, otherwise `mostBytes`
    * or slightly more.
    */
-  async function sweep(
+  async function tryDeleteExpired(
     round: DatacenterSweep,
     ignoredHolds: readonly RetentionHold[],
     bytesToFree = Number.POSITIVE_INFINITY,

@@ -53,7 +53,7 @@ function setNextStart(entry: PlanEntry, next: Date | null): void {
  * Takes scheduled snapshots. Each run has a row with a unique ID, so that none runs twice, whatever the clock does.
  * After a pause, only the latest run is done, and the others are recorded as missed.
  */
-export function createScheduleClock(deps: ScheduleClockDeps) {
+export function createScheduleRunner(deps: ScheduleClockDeps) {
   const { store, schedules, clock, log, everyMs = checkEveryMs } = deps;
   const stopping = new AbortController();
   const runDeps = {
@@ -92,16 +92,16 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     return next;
   }
 
-  function hasJumped(wallMs: number, monotonicMs: number): boolean {
+  function detectClockJump(wallMs: number, monotonicMs: number): boolean {
     const passedMs = last === null ? 0 : wallMs - last.wallMs - (monotonicMs - last.monotonicMs);
     last = { wallMs, monotonicMs };
     return Math.abs(passedMs) > jumpMs;
   }
 
-  async function tick(): Promise<void> {
+  async function replanAndStartDueRuns(): Promise<void> {
     const now = new Date(clock.nowMs());
     const monotonicMs = clock.monotonicMs();
-    const hasClockJumped = hasJumped(now.getTime(), monotonicMs);
+    const hasClockJumped = detectClockJump(now.getTime(), monotonicMs);
     if (hasClockJumped || monotonicMs - plannedAtMs > planMaxMs) {
       // Set before planning, so that changes in the meantime cause another plan.
       plannedAtMs = monotonicMs;
@@ -245,7 +245,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     runsInProgress.add(work);
   }
 
-  const rounds = createRounds(tick, {
+  const rounds = createRounds(replanAndStartDueRuns, {
     name: "schedules",
     everyMs,
     log,
@@ -256,7 +256,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     /** The last check on the monotonic clock. */
     getLastCheckMs: (): number => last?.monotonicMs ?? clock.monotonicMs(),
     /** Checks once, like the timer. */
-    checkNow: tick,
+    checkNow: replanAndStartDueRuns,
     /** A schedule was changed. */
     reschedule(): void {
       plannedAtMs = Number.NEGATIVE_INFINITY;
@@ -269,7 +269,7 @@ export function createScheduleClock(deps: ScheduleClockDeps) {
     },
     start: rounds.start,
     /** Starts no further runs. */
-    async halt(): Promise<void> {
+    async stopStartingRuns(): Promise<void> {
       stopping.abort();
       await rounds.stop();
     },

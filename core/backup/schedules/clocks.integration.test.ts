@@ -8,7 +8,7 @@ import { hourMs } from "#core/kernel/time/durations.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";
-import { createScheduleClock } from "./clock.ts";
+import { createScheduleRunner } from "./clock.ts";
 import { createScheduleStore, type SnapshotScheduleRecord } from "./store.ts";
 
 const begin = Date.parse("2027-01-01T12:10:00Z");
@@ -50,7 +50,7 @@ it("whenever the clock passes a time of the schedule, a snapshot is taken, howev
       const taken = new Set<number>();
       let [trueMs, wrongMs] = [begin, 0];
       const start = () =>
-        createScheduleClock({
+        createScheduleRunner({
           store,
           schedules: { listDatacenters: async () => [dc] },
           take: async () => {

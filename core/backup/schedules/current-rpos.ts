@@ -28,7 +28,12 @@ export const storedCurrentRpos = defineStoredJson(
   z.record(z.string(), currentRpo),
 );
 
-type Deps = { db: Database; store: Pick<ScheduleStore, "list" | "hasSnapshot">; clock: Clock; log: Logger };
+type Deps = {
+  db: Database;
+  store: Pick<ScheduleStore, "list" | "hasVerifiedSnapshotBetween">;
+  clock: Clock;
+  log: Logger;
+};
 
 /**
  * Gives datacenters the RPO that applies now. A schedule can't meet a shorter RPO before its first run, so the previous
@@ -66,7 +71,8 @@ export function createCurrentRpoResolver({ db, store, clock, log }: Deps) {
     const overMs = atMs + runAllowanceMinutes * minuteMs;
     // The shorter RPO applies early if a recent snapshot meets it until the first run is over.
     const applies =
-      now.getTime() >= overMs || (await store.hasSnapshot(dc, new Date(overMs - minutes * minuteMs), now));
+      now.getTime() >= overMs ||
+      (await store.hasVerifiedSnapshotBetween(dc, new Date(overMs - minutes * minuteMs), now));
     return applies ? { minutes } : { minutes: before.minutes, firstRun: { atMs, savedMs } };
   }
 
@@ -122,7 +128,7 @@ export function createCurrentRpoResolver({ db, store, clock, log }: Deps) {
     }
     const after = JSON.stringify(rpos);
     if (after !== before) await writeSetting(db.prisma, settingKey, after).catch(warn);
-    await history.extend(recorded, current).catch(warn);
+    await history.appendChangedRpos(recorded, current).catch(warn);
     return withRpos;
   };
 }

@@ -1,4 +1,4 @@
-export { createScheduleClock } from "./clock.ts";
+export { createScheduleRunner } from "./clock.ts";
 export { createCurrentRpoResolver } from "./current-rpos.ts";
 export { createScheduleOperations } from "./operations.ts";
 export { computeRpoMinutes } from "./rpo.ts";

@@ -8,7 +8,7 @@ import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";
-import { createScheduleClock } from "./clock.ts";
+import { createScheduleRunner } from "./clock.ts";
 import { createScheduleStore, type ScheduleStore, type SnapshotScheduleRecord } from "./store.ts";
 
 const stepMs = hourMs;
@@ -78,7 +78,7 @@ async function live(schedules: readonly SnapshotScheduleRecord[], begin: number,
   };
   const state = { id: "", state: "verified", failureCode: null, failureText: null };
   const start = () =>
-    createScheduleClock({
+    createScheduleRunner({
       store,
       schedules: {
         listDatacenters: async () =>

@@ -1,6 +1,6 @@
 import { ruleNames } from "#core/backup/retention/contract.ts";
 import type { RetentionService } from "#core/backup/retention/index.ts";
-import { loadDatacenterTarget } from "#core/backup/snapshots/index.ts";
+import { loadDatacenterAuditTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { pickScope } from "#core/kernel/operations/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
@@ -95,7 +95,7 @@ export function createScheduleOperations(deps: {
       auditAction: "schedule.set",
       auditFields,
       seenWith: "cluster.read",
-      target: (_, input) => loadDatacenterTarget(clusters, input),
+      target: (_, input) => loadDatacenterAuditTarget(clusters, input),
       run: async (context, input) => {
         const { retention: retentionInput, ...schedule } = input;
         const scope = pickScope(input);
@@ -122,7 +122,7 @@ export function createScheduleOperations(deps: {
       auditFields,
       seenWith: "snapshot.read",
       target: async (_, { id }) => ({
-        ...(await loadDatacenterTarget(clusters, await schedules.find(id))),
+        ...(await loadDatacenterAuditTarget(clusters, await schedules.find(id))),
         kind: "schedule",
         id,
       }),

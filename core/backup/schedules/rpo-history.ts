@@ -21,7 +21,7 @@ export function createRpoHistory(db: Database) {
     },
 
     /** Adds the RPOs that differ from the last record of their datacenter, or are its first. */
-    async extend(history: RpoHistory, current: ReadonlyMap<string, RpoRecord[]>): Promise<void> {
+    async appendChangedRpos(history: RpoHistory, current: ReadonlyMap<string, RpoRecord[]>): Promise<void> {
       const changed = [...current]
         .filter(([key, records]) => history[key]?.at(-1)?.minutes !== records.at(-1)?.minutes)
         .map(([key, records]) => [key, [...(history[key] ?? []), ...records]]);

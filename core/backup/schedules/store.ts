@@ -102,7 +102,11 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
         select: { id: true, archiveBytes: true, durationMs: true },
       }),
     /** Whether Snapkeep has taken a verified snapshot in this time. */
-    async hasSnapshot({ clusterId, datacenter }: Datacenter, from: Date, until: Date): Promise<boolean> {
+    async hasVerifiedSnapshotBetween(
+      { clusterId, datacenter }: Datacenter,
+      from: Date,
+      until: Date,
+    ): Promise<boolean> {
       const snapshot = await prisma.snapshot.findFirst({
         where: {
           clusterId,

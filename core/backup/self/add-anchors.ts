@@ -4,7 +4,11 @@ import { anchorsName } from "./backup-file-names.ts";
 import type { TarFile } from "./tar-file.ts";
 
 /** Adds only the anchors of entries in the backup. A later one would look like a removed entry. */
-export async function addAnchors(tar: TarFile, dataFolder: string, lastEntry: number): Promise<void> {
+export async function addAuditAnchorsToTar(
+  tar: TarFile,
+  dataFolder: string,
+  lastEntry: number,
+): Promise<void> {
   const anchors = (await readAnchors(path.join(dataFolder, anchorsName))).filter(
     ({ entry }) => entry <= lastEntry,
   );

@@ -51,7 +51,7 @@ const createInvalidInputError = (userMessage: string): AppError =>
  * Chooses among the backups in a destination. `restore` writes the latest whole one that matches the choice.
  * @throws AppError with an explanation if none can be used.
  */
-export async function chooseSeries(
+export async function prepareSeriesRestore(
   { opened, listed, hidden, hiddenFault, where }: DestinationContents & { where: string },
   { env, identities, installation, until, onBytes }: SeriesChoice,
 ) {
@@ -88,7 +88,7 @@ export async function chooseSeries(
   if (candidates.length === 0) throw createNoUsableBackupError();
 
   /** @returns null if the series can't be used. */
-  async function tryDatabase(reading: SeriesReading): Promise<ReadDatabase | null> {
+  async function tryRestoreDatabase(reading: SeriesReading): Promise<ReadDatabase | null> {
     const { series } = reading;
     if (series.isEncrypted && !criteria.hasKit) throw createKitRequiredError(where, faults, candidates);
     const name = `The ${formatSeriesTimes([series])} backup`;
@@ -119,7 +119,7 @@ export async function chooseSeries(
         // The recovery kit authenticates an encrypted series.
         const signatureKey = series.isEncrypted || series.owner === null ? null : key;
         const reading = { driver, series, newFiles, onBytes, key: signatureKey, until: criteria.until };
-        const read = await tryDatabase(reading);
+        const read = await tryRestoreDatabase(reading);
         await newFiles.drop(changesName);
         if (read === null) {
           await newFiles.drop(databaseName);

@@ -3,7 +3,7 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { readEnv } from "#core/kernel/env.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
-import { createDataFolder, type NewFiles } from "./create-data-folder.ts";
+import { type NewFiles, restoreIntoDataFolder } from "./create-data-folder.ts";
 import { journalName, lockName } from "./leftovers.ts";
 
 type Files = Record<string, string>;
@@ -15,7 +15,7 @@ const old = (...names: string[]): Files => Object.fromEntries(names.map((name) =
 function restore(folder: string, files: Files, { isRehearsal = false, settings, meanwhile }: Options = {}) {
   const env = readEnv({ SNAPKEEP_DATA: folder, ...settings }, isRehearsal);
   const backup = { ...database, ...files };
-  return createDataFolder({ env, withArchives: true }, async (newFiles) => {
+  return restoreIntoDataFolder({ env, withArchives: true }, async (newFiles) => {
     for (const [name, text] of Object.entries(backup)) await newFiles.write(name, [Buffer.from(text)]);
     await meanwhile?.(newFiles);
     return { names: Object.keys(backup) };

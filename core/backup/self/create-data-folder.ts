@@ -44,7 +44,7 @@ const outdatedNames = [...toSqliteSidecarPaths(databaseName), anchorsName, rehea
  * @param fill resolves with the names of the files to keep
  * @throws AppError with an explanation
  */
-export async function createDataFolder<Report extends { names: readonly string[] }>(
+export async function restoreIntoDataFolder<Report extends { names: readonly string[] }>(
   { env, withArchives }: { env: Env; withArchives: boolean },
   fill: (newFiles: NewFiles) => Promise<Report>,
 ): Promise<Report & { dataFolder: string; replaced: ReplacedFiles[] }> {
@@ -90,7 +90,7 @@ function createStaging(dataFolder: string, archives: string): Staging {
 
   async function write(name: string, content: Content): Promise<string> {
     identicalNames.delete(name);
-    const checksum = await writeFile(temporaryPath(name), content);
+    const checksum = await writeNewFileAndHash(temporaryPath(name), content);
     if (name !== changesName && checksum === (await readFileChecksum(toTargetPath(name)))) {
       // Dropped at once, because the disk may not have space for all archives twice.
       await drop(name);
@@ -132,7 +132,7 @@ async function readFileChecksum(file: string): Promise<string | null> {
   }
 }
 
-async function writeFile(file: string, content: Content): Promise<string> {
+async function writeNewFileAndHash(file: string, content: Content): Promise<string> {
   await makePrivateFolder(path.dirname(file));
   const hash = createHash("sha256");
   const handle = await open(file, "wx", 0o600);

@@ -5,10 +5,10 @@ import type { ListedObject } from "#core/engine/storage/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { readNonConsulProxies } from "#core/kernel/network/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { databaseName, keyFileName } from "./backup-file-names.ts";
-import { type ChosenBackup, chooseSeries, type SeriesChoice } from "./choose-series.ts";
-import { createDataFolder } from "./create-data-folder.ts";
+import { type ChosenBackup, prepareSeriesRestore, type SeriesChoice } from "./choose-series.ts";
+import { restoreIntoDataFolder } from "./create-data-folder.ts";
 import { findBackups } from "./find-backups.ts";
 import type { ReplacedFiles } from "./move-aside.ts";
 import { databaseRestoredKey, serializeRestoredNote } from "./restore-note.ts";
@@ -38,8 +38,8 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
     createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, readNonConsulProxies(env)),
   );
   const { where } = contents;
-  const chosen = await chooseSeries(contents, options);
-  const { dataFolder, names, backup, replaced } = await createDataFolder(
+  const chosen = await prepareSeriesRestore(contents, options);
+  const { dataFolder, names, backup, replaced } = await restoreIntoDataFolder(
     { env, withArchives: false },
     async (newFiles) => {
       const restored = await chosen.restore(newFiles);
@@ -68,4 +68,4 @@ const countLaterCopies = (listed: readonly ListedObject[], at: Date): number =>
   listed.filter(({ name }) => (parseCopyName(name)?.takenAt ?? at) > at).length;
 
 const describeHiddenCopies = (count: number): string =>
-  `Warning: the bucket has hidden versions of ${pluralize(count, "snapshot")} that this backup doesn't know. Snapkeep only adds them to the history after you have removed their delete markers.`;
+  `Warning: the bucket has hidden versions of ${formatCountWithNoun(count, "snapshot")} that this backup doesn't know. Snapkeep only adds them to the history after you have removed their delete markers.`;

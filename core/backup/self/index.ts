@@ -3,7 +3,7 @@ export { type DestinationRestore, restoreFromDestination } from "./from-destinat
 export { toSqliteSidecarPaths } from "./leftovers.ts";
 export { moveAside } from "./move-aside.ts";
 export { restoreBackup } from "./restore.ts";
-export { logDatabaseRestore, readDatabaseRestoreNote } from "./restore-note.ts";
+export { auditRestoreAndClearNote, readDatabaseRestoreNote } from "./restore-note.ts";
 export { createBackupStates } from "./state.ts";
 export { createDestinationBackups, noDestinationBackups } from "./to-destinations.ts";
 export { countUnlistedArchives } from "./unlisted-archives.ts";

@@ -19,7 +19,10 @@ export async function moveAside(
   const replacedByParent = new Map<string, ReplacedFiles>();
 
   async function move(file: string, parent: string, name: string): Promise<void> {
-    const replaced = replacedByParent.get(parent) ?? { folder: await createFolder(parent, time), names: [] };
+    const replaced = replacedByParent.get(parent) ?? {
+      folder: await createReplacedFolder(parent, time),
+      names: [],
+    };
     replacedByParent.set(parent, replaced);
     const target = path.join(replaced.folder, name);
     await makePrivateFolder(path.dirname(target));
@@ -40,7 +43,7 @@ export async function moveAside(
 }
 
 /** The random ending keeps two restores apart, whatever the clock says. */
-async function createFolder(parent: string, time: string): Promise<string> {
+async function createReplacedFolder(parent: string, time: string): Promise<string> {
   const folder = await mkdtemp(path.join(parent, `replaced-${time}-`));
   inheritFolderOwner(folder);
   return folder;

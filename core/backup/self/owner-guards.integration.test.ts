@@ -11,7 +11,7 @@ const newFixture = prepareRetentionFixtures();
 const ownerOf = (r: RetentionFixture) =>
   readOrCreateSeriesOwner({ ...r, store: r.copies, hasBackups: async () => true });
 const restore: Step<RetentionFixture> = (r) => r.oldDatabase.note("restored").then(() => ownerOf(r));
-const release: Step<RetentionFixture> = (r) => refusal(r.oldDatabase.release(r.db.prisma));
+const release: Step<RetentionFixture> = (r) => refusal(r.oldDatabase.releaseKeptSnapshots(r.db.prisma));
 
 it.each<[string, boolean, Step<RetentionFixture>[]]>([
   ["nothing has happened", true, []],

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { DatabaseImage } from "#core/engine/db/index.ts";
-import { hasMatchingKeyFile, toKeyFilePath } from "#core/engine/db/index.ts";
+import { finishRotationAndMatchKeyFile, toKeyFilePath } from "#core/engine/db/index.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
-import { addAnchors } from "./add-anchors.ts";
+import { addAuditAnchorsToTar } from "./add-anchors.ts";
 import { databaseName, keyFileName } from "./backup-file-names.ts";
 import {
   aboutName,
@@ -78,9 +78,9 @@ export async function packPart({
   const tar = await createTarFile(file, () => undefined, { isCompressed: true });
   try {
     await tar.addBytes(aboutName, Buffer.from(JSON.stringify(about)));
-    await addAnchors(tar, dataFolder, image.lastEntry);
+    await addAuditAnchorsToTar(tar, dataFolder, image.lastEntry);
     // Never in an unencrypted backup: the key would decrypt everything in the database beside it.
-    if (isEncrypted && hasMatchingKeyFile(dataFolder, image.keyMark))
+    if (isEncrypted && finishRotationAndMatchKeyFile(dataFolder, image.keyMark))
       await tar.addBytes(keyFileName, await readFile(toKeyFilePath(dataFolder)));
     const bytes = changed.reduce((sum, block) => sum + getBlockEnd(block) - block * blockBytes, 0);
     await tar.add(before === null ? databaseName : changesName, bytes, readBlocks(changed, read));

@@ -15,8 +15,8 @@ import { repack } from "#testing/data/backup-parts.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { checksumsFileName, databaseName, keyFileName } from "./backup-file-names.ts";
-import { chooseSeries, type SeriesChoice } from "./choose-series.ts";
-import { createDataFolder, type NewFiles } from "./create-data-folder.ts";
+import { prepareSeriesRestore, type SeriesChoice } from "./choose-series.ts";
+import { type NewFiles, restoreIntoDataFolder } from "./create-data-folder.ts";
 import { findBackups } from "./find-backups.ts";
 import { restoreSeriesDatabase, restoreSeriesFiles } from "./read-series.ts";
 import { restoreBackup } from "./restore.ts";
@@ -88,7 +88,7 @@ async function restore(parts: PartChange[], beside: Record<string, Buffer> = {})
   if (series === undefined) throw new Error("The destination has no series.");
   const driver = createFolderDriver(folderWith(objects), new AbortController().signal);
   const env = readEnv({ SNAPKEEP_DATA: folderWith({}) });
-  return createDataFolder({ env, withArchives: false }, async (newFiles) => {
+  return restoreIntoDataFolder({ env, withArchives: false }, async (newFiles) => {
     const reading = { driver, series, newFiles, key, until: now, onBytes: () => {} };
     const read = await restoreSeriesDatabase(reading);
     if (read === null) throw new Error("The series is too new.");
@@ -185,8 +185,8 @@ async function restoreChosen(backupChange: BackupChange) {
     for (const name of Object.keys(packed)) utimesSync(path.join(config.path, name), changedAt, changedAt);
   const env = readEnv({ SNAPKEEP_DATA: folderWith({}), SNAPKEEP_SECRET: secret, ...settings });
   const contents = await findBackups([config], createTargetPolicy(false));
-  const chosen = await chooseSeries(contents, { env, identities: [], onBytes: () => {}, ...choice });
-  const { backup } = await createDataFolder({ env, withArchives: false }, (newFiles) => {
+  const chosen = await prepareSeriesRestore(contents, { env, identities: [], onBytes: () => {}, ...choice });
+  const { backup } = await restoreIntoDataFolder({ env, withArchives: false }, (newFiles) => {
     const write: NewFiles["write"] = async (name, content) => {
       const sum = await newFiles.write(name, content);
       if (name === writeFault?.[0]) throw new AppError({ code: writeFault[1], userMessage: "It failed." });
@@ -285,8 +285,8 @@ async function restoreAmong(backups: Dated[], choice: Partial<SeriesChoice> = {}
   }
   const env = readEnv({ SNAPKEEP_DATA: folderWith({}), SNAPKEEP_SECRET: secret });
   const contents = await findBackups([{ kind: "folder", path: folder }], createTargetPolicy(false));
-  const chosen = await chooseSeries(contents, { env, identities: [], onBytes: () => {}, ...choice });
-  return (await createDataFolder({ env, withArchives: false }, chosen.restore)).backup;
+  const chosen = await prepareSeriesRestore(contents, { env, identities: [], onBytes: () => {}, ...choice });
+  return (await restoreIntoDataFolder({ env, withArchives: false }, chosen.restore)).backup;
 }
 
 const dated = (inside: Dated["inside"], files: number): Dated => ({ inside, files });

@@ -39,7 +39,7 @@ export class BadSignatureError extends Error {
 }
 
 const computeSha256 = (content: Buffer): string => createHash("sha256").update(content).digest("hex");
-const parseAbout = (content: Buffer): PartDescription =>
+const parsePartDescription = (content: Buffer): PartDescription =>
   partDescription.parse(JSON.parse(content.toString("utf8")));
 const readGzippedTar = (source: Readable) =>
   readTarEntries(pipeline(source, createGunzip(), () => undefined));
@@ -51,7 +51,7 @@ export async function readPartDescription(
 ): Promise<PartDescription | null> {
   const source = await driver.open(name);
   for await (const entry of source === null ? [] : readGzippedTar(source))
-    return entry.header.name === aboutName ? parseAbout(await buffer(entry)) : null;
+    return entry.header.name === aboutName ? parsePartDescription(await buffer(entry)) : null;
   return null;
 }
 
@@ -84,7 +84,7 @@ export async function applyPart(
     beside.set(name, content);
     if (name !== signatureName) sums.set(name, computeSha256(content));
     if (name !== aboutName) continue;
-    about = parseAbout(content);
+    about = parsePartDescription(content);
     if (until !== null && new Date(about.at) > until) return null;
   }
   if (about === null) throw new Error(`${objectName} doesn't say what it is`);

@@ -19,7 +19,7 @@ export type ReadDatabase = ReadPart & { installation: string | null; faults: str
 export async function restoreSeriesDatabase(reading: SeriesReading): Promise<ReadDatabase | null> {
   const appliedParts = await applyParts(reading, reading.series.parts.length);
   if (appliedParts === null) return null;
-  const { damage, installation } = await examineDatabase(reading, appliedParts.about);
+  const { damage, installation } = await checkDatabaseForDamage(reading, appliedParts.about);
   if (damage === null)
     return { ...appliedParts, installation, faults: appliedParts.fault === null ? [] : [appliedParts.fault] };
   // Earlier versions went on uploading a damaged database. Damage stays, so the last whole part is found by halving.
@@ -28,12 +28,13 @@ export async function restoreSeriesDatabase(reading: SeriesReading): Promise<Rea
   while (badCount - goodCount > 1) {
     const count = Math.floor((goodCount + badCount) / 2);
     const earlierParts = await applyParts(reading, count);
-    if (earlierParts !== null && (await examineDatabase(reading, earlierParts.about)).damage === null)
+    if (earlierParts !== null && (await checkDatabaseForDamage(reading, earlierParts.about)).damage === null)
       goodCount = count;
     else badCount = count;
   }
   const undamagedParts = goodCount === 0 ? null : await applyParts(reading, goodCount);
-  const examination = undamagedParts === null ? null : await examineDatabase(reading, undamagedParts.about);
+  const examination =
+    undamagedParts === null ? null : await checkDatabaseForDamage(reading, undamagedParts.about);
   if (undamagedParts === null || examination?.damage !== null)
     throw new Error(`its database is damaged (${damage})`);
   const fault = `The database was damaged after ${formatBackupTime(new Date(undamagedParts.about.at))} (${damage}).`;
@@ -60,7 +61,7 @@ async function applyParts(reading: SeriesReading, partsMax: number): Promise<App
   return last;
 }
 
-async function examineDatabase(
+async function checkDatabaseForDamage(
   { newFiles }: SeriesReading,
   about: PartDescription,
 ): Promise<ReturnType<typeof examineDatabaseCopy>> {

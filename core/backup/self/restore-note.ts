@@ -25,7 +25,7 @@ export async function readDatabaseRestoreNote({ prisma }: Database): Promise<z.o
 }
 
 /** Records the restore in the audit log. The entry before this one is the last from the backup. */
-export async function logDatabaseRestore(db: Database, audit: AuditService): Promise<void> {
+export async function auditRestoreAndClearNote(db: Database, audit: AuditService): Promise<void> {
   const restoreDetails = await readDatabaseRestoreNote(db);
   if (restoreDetails === null) return;
   const target = { id: null, label: restoreDetails.from };

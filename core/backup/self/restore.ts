@@ -10,7 +10,7 @@ import {
   isAllowedBackupName,
   keyFileName,
 } from "./backup-file-names.ts";
-import { createDataFolder } from "./create-data-folder.ts";
+import { restoreIntoDataFolder } from "./create-data-folder.ts";
 import type { ReplacedFiles } from "./move-aside.ts";
 import { databaseRestoredKey, serializeRestoredNote } from "./restore-note.ts";
 import { readTarEntries } from "./tar-entries.ts";
@@ -29,7 +29,7 @@ type Options = { env: Env; file: string; withArchives: boolean; onBytes: (bytes:
  */
 export async function restoreBackup({ env, file, withArchives, onBytes }: Options): Promise<RestoreReport> {
   try {
-    const { names, dataFolder, replaced } = await createDataFolder(
+    const { names, dataFolder, replaced } = await restoreIntoDataFolder(
       { env, withArchives },
       async (newFiles) => {
         const sums = new Map<string, string>();

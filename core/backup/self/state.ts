@@ -52,7 +52,7 @@ export function createBackupStates(deps: {
     readBackupState,
     readDatabaseUse,
     /** The backup doesn't count if the address was changed while it was written. */
-    async noteDone(destination: DestinationRecord, at: Date): Promise<void> {
+    async noteBackupSucceeded(destination: DestinationRecord, at: Date): Promise<void> {
       const { id } = destination;
       faults.delete(id);
       await deps.db.transaction(async (tx) => {

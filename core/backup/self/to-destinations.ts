@@ -70,14 +70,14 @@ export function createDestinationBackups(deps: Deps) {
   }
 
   /** @returns whether the location could be used. */
-  async function updateDestination(destination: DestinationRecord): Promise<boolean> {
+  async function writeOrClearDatabaseBackup(destination: DestinationRecord): Promise<boolean> {
     const owner = await runExclusively(() => readOrCreateSeriesOwner({ store, oldDatabase, db, hasBackups }));
     const driver = await drivers.open(destination, rounds.signal);
     const getsDatabase = isDatabaseRecipient(destination);
-    const work = getsDatabase ? backupWriter.backUp : backupWriter.clear;
+    const work = getsDatabase ? backupWriter.backUp : backupWriter.deleteOwnBackups;
     if (!(await work({ destination, driver, owner }).finally(() => driver.close()))) return false;
     await (getsDatabase
-      ? states.noteDone(destination, new Date(clock.nowMs()))
+      ? states.noteBackupSucceeded(destination, new Date(clock.nowMs()))
       : states.forget(destination.id));
     return true;
   }
@@ -91,11 +91,11 @@ export function createDestinationBackups(deps: Deps) {
       : atMs - new Date((await states.readLastBackupTime(id)) ?? updatedAt).getTime();
   }
 
-  async function updateIfDue(destination: DestinationRecord, terms: string): Promise<void> {
+  async function backUpOrClearIfDue(destination: DestinationRecord, terms: string): Promise<void> {
     const { id, name } = destination;
     beganMs.set(id, clock.monotonicMs());
     try {
-      if (!(await isDue(destination)) || !(await updateDestination(destination))) return;
+      if (!(await isDue(destination)) || !(await writeOrClearDatabaseBackup(destination))) return;
     } catch (error) {
       if (rounds.signal.aborted) return;
       // If objects can't be overwritten, the next series uses other names.
@@ -112,11 +112,13 @@ export function createDestinationBackups(deps: Deps) {
     lastTries.set(id, { terms, atMs: clock.monotonicMs() });
   }
 
-  async function updateAll(): Promise<void> {
+  async function backUpToAllDestinations(): Promise<void> {
     for (const destination of await store.listDestinations()) {
       if (rounds.signal.aborted || destinationJobs.isBusy(destination.id)) continue;
       const terms = backupWriter.toSeriesTerms(destination);
-      const update = destinationJobs.startUnlessBusy(destination.id, () => updateIfDue(destination, terms));
+      const update = destinationJobs.startUnlessBusy(destination.id, () =>
+        backUpOrClearIfDue(destination, terms),
+      );
       // Usually one at a time, because each backup in progress has a file on this host.
       await waitAtMost(update, destinationPatienceMs);
     }
@@ -124,7 +126,7 @@ export function createDestinationBackups(deps: Deps) {
 
   /** Resolves when the parts that a killed process was packing are gone. */
   let leftoversRemoved = Promise.resolve();
-  const rounds = createRounds(() => leftoversRemoved.then(updateAll), {
+  const rounds = createRounds(() => leftoversRemoved.then(backUpToAllDestinations), {
     name: "database backups",
     everyMs: deps.backupsEveryMs ?? checkEveryMs,
     log,
@@ -133,7 +135,7 @@ export function createDestinationBackups(deps: Deps) {
 
   return {
     /** Backs up now if a backup is due. Runs every 15 seconds. */
-    runRound: () => updateAll().then(destinationJobs.idle),
+    runRound: () => backUpToAllDestinations().then(destinationJobs.idle),
     /** Makes the next check back up again immediately; only for tests. */
     makeDue: () => lastTries.clear(),
     readBackupStatus: states.readBackupStatus,

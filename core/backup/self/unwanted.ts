@@ -34,16 +34,21 @@ export function selectUnwantedObjects(
 ): string[] {
   const { gets, current, isOwn } = expected;
   // Unencrypted backups go only after an encrypted one has replaced them.
-  const isBanned = (isEncrypted: boolean): boolean =>
+  const mustRemoveAllOfKind = (isEncrypted: boolean): boolean =>
     gets === "nothing" || (gets === "encrypted" && !isEncrypted && current !== null);
   const allSeries = groupIntoSeries(listed);
   const ownSeries = allSeries.filter(isOwn);
   const outdated = selectOutdatedSeries(ownSeries);
   const seriesToDelete = ownSeries.filter(
-    (series) => series.id !== current && (isBanned(series.isEncrypted) || outdated.includes(series)),
+    (series) =>
+      series.id !== current && (mustRemoveAllOfKind(series.isEncrypted) || outdated.includes(series)),
   );
   const remainingSeries = allSeries.filter((series) => !seriesToDelete.includes(series));
-  const context = { isBanned, remainingSeries, isShared: ownSeries.length < allSeries.length };
+  const context = {
+    isBanned: mustRemoveAllOfKind,
+    remainingSeries,
+    isShared: ownSeries.length < allSeries.length,
+  };
   return listed
     .filter((object) =>
       object.name.startsWith(filesPrefix)
@@ -64,7 +69,7 @@ const withoutExtension = (name: string): string => name.replace(/\..*$/, "");
 function isUnwantedFile(
   object: ListedObject,
   expected: ExpectedBackupContents,
-  { isBanned, remainingSeries, isShared }: SeriesContext,
+  { isBanned: mustRemoveAllOfKind, remainingSeries, isShared }: SeriesContext,
 ): boolean {
   const [, name, sum] = /^(.+)~([0-9a-f]{16})/.exec(object.name.slice(filesPrefix.length)) ?? [];
   if (name === undefined || sum === undefined) return false;
@@ -77,7 +82,7 @@ function isUnwantedFile(
   const isEncrypted = object.name.includes(encryptedSuffix);
   if (containsConsulValues(name) && !(isEncrypted && expected.getsValues)) return true;
   const isReplaced =
-    isBanned(isEncrypted) && !remainingSeries.some((series) => series.isEncrypted === isEncrypted);
+    mustRemoveAllOfKind(isEncrypted) && !remainingSeries.some((series) => series.isEncrypted === isEncrypted);
   // The audit log is kept for good, so its last copy stays.
   if (isAuditFileName(name)) return isReplaced && relatedFiles.some(({ sha256 }) => sha256.startsWith(sum));
   return (

@@ -7,7 +7,7 @@ import { computeKeyMark, type Database } from "#core/engine/db/index.ts";
 import type { Driver, ListedObject } from "#core/engine/storage/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { containsConsulValues, createBackupFileLister } from "./backup-files.ts";
 import { isLastPartKnown, noteLastPart } from "./last-part.ts";
 import { isOwnSeries, type OwnSeries } from "./owner.ts";
@@ -16,15 +16,18 @@ import { type ExpectedBackupContents, selectUnwantedObjects } from "./unwanted.t
 import {
   isSeriesComplete,
   isSeriesFull,
+  uploadFilesAndNextPart,
   type WritingDeps,
   type WrittenSeries,
-  writePart,
 } from "./write-series.ts";
 
 export type InDestinationDeps = WritingDeps & {
   drivers: Pick<ReturnType<typeof createDrivers>, "computeRecoveryKitId" | "isEncrypted">;
-  ownership: Pick<ReturnType<typeof createOwnership>, "mayHaveOriginal" | "mayDelete" | "checkHoldReason">;
-  deletion: Pick<DeletionService, "removeBackup">;
+  ownership: Pick<
+    ReturnType<typeof createOwnership>,
+    "mayBelongToOriginalInstance" | "mayDelete" | "refreshHoldReason"
+  >;
+  deletion: Pick<DeletionService, "removeDatabaseBackupFile">;
   db: Database;
   oldDatabase: Pick<OldDatabase, "ruleOutMove">;
   log: Logger;
@@ -38,7 +41,7 @@ export function createDestinationBackupWriter(deps: InDestinationDeps, folder: s
   const writtenSeries = new Map<string, WrittenSeries & { terms: string }>();
 
   /** A series has one location, recovery kit and instance key. A change of them starts a new one. */
-  const toSeriesTerms = (destination: DestinationRecord): string =>
+  const toSeriesSettingsKey = (destination: DestinationRecord): string =>
     [
       destination.sealedConfig,
       drivers.computeRecoveryKitId(destination),
@@ -48,7 +51,7 @@ export function createDestinationBackupWriter(deps: InDestinationDeps, folder: s
 
   /** An unmounted location would fill the disk below it, and look like a destination with other contents. */
   const checkOnHold = async ({ destination, driver }: Visit): Promise<boolean> =>
-    (await ownership.checkHoldReason(destination, driver, { atOnce: true })) !== null;
+    (await ownership.refreshHoldReason(destination, driver, { atOnce: true })) !== null;
 
   async function planBackupContents({ destination, owner }: Visit) {
     const isEncrypted = drivers.isEncrypted(destination);
@@ -77,7 +80,7 @@ export function createDestinationBackupWriter(deps: InDestinationDeps, folder: s
   ) {
     if (!ownership.mayDelete(destination)) return;
     for (const name of selectUnwantedObjects(listed, expectedContents))
-      await deps.deletion.removeBackup(driver, name).catch((error: unknown) => {
+      await deps.deletion.removeDatabaseBackupFile(driver, name).catch((error: unknown) => {
         driver.signal.throwIfAborted();
         // A bucket that locks everything doesn't allow this.
         log.debug({ destination: destination.name, name, err: error }, "old backup could not be removed");
@@ -89,7 +92,7 @@ export function createDestinationBackupWriter(deps: InDestinationDeps, folder: s
     listed: readonly ListedObject[],
     isEncrypted: boolean,
   ) {
-    const terms = `${toSeriesTerms(destination)} ${formatSeriesOwner(owner)}`;
+    const terms = `${toSeriesSettingsKey(destination)} ${formatSeriesOwner(owner)}`;
     const currentSeries = writtenSeries.get(destination.id);
     if (currentSeries?.terms === terms && !isSeriesFull(currentSeries)) {
       if (isSeriesComplete(currentSeries, listed)) return currentSeries;
@@ -108,14 +111,14 @@ export function createDestinationBackupWriter(deps: InDestinationDeps, folder: s
   }
 
   return {
-    toSeriesTerms,
+    toSeriesTerms: toSeriesSettingsKey,
     /** The next backup starts a new series. */
     forget: (id: string): unknown => writtenSeries.delete(id),
 
     /** @returns whether the location could be used. */
     async backUp(visit: Visit): Promise<boolean> {
       const { destination, driver } = visit;
-      if ((await checkOnHold(visit)) || ownership.mayHaveOriginal(destination)) return false;
+      if ((await checkOnHold(visit)) || ownership.mayBelongToOriginalInstance(destination)) return false;
       const { isEncrypted, files, expectedContents } = await planBackupContents(visit);
       const listed = await listBackupObjects(driver);
       if (!(await isLastPartKnown(deps.db, destination.id, listed)))
@@ -125,7 +128,7 @@ export function createDestinationBackupWriter(deps: InDestinationDeps, folder: s
       // Deleting comes first, because a full disk gets no space otherwise.
       await removeUnwanted(visit, listed, { ...expectedContents, current: isNew ? null : before.series });
       const file = path.join(folder, `${destination.id}.tar.gz`);
-      const after = await writePart(deps, before, { driver, listed, files, file });
+      const after = await uploadFilesAndNextPart(deps, before, { driver, listed, files, file });
       // If the disk was unmounted meanwhile, this part is missing on it, and later parts couldn't be restored.
       if (destination.kind === "folder" && (await checkOnHold(visit))) {
         writtenSeries.delete(destination.id);
@@ -142,7 +145,7 @@ export function createDestinationBackupWriter(deps: InDestinationDeps, folder: s
     },
 
     /** Deletes the backups. @returns whether the location could be used. @throws AppError if some stay. */
-    async clear(visit: Visit): Promise<boolean> {
+    async deleteOwnBackups(visit: Visit): Promise<boolean> {
       const { destination, driver } = visit;
       if ((await checkOnHold(visit)) || !ownership.mayDelete(destination)) return false;
       const { expectedContents } = await planBackupContents(visit);
@@ -150,7 +153,7 @@ export function createDestinationBackupWriter(deps: InDestinationDeps, folder: s
       const { length } = await listBackupObjects(driver);
       if (length === 0) return !(await checkOnHold(visit));
       throw createConflictError(
-        `Snapkeep can't delete ${pluralize(length, "file")} in ${backupPrefix}. It only deletes its own backups, and no locked files. Delete the rest manually.`,
+        `Snapkeep can't delete ${formatCountWithNoun(length, "file")} in ${backupPrefix}. It only deletes its own backups, and no locked files. Delete the rest manually.`,
       );
     },
   };

@@ -59,7 +59,7 @@ async function afterRound({ destination = {}, ownership, isMoved, around }: Visi
     tryDecryptConfig: knownConfigOf,
   };
   const backupStates = createBackupStates({ db, env, drivers });
-  await backupStates.noteDone(await fixture.destination("a"), yesterday);
+  await backupStates.noteBackupSucceeded(await fixture.destination("a"), yesterday);
   await createDestinationBackups({
     ...fixture,
     store,
@@ -67,9 +67,9 @@ async function afterRound({ destination = {}, ownership, isMoved, around }: Visi
     backupStates,
     drivers: drivers as Partial<BackupDeps["drivers"]> as BackupDeps["drivers"],
     ownership: {
-      checkHoldReason: async () => null,
+      refreshHoldReason: async () => null,
       mayDelete: () => true,
-      mayHaveOriginal: () => false,
+      mayBelongToOriginalInstance: () => false,
       ...ownership,
     },
     images: { read: (use) => use(image) } as BackupDeps["images"],
@@ -99,7 +99,7 @@ it.each<[string, boolean, boolean, VisitChange]>([
     "may be used by the original of this database",
     false,
     false,
-    { ownership: { mayHaveOriginal: () => true } },
+    { ownership: { mayBelongToOriginalInstance: () => true } },
   ],
   ["was only just claimed", true, false, { ownership: { mayDelete: () => false } }],
   ["returns other bytes than it got", false, true, { around: misreading }],
@@ -119,7 +119,7 @@ it.each<[string, boolean, VisitChange]>([
   [
     "its location belongs to another installation now",
     false,
-    { ownership: { checkHoldReason: async () => "foreign" } },
+    { ownership: { refreshHoldReason: async () => "foreign" } },
   ],
 ])("if %s, a destination for one cluster loses its backups: %s", async (_, isDeleted, change) => {
   const destination: DestinationChange = { clusterId: "c", databaseChoice: "refused" };

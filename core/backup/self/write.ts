@@ -3,7 +3,7 @@ import { readFile, rename, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import {
   copyDatabase,
-  hasMatchingKeyFile,
+  finishRotationAndMatchKeyFile,
   lockInstance,
   readDatabaseCopyFacts,
   readDatabaseUrl,
@@ -15,7 +15,7 @@ import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { syncFolder } from "#core/kernel/files/sync-folder.ts";
 import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
-import { addAnchors } from "./add-anchors.ts";
+import { addAuditAnchorsToTar } from "./add-anchors.ts";
 import {
   anchorsName,
   archivesName,
@@ -134,7 +134,9 @@ async function addBackupContents(tar: TarFile, { env, dataFolder, copy, withArch
     });
 
   const hasKey =
-    keyMark === null ? existsSync(toKeyFilePath(dataFolder)) : hasMatchingKeyFile(dataFolder, keyMark);
+    keyMark === null
+      ? existsSync(toKeyFilePath(dataFolder))
+      : finishRotationAndMatchKeyFile(dataFolder, keyMark);
   if (hasKey) await tar.addBytes(keyFileName, await readFile(toKeyFilePath(dataFolder)));
   for (const folder of backupFolders) {
     for (const name of await listCompleteFiles(path.join(dataFolder, folder))) {
@@ -142,7 +144,7 @@ async function addBackupContents(tar: TarFile, { env, dataFolder, copy, withArch
       if (entryName !== anchorsName) await tar.addFile(entryName, path.join(dataFolder, entryName));
     }
   }
-  await addAnchors(tar, dataFolder, lastEntry);
+  await addAuditAnchorsToTar(tar, dataFolder, lastEntry);
   await tar.addFile(databaseName, copy);
   const sums = [...tar.sums].map(([name, sum]) => `${sum}  ${name}\n`).join("");
   await tar.addBytes(checksumsFileName, Buffer.from(sums));

@@ -31,7 +31,7 @@ export function createSnapshotEdits(deps: {
     /** @param until when it is automatically unpinned; null: never. */
     async setPinned(id: string, pinned: boolean, until: Date | null, tx: Tx): Promise<void> {
       if (!pinned) await assertChangeAllowed(id);
-      const isUpdated = await store.updateIf(
+      const isUpdated = await store.updateIfInState(
         id,
         ["taking", "uploading", ...statesWithArchive],
         { pinned, ...toPinEndColumns(until, clock) },
@@ -78,16 +78,21 @@ export function createSnapshotEdits(deps: {
 
     /** Saves the result of a drill. Does nothing if the snapshot was deleted in the meantime. */
     setDrill: (id: string, drill: DrillColumns, tx: Tx) =>
-      store.updateIf(id, [...statesWithArchive], drill, tx),
+      store.updateIfInState(id, [...statesWithArchive], drill, tx),
 
     /** Records that this snapshot was restored, and that the comparison afterwards matched. */
     setRestored: (id: string, restoredBy: string, restoredAt: Date, tx: Tx) =>
-      store.updateIf(id, [...statesWithArchive], { restoredBy, restoredAt }, tx),
+      store.updateIfInState(id, [...statesWithArchive], { restoredBy, restoredAt }, tx),
 
     /** Saves the changes since the previous good snapshot. */
     setRecordChanges(id: string, changes: StoredRecordChanges, tx: Tx) {
       deps.earlyCounts.forget(id);
-      return store.updateIf(id, [...statesWithArchive], { recordChangesJson: JSON.stringify(changes) }, tx);
+      return store.updateIfInState(
+        id,
+        [...statesWithArchive],
+        { recordChangesJson: JSON.stringify(changes) },
+        tx,
+      );
     },
   };
 }

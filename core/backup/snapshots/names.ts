@@ -26,7 +26,7 @@ export const statesWithArchive: readonly SnapshotState[] = ["verified", "stale",
 /** The `failureCode` of a `corrupt` snapshot whose archive is missing. Damaged ones have `archive_invalid`. */
 export const missingArchiveCode = "storage_failed";
 /** Whether nothing is known to be wrong with the archive, except that it isn't where it should be. It may come back. */
-export function isMissing(row: { state: SnapshotState; failureCode: ErrorCode | null }): boolean {
+export function isArchiveMissing(row: { state: SnapshotState; failureCode: ErrorCode | null }): boolean {
   return row.state === "corrupt" && row.failureCode === missingArchiveCode;
 }
 
@@ -42,7 +42,7 @@ export type SnapshotSource = (typeof snapshotSources)[number];
 export const lossCheckName = "removal check";
 /** What pages show for that stored name. */
 export const lossCheckLabel = "Loss detection";
-export const isTakenForLoss = ({ source, byName }: { source: string; byName: string }): boolean =>
+export const isTakenByLossCheck = ({ source, byName }: { source: string; byName: string }): boolean =>
   source === "schedule" && byName === lossCheckName;
 
 export const snapshotModes = ["consistent", "stale", "file"] as const;

@@ -18,7 +18,7 @@ import {
 } from "#core/platform/jobs/index.ts";
 import type { MountCheck } from "./checking/mount-check.ts";
 import { type SnapshotSource, type SnapshotState, statesWithArchive, type takeInput } from "./contract.ts";
-import { createDelivery, type Delivery } from "./downloading/delivery.ts";
+import { createClientDelivery, type Delivery } from "./downloading/delivery.ts";
 import { type SnapshotStore, toPinEndColumns } from "./store.ts";
 import type { SnapshotOutcomes } from "./storing/outcomes.ts";
 import type { OnOutline } from "./storing/store-archive.ts";
@@ -28,7 +28,7 @@ import {
   type TransferTracker,
 } from "./storing/transfer-progress.ts";
 import type { EarlyCounts } from "./taking/early-counts.ts";
-import { runTake, type TakeDeps } from "./taking/take.ts";
+import { runSnapshotJob, type TakeDeps } from "./taking/take.ts";
 import { type TemporaryOptions, type TemporaryToKeep, takeTemporary } from "./taking/temporary.ts";
 import { runUpload, type UploadContext } from "./uploading/upload.ts";
 
@@ -60,7 +60,7 @@ export function createNewSnapshots(deps: {
   const deliveries = new Map<string, Delivery>();
   let onBehind: TakeDeps["onBehind"] = async () => undefined;
 
-  function newRow(id: string, state: SnapshotState, source: SnapshotSource, nowMs: number) {
+  function buildInitialRow(id: string, state: SnapshotState, source: SnapshotSource, nowMs: number) {
     const now = new Date(nowMs);
     return {
       id,
@@ -115,7 +115,7 @@ export function createNewSnapshots(deps: {
       const bytesExpected = previous?.archiveBytes ?? null;
       const created = await store.create(
         {
-          ...newRow(id, "taking", by.source, nowMs),
+          ...buildInitialRow(id, "taking", by.source, nowMs),
           ...(temporary && {
             seenAt: new Date(clock.seenMs() - (clock.monotonicMs() - temporary.startedMs)),
           }),
@@ -137,12 +137,12 @@ export function createNewSnapshots(deps: {
       );
       const start = (subject: AuditSubject) => {
         const progress = createTransferProgress(clock, bytesExpected === null ? null : Number(bytesExpected));
-        const delivery = by.isDelivered === true ? createDelivery() : undefined;
+        const delivery = by.isDelivered === true ? createClientDelivery() : undefined;
         if (delivery !== undefined) deliveries.set(id, delivery);
         const archiveStore = fault === null ? archives : { ...archives, create: () => Promise.reject(fault) };
         const takeDeps = { ...deps, archives: archiveStore, turns, onBehind };
         const run = (job: TransferJob) =>
-          runTake(
+          runSnapshotJob(
             takeDeps,
             { row: created, input, subject, delivery, temporary, onOutline, before: previous },
             job,
@@ -152,7 +152,7 @@ export function createNewSnapshots(deps: {
       return { id, start };
     },
 
-    setBehindListener(listener: TakeDeps["onBehind"]): void {
+    setLaggingFollowerListener(listener: TakeDeps["onBehind"]): void {
       onBehind = listener;
     },
 
@@ -194,7 +194,7 @@ export function createNewSnapshots(deps: {
       await mountCheck.assertMounted();
       const created = await store
         .create({
-          ...newRow(id, "uploading", "upload", clock.nowMs()),
+          ...buildInitialRow(id, "uploading", "upload", clock.nowMs()),
           clusterId: context.clusterId,
           clusterName: context.clusterName,
           datacenter: context.datacenter,

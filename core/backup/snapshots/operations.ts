@@ -1,7 +1,7 @@
 import { defineOperation } from "#core/engine/db/index.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
+import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   noteInput,
   pinInput,
@@ -16,7 +16,7 @@ import {
   trendsInput,
 } from "./contract.ts";
 import type { SnapshotService } from "./service.ts";
-import { loadDatacenterTarget, loadSnapshotTarget } from "./targets.ts";
+import { loadDatacenterAuditTarget, loadSnapshotAuditTarget } from "./targets.ts";
 import { createTransferOperations } from "./transfer-operations.ts";
 
 /** The source by caller. Snapkeep itself takes scheduled snapshots. */
@@ -30,7 +30,7 @@ export function createSnapshotOperations(deps: {
   tickets: TicketService;
 }) {
   const { snapshots, clusters } = deps;
-  const loadAuditTarget = (id: string) => loadSnapshotTarget(snapshots, id);
+  const loadAuditTarget = (id: string) => loadSnapshotAuditTarget(snapshots, id);
 
   return {
     "snapshots.list": defineOperation({
@@ -86,10 +86,10 @@ export function createSnapshotOperations(deps: {
       audit: "long-act",
       auditAction: "snapshot.take",
       seenWith: "cluster.read",
-      target: (_, input) => loadDatacenterTarget(clusters, input),
+      target: (_, input) => loadDatacenterAuditTarget(clusters, input),
       run: async (context, input) => {
         const by = { ...toStartedBy(context), source: sourceByCaller[context.caller.kind] };
-        return beginAfterCommit(context, await snapshots.prepareTake(input, by, context.tx));
+        return startJobAfterCommit(context, await snapshots.prepareTake(input, by, context.tx));
       },
     }),
     "snapshots.save": defineOperation({
@@ -101,12 +101,12 @@ export function createSnapshotOperations(deps: {
       signIn: "recent",
       auditAction: "snapshot.take",
       seenWith: "cluster.read",
-      target: (_, input) => loadDatacenterTarget(clusters, input),
+      target: (_, input) => loadDatacenterAuditTarget(clusters, input),
       run: async (context, input) => {
         const by = { ...toStartedBy(context), source: sourceByCaller[context.caller.kind] };
-        await snapshots.assertMaySave(input, by);
+        await snapshots.assertUnderHourlySnapshotLimit(input, by);
         const take = takeInput.parse(input);
-        return beginAfterCommit(
+        return startJobAfterCommit(
           context,
           await snapshots.prepareTake(take, { ...by, isDelivered: true }, context.tx),
         );

@@ -9,7 +9,7 @@ type RestoreRequest = { snapshotId: string; clusterId: string; datacenter: strin
  * The target of operations that bring a snapshot, or a part of it, into a datacenter. They need permissions for both
  * datacenters, because the secrets of one are written into the other.
  */
-export function createRestoreTarget(
+export function createRestoreAuditTargetLoader(
   deps: { clusters: Pick<ClusterService, "get">; snapshots: Pick<SnapshotService, "readScope"> },
   formatLabel: (request: { snapshotId: string; datacenter: string; clusterName: string }) => string,
 ) {

@@ -29,7 +29,7 @@ import type { TransferTracker } from "./storing/transfer-progress.ts";
 import { createEarlyCounts } from "./taking/early-counts.ts";
 import type { FetchDeps } from "./taking/fetch.ts";
 import type { TurnDeps } from "./taking/take-turn.ts";
-import { createAdopter } from "./uploading/adopt.ts";
+import { createFoundArchiveImporter } from "./uploading/adopt.ts";
 
 export type SnapshotServiceDeps = {
   db: Database;
@@ -156,7 +156,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
   });
 
   /** Downloads an archive that only exists as copies. `get` returns the progress. */
-  async function fetch(id: string): Promise<void> {
+  async function downloadArchiveIfRemote(id: string): Promise<void> {
     if (isRemoteOnly(await requireRow(id))) await remoteArchives.downloadIfRemote(id);
   }
 
@@ -178,7 +178,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     getEarlyCounts: earlyCounts.get,
 
     /** @throws AppError `rate_limited` when this user or token has saved too many within an hour. */
-    async assertMaySave(dc: Datacenter, by: StartedBy): Promise<void> {
+    async assertUnderHourlySnapshotLimit(dc: Datacenter, by: StartedBy): Promise<void> {
       const since = new Date(clock.nowMs() - 3_600_000);
       const times = await store.listSaveTimesSince(dc, by, since, savesPerHourMax);
       const oldest = times.at(-1);
@@ -198,12 +198,12 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
      */
     async replaceArchive(id: string, source: Readable): Promise<void> {
       await remoteArchives.write(id, source, () => undefined);
-      await store.updateIf(id, [...statesWithArchive], asLocal);
+      await store.updateIfInState(id, [...statesWithArchive], asLocal);
       await integrity.check(id);
     },
 
     /** Adds an archive to the history without moving it. */
-    adopt: createAdopter({
+    adopt: createFoundArchiveImporter({
       archives: deps.archives,
       fingerprintKey,
       clock,
@@ -212,10 +212,10 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
       saveEnd: jobs.saveEnd,
     }),
     setCopyReader: remoteArchives.setCopyReader,
-    fetch,
+    fetch: downloadArchiveIfRemote,
     /** Like `fetch`, for a user's request: it writes the outcome to the audit log instead of throwing. */
-    async fetchWithAudit(id: string, subject: AuditSubject): Promise<void> {
-      const end = await fetch(id).then(
+    async downloadFromCopyWithAudit(id: string, subject: AuditSubject): Promise<void> {
+      const end = await downloadArchiveIfRemote(id).then(
         () => ({ outcome: "ok" as const, text: "stored on the Snapkeep host" }),
         (error: unknown) => ({ outcome: "failed" as const, text: toAppError(error).userMessage }),
       );

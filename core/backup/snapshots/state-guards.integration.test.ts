@@ -43,7 +43,7 @@ const unmount: Step<Fixture> = ({ folder }) => {
   renameSync(path.join(folder, "archives"), path.join(folder, "unmounted"));
   mkdirSync(path.join(folder, "archives"));
 };
-const open: Step<Fixture> = (r) => r.snapshots.checkArchive("s");
+const open: Step<Fixture> = (r) => r.snapshots.refreshArchiveState("s");
 const verify: Step<Fixture> = (r) => r.snapshots.recheckArchive("s");
 const restart: Step<Fixture> = (r) => r.snapshots.cleanUpAfterCrash();
 const remove: Step<Fixture> = (r) => refusal(r.snapshots.remove("s"));

@@ -11,7 +11,11 @@ import { createIndexStore } from "./queries/index-store.ts";
 import { createIntegrityStore } from "./queries/integrity-store.ts";
 import { createPageStore } from "./queries/page-store.ts";
 import { createKeptSnapshotStore } from "./queries/retention-store.ts";
-import { buildNotReplacedSql, newestSnapshotsFirst, withArchiveFilter } from "./queries/row-filters.ts";
+import {
+  buildNotReplacedByRestoreSql,
+  newestSnapshotsFirst,
+  withArchiveFilter,
+} from "./queries/row-filters.ts";
 import { createSummaryStore } from "./queries/summary-store.ts";
 import { createTrendStore } from "./queries/trend-store.ts";
 
@@ -49,7 +53,7 @@ export function createSnapshotStore(db: Database) {
     update: (id: string, data: Prisma.SnapshotUncheckedUpdateInput, tx: Tx = prisma) =>
       tx.snapshot.update({ where: { id }, data }),
     /** Changes the row only in one of the states `from`. @returns whether it was changed */
-    async updateIf(
+    async updateIfInState(
       id: string,
       from: SnapshotState[],
       data: Prisma.SnapshotUncheckedUpdateInput,
@@ -89,7 +93,7 @@ export function createSnapshotStore(db: Database) {
         where: { archiveSha256, foundIn: null, state: { in: ["verified", "stale"] } },
       }),
     /** Gives a snapshot its cluster. Its copies get it, too, because it decides who sees them and how long they stay. */
-    async assign(id: string, data: ClusterAssignment, tx: Tx): Promise<void> {
+    async assignToCluster(id: string, data: ClusterAssignment, tx: Tx): Promise<void> {
       const { clusterId, clusterName, datacenter } = data;
       await tx.snapshot.update({ where: { id }, data });
       await tx.copy.updateMany({ where: { snapshotId: id }, data: { clusterId, clusterName, datacenter } });
@@ -175,7 +179,7 @@ export function createSnapshotStore(db: Database) {
     async findLatestGoodIncludingUploads(clusterId: string, datacenter: string, now: Date) {
       const [snapshot = null] = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "id" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified'
-          AND "takenAt" <= ? AND ${buildNotReplacedSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
+          AND "takenAt" <= ? AND ${buildNotReplacedByRestoreSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
         clusterId,
         datacenter,
         now,

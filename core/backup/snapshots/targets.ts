@@ -5,7 +5,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 export const formatSnapshotAuditLabel = (datacenter: string | null, id: string): string =>
   `${datacenter ?? "archive"}, ${id}`;
 
-export const toSnapshotTarget = ({ id, clusterId, datacenter }: Scope & { id: string }) => ({
+export const toSnapshotAuditTarget = ({ id, clusterId, datacenter }: Scope & { id: string }) => ({
   kind: "snapshot",
   id,
   label: formatSnapshotAuditLabel(datacenter, id),
@@ -13,15 +13,18 @@ export const toSnapshotTarget = ({ id, clusterId, datacenter }: Scope & { id: st
 });
 
 /** The target of an operation on a snapshot. */
-export async function loadSnapshotTarget(snapshots: { readScope(id: string): Promise<Scope> }, id: string) {
-  return toSnapshotTarget({ id, ...(await snapshots.readScope(id)) });
+export async function loadSnapshotAuditTarget(
+  snapshots: { readScope(id: string): Promise<Scope> },
+  id: string,
+) {
+  return toSnapshotAuditTarget({ id, ...(await snapshots.readScope(id)) });
 }
 
 /**
  * The target of an operation on a datacenter: `dc1 in prod-us`. For an unknown cluster, the error is that it doesn't
  * exist.
  */
-export async function loadDatacenterTarget(
+export async function loadDatacenterAuditTarget(
   clusters: Pick<ClusterService, "get">,
   { clusterId, datacenter }: { clusterId: string; datacenter: string | null },
 ) {

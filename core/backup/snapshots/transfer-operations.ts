@@ -5,7 +5,7 @@ import type { TicketService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { archiveFacts, beginUploadInput, snapshotRef, ticket, uploadTicket } from "./contract.ts";
 import type { SnapshotService } from "./service.ts";
-import { loadSnapshotTarget } from "./targets.ts";
+import { loadSnapshotAuditTarget } from "./targets.ts";
 import type { UploadContext } from "./uploading/upload.ts";
 
 /** The operations that move an archive to or from the Snapkeep host. */
@@ -15,7 +15,7 @@ export function createTransferOperations(deps: {
   tickets: TicketService;
 }) {
   const { snapshots, clusters, tickets } = deps;
-  const loadAuditTarget = (id: string) => loadSnapshotTarget(snapshots, id);
+  const loadAuditTarget = (id: string) => loadSnapshotAuditTarget(snapshots, id);
 
   return {
     "snapshots.archive": defineOperation({
@@ -53,7 +53,7 @@ export function createTransferOperations(deps: {
       run: async (context, input) => {
         await snapshots.get(input.id);
         // The download can take long. The snapshot's row shows its progress and errors.
-        context.afterCommit(() => snapshots.fetchWithAudit(input.id, context.subject));
+        context.afterCommit(() => snapshots.downloadFromCopyWithAudit(input.id, context.subject));
         return { id: input.id };
       },
     }),

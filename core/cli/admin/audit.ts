@@ -18,7 +18,7 @@ async function verifyAuditLog(args: readonly string[], io: CommandIo): Promise<E
   const { values, positionals } = parseArguments(args, auditCommand.actions.verify.flags);
   const format = parseFormatFlag(values, auditCommand.actions.verify.flags);
   return withDatabase(async (local) => {
-    if (positionals.length > 0) return verifyFiles(local, positionals, format, io);
+    if (positionals.length > 0) return verifyAuditArchiveFiles(local, positionals, format, io);
     const report = await local.execute("audit.verify", {});
     await io.out.write(
       format === "json" ? `${JSON.stringify(report)}\n` : `${describeChainReport(report)}\n`,
@@ -29,7 +29,7 @@ async function verifyAuditLog(args: readonly string[], io: CommandIo): Promise<E
 
 type LocalRuntime = Parameters<Parameters<typeof withDatabase>[0]>[0];
 
-async function verifyFiles(
+async function verifyAuditArchiveFiles(
   local: LocalRuntime,
   files: readonly string[],
   format: "text" | "json",

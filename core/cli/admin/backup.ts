@@ -12,7 +12,12 @@ import {
   readCommandEnv,
   resolveArchivesFolder,
 } from "#core/kernel/settings/archives-folder.ts";
-import { formatByteSize, formatShortList, pluralize, quoteForShell } from "#core/kernel/text/format-text.ts";
+import {
+  formatByteSize,
+  formatCountWithNoun,
+  formatShortList,
+  quoteForShell,
+} from "#core/kernel/text/format-text.ts";
 import {
   type BackupOptions,
   countUnlistedArchives,
@@ -74,11 +79,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     for (const { folder, names: movedNames } of restored.replaced)
       lines.push(
         escapeForTerminal(
-          `Moved ${pluralize(movedNames.length, "replaced file")} to ${folder}: ${formatShortList(movedNames, 10)}.`,
+          `Moved ${formatCountWithNoun(movedNames.length, "replaced file")} to ${folder}: ${formatShortList(movedNames, 10)}.`,
         ),
       );
     lines.push(...(await checkUnlistedArchives(env)));
-    if (!restored.hasKey && !hasSecret) lines.push(describeMissingKey(restored.dataFolder));
+    if (!restored.hasKey && !hasSecret) lines.push(describeBackupWithoutKey(restored.dataFolder));
     lines.push(isRehearsal ? rehearsalText : "Make sure that the old host is off. Then start Snapkeep.");
     io.progress.hide();
     await writeResult(io, format, restored, lines);
@@ -94,7 +99,7 @@ async function checkUnlistedArchives(env: Env): Promise<string[]> {
   // The restore has succeeded, even if the archive folder can't be read.
   const count = await countUnlistedArchives(env).catch(() => null);
   if (count === 0) return [];
-  const finding = count === null ? "may lack archives" : `lacks ${pluralize(count, "archive")}`;
+  const finding = count === null ? "may lack archives" : `lacks ${formatCountWithNoun(count, "archive")}`;
   const command = `snapkeep import ${escapeForTerminal(quoteForShell(resolveArchivesFolder(env)))}`;
   return [
     `The restored history ${finding} from the archive folder. Once Snapkeep has started, run: ${command}`,
@@ -125,7 +130,7 @@ function describeDestinationRestore(restored: DestinationRestore): string[] {
     ...(restored.laterCopies === 0
       ? []
       : [
-          `${pluralize(restored.laterCopies, "snapshot")} in this destination ${restored.laterCopies === 1 ? "is" : "are"} newer than the database. Snapkeep adds newer snapshots to the history after its start.`,
+          `${formatCountWithNoun(restored.laterCopies, "snapshot")} in this destination ${restored.laterCopies === 1 ? "is" : "are"} newer than the database. Snapkeep adds newer snapshots to the history after its start.`,
         ]),
     "Archives stay in the destinations. Snapkeep downloads them when they are needed.",
   ];
@@ -139,7 +144,7 @@ async function backUp(options: BackupOptions, format: "text" | "json", io: Comma
       `${escapeForTerminal(options.file)} was not replaced, because it may have the missing archives.`,
     );
   try {
-    const contents = `database and ${pluralize(written.archives, "archive")}`;
+    const contents = `database and ${formatCountWithNoun(written.archives, "archive")}`;
     await withDatabase((local) => local.writeBackupAuditEntry(contents), { mayMigrate: false });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -156,16 +161,20 @@ type RestoreResult = Awaited<ReturnType<typeof restoreBackup>>;
 
 function describeWrittenBackup(file: string, written: BackupResult, withArchives: boolean): string[] {
   const contents = withArchives
-    ? `database and ${pluralize(written.archives, "archive")}`
+    ? `database and ${formatCountWithNoun(written.archives, "archive")}`
     : "database without archives";
   return [
     `${file}: ${contents}, ${formatByteSize(written.bytes)}. It contains secrets. Store it where only you can read it.`,
     ...(written.missing === 0
       ? []
-      : [`It is incomplete: the archive folder is missing ${pluralize(written.missing, "archive")}.`]),
+      : [
+          `It is incomplete: the archive folder is missing ${formatCountWithNoun(written.missing, "archive")}.`,
+        ]),
     ...(written.remoteOnly === 0
       ? []
-      : [`It doesn't include ${pluralize(written.remoteOnly, "archive")} stored only in destinations.`]),
+      : [
+          `It doesn't include ${formatCountWithNoun(written.remoteOnly, "archive")} stored only in destinations.`,
+        ]),
     ...(written.hasKey
       ? []
       : [
@@ -176,7 +185,7 @@ function describeWrittenBackup(file: string, written: BackupResult, withArchives
 
 function describeRestoredBackup(restored: RestoreResult, { env, withArchives }: BackupOptions): string[] {
   return [
-    `${escapeForTerminal(restored.dataFolder)}: restored database and ${pluralize(restored.archives, "archive")}.`,
+    `${escapeForTerminal(restored.dataFolder)}: restored database and ${formatCountWithNoun(restored.archives, "archive")}.`,
     ...((withArchives && restored.archives > 0) || env.isRehearsal
       ? []
       : [
@@ -185,7 +194,7 @@ function describeRestoredBackup(restored: RestoreResult, { env, withArchives }: 
   ];
 }
 
-function describeMissingKey(dataFolder: string): string {
+function describeBackupWithoutKey(dataFolder: string): string {
   const advice = existsSync(toKeyFilePath(dataFolder))
     ? "Snapkeep tries the secret.key in the data folder. If the backup was made with another key, set SNAPKEEP_SECRET to that key."
     : "Set SNAPKEEP_SECRET to its previous value.";

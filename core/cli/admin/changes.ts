@@ -2,7 +2,7 @@ import type { DatacenterLosses, Loss, MissingPath, SnapshotChange } from "#core/
 import { formatLossCounts, formatRecordNames } from "#core/inspect/changes/names.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { changesCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
@@ -75,7 +75,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     }
     if (waiting > 0)
       await io.errors.write(
-        `${pluralize(waiting, "snapshot hasn't", "snapshots haven't")} been compared yet.\n`,
+        `${formatCountWithNoun(waiting, "snapshot hasn't", "snapshots haven't")} been compared yet.\n`,
       );
     for (const line of datacenters.flatMap((dc) => describeIncompleteCheck(dc, formatDatacenter(dc))))
       await io.errors.write(`${line}\n`);

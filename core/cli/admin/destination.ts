@@ -9,12 +9,12 @@ import { withDatabase } from "./with-database.ts";
 
 /** snapkeep destination list|confirm */
 export async function run([action, ...rest]: readonly string[], io: CommandIo): Promise<ExitCode> {
-  if (action === "list") return list(rest, io);
-  if (action === "confirm") return confirm(rest, io);
+  if (action === "list") return printDestinations(rest, io);
+  if (action === "confirm") return confirmDestinationLocation(rest, io);
   throw new UsageError("Use destination list or confirm.");
 }
 
-async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+async function printDestinations(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values } = parseArguments(args, destinationCommand.actions.list.flags);
   const format = parseFormatFlag(values, destinationCommand.actions.list.flags);
   return withDatabase(async (local) => {
@@ -37,7 +37,7 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   });
 }
 
-async function confirm(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+async function confirmDestinationLocation(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { positionals } = parseArguments(args, {});
   const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the destination");
   return withDatabase(async (local) => {

@@ -5,7 +5,7 @@ import path from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { buildCopyObjectName } from "#core/backup/destinations/copying/object-name.ts";
-import { compareIdentity } from "#core/engine/archive/identity/index.ts";
+import { compareRestoredArchive } from "#core/engine/archive/identity/index.ts";
 import { encrypt } from "#core/engine/storage/age.ts";
 import { bundledProgram } from "#testing/bundled-programs.ts";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
@@ -246,7 +246,7 @@ describe.each(["2. Restore", "With Consul alone"])("docs/rebuild.md, %s", (way) 
     const target = { httpAddress: fresh.servers[0]?.httpAddress ?? "", token: left.managementToken };
     expect(await readKey(target, "last-write")).toBe("third");
     const found = await fetchArchive(target);
-    const report = await compareIdentity({
+    const report = await compareRestoredArchive({
       wanted: async () => piecesOf(archive),
       found: async () => piecesOf(found),
       sinceIndex: left.raftIndex,

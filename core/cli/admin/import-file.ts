@@ -44,7 +44,7 @@ export async function* importFile(
       return;
     }
     const fileKind = detectFileKind(await readLocalFileStart(file));
-    if (mayContainArchive(fileKind)) yield* importWrapped(name, file, storeArchive);
+    if (mayContainArchive(fileKind)) yield* importNestedArchives(name, file, storeArchive);
     else if (!name.endsWith(".snap") && (await isUnrelatedZip(file)))
       yield { file: name, outcome: "other", text: "This zip file contains no Consul snapshot." };
     else yield toSkippedResult(name, fileKind) ?? toFileImport(name, await storeArchive(name));
@@ -53,7 +53,7 @@ export async function* importFile(
   }
 }
 
-async function* importWrapped(
+async function* importNestedArchives(
   outer: string,
   file: string,
   storeArchive: ArchiveImporter,

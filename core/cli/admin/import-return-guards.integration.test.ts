@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { loadSharedHoldFinder } from "#core/backup/retention/holds.ts";
-import { createOldDatabase } from "#core/backup/retention/old-database.ts";
+import { createOutdatedDatabaseGuard } from "#core/backup/retention/old-database.ts";
 import { createRetentionStore } from "#core/backup/retention/store.ts";
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { createSnapshotStore } from "#core/backup/snapshots/store.ts";
@@ -134,7 +134,7 @@ it("a returned archive displaces nothing, and is held until it is released", asy
     (await store.listKeptSnapshots(dc1)).find((snapshot) => snapshot.id === id) ?? expect.unreachable();
   expect(kept.isUpload).toBe(true);
 
-  const oldDatabase = createOldDatabase({
+  const oldDatabase = createOutdatedDatabaseGuard({
     store: createRetentionStore(db),
     clock,
     log: createLogger("silent"),
@@ -144,7 +144,7 @@ it("a returned archive displaces nothing, and is held until it is released", asy
       kept,
     );
   expect(await holds()).toEqual(["old database"]);
-  await oldDatabase.release(db.prisma);
+  await oldDatabase.releaseKeptSnapshots(db.prisma);
   expect(await holds()).toEqual([]);
 });
 

@@ -3,7 +3,7 @@ import path from "node:path";
 import { detectFileKind } from "#core/engine/archive/index.ts";
 import { decodeText } from "#core/kernel/files/text-file.ts";
 import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { type LocalRuntime, readAgentFile } from "#core/runtime/index.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { importCommand } from "../commands/database.ts";
@@ -27,15 +27,17 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   );
   const { cluster, "dry-run": isDry = false, "reduce-backups": mayReduce = false } = values;
   if (cluster?.trim() === "") throw new UsageError("--cluster needs a name.");
-  if (await isConfiguration(source).catch((error: unknown) => Promise.reject(toUsageError(source, error))))
-    return importAgent(source, { cluster: cluster ?? "consul", isDry, mayReduce, format }, io);
+  if (
+    await isSnapshotAgentConfig(source).catch((error: unknown) => Promise.reject(toUsageError(source, error)))
+  )
+    return importSnapshotAgentConfig(source, { cluster: cluster ?? "consul", isDry, mayReduce, format }, io);
   if (isDry || mayReduce)
     throw new UsageError(`--${isDry ? "dry-run" : "reduce-backups"} only works with an agent configuration.`);
   return withDatabase((local) => importArchives(local, { source, cluster, format }, io));
 }
 
 /** Whether the file is a snapshot agent's configuration. A JSON list, such as exported keys, never is. */
-async function isConfiguration(source: string): Promise<boolean> {
+async function isSnapshotAgentConfig(source: string): Promise<boolean> {
   if (!(await stat(source)).isFile()) return false;
   const start = await readLocalFileStart(source);
   const fileKind = detectFileKind(start);
@@ -48,7 +50,7 @@ type ImportOptions = { source: string; cluster: string | undefined; format: "tex
 
 async function importArchives(local: LocalRuntime, options: ImportOptions, io: CommandIo): Promise<ExitCode> {
   const files = await listFilesOldestFirst(options.source);
-  const cluster = await resolveCluster(local, options.cluster);
+  const cluster = await resolveOptionalClusterLabel(local, options.cluster);
   const counts = { imported: 0, known: 0, bad: 0, unreadable: 0, other: 0 };
   const unassigned: string[] = [];
   await local.runImportSession(async (store) => {
@@ -89,7 +91,7 @@ async function importArchives(local: LocalRuntime, options: ImportOptions, io: C
 /** Names the files, because `--cluster` for the whole folder would also assign those of other clusters. */
 const describeUnassignedFiles = (files: readonly string[]): string =>
   [
-    `The datacenter of ${pluralize(files.length, "archive")} is unknown, so no datacenter offers ${files.length === 1 ? "it" : "them"} for a restore. Connect each cluster, take a snapshot, and import again. If a cluster has new servers, import each of its files with --cluster, not the whole folder. To see a file's servers, run tar -xzOf FILE meta.json. Without a datacenter:`,
+    `The datacenter of ${formatCountWithNoun(files.length, "archive")} is unknown, so no datacenter offers ${files.length === 1 ? "it" : "them"} for a restore. Connect each cluster, take a snapshot, and import again. If a cluster has new servers, import each of its files with --cluster, not the whole folder. To see a file's servers, run tar -xzOf FILE meta.json. Without a datacenter:`,
     ...files.map((file) => `  ${escapeForTerminal(file)}`),
   ].join("\n");
 
@@ -100,7 +102,7 @@ async function isSameFolder(folder: string, otherFolder: string): Promise<boolea
 }
 
 /** Finds a cluster by name or ID. Otherwise uses the name alone, because the cluster may no longer exist. */
-async function resolveCluster(local: LocalRuntime, nameOrId: string | undefined) {
+async function resolveOptionalClusterLabel(local: LocalRuntime, nameOrId: string | undefined) {
   if (nameOrId === undefined) return null;
   const cluster = findByIdOrName(await local.clusters.list(), nameOrId);
   return { clusterId: cluster?.id ?? null, clusterName: cluster?.name ?? nameOrId };
@@ -142,7 +144,7 @@ function formatImportSummary({
   unreadable,
   other,
 }: Record<FileImport["outcome"], number>): string {
-  const parts = [`${pluralize(imported, "archive")} imported`];
+  const parts = [`${formatCountWithNoun(imported, "archive")} imported`];
   if (known > 0) parts.push(`${known} already in the history`);
   if (bad > 0) parts.push(`${bad} invalid`);
   if (unreadable > 0) parts.push(`${unreadable} unreadable`);
@@ -153,7 +155,7 @@ function formatImportSummary({
 type Options = { cluster: string; isDry: boolean; mayReduce: boolean; format: "text" | "json" };
 
 /** snapkeep import agent.json: imports the configuration of Consul Enterprise's snapshot agent. */
-async function importAgent(file: string, options: Options, io: CommandIo): Promise<ExitCode> {
+async function importSnapshotAgentConfig(file: string, options: Options, io: CommandIo): Promise<ExitCode> {
   const { isDry, mayReduce, format } = options;
   const writeLine = (json: object, text: string) =>
     io.out.write(`${format === "json" ? JSON.stringify(json) : escapeForTerminal(text)}\n`);

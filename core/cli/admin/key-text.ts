@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { Rotation } from "#core/runtime/index.ts";
 
 const formatUtcTime = (at: string): string => `${at.slice(0, 19).replace("T", " ")} UTC`;
@@ -33,8 +33,8 @@ function describeRotationResult({ counts, compactFault, keyFile, database }: Rot
   return [
     counts === null
       ? "The instance key was already rotated to SNAPKEEP_NEW_SECRET."
-      : `Rotated the instance key. Encrypted ${pluralize(counts.secrets, "secret")} again, and ended ${pluralize(counts.sessions, "session")}.`,
-    ...includeLineIf(lost > 0, `Skipped ${pluralize(lost, "secret")} encrypted with a lost key.`),
+      : `Rotated the instance key. Encrypted ${formatCountWithNoun(counts.secrets, "secret")} again, and ended ${formatCountWithNoun(counts.sessions, "session")}.`,
+    ...includeLineIf(lost > 0, `Skipped ${formatCountWithNoun(lost, "secret")} encrypted with a lost key.`),
     ...includeLineIf(
       compactFault !== null,
       `Could not compact the database (${extractDatabaseMessage(compactFault ?? "")}). Its free space can still contain secrets under the old key. Fix that, and rotate again.`,

@@ -1,7 +1,7 @@
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
-import { rotateKey } from "#core/runtime/index.ts";
+import { rotateKeyAndEndSessions } from "#core/runtime/index.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { keyCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -32,7 +32,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = parseFormat(rest);
   try {
     const options = { env: readEnvOrThrowUsage(readCommandEnv), log: createLogger("silent") };
-    const rotation = await rotateKey({ ...options, migrationsFolder: findMigrationsFolder() });
+    const rotation = await rotateKeyAndEndSessions({ ...options, migrationsFolder: findMigrationsFolder() });
     const lines = [...(options.env.isRehearsal ? [rehearsalText] : []), ...describeKeyRotation(rotation)];
     await writeResult(
       io,

@@ -1,7 +1,7 @@
 import { readEnv } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { moveDatabaseToPostgresql } from "#core/runtime/index.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { recordsCommand } from "../commands/host.ts";
@@ -27,7 +27,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     });
     const rows = Object.values(counts).reduce((sum, count) => sum + count, 0);
     const lines = [
-      `Moved ${pluralize(rows, "row")} to PostgreSQL, including ${pluralize(counts.AuditEntry ?? 0, "audit entry", "audit entries")}. No row is missing, and the hash chain verifies as before.`,
+      `Moved ${formatCountWithNoun(rows, "row")} to PostgreSQL, including ${formatCountWithNoun(counts.AuditEntry ?? 0, "audit entry", "audit entries")}. No row is missing, and the hash chain verifies as before.`,
       `The next start uses PostgreSQL: its address is in ${escapeForTerminal(addressFile)}. For another instance, set SNAPKEEP_DATABASE_URL.`,
       `${escapeForTerminal(file)} is unchanged. To go back, delete ${escapeForTerminal(addressFile)}. Changes made since are then lost.`,
       "Snapkeep no longer backs up its database, neither to destinations nor before an upgrade. Schedule pg_dump now: see docs/postgresql.md.",

@@ -1,5 +1,5 @@
 import type { KeptList } from "#core/backup/retention/contract.ts";
-import { formatByteSize, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatByteSize, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { releaseCommand } from "../commands/database.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
@@ -17,12 +17,12 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     const isReleased = values.yes === true && keptSnapshots.count > 0;
     if (isReleased) await local.plan("retention.releaseKept", {});
     if (format === "json") await io.out.write(`${JSON.stringify({ ...keptSnapshots, isReleased })}\n`);
-    else await writeText(keptSnapshots, isReleased, io);
+    else await printKeptSnapshots(keptSnapshots, isReleased, io);
     return exitCodes.fine;
   });
 }
 
-async function writeText({ count, bytes, rows }: KeptList, isReleased: boolean, { out }: CommandIo) {
+async function printKeptSnapshots({ count, bytes, rows }: KeptList, isReleased: boolean, { out }: CommandIo) {
   if (count === 0) return out.write("No snapshots are kept beyond the retention rules.\n");
   const cells = rows.map((row) => [
     row.id,
@@ -37,7 +37,7 @@ async function writeText({ count, bytes, rows }: KeptList, isReleased: boolean, 
     ["ID", "Cluster", "Datacenter", "Taken", "Size", "Reason"],
     cells,
   );
-  const summary = `${pluralize(count, "snapshot")} (${formatByteSize(bytes)})`;
+  const summary = `${formatCountWithNoun(count, "snapshot")} (${formatByteSize(bytes)})`;
   return out.write(
     isReleased ? `Released ${summary}.\n` : `To release ${summary}, run snapkeep release --yes.\n`,
   );

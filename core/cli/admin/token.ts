@@ -13,13 +13,13 @@ const lifeDaysDefault = 90;
 /** snapkeep token create|list|revoke */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const [action, ...rest] = args;
-  if (action === "create") return create(rest, io);
-  if (action === "list") return list(rest, io);
+  if (action === "create") return createAndPrintToken(rest, io);
+  if (action === "list") return printTokens(rest, io);
   if (action === "revoke") return revokeToken(rest, io);
   throw new UsageError("Use token create, token list or token revoke.");
 }
 
-async function create(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+async function createAndPrintToken(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, command.actions.create.flags);
   requirePositionals(positionals, 0, 0, "only flags, such as --cluster NAME");
   const { name } = values;
@@ -65,7 +65,7 @@ function describeGrants({ grants }: TokenView, clusters: Clusters): string {
     .join(", ");
 }
 
-async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+async function printTokens(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values } = parseArguments(args, command.actions.list.flags);
   const format = parseFormatFlag(values, command.actions.list.flags);
   return withDatabase(async (local) => {

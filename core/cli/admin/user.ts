@@ -19,11 +19,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const [action, ...rest] = args;
   switch (action) {
     case "list":
-      return list(rest, io);
+      return printUsers(rest, io);
     case "create":
-      return create(rest, io);
+      return createUserAndPrintPassword(rest, io);
     case "reset":
-      return reset(rest, io);
+      return resetPasswordAndEndSessions(rest, io);
     case "reset-second-factor":
       return runForUser(rest, io, async (local, { id, name }) => {
         await local.execute("people.resetSecondFactor", { id });
@@ -35,7 +35,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
         return `${ended} ${ended === 1 ? "session" : "sessions"} of ${name} ended.`;
       });
     case "policy":
-      return runPolicy(rest, io);
+      return showOrChangeSignInPolicy(rest, io);
     default:
       throw new UsageError("Use user list, create, reset, reset-second-factor, revoke-sessions or policy.");
   }
@@ -63,7 +63,7 @@ async function findUser(local: Local, nameOrId: string): Promise<{ id: string; n
   return match;
 }
 
-async function reset(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+async function resetPasswordAndEndSessions(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, userCommand.actions.reset.flags);
   const format = parseFormatFlag(values, userCommand.actions.reset.flags);
   const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the username");
@@ -76,7 +76,7 @@ async function reset(args: readonly string[], io: CommandIo): Promise<ExitCode> 
   });
 }
 
-async function create(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+async function createUserAndPrintPassword(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, userCommand.actions.create.flags);
   const format = parseFormatFlag(values, userCommand.actions.create.flags);
   const [name = ""] = requirePositionals(positionals, 1, 1, "the username");
@@ -95,7 +95,7 @@ async function create(args: readonly string[], io: CommandIo): Promise<ExitCode>
   });
 }
 
-async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+async function printUsers(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values } = parseArguments(args, userCommand.actions.list.flags);
   const format = parseFormatFlag(values, userCommand.actions.list.flags);
   return withDatabase(async (local) => {
@@ -121,7 +121,7 @@ async function list(args: readonly string[], io: CommandIo): Promise<ExitCode> {
 }
 
 /** snapkeep user policy: shows the sign-in policy, after changing the parts that are given. */
-function runPolicy(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+function showOrChangeSignInPolicy(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, userCommand.actions.policy.flags);
   requirePositionals(positionals, 0, 0, "only flags");
   const format = parseFormatFlag(values, userCommand.actions.policy.flags);

@@ -5,7 +5,7 @@ import { parseRecordTypeFlag } from "../contents/record-types.ts";
 import { type ExitCode, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { toUnreadableFileError } from "../sources/archive-file.ts";
-import { assertLatestIsNamed, findArchive } from "../sources/find-archive.ts";
+import { assertSourceFlagsHaveLatest, openArchiveArgument } from "../sources/find-archive.ts";
 
 /** `snapkeep browse FILE`: the keys below a prefix or their export, a single value, keys by pattern, or records of a kind. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -26,11 +26,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   }
   const format = parseFormatFlag(values, browseCommand.flags);
   const kind = records === undefined ? null : parseRecordTypeFlag("records", records);
-  assertLatestIsNamed([name], values);
-  const archive = await findArchive(name, values, io);
+  assertSourceFlagsHaveLatest([name], values);
+  const archive = await openArchiveArgument(name, values, io);
   try {
     if (values.export === true)
-      return await (await import("./export.ts")).writeExport(archive, prefix ?? "", io);
+      return await (await import("./export.ts")).writeKvExport(archive, prefix ?? "", io);
     if (key !== undefined) return await (await import("./value.ts")).writeValue(archive, key, io);
     if (kind === "kv") throw new UsageError("To list keys, omit --records: snapkeep browse FILE [PREFIX].");
     if (kind !== null) {

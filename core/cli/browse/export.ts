@@ -1,5 +1,5 @@
 import { describeMixedPartitions, exportKeys } from "#core/engine/archive/index.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import type { ArchiveFile } from "../sources/archive-file.ts";
@@ -10,7 +10,7 @@ import { printArchiveFindings } from "../terminal/findings-text.ts";
 const namesMax = 20;
 
 /** Prints the export of the keys that start with a prefix, and names those that `consul kv import` can't write. */
-export async function writeExport(archive: ArchiveFile, prefix: string, io: CommandIo): Promise<ExitCode> {
+export async function writeKvExport(archive: ArchiveFile, prefix: string, io: CommandIo): Promise<ExitCode> {
   const bufferedOutput = createBufferedOutput(io.out);
   const leftOutLines: string[] = [];
   const refusedLines: string[] = [];
@@ -44,11 +44,11 @@ export async function writeExport(archive: ArchiveFile, prefix: string, io: Comm
     await printToStderr(io, `The export ${escapeForTerminal(mixedPartitionsText)}. ${todo}`);
   }
   if (counts.refused > 0) {
-    const warning = `The export has ${pluralize(counts.refused, "key")} that Consul 1.22 and later reject, as do recent patch releases of earlier versions. The import stops at the first such key, unless the agent has disable_kv_key_validation.`;
+    const warning = `The export has ${formatCountWithNoun(counts.refused, "key")} that Consul 1.22 and later reject, as do recent patch releases of earlier versions. The import stops at the first such key, unless the agent has disable_kv_key_validation.`;
     await printToStderr(io, appendNameLines(warning, refusedLines, counts.refused));
   }
   if (counts.leftOut === 0) return exitCodes.fine;
-  const problem = `Left out ${pluralize(counts.leftOut, "key")} that consul kv import can't write. Use a partial restore, or --get-id.`;
+  const problem = `Left out ${formatCountWithNoun(counts.leftOut, "key")} that consul kv import can't write. Use a partial restore, or --get-id.`;
   await printToStderr(io, appendNameLines(problem, leftOutLines, counts.leftOut));
   return exitCodes.found;
 }

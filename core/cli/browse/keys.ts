@@ -11,7 +11,7 @@ import {
   isNamespacedKeyId,
   isOutsideDefaultNamespace,
 } from "#core/inspect/contents/names.ts";
-import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { openOrBuildIndex } from "../contents/contents-index.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
@@ -50,7 +50,7 @@ export async function printChildKeys(
     });
     await table.end();
     await io.out.write(
-      `\n${pluralize(totals.keys, "key")}, ${formatBinaryBytes(totals.valueBytes)} of values\n`,
+      `\n${formatCountWithNoun(totals.keys, "key")}, ${formatBinaryBytes(totals.valueBytes)} of values\n`,
     );
   });
 }
@@ -92,7 +92,7 @@ export async function printMatchingKeys(
       return table.add([{ right: formatBinaryBytes(valueBytes) }, { right: String(modifyIndex) }, name]);
     });
     await table.end();
-    await io.out.write(`\n${pluralize(count, "key")}\n`);
+    await io.out.write(`\n${formatCountWithNoun(count, "key")}\n`);
   });
 }
 

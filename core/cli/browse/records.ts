@@ -1,7 +1,7 @@
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import { createArchiveVerifier, toPlainJson, type VerifyReport } from "#core/engine/archive/index.ts";
 import { redactRecord } from "#core/engine/archive/redaction/index.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { openStoredIndex } from "../contents/contents-index.ts";
 import { createRunFingerprinter } from "../contents/fingerprinter.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
@@ -120,7 +120,7 @@ function createRecordPrinter(
     },
     end: async () => {
       await table.end();
-      await write(`\n${pluralize(count, "record")}\n`);
+      await write(`\n${formatCountWithNoun(count, "record")}\n`);
     },
   };
 }

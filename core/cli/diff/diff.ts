@@ -7,7 +7,7 @@ import {
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { type ArchiveFile, toUnreadableFileError } from "../sources/archive-file.ts";
-import { findArchive } from "../sources/find-archive.ts";
+import { openArchiveArgument } from "../sources/find-archive.ts";
 import { createBufferedOutput } from "../terminal/buffered-output.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { printArchiveFindings } from "../terminal/findings-text.ts";
@@ -20,8 +20,8 @@ type Archives = readonly [ArchiveFile, ArchiveFile];
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const options = parseDiffOptions(args);
   const archives: Archives = [
-    await findArchive(options.a, options.source, io),
-    await findArchive(options.b, options.source, io),
+    await openArchiveArgument(options.a, options.source, io),
+    await openArchiveArgument(options.b, options.source, io),
   ];
   const pipe = archives.find(({ canReopen }) => !canReopen);
   if (options.values && pipe !== undefined) {

@@ -4,7 +4,7 @@ import { parseArguments, parseFormatFlag, requirePositionals } from "../argument
 import { diffCommand } from "../commands/files.ts";
 import { parseRecordTypeFlag } from "../contents/record-types.ts";
 import { UsageError } from "../exit.ts";
-import { assertLatestIsNamed, type SourceFlags } from "../sources/find-archive.ts";
+import { assertSourceFlagsHaveLatest, type SourceFlags } from "../sources/find-archive.ts";
 
 /** The arguments of `snapkeep diff`. */
 export type DiffCommandOptions = {
@@ -26,7 +26,7 @@ export function parseDiffOptions(args: readonly string[]): DiffCommandOptions {
   const { values, positionals } = parseArguments(args, diffCommand.flags);
   const [a = "", b = ""] = requirePositionals(positionals, 2, 2, "two files, A and B");
   if (a === "-" && b === "-") throw new UsageError("Only one of A and B can be stdin.");
-  assertLatestIsNamed([a, b], values);
+  assertSourceFlagsHaveLatest([a, b], values);
   const options: DiffCommandOptions = {
     a,
     b,

@@ -36,7 +36,7 @@ export async function* readDifferenceValues(
   const collectOffsets = (side: "before" | "after") =>
     new Set(
       differences
-        .filter(hasValues)
+        .filter(hasValuesToCompare)
         .map((difference) => difference[side]?.offset)
         .filter((offset) => offset !== undefined),
     );
@@ -44,7 +44,7 @@ export async function* readDifferenceValues(
   const b = createRecordReader(archives[1], collectOffsets("after"));
   try {
     for (const difference of differences) {
-      const pair = hasValues(difference) ? await readPair(difference, a, b) : null;
+      const pair = hasValuesToCompare(difference) ? await readPair(difference, a, b) : null;
       const values = pair === null ? null : toValues(difference, pair, options, fingerprint);
       yield { difference, values };
     }
@@ -54,7 +54,7 @@ export async function* readDifferenceValues(
 }
 
 /** If only flags or a lock differ, both values are the same. */
-function hasValues(difference: Difference): boolean {
+function hasValuesToCompare(difference: Difference): boolean {
   if (difference.change === "touched") return false;
   return difference.kind !== "kv" || difference.change !== "changed" || difference.parts.includes("value");
 }

@@ -19,7 +19,7 @@ const verdicts = {
   failed: "not proven",
 } as const;
 
-export async function writeDrill(write: Write, drillResult: DrillCommandResult): Promise<void> {
+export async function printDrillResult(write: Write, drillResult: DrillCommandResult): Promise<void> {
   const { report } = drillResult;
   await write(
     `${escapeForTerminal(drillResult.file)}: ${verdicts[drillResult.outcome]}\n  ${escapeForTerminal(drillResult.text)}\n`,

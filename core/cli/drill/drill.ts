@@ -9,7 +9,7 @@ import { isAppError } from "#core/kernel/errors.ts";
 import {
   type ConsulBinary,
   findConsulBinary,
-  runTempConsul,
+  runDrillInTempConsul,
   stripVersionSuffix,
   type TempConsulPhase,
 } from "#core/restore/temp-consul/index.ts";
@@ -24,8 +24,8 @@ import {
   readEnvOrThrowUsage,
   toUnreadableFileError,
 } from "../sources/archive-file.ts";
-import { assertLatestIsNamed, findArchive } from "../sources/find-archive.ts";
-import { type DrillCommandResult, writeDrill } from "./drill-text.ts";
+import { assertSourceFlagsHaveLatest, openArchiveArgument } from "../sources/find-archive.ts";
+import { type DrillCommandResult, printDrillResult } from "./drill-text.ts";
 
 /** The exit code of a shell for SIGTERM. */
 const sigtermExitCode = 143;
@@ -35,8 +35,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { values, positionals } = parseArguments(args, command.flags);
   const format = parseFormatFlag(values, command.flags);
   const [name = ""] = requirePositionals(positionals, 1, 1, "one FILE");
-  assertLatestIsNamed([name], values);
-  const archive = await findArchive(name, values, io);
+  assertSourceFlagsHaveLatest([name], values);
+  const archive = await openArchiveArgument(name, values, io);
   const { readEnv } = await import("#core/kernel/env.ts");
   const env = readEnvOrThrowUsage(readEnv);
   // By default, SIGTERM ends the process without its exit listeners, which end Consul.
@@ -50,7 +50,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     );
     io.progress.hide();
     if (format === "json") await io.out.write(`${JSON.stringify(drillResult)}\n`);
-    else await writeDrill(io.out.write, drillResult);
+    else await printDrillResult(io.out.write, drillResult);
     return drillResult.outcome === "passed" ? exitCodes.fine : exitCodes.found;
   } catch (error) {
     // Missing disk space or a missing consul program says nothing about the archive.
@@ -72,7 +72,7 @@ async function runDrillOnArchive(
     comparing: "Comparing…",
     removing: "Removing the temporary Consul server…",
   };
-  const result = await runTempConsul({
+  const result = await runDrillInTempConsul({
     binary,
     open: async () => asBuffers(open()),
     parent: tmpdir(),

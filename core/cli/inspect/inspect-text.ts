@@ -5,7 +5,7 @@ import {
   toConsulInspectTable,
   type VerifyReport,
 } from "#core/engine/archive/index.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { formatBinaryBytes } from "../terminal/numbers.ts";
 import { type TerminalRow, writeTable } from "../terminal/table.ts";
@@ -30,7 +30,7 @@ export async function writeInspection(write: Write, inspected: Inspected, kvDeta
   await write("\n");
   const { unlisted } = inspection.kv;
   if (kvDetails && unlisted.count > 0) {
-    await write(` ${pluralize(unlisted.count, "key")} in prefixes that are not listed\n\n`);
+    await write(` ${formatCountWithNoun(unlisted.count, "key")} in prefixes that are not listed\n\n`);
   }
   await writeTable(write, [" What", "Details"], toFactRows(inspection));
   await writeLoadProblem(write, inspection);
@@ -63,30 +63,33 @@ function toFactRows(inspection: Inspection): TerminalRow[] {
     [" Server versions", formatNames(inspection.serverVersions)],
     [" Consul versions", formatNames(inspection.consulVersions)],
     [" Cluster ID", escapeForTerminal(inspection.clusterId ?? "-")],
-    [" Keys", `${pluralize(kv.count, "key")}, ${formatBinaryBytes(kv.valueBytes)} of values${largest}`],
+    [
+      " Keys",
+      `${formatCountWithNoun(kv.count, "key")}, ${formatBinaryBytes(kv.valueBytes)} of values${largest}`,
+    ],
     [
       " Catalog",
       [
-        pluralize(counts.nodes, "node"),
-        pluralize(counts.services, "service instance"),
-        pluralize(counts.checks, "check"),
-        pluralize(counts.sessions, "session"),
+        formatCountWithNoun(counts.nodes, "node"),
+        formatCountWithNoun(counts.services, "service instance"),
+        formatCountWithNoun(counts.checks, "check"),
+        formatCountWithNoun(counts.sessions, "session"),
       ].join(", "),
     ],
     [
       " ACL",
       [
-        pluralize(counts.aclTokens, "token"),
-        pluralize(counts.aclPolicies, "policy", "policies"),
-        pluralize(counts.aclRoles, "role"),
+        formatCountWithNoun(counts.aclTokens, "token"),
+        formatCountWithNoun(counts.aclPolicies, "policy", "policies"),
+        formatCountWithNoun(counts.aclRoles, "role"),
       ].join(", "),
     ],
     [
       " Mesh",
       [
-        pluralize(counts.configEntries, "config entry", "config entries"),
-        pluralize(counts.intentions, "intention"),
-        pluralize(counts.peerings, "peering"),
+        formatCountWithNoun(counts.configEntries, "config entry", "config entries"),
+        formatCountWithNoun(counts.intentions, "intention"),
+        formatCountWithNoun(counts.peerings, "peering"),
       ].join(", "),
     ],
   ];

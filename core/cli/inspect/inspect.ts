@@ -11,7 +11,7 @@ import { inspectCommand } from "../commands/files.ts";
 import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { type ArchiveFile, toUnreadableFileError } from "../sources/archive-file.ts";
-import { assertLatestIsNamed, findArchive } from "../sources/find-archive.ts";
+import { assertSourceFlagsHaveLatest, openArchiveArgument } from "../sources/find-archive.ts";
 import { printArchiveFindings } from "../terminal/findings-text.ts";
 import { type Inspected, writeInspection } from "./inspect-text.ts";
 
@@ -24,8 +24,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     kvDepth: parseWholeNumberFlag("kv-depth", values["kv-depth"]),
     kvFilter: values["kv-filter"],
   };
-  assertLatestIsNamed([name], values);
-  const archive = await findArchive(name, values, io);
+  assertSourceFlagsHaveLatest([name], values);
+  const archive = await openArchiveArgument(name, values, io);
   const { report, inspection } = await inspectFile(archive, options).catch((error: unknown) =>
     Promise.reject(toUnreadableFileError(name, error)),
   );

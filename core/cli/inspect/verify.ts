@@ -1,11 +1,11 @@
 import { type Inspection, inspectArchive, type VerifyReport } from "#core/engine/archive/index.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { verifyCommand } from "../commands/files.ts";
 import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { toUnreadableFileError } from "../sources/archive-file.ts";
-import { assertLatestIsNamed, findArchive } from "../sources/find-archive.ts";
+import { assertSourceFlagsHaveLatest, openArchiveArgument } from "../sources/find-archive.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { writeFindings } from "../terminal/findings-text.ts";
 import { formatBinaryBytes } from "../terminal/numbers.ts";
@@ -17,11 +17,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = parseFormatFlag(values, verifyCommand.flags);
   const files = requirePositionals(positionals, 1, Number.POSITIVE_INFINITY, "FILE…");
   if (files.filter((name) => name === "-").length > 1) throw new UsageError("Only one FILE can be stdin.");
-  assertLatestIsNamed(files, values);
+  assertSourceFlagsHaveLatest(files, values);
   let exitCode: ExitCode = exitCodes.fine;
   for (const name of files) {
     try {
-      const archive = await findArchive(name, values, io);
+      const archive = await openArchiveArgument(name, values, io);
       const inspected = await inspectArchive(archive.open());
       const { report } = inspected;
       io.progress.hide();
@@ -62,7 +62,7 @@ async function writeReport(
   }
   const extent = report.ok ? "" : " before the first error";
   await out.write(
-    `  ${formatBinaryBytes(report.archiveBytes)}; ${pluralize(records.total, "record")} in ${formatBinaryBytes(report.stateBytes)} of state${extent}\n` +
+    `  ${formatBinaryBytes(report.archiveBytes)}; ${formatCountWithNoun(records.total, "record")} in ${formatBinaryBytes(report.stateBytes)} of state${extent}\n` +
       `  SHA-256 ${digests.archiveSha256}\n`,
   );
   await writeLoadProblem(out.write, inspection);

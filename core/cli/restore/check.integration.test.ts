@@ -2,8 +2,8 @@ import { afterEach, expect, it, vi } from "vitest";
 import { type ConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
-import { checkRestore } from "./check.ts";
-import { openTarget } from "./target.ts";
+import { verifyRestoreWithNewSnapshot } from "./check.ts";
+import { connectAndCheckRestoreTarget } from "./target.ts";
 
 let server: ConsulCluster | undefined;
 let proxy: FaultProxy | undefined;
@@ -24,8 +24,8 @@ it("a large datacenter has more than ten minutes to be read", async () => {
   const began = performance.now();
   const isRetried = vi.fn();
   const clock = vi.spyOn(performance, "now").mockImplementation(() => began);
-  const found = await checkRestore({
-    target: await openTarget(null),
+  const found = await verifyRestoreWithNewSnapshot({
+    target: await connectAndCheckRestoreTarget(null),
     open: async function* () {
       yield archive;
     },

@@ -1,6 +1,6 @@
 import { rm } from "node:fs/promises";
 import { readRestoreFacts } from "#core/engine/archive/identity/index.ts";
-import { readPrimary } from "#core/engine/consul/index.ts";
+import { readPrimaryIfSecondary } from "#core/engine/consul/index.ts";
 import {
   areDisjointServerIds,
   extractServerIds,
@@ -35,7 +35,7 @@ export type CheckOptions = Omit<
 };
 
 /** Compares a new snapshot of the target with the sent file and with the previous data. */
-export const checkRestore = (options: CheckOptions) =>
+export const verifyRestoreWithNewSnapshot = (options: CheckOptions) =>
   withScratchFile((file) => examineWithScratchFile(file, options));
 
 function examineWithScratchFile(
@@ -52,7 +52,7 @@ function examineWithScratchFile(
     open: async () => openFileStream(file),
     remove: () => rm(file, { force: true }),
   };
-  const fetchPrimary = () => readPrimary(target.client, target.datacenter);
+  const fetchPrimary = () => readPrimaryIfSecondary(target.client, target.datacenter);
   const sent = createComparisonSide(open);
   const before = safetyFile === null ? null : createComparisonSide(() => openFileStream(safetyFile));
   const { settleMs } = target.timeouts;

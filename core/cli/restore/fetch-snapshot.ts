@@ -1,13 +1,13 @@
 import { open, rm } from "node:fs/promises";
 import { type VerifyReport, verifySnapshotArchive } from "#core/engine/archive/index.ts";
 import {
-  createTransfer,
+  createSnapshotTransfer,
   explainSnapshotNotStarted,
   toConsulConnectionError,
 } from "#core/engine/consul/index.ts";
 import { extractServers } from "#core/kernel/consul/consul-servers.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
-import { assertForwarded } from "#core/platform/clusters/index.ts";
+import { assertRoutedToDatacenter } from "#core/platform/clusters/index.ts";
 import { describeUnwritableFile, isWriteError } from "../sources/new-file.ts";
 import type { RestoreTarget } from "./target.ts";
 
@@ -44,7 +44,7 @@ export async function fetchSnapshotToFile(
         elapsedMs,
       });
     });
-    const transfer = createTransfer(client, answer, token);
+    const transfer = createSnapshotTransfer(client, answer, token);
     const report = await verifySnapshotArchive(
       writeThrough(transfer.streamBytes(), handle.write.bind(handle)),
       {},
@@ -53,7 +53,10 @@ export async function fetchSnapshotToFile(
       throw isWriteError(error) ? toWriteError(file, error) : toConsulConnectionError(error, answer.address);
     });
     if (!report.ok) throw (await transfer.findTimeLimitError()) ?? toDamageError(report);
-    await assertForwarded({ client, address: answer.address, datacenter }, extractServers(report.meta));
+    await assertRoutedToDatacenter(
+      { client, address: answer.address, datacenter },
+      extractServers(report.meta),
+    );
     await handle.sync();
     await handle.close();
     return report;

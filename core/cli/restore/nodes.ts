@@ -1,6 +1,6 @@
 import { verifySnapshotArchive } from "#core/engine/archive/index.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import {
   type ArchivedNodeFacts,
@@ -44,7 +44,7 @@ export async function readNodesBefore(
 }
 
 /** Repairs the nodes if that was asked for, and finds out what is left to do. */
-export async function checkNodes(
+export async function checkAndOptionallyRepairNodes(
   connection: DatacenterAccess,
   nodesBefore: NodesBefore,
   { repair, endSessions }: Pick<RestoreCommandOptions, "repair" | "endSessions">,
@@ -90,7 +90,7 @@ function toPlanSteps({ stale, unsynced, sessions, members }: StaleNodeRepairPlan
     command: null,
   };
   const endSessionsStep: NextStep = {
-    title: `End ${pluralize(sessions.length, "session")} of hosts that no longer exist`,
+    title: `End ${formatCountWithNoun(sessions.length, "session")} of hosts that no longer exist`,
     text: `They have no TTL${locks.length === 0 ? "" : `, and lock ${formatShortList(locks)}`}. Ending a session with the behavior "delete" deletes its keys.`,
     command: "snapkeep restore --repair-only --end-sessions FILE",
   };
@@ -110,8 +110,8 @@ function toPlanSteps({ stale, unsynced, sessions, members }: StaleNodeRepairPlan
 /** What was repaired, or why that failed. */
 export function describeNodeRepair({ repaired, endedSessions, problem }: NodesResult): string {
   if (problem !== null) return `Could not repair the nodes: ${problem}`;
-  const ended = endedSessions === 0 ? "" : ` Ended ${pluralize(endedSessions, "session")}.`;
+  const ended = endedSessions === 0 ? "" : ` Ended ${formatCountWithNoun(endedSessions, "session")}.`;
   return repaired.length === 0
     ? `No node needed a repair.${ended}`
-    : `Repaired ${pluralize(repaired.length, "node")}: ${formatShortList(repaired, 10)}.${ended}`;
+    : `Repaired ${formatCountWithNoun(repaired.length, "node")}: ${formatShortList(repaired, 10)}.${ended}`;
 }

@@ -4,7 +4,7 @@ import { preflightNames } from "#core/restore/full/names.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { restoreCommand } from "../commands/files.ts";
 import { UsageError } from "../exit.ts";
-import { assertLatestIsNamed, type SourceFlags } from "../sources/find-archive.ts";
+import { assertSourceFlagsHaveLatest, type SourceFlags } from "../sources/find-archive.ts";
 import { hasTerminal } from "../terminal/ask.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 
@@ -55,7 +55,7 @@ export function readRestoreOptions(args: readonly string[]): RestoreCommandOptio
     throw new UsageError(
       "--repair-only uses the token in CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, not --token-after.",
     );
-  assertLatestIsNamed([name], { in: values.in, cluster: values.cluster });
+  assertSourceFlagsHaveLatest([name], { in: values.in, cluster: values.cluster });
   const datacenter = values.datacenter ?? values.dc;
   return {
     name,

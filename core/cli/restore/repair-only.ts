@@ -2,7 +2,7 @@ import { type ExitCode, exitCodes } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import type { ArchiveFile } from "../sources/archive-file.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
-import { checkNodes, describeNodeRepair, readNodesBefore } from "./nodes.ts";
+import { checkAndOptionallyRepairNodes, describeNodeRepair, readNodesBefore } from "./nodes.ts";
 import type { RestoreCommandOptions } from "./options.ts";
 import { formatNextStep, writeNextSteps } from "./outcome.ts";
 import type { RestoreTarget } from "./target.ts";
@@ -18,7 +18,11 @@ export async function runRepairOnly(
 ): Promise<ExitCode> {
   const { client, datacenter } = target;
   const connection = { client, datacenter, token: undefined };
-  const { nodes, steps } = await checkNodes(connection, await readNodesBefore(archive, connection), options);
+  const { nodes, steps } = await checkAndOptionallyRepairNodes(
+    connection,
+    await readNodesBefore(archive, connection),
+    options,
+  );
   const nextSteps = steps.map(formatNextStep);
   if (options.format === "json")
     await out.write(`${JSON.stringify({ file: archive.name, datacenter, nodes, nextSteps })}\n`);

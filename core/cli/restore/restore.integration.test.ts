@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import { compareIdentity } from "#core/engine/archive/identity/index.ts";
+import { compareRestoredArchive } from "#core/engine/archive/identity/index.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
@@ -112,7 +112,7 @@ describe("snapkeep restore", () => {
     expect(statSync(safety).mode & 0o777).toBe(0o600);
     expect((await fixture.runHere(["browse", kept, "--get", "marked-whole"])).out).toBe("after the snapshot");
     const now = await fetchArchive(server.target());
-    const identity = await compareIdentity({
+    const identity = await compareRestoredArchive({
       wanted: async () => [archive] as unknown as AsyncIterable<Buffer>,
       found: async () => [now] as unknown as AsyncIterable<Buffer>,
       sinceIndex: null,

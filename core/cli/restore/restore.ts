@@ -3,7 +3,7 @@ import { Readable } from "node:stream";
 import { type ArchiveRestoreFacts, readRestoreFacts } from "#core/engine/archive/identity/index.ts";
 import { assertArchiveUnchanged, type SendArchiveOutcome, sendArchive } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
-import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
 import { buildAgentJoinSteps } from "#core/restore/verdict/index.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -14,13 +14,13 @@ import {
   assertFileIsAbsent,
   toUnreadableFileError,
 } from "../sources/archive-file.ts";
-import { findArchive } from "../sources/find-archive.ts";
+import { openArchiveArgument } from "../sources/find-archive.ts";
 import { askOnTerminal } from "../terminal/ask.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { printArchiveFindings } from "../terminal/findings-text.ts";
 import { formatBinaryBytes } from "../terminal/numbers.ts";
-import { checkRestore } from "./check.ts";
-import { checkNodes, type NodesBefore, readNodesBefore } from "./nodes.ts";
+import { verifyRestoreWithNewSnapshot } from "./check.ts";
+import { checkAndOptionallyRepairNodes, type NodesBefore, readNodesBefore } from "./nodes.ts";
 import { type RestoreCommandOptions, readRestoreOptions } from "./options.ts";
 import {
   describeNextSteps,
@@ -29,12 +29,12 @@ import {
   summarizeComparison,
   summarizeRefusal,
 } from "./outcome.ts";
-import { type CommandPreflight, readLateImpactFromFile, runCommandPreflight } from "./preflight.ts";
+import { type CommandPreflight, readImpactFromSafetySnapshot, runCommandPreflight } from "./preflight.ts";
 import { countRemovedSinceSafetyFile } from "./removed.ts";
 import { runRepairOnly } from "./repair-only.ts";
 import { type SafetyFile, takeSafetyFile, toSafetySnapshotPath } from "./safety.ts";
 import { assertTargetServersUnchanged, readTargetServerIds } from "./same-servers.ts";
-import { openTarget, type RestoreTarget } from "./target.ts";
+import { connectAndCheckRestoreTarget, type RestoreTarget } from "./target.ts";
 import { assertAccepted, formatRestoreWarning, selectPreflightWarnings } from "./warnings.ts";
 import { writeRestoreResult } from "./write-restore-result.ts";
 
@@ -46,7 +46,7 @@ type StepPrinter = (text: string) => Promise<void>;
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const options = readRestoreOptions(args);
   const forRestore = options.repair === "only" ? undefined : { isStrict: options.isStrict };
-  const archive = await findArchive(options.name, options.source, io, forRestore);
+  const archive = await openArchiveArgument(options.name, options.source, io, forRestore);
   if (!archive.canReopen)
     throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
   const printStep: StepPrinter = async (text) => {
@@ -66,7 +66,9 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   let safety: SafetyFile | null;
   let before: FactsBeforeRestore;
   try {
-    target = await openTarget(options.datacenter, { isRestoring: options.repair !== "only" });
+    target = await connectAndCheckRestoreTarget(options.datacenter, {
+      isRestoring: options.repair !== "only",
+    });
     if (options.repair === "only") return await runRepairOnly({ options, archive, target }, io);
     await printStep(
       `${target.datacenter} at ${target.address}: leader ${target.leader}, Consul ${target.version}${formatRaftIndexSuffix(target)}`,
@@ -113,7 +115,7 @@ function describeVerifiedArchive({ report, datacenter, versions }: ArchiveRestor
   const { meta, records, archiveBytes } = report;
   const from = datacenter === null ? "" : `, from ${escapeForTerminal(datacenter)}`;
   const version = versions[0] === undefined ? "" : `, Consul ${escapeForTerminal(versions.join(", "))}`;
-  return `Verified: ${formatBinaryBytes(archiveBytes)}, ${pluralize(records.total, "record")}, raft index ${formatCount(meta?.index ?? 0)}${from}${version}`;
+  return `Verified: ${formatBinaryBytes(archiveBytes)}, ${formatCountWithNoun(records.total, "record")}, raft index ${formatCount(meta?.index ?? 0)}${from}${version}`;
 }
 
 function formatRaftIndexSuffix({ appliedIndex }: RestoreTarget): string {
@@ -175,7 +177,9 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
     : { ...summarizeRefusal(sendOutcome), token: undefined, reason: sendOutcome.reason };
   const connection = { client: target.client, datacenter: target.datacenter, token };
   const nodeCheck =
-    outcome.outcome === "restored" ? await checkNodes(connection, before.nodes, options) : null;
+    outcome.outcome === "restored"
+      ? await checkAndOptionallyRepairNodes(connection, before.nodes, options)
+      : null;
   const safetyFile = safety?.file ?? null;
   const joinClientSteps = buildAgentJoinSteps(before.lines, {
     isOriginUnknown: before.origin.kind === "unknown",
@@ -200,7 +204,7 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
               hasAclTokens: facts.hasAclTokens,
               hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
               isSecondary: target.primary != null,
-              ...(await readLateImpactFromFile(before, isSent ? safetyFile : null)),
+              ...(await readImpactFromSafetySnapshot(before, isSent ? safetyFile : null)),
               hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
               nodeSteps: [...joinClientSteps, ...(nodeCheck?.steps ?? [])],
             },
@@ -251,7 +255,7 @@ async function compareAfterRestore(run: Run, sendOutcome: SendArchiveOutcome) {
     `Comparing a new snapshot of ${target.datacenter} with ${escapeForTerminal(archive.name)}…`,
   );
   const tokens = options.tokenAfter === null ? [undefined] : [options.tokenAfter, undefined];
-  const examination = await checkRestore({
+  const examination = await verifyRestoreWithNewSnapshot({
     target,
     open: () => asBuffers(archive.open()),
     safetyFile: safety?.file ?? null,

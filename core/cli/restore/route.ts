@@ -6,7 +6,7 @@ import { determineSnapshotOrigin, type OriginContext } from "#core/restore/origi
 import type { RestoreTarget } from "./target.ts";
 
 /** Where a file is from. The command knows no labels, and no cluster but its target. */
-export async function fetchRestoreRoute(
+export async function fetchSnapshotOriginContext(
   facts: ArchiveRestoreFacts,
   { client, datacenter }: RestoreTarget,
 ): Promise<OriginContext> {

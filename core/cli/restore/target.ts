@@ -8,14 +8,14 @@ import {
   readAgentSelf,
   readHasPermission,
   readLeader,
-  readReportedPrimary,
   tokenHelp,
+  tryReadPrimaryIfSecondary,
 } from "#core/engine/consul/index.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
 import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
-import { assertForwarded, readAnsweringServers } from "#core/platform/clusters/index.ts";
+import { assertRoutedToDatacenter, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { UsageError } from "../exit.ts";
 import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 
@@ -44,7 +44,10 @@ export type RestoreTarget = {
  * Connects to the Consul in CONSUL_HTTP_ADDR and the other variables, and checks that the datacenter has a leader.
  * @throws UsageError for an invalid variable; AppError in Consul's words
  */
-export async function openTarget(dcName: string | null, { isRestoring = true } = {}): Promise<RestoreTarget> {
+export async function connectAndCheckRestoreTarget(
+  dcName: string | null,
+  { isRestoring = true } = {},
+): Promise<RestoreTarget> {
   const { env, client, hasToken } = connectFromEnv();
   const address = client.addresses[0] ?? "";
   const agent = await readAgentSelf(client).catch(async (error) =>
@@ -54,7 +57,7 @@ export async function openTarget(dcName: string | null, { isRestoring = true } =
   const leader = await readLeader(client, datacenter);
   if (leader === null) throw new AppError({ code: "consul_no_leader", userMessage: noLeaderText });
   if (agent.datacenter !== datacenter)
-    await assertForwarded(
+    await assertRoutedToDatacenter(
       { client, address, datacenter },
       await readAnsweringServers({ client, datacenter }),
     );
@@ -69,7 +72,7 @@ export async function openTarget(dcName: string | null, { isRestoring = true } =
     leader,
     version: agent.version,
     isServer,
-    primary: await readReportedPrimary(client, datacenter),
+    primary: await tryReadPrimaryIfSecondary(client, datacenter),
     appliedIndex: isServer ? agent.appliedIndex : null,
     timeouts: {
       firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS,
@@ -105,7 +108,7 @@ async function explainDenial(error: unknown, client: ConsulClient, hasToken: boo
   if (!isAppError(error) || error.code !== "consul_denied") return error;
   const help = hasToken
     ? `${tokenHelp} It also needs agent:read.`
-    : `ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. ${ensureFullStop(describeFirstTokenHelp(await readReportedPrimary(client, "")))}`;
+    : `ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. ${ensureFullStop(describeFirstTokenHelp(await tryReadPrimaryIfSecondary(client, "")))}`;
   const userMessage = `${ensureFullStop(error.userMessage)} ${help}`;
   return new AppError({ code: error.code, userMessage, cause: error });
 }

@@ -32,7 +32,7 @@ export const formatRestoreWarning = ({ title, detail, todo }: RestoreWarning): s
  * @param lines the checks whose blockers are certain.
  * @throws AppError `archive_invalid`
  */
-export function assertLoadable(lines: readonly PreflightCheckResult[]): void {
+export function assertNoBlockers(lines: readonly PreflightCheckResult[]): void {
   const blockers = lines.filter(({ result }) => result === "block");
   if (blockers.length > 0)
     throw new AppError({

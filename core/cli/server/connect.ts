@@ -19,13 +19,13 @@ type Server = { address: string; token: string; isLocal: boolean };
 
 /** @throws UsageError or AppError for wrong flags or variables */
 export function connectToServer(flags: ServerFlags): ServerApi {
-  const getServer = findServer(flags);
+  const getServer = createServerResolver(flags);
   return async (path, body) => requestJson(getServer(), path, body);
 }
 
 /** Downloads a file, for as long as it takes. `fetch` gives up after five minutes without data. @throws RequestFailed */
 export async function* downloadFromServer(flags: ServerFlags, path: string): AsyncGenerator<Uint8Array> {
-  const server = findServer(flags)();
+  const server = createServerResolver(flags)();
   if (server.isLocal)
     throw new UsageError(
       "A download needs --address and an API token. On this host, you can copy the file from the archive folder.",
@@ -43,7 +43,7 @@ export async function* downloadFromServer(flags: ServerFlags, path: string): Asy
   }
 }
 
-function findServer(flags: ServerFlags): () => Server {
+function createServerResolver(flags: ServerFlags): () => Server {
   const env = readEnv();
   const address = flags.address ?? env.SNAPKEEP_ADDR;
   const file = flags["token-file"];
@@ -103,7 +103,8 @@ async function send({ address, token, isLocal }: Server, path: string, init: Req
   const env = readEnv();
   const proxies = readNonConsulProxies(env);
   // Loaded only here, because undici would slow down the start of every command.
-  if (!isLocal) (await import("#core/kernel/network/dispatcher.ts")).prepareFetch(env, address);
+  if (!isLocal)
+    (await import("#core/kernel/network/dispatcher.ts")).installGlobalFetchDispatcher(env, address);
   return fetch(`${address}/api/v1${path}`, {
     ...init,
     headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },

@@ -46,9 +46,12 @@ export const describeDamagedDownload = ({ id }: SnapshotDetail): string =>
 const chooseIdAdvice = "Choose an ID with snapkeep list.";
 
 /** Asks the running server for the latest good snapshot, and tells the user which one that is. */
-export async function findLatestId(flags: ServerFlags & DatacenterFlags, io: CommandIo): Promise<string> {
+export async function findAndAnnounceLatestId(
+  flags: ServerFlags & DatacenterFlags,
+  io: CommandIo,
+): Promise<string> {
   const { name, lastGood, toRestore } = await readDatacenter(flags);
-  const id = await announceLatest(name, lastGood, io);
+  const id = await printAndRequireLatestId(name, lastGood, io);
   if (toRestore?.complete)
     await printToStderr(io, formatSnapshotChoice(toRestore, "For a restore, consider both:"));
   else if (toRestore && toRestore.latest.id !== id) {
@@ -88,7 +91,7 @@ export async function findIdToRestore(
       `Warning: ${formatSnapshotChoice(toRestore, "To restore the complete snapshot instead, use its ID:")}`,
     );
   // A server before version 1.2 only knows the latest good snapshot.
-  return announceLatest(name, toRestore?.latest ?? lastGood, io);
+  return printAndRequireLatestId(name, toRestore?.latest ?? lastGood, io);
 }
 
 async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
@@ -107,7 +110,11 @@ async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
   return { ...page, name: escapeForTerminal(formatDatacenter(chosen)) };
 }
 
-async function announceLatest(name: string, latest: { id: string; takenAt: string } | null, io: CommandIo) {
+async function printAndRequireLatestId(
+  name: string,
+  latest: { id: string; takenAt: string } | null,
+  io: CommandIo,
+) {
   if (latest === null)
     throw new UsageError(`Snapkeep hasn't taken a good snapshot of ${name}. ${chooseIdAdvice}`);
   await printToStderr(

@@ -1,5 +1,5 @@
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { isMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
+import { isArchiveMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
 import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import type { ClusterView, DatacenterList } from "#core/platform/clusters/contract.ts";
@@ -75,7 +75,7 @@ async function readClusterId(api: ServerApi, nameOrId: string): Promise<string> 
 
 function toCells(row: SnapshotRow): TerminalRow {
   const state = [
-    isMissing(row) ? "missing" : row.state,
+    isArchiveMissing(row) ? "missing" : row.state,
     ...(row.loadProblem === null ? [] : [row.loadProblem.isCertain ? "can't be loaded" : "may not load"]),
     ...(row.pinned ? ["pinned"] : []),
   ];

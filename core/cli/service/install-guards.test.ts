@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { parseEnvironmentFile, toEnvironmentFile } from "./environment-file.ts";
 import { environmentFile, planInstall, type ServiceHost, serviceUser, stateFolder } from "./plan.ts";
-import { isForOtherData, selectServiceVariables } from "./settings.ts";
+import { selectServiceVariables, shouldIgnoreServiceSettings } from "./settings.ts";
 import { parseUnit, type SystemdUnit, unitFile } from "./systemd.ts";
 import { buildUnitText } from "./unit-text.ts";
 
@@ -116,11 +116,13 @@ describe("a command on the host of a service", () => {
 
   it("stays with the installation that it has used before, and keeps a rehearsal away from the service", () => {
     const shell = { SNAPKEEP_DATA: makeTempFolder("snapkeep-own-") };
-    expect(isForOtherData(["doctor"], shell)).toBe(false);
-    expect(isForOtherData(["backup", "--restore", "--rehearsal", "a.tar"], shell)).toBe(true);
-    expect(isForOtherData(["doctor"], { ...shell, SNAPKEEP_DATABASE_URL: "postgresql://db/own" })).toBe(true);
+    expect(shouldIgnoreServiceSettings(["doctor"], shell)).toBe(false);
+    expect(shouldIgnoreServiceSettings(["backup", "--restore", "--rehearsal", "a.tar"], shell)).toBe(true);
+    expect(
+      shouldIgnoreServiceSettings(["doctor"], { ...shell, SNAPKEEP_DATABASE_URL: "postgresql://db/own" }),
+    ).toBe(true);
     writeFileSync(path.join(shell.SNAPKEEP_DATA, "snapkeep.db"), "");
-    expect(isForOtherData(["doctor"], shell)).toBe(true);
+    expect(shouldIgnoreServiceSettings(["doctor"], shell)).toBe(true);
     removeTempFolder(shell.SNAPKEEP_DATA);
   });
 });

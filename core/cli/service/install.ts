@@ -27,7 +27,7 @@ export async function run([action, ...rest]: readonly string[], io: CommandIo): 
   requirePositionals(positionals, 0, 0, "only flags");
   const port = parseWholeNumberFlag("port", values.port, [1, 65_535]);
   const isDry = values["dry-run"] === true;
-  assertPossible(isDry);
+  assertSystemdAndRoot(isDry);
   const flags = {
     ...(port === undefined ? {} : { SNAPKEEP_PORT: String(port) }),
     ...(values.host === undefined ? {} : { SNAPKEEP_HOST: values.host.trim() }),
@@ -79,7 +79,7 @@ async function install(flags: Variables, mayStart: boolean, io: CommandIo) {
 
 const isRoot = (): boolean => process.geteuid?.() === 0;
 
-function assertPossible(isDry: boolean): void {
+function assertSystemdAndRoot(isDry: boolean): void {
   if (!hasSystemd())
     throw new UsageError(
       "systemd isn't running on this host. Run snapkeep serve with the host's service manager.",

@@ -4,10 +4,10 @@ import type { ServiceFolders } from "./installation.ts";
 import { type SystemdUnit, unitFile, unitName } from "./systemd.ts";
 import {
   buildUnitText,
-  fitsInUnit,
   formatWritablePathLines,
   isHiddenFromService,
   isInsideFolder,
+  isPathSafeForUnitFile,
   isUnedited,
   type ServiceProgram,
 } from "./unit-text.ts";
@@ -87,7 +87,7 @@ export function planInstall(host: ServiceHost, mayStart: boolean): InstallPlan {
     ...(newUnitText === null ? [`${unit?.file} was edited, so it stays unchanged.`] : []),
     ...describeHiddenFiles(host),
     ...collectAllFolders(host)
-      .filter((folder) => !fitsInUnit(folder))
+      .filter((folder) => !isPathSafeForUnitFile(folder))
       .map((folder) => `The folder ${folder} isn't allowed, because a unit can't name it. Use another one.`),
     ...(!starts && !isRunning
       ? ["The service isn't started. To start it: systemctl enable --now snapkeep"]
@@ -147,7 +147,7 @@ function describeHiddenFiles(host: ServiceHost): string[] {
 function planWritableFolders(host: ServiceHost): InstallStep[] {
   const allowed = [...(host.unit?.writable ?? [stateFolder])];
   const missing: string[] = [];
-  for (const folder of collectAllFolders(host).filter(fitsInUnit))
+  for (const folder of collectAllFolders(host).filter(isPathSafeForUnitFile))
     if (![...allowed, ...missing].some((parent) => isInsideFolder(folder, parent))) missing.push(folder);
   if (missing.length === 0) return [];
   const content = `${formatWritablePathLines(missing, host.unit?.hidesHomes ?? true).join("\n")}\n`;

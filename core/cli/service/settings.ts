@@ -21,11 +21,12 @@ export const hasInstallation = (dataFolder: string): boolean =>
  */
 export function applyServiceSettings(args: readonly string[], needs: "all" | "folders"): string | null {
   const { env } = process;
-  if (isDataFolderGiven() || !hasSystemd() || !existsSync(unitFile) || isForOtherData(args, env)) return null;
+  if (isDataFolderGiven() || !hasSystemd() || !existsSync(unitFile) || shouldIgnoreServiceSettings(args, env))
+    return null;
   const unit = readUnit();
   const service = unit === null ? {} : readUnitVariables(unit);
   if (service.SNAPKEEP_DATA === undefined) return null;
-  if (!mayUse(normalizeSettingValue("SNAPKEEP_DATA", service.SNAPKEEP_DATA, undefined)))
+  if (!canReadAndWrite(normalizeSettingValue("SNAPKEEP_DATA", service.SNAPKEEP_DATA, undefined)))
     return "Snapkeep is a service on this host. To work with its data, run the command with sudo.";
   Object.assign(env, selectServiceVariables(needs, service, env));
   // An environment file from the sample of version 0.1.0 is readable only by root.
@@ -37,7 +38,7 @@ export function applyServiceSettings(args: readonly string[], needs: "all" | "fo
     : `This user can't read the service's settings in ${unreadableFile}. To use them, run the command as root.`;
 }
 
-export function isForOtherData(args: readonly string[], shell: Shell): boolean {
+export function shouldIgnoreServiceSettings(args: readonly string[], shell: Shell): boolean {
   return (
     args[0] === "service" ||
     args.some((arg) => /^(?:--rehearsal|--address|--help|-h)(?:=|$)/.test(arg)) ||
@@ -46,7 +47,7 @@ export function isForOtherData(args: readonly string[], shell: Shell): boolean {
   );
 }
 
-function mayUse(folder: string): boolean {
+function canReadAndWrite(folder: string): boolean {
   try {
     if (process.geteuid?.() !== 0) accessSync(folder, constants.R_OK | constants.W_OK);
     return true;

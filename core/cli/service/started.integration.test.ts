@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
 import { readEnv } from "#core/kernel/env.ts";
 import { createHttpServer } from "#server/http-server.ts";
-import { prepareSetupTokenMessage } from "#server/setup-token.ts";
+import { syncTokenFileAndBuildMessage } from "#server/setup-token.ts";
 import { startRuntime, testRequest } from "#testing/runtime.ts";
 import { waitForStart } from "./started.ts";
 
@@ -16,7 +16,7 @@ it("service install prints the setup link of the started server, until it has an
   const { port } = server.address() as AddressInfo;
   // Under systemd, the server writes its token into a file instead of the journal.
   const env = readEnv({ SNAPKEEP_DATA: dataFolder, SNAPKEEP_PORT: `${port}`, SNAPKEEP_SETUP_TOKEN: "file" });
-  prepareSetupTokenMessage(runtime, env);
+  syncTokenFileAndBuildMessage(runtime, env);
   const printed = async () => (await waitForStart(env, new Date())).lines.join("\n");
 
   const setupToken = runtime.setupToken ?? "";

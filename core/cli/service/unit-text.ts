@@ -17,7 +17,7 @@ export const isHiddenFromService = (file: string): boolean =>
   isInHome(file) || ["/tmp", "/var/tmp"].some((folder) => isInsideFolder(file, folder));
 
 /** Users of the console choose the folders of destinations, and must not be able to add lines to the unit. */
-export const fitsInUnit = (file: string): boolean => /^\/[^\p{C}"'\\:$]*$/u.test(file);
+export const isPathSafeForUnitFile = (file: string): boolean => /^\/[^\p{C}"'\\:$]*$/u.test(file);
 
 function toUnitWord(text: string): string {
   const escaped = text.replaceAll("%", "%%");
@@ -28,7 +28,7 @@ const systemPath = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin"
 
 /** The sample of deploy/systemd with this host's program. @throws UsageError if a unit can't name its path */
 export function buildUnitText(sample: string, { node, root }: ServiceProgram): string {
-  const unusablePath = [node, root].find((file) => !fitsInUnit(file));
+  const unusablePath = [node, root].find((file) => !isPathSafeForUnitFile(file));
   if (unusablePath !== undefined)
     throw new UsageError(
       `A unit can't name ${escapeForTerminal(unusablePath)}. Install it in another folder.`,

@@ -22,7 +22,7 @@ export const readBytes = 1024 * 1024;
 
 export function openStdin({ progress }: CommandIo): ArchiveFile {
   const add = (bytes: number) => progress.add("stdin", bytes, null);
-  return { name: "-", file: null, canReopen: false, open: () => countBytes(readStdin(), add) };
+  return { name: "-", file: null, canReopen: false, open: () => reportBytesRead(readStdin(), add) };
 }
 
 /** @throws UsageError if the file doesn't exist or can't be read */
@@ -43,11 +43,11 @@ export async function openArchiveFile(
   );
   const totalBytes = stats.isFile() ? stats.size : null;
   const add = (bytes: number) => progress.add(name, bytes, totalBytes);
-  const open = () => countBytes(createReadStream(file, { highWaterMark: readBytes }), add);
+  const open = () => reportBytesRead(createReadStream(file, { highWaterMark: readBytes }), add);
   return { name, file, canReopen: stats.isFile(), open };
 }
 
-async function* countBytes(source: AsyncIterable<Uint8Array>, add: (bytes: number) => void) {
+async function* reportBytesRead(source: AsyncIterable<Uint8Array>, add: (bytes: number) => void) {
   for await (const chunk of source) {
     add(chunk.length);
     yield chunk;

@@ -26,7 +26,7 @@ const idPattern = /^[a-z0-9][a-z0-9-]{0,79}$/;
  *
  * @throws UsageError if the archive doesn't exist or can't be read; RequestFailed
  */
-export async function findArchive(
+export async function openArchiveArgument(
   name: string,
   flags: SourceFlags,
   io: CommandIo,
@@ -40,14 +40,16 @@ export async function findArchive(
   }
   if (await isExistingPath(name)) return wrapWithDecryption(await openArchiveFile(name, name, io), keys, io);
   if (!idPattern.test(name)) throw new UsageError(`File not found: ${escapeForTerminal(name)}.`);
-  if (name !== "latest") return findSnapshot(name, flags, io);
-  const { findIdToRestore, findLatestId } = await import("../server/find-on-server.ts");
+  if (name !== "latest") return openOrDownloadSnapshot(name, flags, io);
+  const { findIdToRestore, findAndAnnounceLatestId: findLatestId } = await import(
+    "../server/find-on-server.ts"
+  );
   const id = restore ? await findIdToRestore({ ...flags, ...restore }, io) : await findLatestId(flags, io);
-  return findSnapshot(id, flags, io);
+  return openOrDownloadSnapshot(id, flags, io);
 }
 
 /** Prefers the archive folder of this host, which needs no running server. */
-async function findSnapshot(id: string, flags: SourceFlags, io: CommandIo): Promise<ArchiveFile> {
+async function openOrDownloadSnapshot(id: string, flags: SourceFlags, io: CommandIo): Promise<ArchiveFile> {
   // Loaded on demand, because validating the environment needs a library.
   const { resolveArchivesFolder, readCommandEnv } = await import("#core/kernel/settings/archives-folder.ts");
   const env = readEnvOrThrowUsage(readCommandEnv);
@@ -62,7 +64,7 @@ async function findSnapshot(id: string, flags: SourceFlags, io: CommandIo): Prom
 }
 
 /** @throws UsageError if flags that choose `latest` would be ignored, so that another archive is read than was meant. */
-export function assertLatestIsNamed(files: readonly string[], flags: SourceFlags): void {
+export function assertSourceFlagsHaveLatest(files: readonly string[], flags: SourceFlags): void {
   const unused = (["in", "cluster", "datacenter"] as const).find((name) => flags[name] !== undefined);
   if (unused !== undefined && !files.includes("latest"))
     throw new UsageError(`--${unused} only works with latest as FILE.`);

@@ -2,7 +2,7 @@ import { toSafeFolderName } from "#core/backup/destinations/index.ts";
 import { readArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { type Inspection, inspectArchive } from "#core/engine/archive/index.ts";
 import { isLargeFall, lostRecordsMin } from "#core/inspect/changes/index.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import {
@@ -58,9 +58,10 @@ export async function findLatestInFolder(
     const problem = describeLoadProblem(inspection);
     if (report.ok && problem?.isCertain !== true) {
       const earlier = candidates.slice(at + 1);
-      if (search.isForRestore) assertComplete(await chooseInFolder(candidate, earlier, open));
+      if (search.isForRestore)
+        assertLatestIsRecommended(await findLatestAndCompleteSnapshots(candidate, earlier, open));
       await assertNotEmptied({ ...candidate, inspection }, earlier, open);
-      const keys = pluralize(inspection.kv.count, "key");
+      const keys = formatCountWithNoun(inspection.kv.count, "key");
       await printToStderr(
         io,
         `The latest good archive is ${escapeForTerminal(file)}, from ${time}, with ${keys}.`,
@@ -78,7 +79,7 @@ export async function findLatestInFolder(
 }
 
 /** A folder doesn't record whether a loss of data was intended, so even an old loss stops the restore. */
-function assertComplete(choice: SnapshotChoice): void {
+function assertLatestIsRecommended(choice: SnapshotChoice): void {
   if (choice.pick !== "latest")
     throw new UsageError(formatSnapshotChoice(choice, "Use a file name instead of latest:"));
 }
@@ -131,7 +132,7 @@ const countStableRecords = ({ kv, counts }: Inspection): number =>
   kv.count + counts.configEntries + counts.aclPolicies + counts.serviceNames;
 
 const formatArchiveChoice = ({ file, takenMs }: FolderArchive, records: number): string =>
-  `  ${escapeForTerminal(file)} (${formatUtcMinuteForTerminal(takenMs)}, ${pluralize(records, "key or record", "keys and records")})`;
+  `  ${escapeForTerminal(file)} (${formatUtcMinuteForTerminal(takenMs)}, ${formatCountWithNoun(records, "key or record", "keys and records")})`;
 
 /**
  * Schedules and safety snapshots also save a datacenter after its accident. This compares the latest archive with the
@@ -166,7 +167,7 @@ const sampleSize = 12;
  * Chooses the archive to restore from a sample of the month before the latest one. The IDs in the result are paths.
  * @param earlier newest first
  */
-async function chooseInFolder(
+async function findLatestAndCompleteSnapshots(
   latest: FolderArchive,
   earlier: readonly FolderArchive[],
   open: (file: string) => Promise<ArchiveFile>,

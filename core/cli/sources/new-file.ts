@@ -39,7 +39,7 @@ export const openNewFile = (file: string): Promise<FileHandle> =>
  * @throws AppError
  */
 export async function renameWithoutOverwrite(from: string, to: string): Promise<void> {
-  const isTaken = () =>
+  const targetPathExists = () =>
     lstat(to).then(
       () => true,
       (error: NodeJS.ErrnoException) => (error.code === "ENOENT" ? false : Promise.reject(error)),
@@ -48,7 +48,8 @@ export async function renameWithoutOverwrite(from: string, to: string): Promise<
     .then(
       () => rm(from),
       async (cause: unknown) => {
-        if (await isTaken()) throw Object.assign(new Error("name in use", { cause }), { code: "EEXIST" });
+        if (await targetPathExists())
+          throw Object.assign(new Error("name in use", { cause }), { code: "EEXIST" });
         await rename(from, to);
       },
     )

@@ -22,7 +22,9 @@ export function createOutput(stream: Writable, beforeWrite: () => void = () => u
   let failure: Error | null = null;
   const recordFailure = (error: unknown): Error => {
     const reason = error instanceof Error ? error.message : String(error);
-    failure ??= isClosed(error) ? new PipeClosed() : new OutputFailed(`Can't write the output: ${reason}.`);
+    failure ??= isPipeClosedError(error)
+      ? new PipeClosed()
+      : new OutputFailed(`Can't write the output: ${reason}.`);
     return failure;
   };
   // Without a listener, the error would end the process with a stack trace.
@@ -51,7 +53,7 @@ export function createOutput(stream: Writable, beforeWrite: () => void = () => u
   };
 }
 
-function isClosed(error: unknown): boolean {
+function isPipeClosedError(error: unknown): boolean {
   const code = error instanceof Error && "code" in error ? error.code : null;
   return code === "EPIPE" || code === "ERR_STREAM_DESTROYED" || code === "ERR_STREAM_WRITE_AFTER_END";
 }

@@ -15,7 +15,7 @@ const gap = "  ";
 export function createTable(write: Write, headings: TerminalRow) {
   let bufferedRows: TerminalRow[] | null = [headings];
   let widths: number[] = [];
-  const release = async (): Promise<void> => {
+  const fixWidthsAndFlushRows = async (): Promise<void> => {
     if (bufferedRows === null) return;
     const rows = bufferedRows;
     bufferedRows = null;
@@ -28,10 +28,10 @@ export function createTable(write: Write, headings: TerminalRow) {
     add: (row: TerminalRow): Promise<void> | undefined => {
       if (bufferedRows === null) return write(formatRow(row, widths));
       bufferedRows.push(row);
-      return bufferedRows.length > measuredRowsMax ? release() : undefined;
+      return bufferedRows.length > measuredRowsMax ? fixWidthsAndFlushRows() : undefined;
     },
     /** Once, after the last row. */
-    end: release,
+    end: fixWidthsAndFlushRows,
   };
 }
 

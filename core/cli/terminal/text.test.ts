@@ -1,7 +1,7 @@
 import { Writable } from "node:stream";
 import { describe, expect, it } from "vitest";
 import { toPlainJson } from "#core/engine/archive/index.ts";
-import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { PipeClosed } from "../exit.ts";
 import { createBufferedOutput } from "./buffered-output.ts";
 import { escapeForTerminal, escapeKeepingTabs } from "./escape.ts";
@@ -45,7 +45,10 @@ describe("numbers", () => {
       "5.0 TB",
     ]);
     expect([1, 999, 1000, 1234567].map(formatCount)).toEqual(["1", "999", "1,000", "1,234,567"]);
-    expect([pluralize(1, "policy", "policies"), pluralize(2, "key")]).toEqual(["1 policy", "2 keys"]);
+    expect([formatCountWithNoun(1, "policy", "policies"), formatCountWithNoun(2, "key")]).toEqual([
+      "1 policy",
+      "2 keys",
+    ]);
   });
 });
 

@@ -1,5 +1,5 @@
 import { isUtf8 } from "node:buffer";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { defaultArchiveLimits, type VerifyReport } from "./contract.ts";
 import type { KvRecord } from "./records/visitor.ts";
@@ -33,7 +33,7 @@ export async function* exportKeys(
     const key = Buffer.from(record.key).toString("utf8");
     const fault = findKvImportFault(record);
     onKey(key, fault, record.partition);
-    if (fault === null) entries.push(`${written++ === 0 ? "[" : ","}\n${toEntry(key, record)}`);
+    if (fault === null) entries.push(`${written++ === 0 ? "[" : ","}\n${formatKvExportEntry(key, record)}`);
   };
   const verifier = createArchiveVerifier({ values: true, visitor: { kv } });
   try {
@@ -65,10 +65,10 @@ export function findKvImportFault({ key, bytes }: Pick<KvRecord, "key" | "bytes"
 export function describeMixedPartitions(partitions: ReadonlySet<string>): string | null {
   const names = [...new Set([...partitions].map((name) => name || "default"))].sort();
   if (names.length < 2) return null;
-  return `has keys of several partitions (${cleanText(formatShortList(names), 200)}), and consul kv import would write them all into one`;
+  return `has keys of several partitions (${toShortPrintableLine(formatShortList(names), 200)}), and consul kv import would write them all into one`;
 }
 
-function toEntry(key: string, { flags, value, namespace, partition }: KvRecord): string {
+function formatKvExportEntry(key: string, { flags, value, namespace, partition }: KvRecord): string {
   const fields = [
     `"key": ${quoteLikeGo(key)}`,
     // Flags have 64 bits, more than a number of JavaScript.

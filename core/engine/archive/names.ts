@@ -1,4 +1,4 @@
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import type { RecordKind } from "./records/visitor.ts";
 
 type KindLabels = { title: string; one: string; many: string };
@@ -32,7 +32,8 @@ export const formatKindTitle = ({ kind, typeName }: { kind: RecordKind; typeName
   getRecordKindLabels(kind, typeName || kind).title;
 
 /** A token's description as one line for a list. */
-export const shortenTokenDescription = (description: string): string => cleanText(description, 120);
+export const shortenTokenDescription = (description: string): string =>
+  toShortPrintableLine(description, 120);
 
 /**
  * `contractor (3f2a91c0)`: a token for users, who have to tell whose it is. Consul's CLI accepts the start of an

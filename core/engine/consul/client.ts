@@ -23,14 +23,14 @@ import {
   createRefusalReader,
   openDecompressedBody,
   readJsonBody,
-  readTextBody,
+  readTextBodyUpToLimit,
 } from "./responses/response-bodies.ts";
 import {
   createAddressOrder,
   createNoAddressError,
   isConnectionFailure,
   parseDatacenterParameter,
-  readFromFirst,
+  readFromFirstGoodAddress,
 } from "./retries/address-order.ts";
 import { isLostStream, repeatAfterLostStream } from "./retries/lost-stream.ts";
 import { type RateLimitPatience, waitOutRateLimit } from "./retries/rate-limit.ts";
@@ -80,30 +80,36 @@ export function createConsulClient(
       (error: AppError) => !isConnectionFailure(error),
     );
 
-  function readFrom<T>(
+  function readWithFailoverAndRetry<T>(
     addresses: ConsulAddress[],
     waiting: RateLimitPatience & { signal?: AbortSignal },
     ask: (address: ConsulAddress) => Promise<T>,
     isPoor: (response: T) => boolean = () => false,
   ): Promise<T> {
-    const askTwice = (address: ConsulAddress): Promise<T> => repeatAfterLostStream(() => ask(address));
-    return waitOutRateLimit(() => readFromFirst(addresses, { ask: askTwice, isPoor, knowsLeader }), waiting);
+    const askAgainIfStreamLost = (address: ConsulAddress): Promise<T> =>
+      repeatAfterLostStream(() => ask(address));
+    return waitOutRateLimit(
+      () => readFromFirstGoodAddress(addresses, { ask: askAgainIfStreamLost, isPoor, knowsLeader }),
+      waiting,
+    );
   }
 
-  function throwAfterAllAddresses(failure: unknown): never {
+  function throwWithSetAsideNote(failure: unknown): never {
     throw addressOrder.explainFailure(failure);
   }
 
   async function query(path: string, options: QueryOptions): Promise<ConsulJsonResponse> {
     const { address, isPoor, datacenter = parseDatacenterParameter(path) } = options;
     if (address !== undefined)
-      return readFrom(addressOrder.selectAddress(address), options, (only) => queryFrom(only, path, options));
-    const response = await readFrom(
+      return readWithFailoverAndRetry(addressOrder.selectAddress(address), options, (only) =>
+        queryFrom(only, path, options),
+      );
+    const response = await readWithFailoverAndRetry(
       addressOrder.listInOrder(datacenter),
       options,
       (nextAddress) => queryFrom(nextAddress, path, options),
       ({ json }) => isPoor?.(json) ?? false,
-    ).catch(throwAfterAllAddresses);
+    ).catch(throwWithSetAsideNote);
     addressOrder.recordResponder(datacenter, response.address);
     return response;
   }
@@ -165,22 +171,26 @@ export function createConsulClient(
     request: Omit<ItemsOptions, "itemBytesMax">,
     headers: Record<string, string> = {},
   ): Promise<RawConsulResponse> =>
-    readFrom(addressOrder.listInOrder(parseDatacenterParameter(path)), request, async (address) => {
-      const response = await sender.get(address, path, {
-        token: request.token,
-        headers,
-        headersTimeout: request.firstByteTimeoutMs,
-        bodyTimeout: request.idleTimeoutMs,
-        highWaterMark: bodyBufferBytes,
-        signal: request.signal,
-      });
-      if (response.statusCode === 200 || response.statusCode === 404) return response;
-      throw await explainRefusal(
-        await readRefusal(response, request.token),
-        createAddressQuery(address),
-        path,
-      );
-    }).catch(throwAfterAllAddresses);
+    readWithFailoverAndRetry(
+      addressOrder.listInOrder(parseDatacenterParameter(path)),
+      request,
+      async (address) => {
+        const response = await sender.get(address, path, {
+          token: request.token,
+          headers,
+          headersTimeout: request.firstByteTimeoutMs,
+          bodyTimeout: request.idleTimeoutMs,
+          highWaterMark: bodyBufferBytes,
+          signal: request.signal,
+        });
+        if (response.statusCode === 200 || response.statusCode === 404) return response;
+        throw await explainRefusal(
+          await readRefusal(response, request.token),
+          createAddressQuery(address),
+          path,
+        );
+      },
+    ).catch(throwWithSetAsideNote);
 
   return {
     openList,
@@ -244,7 +254,7 @@ export function createConsulClient(
           });
           const { statusCode: status } = response;
           if (status < 500) addressOrder.recordResponder(datacenter, address.text);
-          const text = await readTextBody(response.body, request.bytesMax ?? jsonBytesMax);
+          const text = await readTextBodyUpToLimit(response.body, request.bytesMax ?? jsonBytesMax);
           return { status, text: status === 200 ? text : sender.redactCredentials(text, request.token) };
         };
         try {

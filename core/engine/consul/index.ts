@@ -3,14 +3,14 @@ export {
   type AuthMethod,
   authMethod,
   authMethodName,
+  createAuthMethodOrThrow,
   listAuthMethods,
   readAuthMethod,
-  sendAuthMethod,
-  writeAuthMethod,
+  tryCreateAuthMethod,
 } from "./acl/auth-methods.ts";
 export {
   type AuthRoute,
-  createAuthRoute,
+  createAuthMethodWriteRoute,
   createUnknownAgentWarning,
   describeWriteNotArrived,
 } from "./acl/auth-route.ts";
@@ -19,9 +19,9 @@ export {
   type ConsulPrimary,
   describeFirstTokenHelp,
   type ReportedPrimary,
-  readPrimary,
-  readReportedPrimary,
+  readPrimaryIfSecondary,
   readWriteTarget,
+  tryReadPrimaryIfSecondary,
   type WriteTarget,
 } from "./acl/primary.ts";
 export { type ListedResource, readFullyReadableResources } from "./acl/readable-resources.ts";
@@ -89,7 +89,7 @@ export {
   replicatedAfterRestoreMs,
 } from "./snapshots/after-restore.ts";
 export { assertArchiveUnchanged, type SendArchiveOutcome, sendArchive } from "./snapshots/send-archive.ts";
-export { createTransfer, explainSnapshotNotStarted } from "./snapshots/snapshot-transfer.ts";
+export { createSnapshotTransfer, explainSnapshotNotStarted } from "./snapshots/snapshot-transfer.ts";
 export { parseGoDuration } from "./snapshots/transfer-limits.ts";
 export { createVaultWarning, isVaultActive } from "./snapshots/vault.ts";
 export { findWriteRestriction } from "./snapshots/write-restriction.ts";

@@ -21,7 +21,7 @@ parentPort.postMessage(result);`;
  * @param isAwaited whether the check keeps the process running.
  * @returns the first problem as reported by SQLite, or null if there is none or the check was ended.
  */
-export function checkDatabase(
+export function startDatabaseCheck(
   file: string,
   { isAwaited = false } = {},
 ): { fault: Promise<string | null>; end: () => Promise<unknown> } {
@@ -44,7 +44,7 @@ export function describeDamagedDatabase(file: string, fault: string): string {
 }
 
 /** Converts SQLite's error for damaged data, however it is wrapped, to a message with the next steps. */
-export function explainDamage(file: string, error: unknown): unknown {
+export function toDamageErrorIfCorrupt(file: string, error: unknown): unknown {
   const message = error instanceof Error ? error.message : "";
   const fault = /database disk image is malformed|file is not a database/.exec(message)?.[0];
   if (fault === undefined || error instanceof AppError) return error;

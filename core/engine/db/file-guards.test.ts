@@ -3,11 +3,11 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import {
-  hasMatchingKeyFile,
+  finishRotationAndMatchKeyFile,
   listOldKeyFiles,
-  prepareKeyFile,
   resolveOldKeyFile,
   toKeyFilePath,
+  writeOldAndNextKeyFiles,
 } from "./key-file.ts";
 import { computeMarkFromKey } from "./key-mark.ts";
 import { applyMigrations } from "./migrations.ts";
@@ -22,8 +22,10 @@ it.each([
   "if a rotation was killed and the database has the %s key, the file has the %s one",
   (inDatabase, inFile) => {
     const folder = folderWith({ "secret.key": keyOf("old") });
-    prepareKeyFile(folder, { old: keyOf("old"), next: keyOf("next") });
-    expect(hasMatchingKeyFile(folder, computeMarkFromKey(keyOf(inDatabase)))).toBe(inDatabase === inFile);
+    writeOldAndNextKeyFiles(folder, { old: keyOf("old"), next: keyOf("next") });
+    expect(finishRotationAndMatchKeyFile(folder, computeMarkFromKey(keyOf(inDatabase)))).toBe(
+      inDatabase === inFile,
+    );
     expect(readFileSync(toKeyFilePath(folder), "utf8").trim()).toBe(keyOf(inFile));
     expect(listOldKeyFiles(folder)).toEqual([resolveOldKeyFile(folder, computeMarkFromKey(keyOf("old")))]);
   },

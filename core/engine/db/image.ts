@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
-import { checkDatabase, collapseToOneLine } from "./check.ts";
+import { collapseToOneLine, startDatabaseCheck } from "./check.ts";
 import type { Database } from "./database.ts";
 import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
@@ -34,7 +34,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
   const handle = openSync(file, "r");
 
   /** @returns whether the file now has all committed data, and stays unchanged until the reader ends. */
-  const tryFreeze = (): Promise<boolean> =>
+  const tryCheckpointAndBeginRead = (): Promise<boolean> =>
     // Within a transaction, no other writes happen.
     db.transaction(async () => {
       const [checkpoint] = writer.pragma("wal_checkpoint(PASSIVE)") as {
@@ -47,9 +47,9 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
       return true;
     });
 
-  async function freezeWithRetries(): Promise<void> {
+  async function checkpointAndBeginRead(): Promise<void> {
     let attempts = 0;
-    while (!(await tryFreeze())) {
+    while (!(await tryCheckpointAndBeginRead())) {
       attempts += 1;
       if (attempts === attemptsMax)
         throw new AppError({
@@ -63,7 +63,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
 
   async function findDamage(signal: AbortSignal): Promise<string | null> {
     signal.throwIfAborted();
-    const { fault, end } = checkDatabase(file, { isAwaited: true });
+    const { fault, end } = startDatabaseCheck(file, { isAwaited: true });
     signal.addEventListener("abort", end);
     const faultText = await fault;
     signal.removeEventListener("abort", end);
@@ -76,7 +76,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
     async read<T>(work: (image: DatabaseImage) => Promise<T>, signal?: AbortSignal): Promise<T> {
       while (isChecking()) await sleep(100, undefined, signal && { signal });
       try {
-        await freezeWithRetries();
+        await checkpointAndBeginRead();
         return await work({
           bytes: fstatSync(handle).size,
           keyMark: readSqliteKeyMark(reader),

@@ -1,4 +1,4 @@
-export { checkDatabase, describeDamagedDatabase, explainDamage } from "./check.ts";
+export { describeDamagedDatabase, startDatabaseCheck, toDamageErrorIfCorrupt } from "./check.ts";
 export {
   copyDatabase,
   examineDatabaseCopy,
@@ -22,27 +22,27 @@ export { readInPages } from "./in-pages.ts";
 export { lockInstance } from "./instance-lock.ts";
 export {
   finishKeyFileRotation,
-  hasMatchingKeyFile,
+  finishRotationAndMatchKeyFile,
   listOldKeyFiles,
-  prepareKeyFile,
   readKeyFileMark,
   toKeyFilePath,
+  writeOldAndNextKeyFiles,
 } from "./key-file.ts";
 export { computeKeyMark, computeMarkFromKey, readKeyMark, writeKeyMark } from "./key-mark.ts";
 export { defineOperation } from "./operation.ts";
 export type { PostgresqlSource } from "./postgresql/connect.ts";
-export { type PostgresqlContents, readPostgresqlContents } from "./postgresql/contents.ts";
+export { type PostgresqlContents, readPostgresqlDataState } from "./postgresql/contents.ts";
 export { postgresqlDialect } from "./postgresql/dialect.ts";
 export { examinePostgresql } from "./postgresql/examine.ts";
 export { hashedNull } from "./postgresql/hashed-null.ts";
 export { readPostgresqlIdentity } from "./postgresql/identity.ts";
-export { type ActiveInstanceStatus, holdLease } from "./postgresql/lease.ts";
+export { type ActiveInstanceStatus, acquireAndKeepLease } from "./postgresql/lease.ts";
 export type { Lease } from "./postgresql/lease-keeping.ts";
 export { copyToPostgresql } from "./postgresql/move.ts";
 export { assertCanTakeOverPostgresql, openPostgresql } from "./postgresql/open.ts";
 export { describeIgnoredParameters } from "./postgresql/parameters.ts";
 export { withSavepoint } from "./savepoint.ts";
-export { createSeenTime } from "./seen-time.ts";
+export { createObservedTimeClock } from "./seen-time.ts";
 export { probeDatabaseWrite, readSetting, writeSetting } from "./settings.ts";
 export type { SqlDialect } from "./sql-dialect.ts";
 export { sqliteDialect } from "./sqlite-dialect.ts";

@@ -39,7 +39,7 @@ export function listOldKeyFiles(dataFolder: string): string[] {
 }
 
 /** Saves the new key and a copy of the old one, before the database changes. @throws AppError */
-export function prepareKeyFile(dataFolder: string, keys: { old: string; next: string }): void {
+export function writeOldAndNextKeyFiles(dataFolder: string, keys: { old: string; next: string }): void {
   writeKey(resolveOldKeyFile(dataFolder, computeMarkFromKey(keys.old)), keys.old);
   writeKey(resolveNextKeyFile(dataFolder), keys.next);
 }
@@ -71,7 +71,7 @@ export function finishKeyFileRotation(dataFolder: string, storedKeyMark: string 
  * Whether the key file has the right key, for example if SNAPKEEP_SECRET was added later by mistake. Finishes an
  * interrupted rotation first.
  */
-export function hasMatchingKeyFile(dataFolder: string, storedKeyMark: string | null): boolean {
+export function finishRotationAndMatchKeyFile(dataFolder: string, storedKeyMark: string | null): boolean {
   finishKeyFileRotation(dataFolder, storedKeyMark);
   return storedKeyMark !== null && readKeyFileMark(toKeyFilePath(dataFolder)) === storedKeyMark;
 }

@@ -5,7 +5,7 @@ import { hourMs } from "#core/kernel/time/durations.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { type Database, openDatabase } from "./database.ts";
-import { createSeenTime } from "./seen-time.ts";
+import { createObservedTimeClock } from "./seen-time.ts";
 
 const begin = Date.parse("2027-03-01T12:00:00Z");
 const log = createLogger("error");
@@ -16,7 +16,7 @@ let wallMs: number;
 let passedMs: number;
 const clock = { nowMs: () => wallMs, monotonicMs: () => passedMs };
 const start = async () => {
-  const time = await createSeenTime({ db, clock, log });
+  const time = await createObservedTimeClock({ db, clock, log });
   time.start();
   return time;
 };

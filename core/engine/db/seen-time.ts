@@ -11,7 +11,15 @@ const saveEveryMs = 60_000;
  * The time during which Snapkeep was running, across restarts. It starts at the clock's time of the first start, so it
  * looks like a time, but only differences are meaningful. A crash can lose up to a minute, so ages are never too high.
  */
-export async function createSeenTime({ db, clock, log }: { db: Database; clock: Clock; log: Logger }) {
+export async function createObservedTimeClock({
+  db,
+  clock,
+  log,
+}: {
+  db: Database;
+  clock: Clock;
+  log: Logger;
+}) {
   const stored = Number((await readSetting(db.prisma, key)) ?? Number.NaN);
   const beganMs = Number.isFinite(stored) ? Math.max(stored, await readLastArrivalMs(db)) : clock.nowMs();
   const startedMs = clock.monotonicMs();

@@ -102,19 +102,19 @@ export type TransactionGate = ReturnType<typeof createTransactionGate>;
 /** Makes every transaction of a driver wait for the gate. */
 export function gateTransactions(factory: Factory, gate: TransactionGate): Factory {
   const connect = factory.connect.bind(factory);
-  factory.connect = async () => guardAdapter(await connect(), gate);
+  factory.connect = async () => gateAdapterTransactions(await connect(), gate);
   return factory;
 }
 
-function guardAdapter(adapter: Adapter, gate: TransactionGate): Adapter {
-  const startTransaction = startWithWriteLock(adapter);
+function gateAdapterTransactions(adapter: Adapter, gate: TransactionGate): Adapter {
+  const startTransaction = createWriteLockingStarter(adapter);
   adapter.startTransaction = async (isolation) => {
     // Prisma creates transactions for some statements itself. Those already have their turn.
     if (gate.getCurrentTurnKind() !== null) return startTransaction.call(adapter, isolation);
     return retryWhileLocked(async () => {
       const release = await gate.acquire();
       try {
-        return guardTransaction(await startTransaction.call(adapter, isolation), release);
+        return releaseGateOnTransactionEnd(await startTransaction.call(adapter, isolation), release);
       } catch (error) {
         release();
         throw error;
@@ -128,7 +128,7 @@ function guardAdapter(adapter: Adapter, gate: TransactionGate): Adapter {
  * Prisma uses a plain BEGIN, which only reads until its first write. If another process (the command line) has written
  * by then, that write fails immediately. So this takes the write lock at the start.
  */
-function startWithWriteLock(adapter: Adapter): Adapter["startTransaction"] {
+function createWriteLockingStarter(adapter: Adapter): Adapter["startTransaction"] {
   const { startTransaction } = adapter;
   return async (isolation) => {
     const transaction = await startTransaction.call(adapter, isolation);
@@ -144,7 +144,7 @@ function startWithWriteLock(adapter: Adapter): Adapter["startTransaction"] {
   };
 }
 
-function guardTransaction(transaction: Transaction, release: () => void): Transaction {
+function releaseGateOnTransactionEnd(transaction: Transaction, release: () => void): Transaction {
   const { commit, rollback } = transaction;
   transaction.commit = () => commit.call(transaction).finally(release);
   transaction.rollback = () => rollback.call(transaction).finally(release);

@@ -32,8 +32,8 @@ export function parseDestinationAddress(
   const environment = Object.fromEntries(Object.entries(variables).filter(([, value]) => value?.trim()));
   const [, scheme, rest = ""] = /^(s3|azure):\/\/(.*)$/is.exec(address.trim()) ?? [];
   if (scheme === undefined) return [];
-  const [first, afterFirst] = splitName(rest);
-  const [container, afterContainer] = splitName(afterFirst);
+  const [first, afterFirst] = splitFirstPathSegment(rest);
+  const [container, afterContainer] = splitFirstPathSegment(afterFirst);
   const [settings, typed] =
     scheme.toLowerCase() === "s3"
       ? [{ ...toBucketSettings(first, environment), addressingStyle }, afterFirst]
@@ -55,7 +55,7 @@ export function parseDestinationAddress(
 }
 
 /** The first name of a path, and everything after its slash. */
-function splitName(text: string): [name: string, rest: string] {
+function splitFirstPathSegment(text: string): [name: string, rest: string] {
   const [, name = "", rest = ""] = /^\/*([^/]*)\/?(.*)$/s.exec(text) ?? [];
   return [name, rest];
 }

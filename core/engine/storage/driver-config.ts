@@ -13,7 +13,7 @@ const defineRequiredText = (name: string) =>
     .min(1, `${name} is required`)
     .max(500, `${name} can have at most 500 characters`);
 /** Accepts `s3.example.com:9000` as an address. Removes a user name and password, which would be ignored. */
-const toAddress = (text: string): string =>
+const toUrlWithoutCredentials = (text: string): string =>
   text === "" ? "" : text.replace(/^(?!https?:\/\/)/i, "https://").replace(/\/\/[^/@]*@/, "//");
 
 /**
@@ -45,7 +45,7 @@ export const driverConfig = z.discriminatedUnion("kind", [
       .string()
       .trim()
       .max(500)
-      .transform(toAddress)
+      .transform(toUrlWithoutCredentials)
       .refine(
         (address) => address === "" || URL.canParse(address),
         "Enter a URL, e.g. https://s3.example.com",

@@ -7,7 +7,7 @@ import { minuteMs } from "#core/kernel/time/durations.ts";
 import { blockAt } from "#testing/faults/folder-faults.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createFolderCalls, describeUnresponsiveFolder } from "./folder-calls.ts";
+import { createFolderCallLimiter, describeUnresponsiveFolder } from "./folder-calls.ts";
 import { createFolderDriver } from "./folder-driver.ts";
 
 const releases: (() => void)[] = [];
@@ -29,23 +29,23 @@ afterEach(async () => {
 });
 
 it("a folder blocks two threads at most, however many drivers use it", async () => {
-  for (const root of ["/nas", "/nas/", "/nas", "/nas"]) void createFolderCalls(root).run(hang);
+  for (const root of ["/nas", "/nas/", "/nas", "/nas"]) void createFolderCallLimiter(root).run(hang);
   expect(releases).toHaveLength(2);
-  expect(await refusal(createFolderCalls("/disk").run(works))).toBe("ok");
+  expect(await refusal(createFolderCallLimiter("/disk").run(works))).toBe("ok");
 });
 
 it("any number of folders leaves a thread free, and a folder that gets none isn't blamed", async () => {
   const threads = Number(process.env.UV_THREADPOOL_SIZE) || 4;
-  for (let at = 0; at < threads; at += 1) void refusal(createFolderCalls(`/nas${at}`).run(hang));
+  for (let at = 0; at < threads; at += 1) void refusal(createFolderCallLimiter(`/nas${at}`).run(hang));
   expect(releases.length).toBeLessThan(threads);
-  const result = refusal(createFolderCalls("/disk").run(works));
+  const result = refusal(createFolderCallLimiter("/disk").run(works));
   await vi.advanceTimersByTimeAsync(minuteMs);
   expect(await result).toMatch("too many other folders");
   expect(describeUnresponsiveFolder("/disk")).toBeNull();
 });
 
 it("after a minute, all calls fail until the folder responds, and only a cleanup runs later", async () => {
-  const calls = createFolderCalls("/nas");
+  const calls = createFolderCallLimiter("/nas");
   const [change, cleanUp, onLate] = [vi.fn(works), vi.fn(works), vi.fn()];
   const results = [calls.run(hang, { onLate }), calls.run(hang, { extraMs: minuteMs }), calls.run(change)];
   const outcomes = Promise.all(results.map(refusal));
@@ -64,7 +64,7 @@ it("after a minute, all calls fail until the folder responds, and only a cleanup
 });
 
 it("a long flush isn't given up while the folder responds", async () => {
-  const calls = createFolderCalls("/nas");
+  const calls = createFolderCallLimiter("/nas");
   const flush = refusal(calls.run(hang, { extraMs: 5 * minuteMs }));
   await vi.advanceTimersByTimeAsync(5 * minuteMs);
   expect(await refusal(calls.run(works))).toBe("ok");
@@ -74,7 +74,7 @@ it("a long flush isn't given up while the folder responds", async () => {
 
 it("a stop only waits for seconds", async () => {
   const stopping = new AbortController();
-  const result = refusal(createFolderCalls("/nas", stopping.signal).run(hang));
+  const result = refusal(createFolderCallLimiter("/nas", stopping.signal).run(hang));
   stopping.abort();
   await vi.advanceTimersByTimeAsync(2_000);
   expect(await result).toMatch("doesn't respond");
@@ -87,7 +87,7 @@ it("a folder that hangs looks neither empty nor without a file, and isn't change
   const opening = refusal(driver.open("pipe"));
   try {
     // The driver looks at the folder before it opens the pipe. Taking both turns at once waits for that look.
-    const calls = createFolderCalls(folder);
+    const calls = createFolderCallLimiter(folder);
     const first = calls.run(hang);
     await calls.run(works);
     await releaseAll();

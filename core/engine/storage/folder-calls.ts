@@ -53,7 +53,7 @@ const createNoResponseError = (userMessage: string): AppError =>
 export const isAnyFolderBlocked = (): boolean =>
   [...running.values()].some(({ sinceMs }) => performance.now() - sinceMs >= 1_000);
 
-function startWaiting(): void {
+function startQueuedCalls(): void {
   for (const call of waiting) {
     if (running.size >= callsTogether) return;
     if (getRunningCalls(call.folder).length >= callsPerFolder || isUnresponsive(call.folder)) continue;
@@ -68,7 +68,7 @@ async function runAndFreeSlot<T>(call: Call, work: () => Promise<T>): Promise<T>
     return await work();
   } finally {
     running.delete(call);
-    startWaiting();
+    startQueuedCalls();
   }
 }
 
@@ -86,10 +86,10 @@ type CallOptions<T> = {
   mustRun?: boolean;
 };
 
-export type FolderCalls = ReturnType<typeof createFolderCalls>;
+export type FolderCalls = ReturnType<typeof createFolderCallLimiter>;
 
 /** The work that these functions get must make one call to the file system at a time, and no synchronous one. */
-export function createFolderCalls(root: string, signal?: AbortSignal) {
+export function createFolderCallLimiter(root: string, signal?: AbortSignal) {
   const folder = path.resolve(root);
 
   /** @throws AppError for which `isNoResponse` is true, after a minute. New work fails at once while the folder doesn't respond. */
@@ -115,11 +115,11 @@ export function createFolderCalls(root: string, signal?: AbortSignal) {
           deadline.refresh();
           runAndFreeSlot(call, work)
             .then((result) => (isLate ? onLate?.(result) : resolve(result)), reject)
-            .finally(stopWaiting);
+            .finally(clearTimersAndListener);
         },
         giveUp() {
           isLate = true;
-          if (!mustRun && waiting.delete(call)) stopWaiting();
+          if (!mustRun && waiting.delete(call)) clearTimersAndListener();
           reject(
             createNoResponseError(
               getRunningCalls(folder).length > 0 ? describeSilentFolder(root) : describeBlockedFolder(root),
@@ -130,7 +130,7 @@ export function createFolderCalls(root: string, signal?: AbortSignal) {
       function onAbort(): void {
         abortTimer = setTimeout(call.giveUp, afterAbortMs);
       }
-      function stopWaiting(): void {
+      function clearTimersAndListener(): void {
         clearTimeout(deadline);
         clearTimeout(abortTimer);
         signal?.removeEventListener("abort", onAbort);
@@ -139,7 +139,7 @@ export function createFolderCalls(root: string, signal?: AbortSignal) {
       else signal?.addEventListener("abort", onAbort);
       waiting.add(call);
       if (isUnresponsive(folder) && !continuesTransfer) call.giveUp();
-      else startWaiting();
+      else startQueuedCalls();
     });
 
   return {
@@ -155,5 +155,7 @@ export function createFolderCalls(root: string, signal?: AbortSignal) {
  * @throws AppError if it doesn't respond.
  */
 export function resolveRealFolder(folder: string, signal?: AbortSignal): Promise<string> {
-  return createFolderCalls(folder, signal).run(() => realpath(folder).catch(() => path.resolve(folder)));
+  return createFolderCallLimiter(folder, signal).run(() =>
+    realpath(folder).catch(() => path.resolve(folder)),
+  );
 }

@@ -5,7 +5,7 @@ import path from "node:path";
 import { AppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
 import type { CanSkipFolder, ListedObject, RemovableDriver } from "./contract.ts";
-import { callsPerFolder, createFolderCalls, type FolderCalls } from "./folder-calls.ts";
+import { callsPerFolder, createFolderCallLimiter, type FolderCalls } from "./folder-calls.ts";
 import { partialSuffix, readFolderFile, writeFolderFile } from "./folder-streams.ts";
 
 /** Adds the system's error message, for the administrator of that disk. */
@@ -42,35 +42,36 @@ function describeFolderFault(fault: NodeJS.ErrnoException, root: string): string
 export function createFolderDriver(root: string, signal: AbortSignal): RemovableDriver {
   // Each call listens to the signal, which many destinations share.
   setMaxListeners(0, signal);
-  const calls = createFolderCalls(root, signal);
+  const calls = createFolderCallLimiter(root, signal);
 
   async function assertFolderExists(): Promise<void> {
     const stats = await calls
       .run(() => stat(root))
       .catch(ignoreMissingEntry)
-      .catch(fail);
+      .catch(throwFolderError);
     if (stats?.isDirectory()) return;
     throw new AppError({
       code: "storage_failed",
       userMessage: `${root} doesn't exist. Check that it is mounted. Snapkeep doesn't create this folder.`,
     });
   }
-  const fail = (error: unknown): never => {
+  const throwFolderError = (error: unknown): never => {
     throw toFolderError(error, root);
   };
   const toFilePath = (name: string): string => path.join(root, ...name.split("/"));
-  const removeFile = (name: string) => calls.run(() => rm(toFilePath(name), { force: true })).catch(fail);
+  const removeFile = (name: string) =>
+    calls.run(() => rm(toFilePath(name), { force: true })).catch(throwFolderError);
 
   return {
     signal,
     async put(name, source, { bytes }) {
       await assertFolderExists();
-      await writeFolderFile(calls, toFilePath(name), { source, bytes, signal }).catch(fail);
+      await writeFolderFile(calls, toFilePath(name), { source, bytes, signal }).catch(throwFolderError);
       return { version: null, lockedUntil: null };
     },
     async open(name) {
       await assertFolderExists();
-      return readFolderFile(calls, toFilePath(name)).catch(ignoreMissingEntry).catch(fail);
+      return readFolderFile(calls, toFilePath(name)).catch(ignoreMissingEntry).catch(throwFolderError);
     },
     async remove(name) {
       await assertFolderExists();
@@ -81,7 +82,7 @@ export function createFolderDriver(root: string, signal: AbortSignal): Removable
       try {
         yield* listFolder(calls, root, { isWanted: (name) => name.startsWith(start), canSkip });
       } catch (error) {
-        fail(error);
+        throwFolderError(error);
       }
     },
     async tidyUp({ isOwn, trialPrefix, before }) {

@@ -2,9 +2,9 @@ import { Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent } from "node:https";
 import { isIPv6, Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { openTunnel } from "#core/kernel/network/proxy-tunnel.ts";
+import { openTunnelIfProxied } from "#core/kernel/network/proxy-tunnel.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
-import { loadSecureContext, noteOtherCa } from "#core/kernel/network/trust.ts";
+import { loadSecureContext, markErrorAsCaMismatch } from "#core/kernel/network/trust.ts";
 
 /** `idleMs` ends a connection on which nothing moves. */
 type AgentOptions = { targets: TargetPolicy; ca: string | undefined; idleMs?: number };
@@ -20,22 +20,22 @@ export function createHttpAgent(
   const connect: typeof open = (to, done) =>
     open({ ...to, ...(protocol === "https:" && { secureContext: loadSecureContext({ ca }) }) }, done);
 
-  function watchSocket(socket: Duplex): Duplex {
+  function addIdleTimeoutAndCaHint(socket: Duplex): Duplex {
     const late = Object.assign(new Error("The connection has stalled"), { code: "ETIMEDOUT" });
     if (idleMs !== undefined && socket instanceof Socket)
       socket.setTimeout(idleMs, () => socket.destroy(late));
-    return socket.prependOnceListener("error", (error) => noteOtherCa(error, ca));
+    return socket.prependOnceListener("error", (error) => markErrorAsCaMismatch(error, ca));
   }
 
   function createConnection(...[to, done]: Parameters<typeof connect>): Duplex | undefined {
     const host = isIPv6(to.host ?? "") ? `[${to.host}]` : to.host;
-    const tunnel = openTunnel(new URL(`${protocol}//${host}:${to.port}`), targets);
-    if (tunnel === null) return watchSocket(connect(to, done));
+    const tunnel = openTunnelIfProxied(new URL(`${protocol}//${host}:${to.port}`), targets);
+    if (tunnel === null) return addIdleTimeoutAndCaHint(connect(to, done));
     tunnel
       .then((socket) => {
         const inside = { ...to, socket };
         const connection = protocol === "https:" ? connect(inside) : socket;
-        done?.(null, watchSocket(connection));
+        done?.(null, addIdleTimeoutAndCaHint(connection));
       })
       // Node ignores the socket of a failed attempt, but its types require one.
       .catch((error: Error) => done?.(error, new Socket()));

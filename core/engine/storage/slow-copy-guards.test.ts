@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createFolderCalls } from "./folder-calls.ts";
+import { createFolderCallLimiter } from "./folder-calls.ts";
 import { createFolderDriver } from "./folder-driver.ts";
 
 /** The flush of this size may take eleven minutes. */
@@ -34,7 +34,7 @@ async function copyWithProbe(flushMs: number) {
   const driver = createFolderDriver(folder, new AbortController().signal);
   const copy = refusal(driver.put("copy", Readable.from([Buffer.alloc(bytes)]), { bytes }));
   await flushing;
-  const probe = refusal(createFolderCalls(folder).run(() => after(flushMs + 1_000)));
+  const probe = refusal(createFolderCallLimiter(folder).run(() => after(flushMs + 1_000)));
   return { folder, driver, copy, probe };
 }
 

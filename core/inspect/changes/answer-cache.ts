@@ -7,7 +7,7 @@ const answersMax = 20;
  * Keeps the latest answers that were read from indexes, because open pages repeat their requests. null stands for an
  * unreadable index, and isn't kept: it may be readable next time.
  */
-export function createAnswers<Answer>(isFinal = (_: Answer) => true) {
+export function createAnswerCache<Answer>(isFinal = (_: Answer) => true) {
   const answers = new Map<string, Promise<Answer | null>>();
   return (question: readonly unknown[], find: () => Promise<Answer | null>): Promise<Answer | null> => {
     const key = JSON.stringify(question);

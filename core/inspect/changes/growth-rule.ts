@@ -11,7 +11,7 @@ const sizesNeeded = 4;
 const spansMs = [7 * dayMs, 30 * dayMs];
 
 /** Whether an archive is larger than its ordinary variation explains. */
-const hasGrown = (from: TimedArchiveSize, to: TimedArchiveSize): boolean =>
+const hasGrownNoticeably = (from: TimedArchiveSize, to: TimedArchiveSize): boolean =>
   to.bytes >= Math.max(from.bytes * 1.2, from.bytes + growthBytesMin / 10);
 
 /**
@@ -38,7 +38,7 @@ export async function detectSteadyGrowth(
     const start = await findArchiveSize(now.atMs - spanMs);
     if (start === null || now.bytes < Math.max(start.bytes * 2, start.bytes + growthBytesMin)) continue;
     const middle = (await findArchiveSize((start.atMs + now.atMs) / 2)) ?? start;
-    if (hasGrown(start, middle) && hasGrown(middle, now))
+    if (hasGrownNoticeably(start, middle) && hasGrownNoticeably(middle, now))
       return { bytes: now.bytes, earlierBytes: start.bytes, sinceMs: start.atMs };
   }
   return null;

@@ -33,7 +33,7 @@ export function createGrowthDetector(deps: {
     /** Returns null if the snapshot's index can't be read. */
     findLargestRecordType: memoizePerSnapshot(async ({ id }): Promise<LargestRecordType | null> => {
       const index = await deps.contents.openForSinglePass(id, null).catch(() => null);
-      return index === null ? null : findLargestPart(index);
+      return index === null ? null : findLargestTypeAndFolder(index);
     }),
   };
 }
@@ -52,7 +52,7 @@ function memoizePerSnapshot<T>(
 }
 
 /** At least half of an archive that has doubled is new, so its largest part is the one that grew. */
-async function findLargestPart(index: ContentsIndex): Promise<LargestRecordType | null> {
+async function findLargestTypeAndFolder(index: ContentsIndex): Promise<LargestRecordType | null> {
   const [largest] = index.kinds();
   if (largest === undefined) return null;
   const { kind, count, bytes } = largest;

@@ -2,7 +2,7 @@ export { createCountStore, storedCounts } from "./count-store.ts";
 export { createGrowthDetector, type GrowthDetector } from "./growth.ts";
 export { detectSizeJump, type SizeChange } from "./growth-rule.ts";
 export { createEarlierSnapshotFinder } from "./losses/earlier-snapshots.ts";
-export { createLossHolds } from "./losses/holds.ts";
+export { createLossRetentionHolds } from "./losses/holds.ts";
 export { type IndexDeps, openIndexWithRetry } from "./losses/inventory.ts";
 export {
   getLargestLossParts,
@@ -32,12 +32,12 @@ export {
   isLargeFall,
   type LowerCountExplanation,
   lostRecordsMin,
+  lowerCountsByExplanations,
   type TimedCounts,
-  withoutExplained,
 } from "./rule/counts.ts";
 export { hasReturnedRecords, type LossOutline } from "./search/returned.ts";
-export { createSecondLooks } from "./search/second-look.ts";
-export { type ChangeService, createChangeService, findSingleDatacenter, parseSince } from "./service.ts";
+export { createLossFollowUpWorker } from "./search/second-look.ts";
+export { type ChangeService, createChangeService, findDatacenterOnFirstPage, parseSince } from "./service.ts";
 export { type ChangeStore, createChangeStore } from "./store.ts";
 export { createSummaryWorker } from "./summaries.ts";
 export { createUsualCounts, type OwnWrites } from "./usual-counts.ts";

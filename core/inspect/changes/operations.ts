@@ -1,4 +1,4 @@
-import { loadSnapshotTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import { loadSnapshotAuditTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import {
   changeAnswer,
@@ -29,7 +29,7 @@ export function createChangeOperations(deps: {
       output: changeAnswer,
       ...reading,
       seenWith: "snapshot.read",
-      target: (_, { id }) => loadSnapshotTarget(snapshots, id),
+      target: (_, { id }) => loadSnapshotAuditTarget(snapshots, id),
       run: async (_, { id }) => ({ change: await changes.get(id) }),
     }),
     "changes.list": defineOperation({

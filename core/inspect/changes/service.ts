@@ -3,7 +3,7 @@ import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
-import { createFolderCheck } from "./check-folders.ts";
+import { createWatchedFolderCheck } from "./check-folders.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
 import { createKeyFinder } from "./key-search/find-keys.ts";
 import { toSnapshotChange } from "./rows.ts";
@@ -35,7 +35,7 @@ export function createChangeService(
 
   return {
     findKeys,
-    checkFolders: createFolderCheck(deps),
+    checkFolders: createWatchedFolderCheck(deps),
     suggestFolders: createFolderSuggestions(deps),
     async get(id: string): Promise<SnapshotChange | null> {
       const changeRecord = await store.find(id);
@@ -48,14 +48,14 @@ export function createChangeService(
       const changeRecords = await store.listPage(filter, parseTimeCursor(cursor), limit);
       const { rows, nextCursor } = toTimePage(changeRecords, limit, ({ takenAt }) => takenAt);
       const page = { rows: await toChanges(rows), nextCursor, waiting: await store.countUncompared(filter) };
-      const dc = findSingleDatacenter(input, reach);
+      const dc = findDatacenterOnFirstPage(input, reach);
       return { ...page, missing: dc && (await findMissing({ ...filter, ...dc })) };
     },
   };
 }
 
 /** null unless the request is for the first page of one datacenter that the caller can see. */
-export function findSingleDatacenter(
+export function findDatacenterOnFirstPage(
   { clusterId, datacenter, cursor }: z.output<typeof changesInput>,
   reach: Reach,
 ): Datacenter | null {

@@ -1,6 +1,6 @@
 import { findLastSnapshotsWithKeys, type MissingKeySearch } from "#core/engine/archive/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import { createAnswers } from "./answer-cache.ts";
+import { createAnswerCache } from "./answer-cache.ts";
 import type { StillMissingKeys } from "./contract.ts";
 import {
   createPreDeletionSnapshotFinder,
@@ -14,7 +14,7 @@ const pathsMax = 100;
 
 /** Finds removed keys that are still missing, and the snapshots with them. Only reads indexes. */
 export function createStillMissingKeyFinder(deps: IndexAccess & { store: ChangeStore }) {
-  const getCachedAnswer = createAnswers<MissingKeySearch<GoodSnapshotRow>>(({ isWhole }) => isWhole);
+  const getCachedAnswer = createAnswerCache<MissingKeySearch<GoodSnapshotRow>>(({ isWhole }) => isWhole);
   const findEarlierSnapshots = createPreDeletionSnapshotFinder(deps);
 
   return async (filter: ChangeFilter & Datacenter): Promise<StillMissingKeys | null> => {

@@ -52,7 +52,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
     ...(datacenter === undefined ? {} : { datacenter }),
     takenAt: { gte: since },
   });
-  const compareAgain = (ids: string[], tx: Tx = prisma) =>
+  const markForNewComparison = (ids: string[], tx: Tx = prisma) =>
     tx.snapshot.updateMany({ where: { id: { in: ids } }, data: { recordChangesJson: null } });
 
   return {
@@ -117,7 +117,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
         select: { id: true, takenAt: true },
       }),
     /** The next good snapshot has to be compared again, unless it was compared with this one. */
-    async compareNextAgain(
+    async markNextForNewComparison(
       { id, clusterId, datacenter, takenAt }: UncomparedSnapshot,
       tx: Tx,
     ): Promise<void> {
@@ -137,14 +137,14 @@ export function createChangeStore({ prisma, dialect }: Database) {
         where: { id: next.id },
         select: { beforeId: true },
       });
-      if (change?.beforeId !== id) await compareAgain([next.id], tx);
+      if (change?.beforeId !== id) await markForNewComparison([next.id], tx);
     },
     /** Snapshots compared with a damaged one have to be compared again. */
-    async forgetDamaged(): Promise<void> {
+    async markDamagedForNewComparison(): Promise<void> {
       for (;;) {
         const rows = await prisma.$queryRawUnsafe<{ id: string }[]>(damagedSql);
         if (rows.length === 0) return;
-        await compareAgain(rows.map(({ id }) => id));
+        await markForNewComparison(rows.map(({ id }) => id));
       }
     },
 
@@ -155,7 +155,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
         const params = [clusterId, since, JSON.stringify(labels)];
         const rows = await prisma.$queryRawUnsafe<{ id: string }[]>(buildUncountedSql(dialect), ...params);
         if (rows.length === 0) return;
-        await compareAgain(rows.map(({ id }) => id));
+        await markForNewComparison(rows.map(({ id }) => id));
       }
     },
 

@@ -38,7 +38,7 @@ export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore
       const hasTurnover = ({ folder }: Suggestion): boolean =>
         removals.filter((removed) => removed.some(({ text }) => text.startsWith(folder))).length >=
         turnoversMin;
-      for (const suggestion of await findOvershadowedFolders(index))
+      for (const suggestion of await findFoldersBesideDominantOne(index))
         if (
           !hasTurnover(suggestion) &&
           !suggestionsByFolder.has(suggestion.folder) &&
@@ -53,16 +53,16 @@ export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore
 }
 
 /** The folders of the first two levels that lie beside one with most of the keys. */
-async function findOvershadowedFolders(index: ContentsIndex): Promise<Suggestion[]> {
+async function findFoldersBesideDominantOne(index: ContentsIndex): Promise<Suggestion[]> {
   const totals = await index.kv.readTotals("");
-  const hasMost = ({ keys }: KvChild): boolean => keys > totals.keys / 2;
+  const hasMostKeys = ({ keys }: KvChild): boolean => keys > totals.keys / 2;
   const topFolders = await listChildFolders(index, "");
-  const largeFolder = topFolders.find(hasMost);
+  const largeFolder = topFolders.find(hasMostKeys);
   if (largeFolder === undefined) return [];
   const subfolders = await listChildFolders(index, largeFolder.path.text);
-  const largeSubfolder = subfolders.find(hasMost);
+  const largeSubfolder = subfolders.find(hasMostKeys);
   const hiddenBy = (largeSubfolder ?? largeFolder).path.text;
   return [...topFolders, ...(largeSubfolder === undefined ? [] : subfolders)]
-    .filter((child) => !hasMost(child) && child.keys >= lostRecordsMin)
+    .filter((child) => !hasMostKeys(child) && child.keys >= lostRecordsMin)
     .map(({ path, keys }) => ({ folder: path.text, keys, hiddenBy }));
 }

@@ -2,7 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import {
   type ChangeSummary,
-  countRecords,
+  countLastingRecords,
   summarizeChanges,
   toFolderCountName,
 } from "#core/engine/archive/changes/index.ts";
@@ -94,7 +94,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
   }
 
   /** @returns false: an index isn't there. */
-  async function summarize(snapshot: UncomparedSnapshot): Promise<boolean> {
+  async function compareAndSaveSummary(snapshot: UncomparedSnapshot): Promise<boolean> {
     if (await isOutOfSequence(snapshot.id)) {
       await db.transaction((tx) =>
         snapshots.setRecordChanges(snapshot.id, { ...sumChanges([]), isFirst: true }, tx),
@@ -112,7 +112,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
       : emptySummary;
     const { mode, state, archiveBytes } = await snapshots.get(snapshot.id);
     const cluster = await clusters.get(snapshot.clusterId).catch(() => null);
-    const counts = await countRecords(after, toWatchedPrefixes(cluster?.watchedFolders ?? []));
+    const counts = await countLastingRecords(after, toWatchedPrefixes(cluster?.watchedFolders ?? []));
     const isTaken = mode !== "file" && state === "verified";
     const isLatest = isTaken && (await store.isLatestTaken(snapshot, new Date(clock.nowMs())));
     const isNew = isTaken && (await store.find(snapshot.id)) === null;
@@ -134,7 +134,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
       await store.put(row, tx);
       if (!isCompared) return;
       await snapshots.setRecordChanges(snapshot.id, totals, tx);
-      await store.compareNextAgain(snapshot, tx);
+      await store.markNextForNewComparison(snapshot, tx);
     });
     if (isNew && isLatest && isCompared) await deps.onNew(snapshot.id);
     return isCompared;
@@ -142,20 +142,20 @@ export function createSummaryWorker(deps: SummariesDeps) {
 
   /** Runs one comparison at a time, for all callers. */
   function compareAllInTurn(): Promise<void> {
-    return turns.inTurn(compareAll);
+    return turns.inTurn(compareAllAndSearchLosses);
   }
 
   /** A newly watched folder is compared with its earlier contents. */
-  async function recountWatchedFolders(): Promise<void> {
+  async function markWatchedFoldersForRecount(): Promise<void> {
     const { since } = getUsualPeriod(new Date(clock.nowMs()));
     for (const { id, watchedFolders } of await clusters.list())
       if (watchedFolders.length > 0)
         await store.markForRecount(id, toWatchedPrefixes(watchedFolders).map(toFolderCountName), since);
   }
 
-  async function compareAll(): Promise<void> {
-    await store.forgetDamaged();
-    await recountWatchedFolders();
+  async function compareAllAndSearchLosses(): Promise<void> {
+    await store.markDamagedForNewComparison();
+    await markWatchedFoldersForRecount();
     for (;;) {
       const nowMs = clock.monotonicMs();
       for (const [id, untilMs] of unreadable) if (untilMs <= nowMs) unreadable.delete(id);
@@ -167,7 +167,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
         if (stopping.signal.aborted) return;
         // This comes first, so that a request to retry also counts if it comes during the attempt.
         unreadable.set(snapshot.id, clock.monotonicMs() + retryAfterMs);
-        const isDone = await summarize(snapshot).catch((error: unknown) => {
+        const isDone = await compareAndSaveSummary(snapshot).catch((error: unknown) => {
           log.info(
             { err: error, snapshotId: snapshot.id },
             "snapshot could not be compared with the one before it",
@@ -196,7 +196,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
   }
 
   /** New indexes would slow down a running restore. But a loss in another datacenter can't wait for its end. */
-  async function isAllRestoring(): Promise<boolean> {
+  async function areAllDueDatacentersRestoring(): Promise<boolean> {
     const restoring = await deps.restoringDatacenters();
     if (restoring.size === 0) return false;
     const dueSnapshots = await store.listUncompared(batchSize + unreadable.size);
@@ -211,7 +211,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
     if (unsearched.size > 0) noteFailure();
     // `snapkeep import` writes from another process, so only the database shows its snapshots.
     if (!hasChanges && unreadable.size === 0 && (await store.listUncompared(1)).length === 0) return;
-    if (await isAllRestoring()) return;
+    if (await areAllDueDatacentersRestoring()) return;
     hasChanges = false;
     await compareAllInTurn().catch((error: unknown) => {
       hasChanges = true;

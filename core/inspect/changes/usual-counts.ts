@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { countRecords, type LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
+import { countLastingRecords, type LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
@@ -11,7 +11,7 @@ import {
   getUsualPeriod,
   hasUsualCount,
   hasUsualCounts,
-  isCertainlyFull,
+  hasUsualCountsOfSample,
   type LostCount,
   type LowerCountExplanation,
   scalingCountNames,
@@ -40,7 +40,7 @@ export type UsualCounts = ReturnType<typeof createUsualCounts>;
 /** Reads how many records a datacenter usually has, and which snapshot still has them. */
 export function createUsualCounts(deps: {
   store: CountStore;
-  lossStore: Pick<LossStore, "listLargeSince" | "listLoweringCounts">;
+  lossStore: Pick<LossStore, "listLargeSince" | "listLossesExplainingLowCounts">;
   contents: Pick<ContentsService, "openForSinglePass">;
   snapshots: Pick<SnapshotService, "getEarlyCounts">;
   ownWrites: (dc: Datacenter, since: Date, until: Date) => Promise<OwnWrites>;
@@ -52,7 +52,7 @@ export function createUsualCounts(deps: {
     const counts = (await store.readRecordCounts(snapshotId)) ?? deps.snapshots.getEarlyCounts(snapshotId);
     if (counts !== null) return counts;
     const index = await contents.openForSinglePass(snapshotId, null).catch(() => null);
-    return index === null ? null : countRecords(index);
+    return index === null ? null : countLastingRecords(index);
   }
 
   /** The counts and explanations that give the usual counts at a time. The last explanation is that of `restoreId`, if there is one. */
@@ -69,7 +69,7 @@ export function createUsualCounts(deps: {
     const history = [...recent, ...older].filter(
       ({ atMs }) => !formerLargeLosses.some((loss) => wasLargeAtTime(loss, atMs)),
     );
-    const losses = await deps.lossStore.listLoweringCounts(dc, since);
+    const losses = await deps.lossStore.listLossesExplainingLowCounts(dc, since);
     const explanations: LowerCountExplanation[] = [
       ...undone.map(({ at, removed }) => ({ untilMs: at.getTime(), removed })),
       ...losses.map(toLossExplanation),
@@ -103,7 +103,7 @@ export function createUsualCounts(deps: {
   }
 
   /** The last snapshot before a drain: one with the whole usual number, unless that is a day older than a nearly full one. */
-  async function findLastFullBefore(dc: Datacenter, lostCounts: readonly LostCount[], until: Date) {
+  async function findLastCompleteSnapshot(dc: Datacenter, lostCounts: readonly LostCount[], until: Date) {
     let nearlyFullSnapshot: CountedSnapshot | null = null;
     for await (const snapshot of store.streamVerifiedSnapshotCounts(dc)) {
       if (snapshot.atMs > until.getTime()) continue;
@@ -125,7 +125,7 @@ export function createUsualCounts(deps: {
       datacenters,
       getUsualPeriod(now),
     ))
-      if (isCertainlyFull(counts, sample))
+      if (hasUsualCountsOfSample(counts, sample))
         latestByDatacenter.set(toScopeKey(dc), { latest: id, withoutLoss: id });
     for (const dc of datacenters.filter((candidate) => !latestByDatacenter.has(toScopeKey(candidate)))) {
       const { history, explanations } = await readCountHistory(dc, now);
@@ -138,5 +138,10 @@ export function createUsualCounts(deps: {
     return latestByDatacenter;
   }
 
-  return { readRecordCounts, readCountHistory, findLastFullBefore, findLatestFullSnapshots };
+  return {
+    readRecordCounts,
+    readCountHistory,
+    findLastFullBefore: findLastCompleteSnapshot,
+    findLatestFullSnapshots,
+  };
 }

@@ -1,5 +1,5 @@
 import type { OnOutline, SnapshotService, StoredArchive } from "#core/backup/snapshots/index.ts";
-import { type ConsulPrimary, readPrimary } from "#core/engine/consul/index.ts";
+import { type ConsulPrimary, readPrimaryIfSecondary } from "#core/engine/consul/index.ts";
 import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { extractServers, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
@@ -33,7 +33,7 @@ type ComparisonRequest = LiveComparisonOptions & { input: StartComparisonInput }
 
 /** Gets both sides, taking a snapshot of a live one, and compares them. */
 export function createComparisonJob({ snapshots, clusters, log, live, results }: ComparisonJobDeps) {
-  async function obtainArchive(
+  async function findArchiveOrTakeSnapshot(
     { progress: entry, signal }: RunningJob<ComparisonEntry>,
     side: "a" | "b",
     { input, token, onOutline, onServers }: ComparisonRequest,
@@ -73,7 +73,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
     const side = "clusterId" in a ? a : b;
     if (!("clusterId" in side)) return null;
     const client = await clusters.getClient(side.clusterId);
-    return readPrimary(client, side.datacenter).catch((error: unknown) => {
+    return readPrimaryIfSecondary(client, side.datacenter).catch((error: unknown) => {
       log.warn({ err: error, datacenter: side.datacenter }, "the primary datacenter could not be read");
       return null;
     });
@@ -81,7 +81,10 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
 
   async function compare(job: RunningJob<ComparisonEntry>, request: ComparisonRequest): Promise<string> {
     const { progress: entry, signal } = job;
-    entry.archives ??= [await obtainArchive(job, "a", request), await obtainArchive(job, "b", request)];
+    entry.archives ??= [
+      await findArchiveOrTakeSnapshot(job, "a", request),
+      await findArchiveOrTakeSnapshot(job, "b", request),
+    ];
     if (request.canWait?.()) {
       entry.isPostponed = true;
       return "not compared yet";

@@ -7,7 +7,7 @@ import {
 import {
   createDifferenceLines,
   type DifferenceSection,
-  readInThread,
+  runArchiveJobInThread,
 } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -36,7 +36,7 @@ export async function runComparison(options: ComparisonRunOptions): Promise<Comp
   const writer = await results.create(id);
   const open = (side: StoredArchive) => () => side.store.open(side.id);
   try {
-    const { result, sections } = await readInThread(
+    const { result, sections } = await runArchiveJobInThread(
       { kind: "compare", primary },
       [open(sides[0]), open(sides[1])],
       { signal, onBytes, onOutput: (bytes) => writer.write(bytes) },
@@ -72,7 +72,7 @@ async function runInMemory({
     async function* () {
       yield* (await side.store.open(side.id)) as AsyncIterable<Buffer>;
     };
-  const restart = async (): Promise<void> => {
+  const discardAndReopenResults = async (): Promise<void> => {
     await writer.abort();
     writer = await results.create(id);
     lines = createDifferenceLines();
@@ -88,7 +88,7 @@ async function runInMemory({
         primary,
         includeChurn: true,
         onRestart: () => {
-          restarted = restart();
+          restarted = discardAndReopenResults();
         },
         onDifference: async (difference) => {
           await restarted;

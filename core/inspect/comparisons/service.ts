@@ -15,7 +15,7 @@ import { createDifferenceMatcher } from "./matcher.ts";
 import { type ComparisonEntry, createComparisonRegister } from "./register.ts";
 import { toDifferenceRow } from "./rows.ts";
 import { runComparison } from "./run.ts";
-import { loadLiveSide, loadSnapshotSide } from "./sides.ts";
+import { buildPendingLiveSide, loadSnapshotSide } from "./sides.ts";
 import { createValueComparer, type RecordQuery } from "./values.ts";
 
 export type ComparisonDeps = ComparisonJobDeps & {
@@ -79,7 +79,7 @@ export function createComparisonService(deps: ComparisonDeps) {
   }
 
   /** Like `get`, but first runs a comparison that has waited for a reader of its summary or differences. */
-  async function open(id: string): Promise<Comparison> {
+  async function runIfPostponedAndGet(id: string): Promise<Comparison> {
     const entry = register.get(id);
     if (!entry.isPostponed || entry.state === "running" || entry.summary !== null) return get(id);
     const { input } = entry;
@@ -96,7 +96,7 @@ export function createComparisonService(deps: ComparisonDeps) {
   }
 
   async function* streamLines(id: string, { withChurn = false } = {}) {
-    await open(id);
+    await runIfPostponedAndGet(id);
     yield* readLines(id, requireReadyEntry(id).sections, withChurn);
   }
 
@@ -126,7 +126,7 @@ export function createComparisonService(deps: ComparisonDeps) {
       const loadSide = (side: StartComparisonInput["a"]) =>
         "snapshotId" in side
           ? loadSnapshotSide(snapshots, side.snapshotId)
-          : loadLiveSide(clusters, side, byName);
+          : buildPendingLiveSide(clusters, side, byName);
       const a = await loadSide(input.a);
       const b = await loadSide(input.b);
       const entry = register.add({ id: newComparisonId(), input, a, b });
@@ -138,7 +138,7 @@ export function createComparisonService(deps: ComparisonDeps) {
       return { id: entry.id, start };
     },
 
-    open,
+    open: runIfPostponedAndGet,
     get,
     /** The datacenters of both sides. null: the comparison has expired or isn't ready. */
     findScopes(id: string): Scope[] | null {
@@ -152,7 +152,7 @@ export function createComparisonService(deps: ComparisonDeps) {
     getArchives: (id: string): readonly [StoredArchive, StoredArchive] => requireReadyEntry(id).archives,
 
     async readDifferencesPage(input: z.output<typeof differencesInput>): Promise<DifferencesPage> {
-      await open(input.id);
+      await runIfPostponedAndGet(input.id);
       const entry = requireReadyEntry(input.id);
       const from = Number(input.cursor ?? 0);
       if (!Number.isSafeInteger(from) || from < 0)
@@ -180,7 +180,7 @@ export function createComparisonService(deps: ComparisonDeps) {
     },
     streamLines,
     /** The same for any two archives, without keeping a comparison. @throws AppError `archive_invalid` */
-    async *streamLinesBetween(sides: readonly [StoredArchive, StoredArchive]) {
+    async *compareAndStreamLines(sides: readonly [StoredArchive, StoredArchive]) {
       const id = newComparisonId();
       const { sections } = await runComparison({
         id,
@@ -202,7 +202,7 @@ export function createComparisonService(deps: ComparisonDeps) {
       values.compareRecord(requireReadyEntry(id).archives, query),
 
     /** Removes the files of an earlier process, whose comparisons ended with it. */
-    async sweep(): Promise<void> {
+    async deleteAllTemporaryFiles(): Promise<void> {
       for (const store of [live, results]) {
         for (const id of await store.list()) await store.remove(id);
         await store.removePartials();

@@ -16,7 +16,7 @@ export async function loadSnapshotSide(
 }
 
 /** A live cluster before its snapshot is taken. @throws AppError `not_found`. */
-export async function loadLiveSide(
+export async function buildPendingLiveSide(
   clusters: ClusterService,
   side: Datacenter,
   byName: string,

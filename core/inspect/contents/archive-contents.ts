@@ -14,7 +14,7 @@ import {
   type OtherRecord,
   readStateRange,
 } from "#core/engine/archive/index.ts";
-import { readInThread } from "#core/engine/archive/thread/index.ts";
+import { runArchiveJobInThread } from "#core/engine/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 
 /** The maximum size of a record to show. No Consul writes larger ones. */
@@ -80,7 +80,7 @@ async function createIndex(
 ): Promise<void> {
   const writer = await store.create(id, "contents");
   try {
-    const { report, isIndexed, indexFault } = await readInThread(
+    const { report, isIndexed, indexFault } = await runArchiveJobInThread(
       { kind: "verify", index: { fingerprintKey } },
       [() => store.open(id)],
       { signal, onOutput: (bytes) => writer.write(bytes) },

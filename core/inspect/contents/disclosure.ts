@@ -10,7 +10,7 @@ import { findSessionPolicyError } from "#core/platform/access/index.ts";
  */
 export type Disclosure = "masked" | "exact" | "unconfirmed" | "revealed";
 
-export function chooseDisclosure(caller: Caller, masked: boolean): Disclosure {
+export function chooseSecretDisclosure(caller: Caller, masked: boolean): Disclosure {
   if (masked) return "masked";
   return findSessionPolicyError(caller, "recent") === null ? "exact" : "unconfirmed";
 }

@@ -17,7 +17,7 @@ const pauseMs = hourMs;
  * Creates the indexes that the search for losses depends on, when their first reader asks. The database says which
  * ones are due, so a restart forgets none.
  */
-export function createDueIndexes(deps: {
+export function createDueIndexBuilder(deps: {
   snapshots: Pick<SnapshotService, "isIndexDue">;
   create: (archive: StoredArchive, signal: AbortSignal) => Promise<unknown>;
   clock: Clock;

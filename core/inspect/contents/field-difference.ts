@@ -10,14 +10,14 @@ export function toFieldDifference({
   churn,
 }: ArchiveFieldDifference): z.infer<typeof fieldDifference> {
   return {
-    path: path.reduce<string>((text, part) => text + toStep(part, text === ""), ""),
+    path: path.reduce<string>((text, part) => text + formatPathSegment(part, text === ""), ""),
     ...(before !== undefined && { before: toPlainJson(before) }),
     ...(after !== undefined && { after: toPlainJson(after) }),
     churn,
   };
 }
 
-function toStep(part: string | number, isFirst: boolean): string {
+function formatPathSegment(part: string | number, isFirst: boolean): string {
   if (typeof part === "number") return `[${part}]`;
   return isFirst ? part : `.${part}`;
 }

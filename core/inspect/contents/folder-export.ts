@@ -2,8 +2,8 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { describeMixedPartitions, exportKeys, findKvImportFault } from "#core/engine/archive/index.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
-import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
+import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { createDamagedArchiveError } from "./archive-contents.ts";
 
 const namedMax = 20;
@@ -73,13 +73,13 @@ export function createFolderExport(
   };
 }
 
-const quoteName = (name: string): string => cleanText(JSON.stringify(name), 120);
+const quoteName = (name: string): string => toShortPrintableLine(JSON.stringify(name), 120);
 const describeKeyFault = (key: string, fault: string): string => `${quoteName(key)} (${fault})`;
 
 function createIncompleteExportError(folder: string, faultTexts: readonly string[], count: number): AppError {
   const more = count > faultTexts.length ? ` and ${formatCount(count - faultTexts.length)} more` : "";
   return new AppError({
     code: "conflict",
-    userMessage: `The folder ${quoteName(folder)} has ${pluralize(count, "key")} that consul kv import can't write: ${faultTexts.join(", ")}${more}. Download a folder without such keys, or use a partial restore.`,
+    userMessage: `The folder ${quoteName(folder)} has ${formatCountWithNoun(count, "key")} that consul kv import can't write: ${faultTexts.join(", ")}${more}. Download a folder without such keys, or use a partial restore.`,
   });
 }

@@ -38,7 +38,7 @@ export async function findFolderWrites(states: readonly FolderState[], keysMax =
     }
     return sums.get(at) ?? null;
   }
-  async function search(from: number, to: number): Promise<void> {
+  async function bisectForWrites(from: number, to: number): Promise<void> {
     const later = await readCachedSum(to);
     const earlier = await readCachedSum(from);
     if (later === null || earlier === null) writes.unchecked += to - from;
@@ -46,14 +46,14 @@ export async function findFolderWrites(states: readonly FolderState[], keysMax =
     else if (to - from === 1) writes.written.add(to);
     else {
       const middle = Math.floor((from + to) / 2);
-      await search(middle, to);
-      await search(from, middle);
+      await bisectForWrites(middle, to);
+      await bisectForWrites(from, middle);
     }
   }
   for (let to = states.length - 1; to > 0; ) {
     let from = to;
     while (states[from - 1]?.totals === states[to]?.totals) from -= 1;
-    if (from < to && (states[to]?.keys ?? 0) > smallFolderKeys) await search(from, to);
+    if (from < to && (states[to]?.keys ?? 0) > smallFolderKeys) await bisectForWrites(from, to);
     to = from - 1;
   }
   return writes;

@@ -1,7 +1,7 @@
 export { readArchivedValue } from "./archive-contents.ts";
-export { canReadValues, chooseDisclosure, type Disclosure } from "./disclosure.ts";
+export { canReadValues, chooseSecretDisclosure, type Disclosure } from "./disclosure.ts";
 export { toFieldDifference } from "./field-difference.ts";
 export { comparedSnapshotsMax, missingWithinMs } from "./key-history.ts";
-export { createContentsOperations, judgeValueRead } from "./operations.ts";
+export { createContentsOperations, toAuditOutcomeIfDisclosed } from "./operations.ts";
 export { formatFolderLabel, formatKeyLabel, toKeyValue } from "./rows.ts";
 export { type ContentsService, createContentsService, requireIndexedRecord } from "./service.ts";

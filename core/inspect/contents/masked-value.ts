@@ -31,7 +31,7 @@ export function maskValue(value: Uint8Array, computeFingerprint: Fingerprinter):
   let length = 0;
   let copiedUntil = 0;
   let isCut = false;
-  for (const [start, end] of splitIntoLines(text, secrets)) {
+  for (const [start, end] of splitSpansByLine(text, secrets)) {
     const readable = Buffer.from(text.slice(copiedUntil, start), encoding);
     pieces.push(readable);
     length += readable.length;
@@ -60,7 +60,7 @@ export function maskValue(value: Uint8Array, computeFingerprint: Fingerprinter):
 }
 
 /** The lines of each span, without their indentation and their line ends. */
-function* splitIntoLines(text: string, spans: readonly TextSpan[]): Generator<TextSpan> {
+function* splitSpansByLine(text: string, spans: readonly TextSpan[]): Generator<TextSpan> {
   for (const [start, end] of spans) {
     const secret = text.slice(start, end);
     for (const line of secret.matchAll(/(?:^|(?![ \t]))[^\r\n]+/g)) {

@@ -6,7 +6,7 @@ import { setRecentlyUsed } from "#core/kernel/collections/recently-used.ts";
 const openIndexesMax = 4;
 
 /** Keeps a few indexes open. Parallel calls for the same index share its opening or creation. */
-export function createOpenIndexes(open: (archive: StoredArchive) => Promise<ContentsIndex>) {
+export function createOpenIndexCache(open: (archive: StoredArchive) => Promise<ContentsIndex>) {
   const indexesById = new Map<string, Promise<ContentsIndex>>();
   return {
     open(archive: StoredArchive): Promise<ContentsIndex> {

@@ -1,5 +1,5 @@
 import { ticket } from "#core/backup/snapshots/contract.ts";
-import { loadSnapshotTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import { loadSnapshotAuditTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { requireTicketOwnerId } from "#core/kernel/operations/operation.ts";
 import type { TicketService } from "#core/platform/access/index.ts";
@@ -23,12 +23,12 @@ import {
   summaryInput,
   valueInput,
 } from "./contract.ts";
-import { canReadValues, chooseDisclosure } from "./disclosure.ts";
+import { canReadValues, chooseSecretDisclosure } from "./disclosure.ts";
 import { formatFolderLabel, formatKeyLabel, resolveKeyId } from "./rows.ts";
 import type { ContentsService } from "./service.ts";
 
 /** The audit log only records a read if the answer has a value that isn't redacted. */
-export const judgeValueRead = (...values: (Pick<KeyValue, "value"> | null)[]) =>
+export const toAuditOutcomeIfDisclosed = (...values: (Pick<KeyValue, "value"> | null)[]) =>
   values.some((keyValue) => keyValue !== null && keyValue.value.state !== "closed")
     ? { outcome: "ok" as const }
     : null;
@@ -39,7 +39,7 @@ export function createContentsOperations(deps: {
   tickets: TicketService;
 }) {
   const { contents, snapshots, tickets } = deps;
-  const loadAuditTarget = (id: string) => loadSnapshotTarget(snapshots, id);
+  const loadAuditTarget = (id: string) => loadSnapshotAuditTarget(snapshots, id);
   const loadTargetFromInput = (_: OperationRunContext, { id }: { id: string }) => loadAuditTarget(id);
   const seenWith = "snapshot.read" as const;
   const reading = {
@@ -126,9 +126,9 @@ export function createContentsOperations(deps: {
       seenWith,
       target: loadTargetFromInput,
       detail: (input) => `key ${formatKeyLabel(resolveKeyId(input))}`,
-      judge: judgeValueRead,
+      judge: toAuditOutcomeIfDisclosed,
       run: ({ caller }, input) =>
-        contents.readValue(input.id, resolveKeyId(input), chooseDisclosure(caller, input.masked)),
+        contents.readValue(input.id, resolveKeyId(input), chooseSecretDisclosure(caller, input.masked)),
     }),
     "contents.revealValue": defineOperation({
       api: ["POST /snapshots/{id}/value/reveal", "Reveal a redacted value; requires a reason"],

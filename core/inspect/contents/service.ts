@@ -3,7 +3,7 @@ import type { SnapshotService, StoredArchive } from "#core/backup/snapshots/inde
 import {
   type ContentsIndex,
   ContentsQueryError,
-  decodeKeyId,
+  decodeKvKeyId,
   getLongKeyStart,
   type IndexedKvEntry,
   ignoreDamagedIndex,
@@ -40,11 +40,11 @@ import type {
   searchInput,
 } from "./contract.ts";
 import type { Disclosure } from "./disclosure.ts";
-import { createDueIndexes } from "./due-indexes.ts";
+import { createDueIndexBuilder } from "./due-indexes.ts";
 import { createFolderExport } from "./folder-export.ts";
 import { historySnapshotsMax, readKeyHistory } from "./key-history.ts";
 import { formatNamespace } from "./names.ts";
-import { createOpenIndexes } from "./open-indexes.ts";
+import { createOpenIndexCache } from "./open-indexes.ts";
 import {
   toContentsRecordRow,
   toContentsSummary,
@@ -71,8 +71,8 @@ export function createContentsService(deps: {
   const { snapshots, fingerprintKey, clock, log } = deps;
   const redactTexts = (fields: RecordFields): RecordFields =>
     redactTextsWithSecrets(fields, createFingerprinter(fingerprintKey));
-  const indexes = createOpenIndexes(openOrCreate);
-  const dueIndexes = createDueIndexes({ snapshots, clock, log, create: openOrCreate });
+  const indexes = createOpenIndexCache(openOrCreate);
+  const dueIndexes = createDueIndexBuilder({ snapshots, clock, log, create: openOrCreate });
 
   function openOrCreate(archive: StoredArchive, signal?: AbortSignal): Promise<ContentsIndex> {
     return openOrCreateContentsIndex(archive, fingerprintKey, signal && { signal }).catch(
@@ -89,10 +89,9 @@ export function createContentsService(deps: {
   }
 
   /** The index of an earlier version lists long keys in full. It is created again when a query meets one. */
-  async function queryIndex<Page extends { items: readonly (IndexedKvEntry | KvChild)[] }>(
-    archive: StoredArchive,
-    query: (index: ContentsIndex) => Promise<Page>,
-  ): Promise<Page> {
+  async function queryIndexRebuildingIfOutdated<
+    Page extends { items: readonly (IndexedKvEntry | KvChild)[] },
+  >(archive: StoredArchive, query: (index: ContentsIndex) => Promise<Page>): Promise<Page> {
     const index = await indexes.open(archive);
     const page = await translateQueryErrors(() => query(index));
     const names = page.items.map((item) => ("path" in item ? item.path : item));
@@ -108,7 +107,8 @@ export function createContentsService(deps: {
     whatToDo: string,
   ): Promise<IndexedKvEntry | null> {
     const prefix = await translateQueryErrors(async () => getLongKeyStart(parseKeyId(keyId).key));
-    if (prefix !== null) await queryIndex(archive, ({ kv }) => kv.search({ prefix, limit: 1_000 }));
+    if (prefix !== null)
+      await queryIndexRebuildingIfOutdated(archive, ({ kv }) => kv.search({ prefix, limit: 1_000 }));
     const index = await indexes.open(archive);
     return translateQueryErrors(() => findKey(index, keyId, whatToDo));
   }
@@ -134,14 +134,17 @@ export function createContentsService(deps: {
   }
 
   /** null if the index is missing or damaged. Only creates one that is due, because that reads the whole archive. */
-  async function openStoredOrDue(archive: StoredArchive, cacheBytes?: number): Promise<ContentsIndex | null> {
+  async function openIndexOrCreateIfDue(
+    archive: StoredArchive,
+    cacheBytes?: number,
+  ): Promise<ContentsIndex | null> {
     const openIndex = () => openStoredContentsIndex(archive, cacheBytes).catch(ignoreDamagedIndex);
     return (await openIndex()) ?? ((await dueIndexes.createIfDue(archive)) ? openIndex() : null);
   }
 
   /** The same, but also null after an error of the disk. Callers must report null as "not searched", never as "not found". */
   const openExisting = (archive: StoredArchive, cacheBytes?: number): Promise<ContentsIndex | null> =>
-    openStoredOrDue(archive, cacheBytes).catch(() => null);
+    openIndexOrCreateIfDue(archive, cacheBytes).catch(() => null);
 
   return {
     async readSummary(id: string): Promise<ContentsSummary> {
@@ -149,11 +152,13 @@ export function createContentsService(deps: {
     },
 
     async listChildren(input: z.output<typeof childrenInput>): Promise<ChildrenPage> {
-      const page = await queryIndex(await snapshots.findStoredArchive(input.id), ({ kv }) =>
-        kv.listChildren(input.path ?? decodeKeyId(input.prefix), {
-          limit: input.limit,
-          after: input.cursor,
-        }),
+      const page = await queryIndexRebuildingIfOutdated(
+        await snapshots.findStoredArchive(input.id),
+        ({ kv }) =>
+          kv.listChildren(input.path ?? decodeKvKeyId(input.prefix), {
+            limit: input.limit,
+            after: input.cursor,
+          }),
       );
       return { rows: page.items.map(toKeyChild), totals: page.totals, nextCursor: page.next };
     },
@@ -177,8 +182,9 @@ export function createContentsService(deps: {
 
     async search(input: z.output<typeof searchInput>): Promise<SearchPage> {
       const { pattern, limit, cursor: after } = input;
-      const page = await queryIndex(await snapshots.findStoredArchive(input.id), ({ kv }) =>
-        kv.search({ pattern, limit, after, budgetMs: searchBudgetMs }),
+      const page = await queryIndexRebuildingIfOutdated(
+        await snapshots.findStoredArchive(input.id),
+        ({ kv }) => kv.search({ pattern, limit, after, budgetMs: searchBudgetMs }),
       );
       const { next: nextCursor, ended, scanned } = page;
       return { rows: page.items.map(toKeyEntry), nextCursor, ended, scanned };
@@ -231,7 +237,7 @@ export function createContentsService(deps: {
      */
     async openForSinglePass(id: string, creationSignal: AbortSignal | null): Promise<ContentsIndex | null> {
       const archive = await snapshots.findStoredArchiveUnchecked(id);
-      const index = await openStoredOrDue(archive, 0);
+      const index = await openIndexOrCreateIfDue(archive, 0);
       return (
         index ??
         (creationSignal === null

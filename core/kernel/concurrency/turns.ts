@@ -5,10 +5,10 @@ export function createTurns() {
     /** A failure reaches its own caller, and the next turn still runs. */
     inTurn<T>(work: () => Promise<T>, key = ""): Promise<T> {
       const turn = (lastTurns.get(key) ?? Promise.resolve()).then(work);
-      const forget = (): void => {
+      const forgetKeyIfLastTurn = (): void => {
         if (lastTurns.get(key) === ended) lastTurns.delete(key);
       };
-      const ended = turn.then(forget, forget);
+      const ended = turn.then(forgetKeyIfLastTurn, forgetKeyIfLastTurn);
       lastTurns.set(key, ended);
       return turn;
     },

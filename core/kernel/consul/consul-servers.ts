@@ -25,13 +25,15 @@ export const hasCommonServerId = (first: RaftServerIds, second: RaftServerIds): 
 export const areDisjointServerIds = (before: RaftServerIds = [], now: RaftServerIds = []): boolean =>
   before.length > 0 && now.length > 0 && !hasCommonServerId(before, now);
 
-const areEqual = (first: string, second: string): boolean => first !== "" && first === second;
+const areKnownToBeEqual = (first: string, second: string): boolean => first !== "" && first === second;
 const areKnownToDiffer = (first: string, second: string): boolean =>
   first !== "" && second !== "" && first !== second;
 
 /** Whether both lists are known to have a server with the same ID and raft address. */
 export const haveSameServer = (first: RaftServers, second: RaftServers): boolean =>
-  first.some((a) => second.some((b) => areEqual(a.id, b.id) && areEqual(a.address, b.address)));
+  first.some((a) =>
+    second.some((b) => areKnownToBeEqual(a.id, b.id) && areKnownToBeEqual(a.address, b.address)),
+  );
 
 /** Whether both lists are known to have no such server. With too little known, neither this nor `haveSameServer` is true. */
 export const areKnownToShareNoServer = (first: RaftServers, second: RaftServers): boolean =>

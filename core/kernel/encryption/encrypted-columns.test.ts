@@ -35,7 +35,7 @@ it("a rotation knows everything that encrypts, whatever its column is called", (
     "core/backup/destinations/drivers.ts": 2,
     "core/monitoring/alerts/service.ts": 2,
     "core/restore/full/auth-methods/saved-auth-methods.ts": 1,
-    // `changeSignInKey` encrypts them again.
+    // `reencryptTwoFactorAndEndSessions` encrypts them again.
     "core/platform/access/credentials/second-factor.ts": 1,
     // Plan files keep their generation until they expire.
     "core/restore/partial/plan-files/files.ts": 1,

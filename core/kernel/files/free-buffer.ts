@@ -17,7 +17,7 @@ export function freeBuffer({ buffer, byteLength }: Uint8Array): void {
  * The chunks of a source, each valid until the next is requested. Only those of a file are freed then, because no other
  * code has them.
  */
-export async function* borrowChunks<Chunk extends Uint8Array>(
+export async function* yieldAndFreeChunks<Chunk extends Uint8Array>(
   source: AsyncIterable<Chunk>,
 ): AsyncGenerator<Chunk> {
   for await (const chunk of source) {

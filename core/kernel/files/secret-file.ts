@@ -15,11 +15,12 @@ type Options = {
  * @throws AppError `invalid_input` with the setting, and never with the contents.
  */
 export function readSecretFile(setting: string, file: string, options: Options = {}): string {
-  const refuse = (reason: string) =>
+  const createSecretFileError = (reason: string) =>
     new AppError({ code: "invalid_input", userMessage: `${setting}: ${reason}.` });
   const secret = stripQuotes(readTextFile(setting, file));
-  if (secret === "" && options.mayBeEmpty !== true) throw refuse("the file is empty");
-  if (options.isToken === true && !isBareToken(secret)) throw refuse("the file must contain only a token");
+  if (secret === "" && options.mayBeEmpty !== true) throw createSecretFileError("the file is empty");
+  if (options.isToken === true && !isBareToken(secret))
+    throw createSecretFileError("the file must contain only a token");
   return secret;
 }
 

@@ -26,7 +26,7 @@ export const caFileSetting = z
  */
 export function readCaFile(file: string | undefined): string | undefined {
   if (file === undefined || file === "") return undefined;
-  const refuse = (why: string, cause?: unknown) =>
+  const createCaFileError = (why: string, cause?: unknown) =>
     new AppError({
       code: "invalid_input",
       field: "caFile",
@@ -38,13 +38,13 @@ export function readCaFile(file: string | undefined): string | undefined {
     pem = decodeText(readFileSync(file));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    throw refuse(reasons[code ?? ""] ?? `it can't be read (${code})`, error);
+    throw createCaFileError(reasons[code ?? ""] ?? `it can't be read (${code})`, error);
   }
   try {
     new X509Certificate(pem);
     return pem;
   } catch (error) {
-    throw refuse("it contains no PEM certificate", error);
+    throw createCaFileError("it contains no PEM certificate", error);
   }
 }
 

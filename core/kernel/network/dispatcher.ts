@@ -1,7 +1,7 @@
 import { Agent, buildConnector, EnvHttpProxyAgent, setGlobalDispatcher } from "undici";
 import type { Env } from "../env.ts";
 import { readNonConsulProxies } from "./proxies.ts";
-import { openTunnel, type TunnelRoute } from "./proxy-tunnel.ts";
+import { openTunnelIfProxied, type TunnelRoute } from "./proxy-tunnel.ts";
 import { loadSecureContext } from "./trust.ts";
 
 /** The connections of undici and `fetch`, through a proxy where one applies. */
@@ -17,7 +17,7 @@ export function createDispatcher(
         ...options,
         ...(isTls && { secureContext: loadSecureContext({ ca }) }),
       });
-      const tunnel = openTunnel(new URL(`${to.protocol}//${to.host}`), route);
+      const tunnel = openTunnelIfProxied(new URL(`${to.protocol}//${to.host}`), route);
       if (tunnel === null) return connect(to, done);
       tunnel
         .then((httpSocket) => (isTls ? connect({ ...to, httpSocket }, done) : done(null, httpSocket)))
@@ -30,11 +30,11 @@ export function createDispatcher(
  * Gives `fetch` the proxies and the host's CAs, if requests to this URL need them. It applies to the whole process,
  * because the sign-in library calls the global `fetch` and takes no dispatcher.
  */
-export function prepareFetch(env: Env, url: string | undefined): void {
+export function installGlobalFetchDispatcher(env: Env, url: string | undefined): void {
   if (!env.SNAPKEEP_USE_PROXY && !/^https:/i.test(url ?? "")) return;
   const keepsProxyOfNode = !env.SNAPKEEP_USE_PROXY && isNodeProxyEnabled();
   setGlobalDispatcher(
-    keepsProxyOfNode ? createProxyOfNode() : createDispatcher({ proxies: readNonConsulProxies(env) }),
+    keepsProxyOfNode ? createEnvProxyAgent() : createDispatcher({ proxies: readNonConsulProxies(env) }),
   );
 }
 
@@ -50,7 +50,7 @@ function isNodeProxyEnabled(): boolean {
 }
 
 /** The same dispatcher as Node's, but with the host's CAs. */
-function createProxyOfNode(): EnvHttpProxyAgent {
+function createEnvProxyAgent(): EnvHttpProxyAgent {
   const tls = { secureContext: loadSecureContext() };
   return new EnvHttpProxyAgent({ connect: tls, requestTls: tls, proxyTls: tls });
 }

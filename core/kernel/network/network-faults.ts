@@ -1,4 +1,4 @@
-import { cleanText } from "../text/clean-text.ts";
+import { toShortPrintableLine } from "../text/clean-text.ts";
 import { diagnoseTlsFault, type TlsFault, type TlsProblem } from "./tls-faults.ts";
 
 export type NetworkFault = TlsFault & {
@@ -60,7 +60,7 @@ export function mayBeFirewall(error: unknown): boolean {
 export function describeNetworkFault(error: unknown): string {
   const fault = findInnermostFault(error);
   const message = toStringOrEmpty(fault.message);
-  return describeKnownFault(fault) ?? (message === "" ? "unknown error" : cleanText(message));
+  return describeKnownFault(fault) ?? (message === "" ? "unknown error" : toShortPrintableLine(message));
 }
 
 const caHelp = "Set its CA file to the CA certificate";

@@ -26,7 +26,7 @@ export function readProxies(env: Env): Proxies {
  * @throws AppError with the name of the variable, never its value, which can contain a password.
  */
 export function createProxyChoice(proxies: Proxies): (target: URL) => URL | null {
-  const isExempt = createExemptions(proxies.noProxy);
+  const isExempt = createNoProxyMatcher(proxies.noProxy);
   return (target) => {
     const isTls = target.protocol === "https:";
     const proxy = isTls ? proxies.https : proxies.http;
@@ -44,7 +44,7 @@ export function formatProxyHint(proxies: Proxies, url: string, error: unknown): 
   const target = new URL(url);
   const isTls = target.protocol === "https:";
   const isOff = (isTls ? proxies.https : proxies.http) === null;
-  if (!isOff || !mayBeFirewall(error) || createExemptions(proxies.noProxy)(target)) return "";
+  if (!isOff || !mayBeFirewall(error) || createNoProxyMatcher(proxies.noProxy)(target)) return "";
   return ` If this host needs a proxy, set ${isTls ? "HTTPS_PROXY" : "HTTP_PROXY"} and SNAPKEEP_USE_PROXY=true.`;
 }
 
@@ -66,7 +66,7 @@ function toProxyUrl(variable: string, text: string): URL {
 type Host = { name: string; address: ipaddr.IPv4 | ipaddr.IPv6 | null; port: string };
 type Exemption = (host: Host) => boolean;
 
-function createExemptions(noProxy: string): (target: URL) => boolean {
+function createNoProxyMatcher(noProxy: string): (target: URL) => boolean {
   const exemptions = noProxy
     .toLowerCase()
     .split(",")

@@ -18,7 +18,7 @@ const timeoutMs = 7_000;
  * Connects to a server through its proxy. TLS to the server is left to the caller, so the proxy can't read along.
  * @returns null if no proxy applies to the server. Rejects with a `createProxyError`.
  */
-export function openTunnel(target: URL, route: TunnelRoute): Promise<Socket> | null {
+export function openTunnelIfProxied(target: URL, route: TunnelRoute): Promise<Socket> | null {
   try {
     const proxy = createProxyChoice(route.proxies)(target);
     return proxy && assertAllowed([proxy, target], route).then(() => askForTunnel(proxy, target, route));

@@ -8,7 +8,7 @@ const savedVariablesKey = Symbol.for("snapkeep.proxyVariables");
  * would read them by rules of their own: Azure's ignores SNAPKEEP_USE_PROXY, and fails on an address without a scheme.
  * @returns the environment as it was with them.
  */
-export function takeProxyVariables(): Record<string, string | undefined> {
+export function readEnvAndHideProxyVariables(): Record<string, string | undefined> {
   const variables = { ...Reflect.get(globalThis, savedVariablesKey), ...process.env };
   const proxyEntries = Object.entries(variables).filter(([name]) => proxyVariable.test(name));
   Reflect.set(globalThis, savedVariablesKey, Object.fromEntries(proxyEntries));

@@ -1,4 +1,4 @@
-import { cleanText } from "../text/clean-text.ts";
+import { toShortPrintableLine } from "../text/clean-text.ts";
 
 /**
  * An error of Node and OpenSSL. `reason` is OpenSSL's short text. `cert` is set if the certificate is for
@@ -101,16 +101,16 @@ export function diagnoseTlsFault(fault: TlsFault): TlsDiagnosis | null {
   if (cause !== undefined) return { problem: cause.problem, what: cause.what, names: [] };
   if (!tlsCode.test(code) && !/certificate|self.signed/i.test(text)) return null;
   const reason = typeof fault.reason === "string" ? fault.reason : text;
-  return { problem: "other", what: cleanText(reason) || code, names: [] };
+  return { problem: "other", what: toShortPrintableLine(reason) || code, names: [] };
 }
 
 function describeNameMismatch({ host, cert }: TlsFault): TlsDiagnosis {
   const list = typeof cert?.subjectaltname === "string" ? cert.subjectaltname : "";
   const names = list
     .split(", ")
-    .map((name) => cleanText(name.replace(/^(?:DNS|IP Address):/, ""), 100))
+    .map((name) => toShortPrintableLine(name.replace(/^(?:DNS|IP Address):/, ""), 100))
     .filter((name) => name !== "");
-  const hostClause = typeof host === "string" ? ` for ${cleanText(host, 100)}` : "";
+  const hostClause = typeof host === "string" ? ` for ${toShortPrintableLine(host, 100)}` : "";
   const nameList = names.length > 5 ? `${names.slice(0, 5).join(", ")} …` : names.join(", ");
   const rest = names.length === 0 ? " and contains no other name" : `, only for ${nameList}`;
   return { problem: "other_name", what: `the server's certificate isn't valid${hostClause}${rest}`, names };

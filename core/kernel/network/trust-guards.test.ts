@@ -32,7 +32,9 @@ vi.stubEnv("SSL_CERT_DIR", `${at("missing")}:${at("certs")}`);
 vi.stubEnv("NODE_EXTRA_CA_CERTS", at("extra.pem"));
 // The module keeps the host's CAs, and another test may have loaded it. The query gives this one its own copy.
 const ownCopy = "./trust.ts?own";
-const { noteOtherCa, loadSecureContext }: typeof import("./trust.ts") = await import(ownCopy);
+const { markErrorAsCaMismatch: noteOtherCa, loadSecureContext }: typeof import("./trust.ts") = await import(
+  ownCopy
+);
 afterAll(() => {
   vi.unstubAllEnvs();
   removeTempFolder(folder);

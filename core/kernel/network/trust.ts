@@ -29,7 +29,7 @@ export function loadSecureContext({ ca, cert, key }: Certificates = {}): SecureC
  * OpenSSL reports the same error whether no CA is set or the wrong one. This gives the second case a code of its own,
  * because the code is all that some libraries pass on.
  */
-export function noteOtherCa(error: unknown, ca: string | undefined): void {
+export function markErrorAsCaMismatch(error: unknown, ca: string | undefined): void {
   const fault = findInnermostFault(error);
   const problem = diagnoseTlsFault(fault)?.problem;
   if (ca && (problem === "unknown_ca" || problem === "self_signed")) fault.code = otherCaCode;

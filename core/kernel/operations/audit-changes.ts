@@ -13,17 +13,21 @@ export function toAuditChanges(
   before: object | null,
   after: object | null,
 ): AuditChanges {
-  const pick = (from: object | null) =>
+  const pickAuditedFields = (from: object | null) =>
     from === null
       ? null
       : Object.fromEntries(
           fields.filter((field) => field in from).map((field) => [field, from[field as never]]),
         );
-  if (before === null || after === null) return { before: pick(before), after: pick(after) };
+  if (before === null || after === null)
+    return { before: pickAuditedFields(before), after: pickAuditedFields(after) };
   const oldSecrets = extractSecrets(before);
   const newSecrets = extractSecrets(after);
   const changedEntries = [...oldSecrets.keys(), ...newSecrets.keys()]
     .filter((name) => (oldSecrets.get(name) || "") !== (newSecrets.get(name) || ""))
     .map((name) => [name, changedSecretText]);
-  return { before: pick(before), after: { ...pick(after), ...Object.fromEntries(changedEntries) } };
+  return {
+    before: pickAuditedFields(before),
+    after: { ...pickAuditedFields(after), ...Object.fromEntries(changedEntries) },
+  };
 }

@@ -79,8 +79,7 @@ export function findCallerUserId(caller: Caller): string | null {
  * `state` is the state at the time of the request.
  */
 export type OperationCause =
-  | { kind: "slot"; scheduleId: string; due: Date }
-  | { kind: "approval"; state: string };
+  { kind: "slot"; scheduleId: string; due: Date } | { kind: "approval"; state: string };
 
 /** The user or token whose rate limits apply to a call, or null for Snapkeep itself. */
 export function getRateLimitKey(caller: Caller): string | null {

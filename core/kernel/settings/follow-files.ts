@@ -17,7 +17,7 @@ const settledMs = 1_000;
  * Follows files that belong together, such as a certificate and its key. A read checks whether they have changed.
  * @param source.next reads them again, and throws an AppError if they can't be used.
  */
-export function followFiles<Value>(source: {
+export function createFileReloader<Value>(source: {
   files: () => readonly string[];
   first: () => Value;
   next: (before: Value) => Value;

@@ -25,5 +25,5 @@ export function normalizeSettingValue(name: string, value: string, home: string 
 }
 
 /** Whether a path still has a comment, quotes, `~` or a variable that no shell has replaced. */
-export const isOddPath = (name: string, text: string): boolean =>
+export const hasShellSyntaxInPath = (name: string, text: string): boolean =>
   pathVariable.test(name) && !text.includes("-----BEGIN") && /^["'`~]|\s#|(?:^|\/)\$[{A-Z]/.test(text.trim());

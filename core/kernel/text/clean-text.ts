@@ -6,7 +6,7 @@ export const readCharsMax = 64 * 1024;
 const invisible = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
 
 /** Returns a server's text as one line, short enough for a screen. */
-export function cleanText(text: string, charsMax = textCharsMax): string {
+export function toShortPrintableLine(text: string, charsMax = textCharsMax): string {
   const line = text.slice(0, readCharsMax).replace(invisible, " ").replace(/\s+/g, " ").trim();
   if (line.length <= charsMax) return line;
   // The cut can fall between the two halves of a surrogate pair.

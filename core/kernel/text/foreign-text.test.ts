@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { formatFullMessage, revealServerMessage } from "../errors.ts";
-import { createForeignError, extractUrlSecrets, redactSentSecrets } from "./foreign-text.ts";
+import { createRedactedRemoteError, extractUrlSecrets, redactSentSecrets } from "./foreign-text.ts";
 
 const secret = "a+b/c=d&e f<'é\"";
 const base64 = (text: string) => Buffer.from(text).toString("base64");
@@ -91,7 +91,7 @@ it("all of an address but its host is secret", () => {
 
 it("a failure has its own message for every user, and the other server's message for administrators and the log", () => {
   const cause = Object.assign(new Error("PUT /c?sig=Ab+1 failed"), { request: { url: "/c?sig=Ab+1" } });
-  const failure = createForeignError(
+  const failure = createRedactedRemoteError(
     { code: "storage_failed", userMessage: "Can't write to c." },
     { said: "no\n such key Ab%2b1", secrets: ["Ab+1"], cause },
   );

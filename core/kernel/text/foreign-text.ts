@@ -1,6 +1,6 @@
 import { unescape as decoded } from "node:querystring";
 import { AppError, type AppErrorInit } from "../errors.ts";
-import { cleanText } from "./clean-text.ts";
+import { toShortPrintableLine } from "./clean-text.ts";
 
 const redactedText = "[redacted]";
 /** Shorter secrets are only removed as whole words, because many other words contain them. */
@@ -114,7 +114,7 @@ export function extractUrlSecrets(address: string): string[] {
  * and the log.
  * @param foreign.said the original text; `secrets`: everything secret that was sent to the server.
  */
-export function createForeignError(
+export function createRedactedRemoteError(
   errorInit: Pick<AppErrorInit, "code" | "userMessage" | "retryable">,
   foreign: { said: string; secrets: SecretsToRedact; cause?: unknown },
 ): AppError {
@@ -122,7 +122,7 @@ export function createForeignError(
   const { cause } = foreign;
   return new AppError({
     ...errorInit,
-    said: cleanText(redact(foreign.said)),
+    said: toShortPrintableLine(redact(foreign.said)),
     ...(cause instanceof Error ? { cause: copyErrorWithCleanText(cause, redact) } : {}),
   });
 }

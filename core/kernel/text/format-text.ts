@@ -30,7 +30,7 @@ export function formatByteSize(bytes: number, options: { digits?: number; unitOf
 export const formatCount = (number: number): string => number.toLocaleString("en-US");
 
 /** "1 session", "2,011 sessions". */
-export const pluralize = (number: number, singular: string, more = `${singular}s`): string =>
+export const formatCountWithNoun = (number: number, singular: string, more = `${singular}s`): string =>
   `${formatCount(number)} ${number === 1 ? singular : more}`;
 
 /** "a, b or c". */

@@ -73,7 +73,7 @@ const unitTable: readonly [ms: number, name: string][] = [
 ];
 
 /** A duration in its largest units, rounded down: `1 h 52 min`. */
-export function formatInUnits(ms: number, units: number): string {
+export function formatDurationInUnits(ms: number, units: number): string {
   const first = unitTable.findIndex(([size]) => ms >= size);
   if (first === -1) return "0 s";
   let rest = ms;
@@ -87,7 +87,8 @@ export function formatInUnits(ms: number, units: number): string {
 }
 
 /** `42 min`, and from an hour on the minutes too: `1 h 52 min`. Seconds are left out, so that the text rarely changes. */
-export const formatElapsedTime = (ms: number): string => formatInUnits(Math.max(0, ms), ms >= hourMs ? 2 : 1);
+export const formatElapsedTime = (ms: number): string =>
+  formatDurationInUnits(Math.max(0, ms), ms >= hourMs ? 2 : 1);
 
 /** An RPO in minutes: `1 h`, `24 h`, `1 h 30 min`; whole days from 48 h on: `7 d`. */
 export function formatRpo(minutes: number): string {

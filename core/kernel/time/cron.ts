@@ -33,10 +33,10 @@ function splitCronFields(cron: string): string[] {
 
 /** @throws AppError `invalid_input` with the reason. */
 function parseCron({ cron, timeZone }: CronSchedule): Cron {
-  const refuse = (text: string) =>
+  const createInvalidCronError = (text: string) =>
     new AppError({ code: "invalid_input", field: "cron", userMessage: `${text} ${help}` });
   assertTimeZone(timeZone);
-  if (splitCronFields(cron).length !== 5) throw refuse(`${cron} doesn't have five fields.`);
+  if (splitCronFields(cron).length !== 5) throw createInvalidCronError(`${cron} doesn't have five fields.`);
   try {
     return new Cron(expandSteps(cron), {
       // Croner is three times as fast with an offset as with a time zone.
@@ -48,7 +48,9 @@ function parseCron({ cron, timeZone }: CronSchedule): Cron {
   } catch (error) {
     const cronerMessage =
       error instanceof Error ? error.message.replace(/^CronPattern: /, "") : String(error);
-    throw refuse(`${cron} isn't a valid cron expression: ${cronerMessage.replace(/\.$/, "")}.`);
+    throw createInvalidCronError(
+      `${cron} isn't a valid cron expression: ${cronerMessage.replace(/\.$/, "")}.`,
+    );
   }
 }
 

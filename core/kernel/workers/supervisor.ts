@@ -42,7 +42,7 @@ export function createSupervisor({ clock, log }: { clock: Pick<Clock, "monotonic
     return { awakeMs: clock.monotonicMs() - frozenMs, pulses };
   }
 
-  function enroll(name: WorkerName): RunRound {
+  function registerWorker(name: WorkerName): RunRound {
     const worker: Worker = { name, hasWorked: false, running: null, failures: null };
     workers.push(worker);
     return async (work) => {
@@ -82,7 +82,7 @@ export function createSupervisor({ clock, log }: { clock: Pick<Clock, "monotonic
       timer = setInterval(() => {
         pulses = captureMoment().pulses + 1;
       }, pulseEveryMs).unref();
-      supervision.run({ enroll }, startWorkers);
+      supervision.run({ enroll: registerWorker }, startWorkers);
     },
     stop: (): void => clearInterval(timer),
   };

@@ -21,7 +21,7 @@ const waitsForOthers: AlertOutcome = {
 };
 
 /** The outcomes of the open alerts that were no longer found, by key. Those of one cause end together. */
-export async function judgeOpenAlerts(
+export async function judgeAlertsNoLongerFound(
   { store, log }: Deps,
   { conditions, isAsBefore }: FoundConditions,
   context: ConditionContext,

@@ -5,7 +5,7 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { getExpiryCutoff, type SeenClock } from "#core/kernel/time/clock.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
-import { judgeOpenAlerts, saveAlertChanges } from "./alert-changes.ts";
+import { judgeAlertsNoLongerFound, saveAlertChanges } from "./alert-changes.ts";
 import type { ConditionContext } from "./conditions/condition.ts";
 import { findConditions } from "./conditions/find-conditions.ts";
 import { findStalledAlertCheck } from "./conditions/stalled-work.ts";
@@ -18,7 +18,7 @@ import {
   type SendableAlert,
   selectPendingMessages,
 } from "./notifications/pending-messages.ts";
-import { readReceipts, withLatestMessage } from "./notifications/receipts.ts";
+import { readReceipts, toJsonWithLatestMessage } from "./notifications/receipts.ts";
 import { listUndeliveredLossAlerts } from "./notifications/undelivered-losses.ts";
 import { createSilenceFinder, getSilenceState } from "./silences/silence.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
@@ -34,7 +34,7 @@ export type WatchDeps = {
   store: AlertStore;
   deliveries: { write: (...args: Parameters<DeliveryQueue["write"]>) => Promise<unknown> } & Pick<
     DeliveryQueue,
-    "idle" | "send" | "stop"
+    "idle" | "startSendingQueued" | "stop"
   >;
   heartbeats: Pick<Heartbeats, "startAllPings" | "idle">;
   facts: () => Promise<SystemStatus>;
@@ -59,10 +59,10 @@ export function createAlertChecker(deps: WatchDeps) {
 
   /** One check at a time: an older one must not overwrite the result of a newer one. */
   function check(): Promise<SystemStatus> {
-    return turns.inTurn(checkNow);
+    return turns.inTurn(checkAlertsAndNotify);
   }
 
-  async function checkNow(): Promise<SystemStatus> {
+  async function checkAlertsAndNotify(): Promise<SystemStatus> {
     const beganMs = performance.now();
     // Read first: after a pause or a jump of the clock, facts from before it would look overdue.
     const now = new Date(clock.nowMs());
@@ -75,7 +75,7 @@ export function createAlertChecker(deps: WatchDeps) {
       noteFailure();
       log.warn({ err: error, condition }, failure);
     });
-    const outcomes = await judgeOpenAlerts(deps, foundConditions, context);
+    const outcomes = await judgeAlertsNoLongerFound(deps, foundConditions, context);
     formatLabel = createDatacenterLabeler([...facts.datacenters, ...facts.own.unreached]);
     await store.transaction(async (tx) => {
       await queueForAllChannels(
@@ -86,7 +86,7 @@ export function createAlertChecker(deps: WatchDeps) {
     });
     tookMs = performance.now() - beganMs;
     // After the commit, so that only saved alerts are sent. Doesn't wait for the responses.
-    await deliveries.send();
+    await deliveries.startSendingQueued();
     return facts;
   }
 
@@ -106,7 +106,7 @@ export function createAlertChecker(deps: WatchDeps) {
       const { open } = await saveAlertChanges(deps, { conditions: [stalled], outcomes: new Map(), now }, tx);
       await queueForAllChannels({ open: open.filter(({ key }) => key === stalled.key), ended: [] }, now, tx);
     });
-    await deliveries.send();
+    await deliveries.startSendingQueued();
   }
 
   async function queueForAllChannels({ open, ended }: CheckedAlerts, now: Date, tx: Tx): Promise<void> {
@@ -144,7 +144,7 @@ export function createAlertChecker(deps: WatchDeps) {
       for (const alert of alerts.open.filter(({ id }) => sent.has(id))) {
         const { received } = getReceipt(alert);
         const latest = { at: now.toISOString(), severity: sent.get(alert.id), received };
-        alert.toldJson = withLatestMessage(alert, channel.id, latest);
+        alert.toldJson = toJsonWithLatestMessage(alert, channel.id, latest);
         await store.updateAlert(alert.id, { toldJson: alert.toldJson }, tx);
       }
     }

@@ -48,7 +48,7 @@ const createTestChecker = (
     store: createAlertStore(db),
     deliveries: {
       write: async (_channel, message) => onMessage?.(message),
-      send: async () => undefined,
+      startSendingQueued: async () => undefined,
       idle: async () => undefined,
       stop: async () => undefined,
     },

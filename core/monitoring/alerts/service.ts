@@ -64,7 +64,7 @@ export function createAlertService(deps: Deps) {
     });
   }
 
-  async function findChannel(id: string): Promise<ChannelRecord> {
+  async function requireChannel(id: string): Promise<ChannelRecord> {
     const channel = await store.findChannel(id);
     if (channel === null) throw createNotFoundError("channel");
     return channel;
@@ -123,7 +123,7 @@ export function createAlertService(deps: Deps) {
       });
     },
     listChannels: async (): Promise<ChannelView[]> => Promise.all((await store.listChannels()).map(toView)),
-    findChannel,
+    findChannel: requireChannel,
     toAudited: (record: ChannelRecord) => toAuditedChannel(record, tryDecryptChannelConfig(box, record)),
 
     async saveChannel(input: z.output<typeof saveChannelInput>, byName: string, tx: Tx) {
@@ -167,7 +167,7 @@ export function createAlertService(deps: Deps) {
 
     /** Sends a test message. @throws AppError with the other server's words. */
     async testChannel(id: string, byName: string): Promise<void> {
-      const channel = await findChannel(id);
+      const channel = await requireChannel(id);
       if (isHeartbeatKind(channel.kind)) return testHeartbeat(channel);
       const message = createTestMessage(channel.name, byName);
       const sent = await deliveries.sendNow(channel, message);

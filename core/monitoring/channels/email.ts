@@ -7,9 +7,9 @@ import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { explainConnectionFault } from "#core/kernel/network/network-faults.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { diagnoseTlsFault } from "#core/kernel/network/tls-faults.ts";
-import { loadSecureContext, noteOtherCa } from "#core/kernel/network/trust.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
-import { createForeignError, redactSentSecrets } from "#core/kernel/text/foreign-text.ts";
+import { loadSecureContext, markErrorAsCaMismatch } from "#core/kernel/network/trust.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
+import { createRedactedRemoteError, redactSentSecrets } from "#core/kernel/text/foreign-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { parseMailboxes } from "./mailboxes.ts";
@@ -176,7 +176,7 @@ function describeRefusedRecipients(
 ): string | null {
   if (sent.rejected.length === 0) return null;
   const said = sent.rejectedErrors?.map(({ message }) => message).join("; ") ?? "";
-  const why = cleanText(redactSentSecrets(said, [password]));
+  const why = toShortPrintableLine(redactSentSecrets(said, [password]));
   return `${host} refused ${sent.rejected.map(String).join(", ")}. ${ensureFullStop(why)}`.trim();
 }
 
@@ -190,11 +190,11 @@ function createSmtpError(config: EmailConfig, cause: unknown, ca: string | undef
     return createConflictError(
       `${host} doesn't use TLS from the start on port ${port}. Set the encryption to STARTTLS, or use port 465 with TLS.`,
     );
-  noteOtherCa(fault, ca);
+  markErrorAsCaMismatch(fault, ca);
   const why = responseCode === undefined ? explainConnectionFault(fault) : null;
   const isOver = responseCode !== undefined || codesBeforeSending.has(code ?? "");
   const userMessage = `${host} did not accept the email${why === null ? "" : `: ${why}`}.`;
-  return createForeignError(
+  return createRedactedRemoteError(
     { code: isOver ? "conflict" : "outcome_unknown", userMessage },
     { said: why === null ? message : "", secrets: [password], cause },
   );

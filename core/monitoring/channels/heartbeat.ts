@@ -5,11 +5,11 @@ import { sendHttp } from "./send-http.ts";
 export const sendHeartbeat = (
   { url, caFile }: { url: string; caFile?: string | undefined },
   targets: TargetPolicy,
-): Promise<void> => sendHttp(url, { method: "GET", caFile, isRefusal: isNotCounted }, targets);
+): Promise<void> => sendHttp(url, { method: "GET", caFile, isRefusal: isPingRejectedResponse }, targets);
 
 /**
  * Healthchecks responds with 200 to pings that it ignores, and adds the reason in brackets: "OK (not found)" for a
  * deleted check, "OK (rate limited)". Other services send `"ok": false` in JSON.
  */
-const isNotCounted = (said: string): boolean =>
+const isPingRejectedResponse = (said: string): boolean =>
   /^OK \(.+\)$/i.test(said) || /^\{.*"ok"\s*:\s*false\b/is.test(said);

@@ -12,8 +12,8 @@ import {
 import { formatProxyHint } from "#core/kernel/network/proxies.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { diagnoseTlsFault } from "#core/kernel/network/tls-faults.ts";
-import { noteOtherCa } from "#core/kernel/network/trust.ts";
-import { createForeignError, extractUrlSecrets } from "#core/kernel/text/foreign-text.ts";
+import { markErrorAsCaMismatch } from "#core/kernel/network/trust.ts";
+import { createRedactedRemoteError, extractUrlSecrets } from "#core/kernel/text/foreign-text.ts";
 
 const timeoutMs = 10_000;
 /** Enough for a complete address in the response. A truncated one would not be recognized and redacted. */
@@ -65,15 +65,15 @@ export async function sendHttp(
     const isGood = answer.statusCode >= 200 && answer.statusCode <= 299;
     if (isGood && !isRefusal(said)) return;
     const userMessage = `Can't send to ${host}: it responded with ${answer.statusCode}.`;
-    throw createForeignError({ code: "conflict", userMessage }, { said, secrets: hidden });
+    throw createRedactedRemoteError({ code: "conflict", userMessage }, { said, secrets: hidden });
   } catch (error) {
     if (isAppError(error)) throw error;
-    noteOtherCa(error, ca);
+    markErrorAsCaMismatch(error, ca);
     const why = explainConnectionFault(error);
     const code = isNeverConnected(error) || isTlsFault(error) ? "conflict" : "outcome_unknown";
     const userMessage = `Can't send to ${host}${why === null ? "" : `: ${why}`}.${formatProxyHint(targets.proxies, url, error)}`;
     const said = why === null ? describeNetworkFault(error) : "";
-    throw createForeignError({ code, userMessage }, { said, secrets: hidden, cause: error });
+    throw createRedactedRemoteError({ code, userMessage }, { said, secrets: hidden, cause: error });
   } finally {
     await dispatcher.destroy();
   }

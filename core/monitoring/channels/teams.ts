@@ -31,8 +31,9 @@ export const sendToTeams: ChannelSender<{ url: string }> = ({ url, caFile }, mes
   const attachments = [{ contentType: "application/vnd.microsoft.card.adaptive", content: card }];
   const body = { type: "message", attachments };
   const headers = { "content-type": "application/json; charset=utf-8" };
-  return postJson(url, body, targets, { headers, caFile, isRefusal: isNotPosted });
+  return postJson(url, body, targets, { headers, caFile, isRefusal: isDeliveryFailedResponse });
 };
 
 /** Older connectors respond with 200 and the error of Teams: "… Microsoft Teams endpoint returned HTTP error 413 …". */
-const isNotPosted = (response: string): boolean => /delivery failed|returned HTTP error/i.test(response);
+const isDeliveryFailedResponse = (response: string): boolean =>
+  /delivery failed|returned HTTP error/i.test(response);

@@ -1,5 +1,5 @@
 export { createDatacenterOperations } from "./operations.ts";
-export { addOutageHolds } from "./outages/offers.ts";
+export { addOutageRetentionHolds } from "./outages/offers.ts";
 export { createOutageService } from "./outages/service.ts";
 export { createOutageStore } from "./outages/store.ts";
 export { buildPhrase, joinSentences, stripFullStop, toNamePhrase } from "./phrase.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { loadDatacenterTarget } from "#core/backup/snapshots/index.ts";
+import { loadDatacenterAuditTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
@@ -56,7 +56,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
     ...readDefaults,
     seenWith: "snapshot.read",
     auditAction: "datacenter.read",
-    target: (_: unknown, dc: Datacenter) => loadDatacenterTarget(clusters, dc),
+    target: (_: unknown, dc: Datacenter) => loadDatacenterAuditTarget(clusters, dc),
   } as const;
   return {
     "datacenters.get": defineOperation({
@@ -76,7 +76,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
       input: datacenterRef,
       output: datacenterPage,
       ...datacenterDefaults,
-      run: ({ caller }, dc) => datacenters.check(toViewer(caller), dc),
+      run: ({ caller }, dc) => datacenters.refreshAndReadPage(toViewer(caller), dc),
     }),
     "datacenters.dismissOffer": defineOperation({
       api: [`DELETE ${path}/offers/{snapshotId}`, "Stop offering a snapshot with lost writes"],

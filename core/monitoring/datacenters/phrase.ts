@@ -1,10 +1,12 @@
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import type { Phrase } from "./contract.ts";
 
 const nameCharsMax = 80;
 
 /** The name of a key, folder or record. */
-export const toNamePhrase = (text: string): Phrase => [{ text: cleanText(text, nameCharsMax), isName: true }];
+export const toNamePhrase = (text: string): Phrase => [
+  { text: toShortPrintableLine(text, nameCharsMax), isName: true },
+];
 
 /** Joins texts and phrases. */
 export const buildPhrase = (...parts: readonly (string | Phrase)[]): Phrase =>

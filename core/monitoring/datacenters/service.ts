@@ -24,7 +24,7 @@ import { buildOutageSteps } from "./quorum/outage-steps.ts";
 import { judgeDatacenterStatus } from "./status/datacenter-status.ts";
 import { pickOfferedSnapshot } from "./status/loss-text.ts";
 import { buildRestoreOntoNewServersAction, findRebuildPreferringStale } from "./status/rebuilt.ts";
-import { findLeadingLoss } from "./status/situation.ts";
+import { findLossForHeadline } from "./status/situation.ts";
 import { createSituationReader, type FullSituation, type SituationDeps } from "./status/situation-reader.ts";
 import { buildLiveState } from "./timeline/live-state.ts";
 import { createServerBuildCache } from "./timeline/server-builds.ts";
@@ -48,7 +48,7 @@ function toDatacenterRow(situation: FullSituation): DatacenterStatusRow {
 
 function buildDatacenterPage(situation: FullSituation, serverBuild: string | null): DatacenterPage {
   const { live, toRestore, newerStale = null, offer = null } = situation;
-  const loss = findLeadingLoss(live);
+  const loss = findLossForHeadline(live);
   const lossSnapshot = loss && pickOfferedSnapshot(loss);
   // The picked snapshot gets a button for a full restore, which would repeat an accident.
   const offered = [offer, situation.nextOffer].find((candidate) => !candidate?.proof?.showsAccident);
@@ -85,8 +85,8 @@ export function createDatacenterService(deps: Deps) {
     get: async (viewer: CallerRoles | null, dc: Datacenter) =>
       buildDatacenterPage(await situations.readDatacenter(viewer, dc), builds.getCachedBuild(dc)),
     /** Speeds up the deletion check, and asks the servers if there is no leader. */
-    async check(viewer: CallerRoles | null, dc: Datacenter): Promise<DatacenterPage> {
-      await situations.askServers(dc);
+    async refreshAndReadPage(viewer: CallerRoles | null, dc: Datacenter): Promise<DatacenterPage> {
+      await situations.refreshOutageState(dc);
       const page = buildDatacenterPage(
         await situations.readDatacenter(viewer, dc),
         builds.getCachedBuild(dc),

@@ -1,5 +1,5 @@
 import type { EvidenceReport } from "./contract.ts";
-import { allTime, type ReportSpan, type ScopeFilter, splitIntoSlices } from "./slices.ts";
+import { allTime, type ReportSpan, type ScopeFilter, splitIntoTimeSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
 type Alert = Awaited<ReturnType<EvidenceStore["listAlerts"]>>[number];
@@ -13,7 +13,7 @@ export async function gatherAlerts(
   const marks = await store.listAuditEntries(["loss.intended", "removal.confirm"], allTime, ["ok"], scope);
   const losses: EvidenceReport["losses"] = [];
   const critical = new Map<string, EvidenceReport["criticalAlerts"][number]>();
-  for await (const slice of splitIntoSlices({ from: allTime.from, until }, store.ends.alerts))
+  for await (const slice of splitIntoTimeSlices({ from: allTime.from, until }, store.ends.findAlertSliceEnd))
     for (const alert of await store.listAlerts(slice)) {
       const { clusterId, datacenter, condition, since, endedAt } = alert;
       if ((endedAt !== null && endedAt < from) || !isInScope(alert, scope)) continue;
@@ -27,11 +27,11 @@ export async function gatherAlerts(
               : alert.key.endsWith(`/${targetId}`),
           )
           .map(({ actorName, reason }) => ({ byName: actorName, reason: reason ?? "" }));
-        losses.push({ ...toListed(alert), intended });
+        losses.push({ ...toReportAlert(alert), intended });
       } else if (alert.severity === "critical") {
         const first = critical.get(alert.key);
         const repeat = first === undefined ? {} : { since: first.since, count: first.count + 1 };
-        critical.set(alert.key, { ...toListed(alert), condition, count: 1, ...repeat });
+        critical.set(alert.key, { ...toReportAlert(alert), condition, count: 1, ...repeat });
       }
     }
   return { losses, criticalAlerts: [...critical.values()] };
@@ -42,7 +42,7 @@ const isInScope = ({ clusterId, datacenter }: Alert, scope: ScopeFilter): boolea
   (clusterId === null || clusterId === (scope.clusterId ?? clusterId)) &&
   (datacenter === null || datacenter === (scope.datacenter ?? datacenter));
 
-const toListed = ({ clusterName, datacenter, title, since, endedAt }: Alert) => ({
+const toReportAlert = ({ clusterName, datacenter, title, since, endedAt }: Alert) => ({
   clusterName,
   datacenter,
   title,

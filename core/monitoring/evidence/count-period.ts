@@ -4,7 +4,7 @@ import type { EvidenceReport } from "./contract.ts";
 import { addGoodTime } from "./good-snapshot-times.ts";
 import { listPartialRestores } from "./partial-restores.ts";
 import { listRpoChangeTimes } from "./rpo-periods.ts";
-import { allTime, type ReportSpan, type ScopeFilter, splitIntoSlices } from "./slices.ts";
+import { allTime, type ReportSpan, type ScopeFilter, splitIntoTimeSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 import {
   addDeletion,
@@ -24,7 +24,7 @@ const storedVerdict = defineStoredJson(
 );
 
 /** Goes through the rows of a period, and counts them by datacenter. */
-export async function countPeriod(store: EvidenceStore, span: ReportSpan, scope: ScopeFilter) {
+export async function tallyPeriodPerDatacenter(store: EvidenceStore, span: ReportSpan, scope: ScopeFilter) {
   const objectiveHistory = await store.readRpoHistory();
   const tallies = createTallies((key) => listRpoChangeTimes(objectiveHistory[key] ?? []));
   const reading = { store, span, scope, tallies };
@@ -44,7 +44,7 @@ const isWithin = (at: string | null, { from, until }: ReportSpan): boolean =>
  */
 async function* readSnapshots(store: EvidenceStore, span: ReportSpan, scope: ScopeFilter) {
   const { ends } = store;
-  for await (const slice of splitIntoSlices(span, ends.runs, ends.compared, ends.snapshots)) {
+  for await (const slice of splitIntoTimeSlices(span, ends.runs, ends.compared, ends.snapshots)) {
     const runs = await store.listRuns(slice, scope);
     const stored = await store.listSnapshots(slice, scope);
     const good = [
@@ -119,7 +119,7 @@ async function countDeletions({
   tallies,
 }: PeriodQuery): Promise<EvidenceReport["deletedOthers"]> {
   const others: EvidenceReport["deletedOthers"] = [];
-  for await (const slice of splitIntoSlices(span, store.ends.entries)) {
+  for await (const slice of splitIntoTimeSlices(span, store.ends.entries)) {
     const rows = (await store.listDeletions(slice, scope)).sort((a, b) => a[4] - b[4]);
     for (const [clusterId, datacenter, byName, id] of rows)
       addDeletion(tallies.findOrCreate(clusterId, datacenter)?.deleted ?? others, byName, id ?? "");
@@ -128,7 +128,7 @@ async function countDeletions({
 }
 
 async function countCopies({ store, span, scope, tallies }: PeriodQuery): Promise<void> {
-  for await (const slice of splitIntoSlices(span, store.ends.copies))
+  for await (const slice of splitIntoTimeSlices(span, store.ends.copies))
     for (const [clusterId, datacenter, destinationId, state, checkedAt] of await store.listCopies(
       slice,
       scope,
@@ -142,7 +142,7 @@ async function countCopies({ store, span, scope, tallies }: PeriodQuery): Promis
 }
 
 async function collectDrillsAndRestores({ store, span, scope, tallies }: PeriodQuery): Promise<void> {
-  for await (const slice of splitIntoSlices(span, store.ends.drills))
+  for await (const slice of splitIntoTimeSlices(span, store.ends.drills))
     for (const row of await store.listDrills(slice, scope))
       tallies.findOrCreate(row.clusterId, row.datacenter, row.clusterName)?.drills.push({
         id: row.id,
@@ -153,7 +153,7 @@ async function collectDrillsAndRestores({ store, span, scope, tallies }: PeriodQ
         records: toRecordCounts(storedReport.readOr(row.reportJson, null)),
         text: row.outcomeText,
       });
-  for await (const slice of splitIntoSlices(span, store.ends.restores))
+  for await (const slice of splitIntoTimeSlices(span, store.ends.restores))
     for (const row of await store.listRestores(slice, scope))
       tallies.findOrCreate(row.clusterId, row.datacenter, row.clusterName)?.restores.push({
         id: row.id,

@@ -5,7 +5,7 @@ import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { describeCron } from "#core/kernel/time/cron.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import type { EvidenceReport } from "./contract.ts";
-import { countPeriod, readLastGoodTimes } from "./count-period.ts";
+import { readLastGoodTimes, tallyPeriodPerDatacenter } from "./count-period.ts";
 import { computeCoverage } from "./coverage.ts";
 import { judgeRpoPeriods } from "./rpo-periods.ts";
 import { allTime, type ReportSpan, type ScopeFilter } from "./slices.ts";
@@ -26,7 +26,7 @@ type ReportScope = {
  */
 export async function gatherDatacenters(store: EvidenceStore, reportScope: ReportScope, end: Date) {
   const { span, scope, clusters, known } = reportScope;
-  const { tallies, deletedOthers, objectiveHistory } = await countPeriod(store, span, scope);
+  const { tallies, deletedOthers, objectiveHistory } = await tallyPeriodPerDatacenter(store, span, scope);
   // A datacenter without any snapshot is what an auditor looks for.
   for (const knownDatacenter of known)
     if (isExpectedInReport(knownDatacenter, reportScope))

@@ -1,7 +1,7 @@
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { AuditCluster } from "#core/platform/audit/contract.ts";
 import type { EvidenceReport } from "./contract.ts";
-import { type ReportSpan, type ScopeFilter, splitIntoSlices } from "./slices.ts";
+import { type ReportSpan, type ScopeFilter, splitIntoTimeSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
 type Disclosure = EvidenceReport["disclosures"][number];
@@ -20,7 +20,7 @@ export async function gatherDisclosures(
 ): Promise<Disclosure[]> {
   const names = new Map(clusters.map(({ id, name }) => [id, name]));
   const disclosuresByKey = new Map<string, Disclosure>();
-  for await (const slice of splitIntoSlices(span, store.ends.entries)) {
+  for await (const slice of splitIntoTimeSlices(span, store.ends.entries)) {
     // The store's own filter would miss the outcomes that have no cluster.
     for (const row of await store.listDisclosures(slice, {})) {
       const [, , clusterId, datacenter, byName, action, outcome, storedAt, target, ...ids] = row;

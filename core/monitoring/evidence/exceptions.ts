@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { type ExceptionKind, exceptionKinds } from "./names.ts";
 
@@ -46,22 +46,22 @@ const rules: Record<ExceptionKind, Rule> = {
   },
   "no-snapshot": {
     find: countPerDatacenter((datacenter) => wasCovered(datacenter) && datacenter.snapshots.good === 0),
-    text: (count) => `${pluralize(count, "datacenter")} had no good snapshot.`,
+    text: (count) => `${formatCountWithNoun(count, "datacenter")} had no good snapshot.`,
   },
   objective: {
     find: countPerDatacenter((datacenter) => datacenter.snapshots.good > 0 && hasMissedRpo(datacenter)),
-    text: (count) => `${pluralize(count, "datacenter")} missed the recovery point objective.`,
+    text: (count) => `${formatCountWithNoun(count, "datacenter")} missed the recovery point objective.`,
   },
   losses: {
     find: ({ losses }) => losses.map((loss) => ({ name: formatExceptionScope(loss), count: 1 })),
-    text: (count) => `${pluralize(count, "loss", "losses")} of records raised an alert.`,
+    text: (count) => `${formatCountWithNoun(count, "loss", "losses")} of records raised an alert.`,
   },
   damaged: {
     find: countPerDatacenter(({ snapshots, copies }) =>
       copies.reduce((sum, { bad }) => sum + bad, snapshots.corrupt),
     ),
     text: (count) =>
-      `${pluralize(count, "archive or copy is", "archives or copies are")} damaged or missing.`,
+      `${formatCountWithNoun(count, "archive or copy is", "archives or copies are")} damaged or missing.`,
   },
   restores: {
     find: countPerDatacenter(
@@ -70,33 +70,34 @@ const rules: Record<ExceptionKind, Rule> = {
         partialRestores.filter(({ outcome }) => failedStates.includes(outcome ?? "")).length,
     ),
     text: (count) =>
-      `${pluralize(count, "restore or rollback", "restores or rollbacks")} failed or had an unknown result.`,
+      `${formatCountWithNoun(count, "restore or rollback", "restores or rollbacks")} failed or had an unknown result.`,
   },
   rollbacks: {
     find: countPerDatacenter(
       ({ restores }) =>
         restores.filter((restore) => restore.rollbackOf !== null && restore.state === "succeeded").length,
     ),
-    text: (count) => `${pluralize(count, "restore was", "restores were")} rolled back.`,
+    text: (count) => `${formatCountWithNoun(count, "restore was", "restores were")} rolled back.`,
   },
   drills: {
     find: countPerDatacenter(
       ({ drills }) => drills.filter(({ state }) => state === "failed" || state === "differs").length,
     ),
-    text: (count) => `${pluralize(count, "restore drill")} failed or found differences.`,
+    text: (count) => `${formatCountWithNoun(count, "restore drill")} failed or found differences.`,
   },
   unproven: {
     find: countPerDatacenter((datacenter) => datacenter.snapshots.good > 0 && !hasProvenRestore(datacenter)),
-    text: (count) => `${pluralize(count, "datacenter")} had no passed drill and no successful restore.`,
+    text: (count) =>
+      `${formatCountWithNoun(count, "datacenter")} had no passed drill and no successful restore.`,
   },
   alerts: {
     find: ({ criticalAlerts }) =>
       criticalAlerts.map((alert) => ({ name: formatExceptionScope(alert), count: alert.count })),
-    text: (count) => `${pluralize(count, "critical alert was", "critical alerts were")} active.`,
+    text: (count) => `${formatCountWithNoun(count, "critical alert was", "critical alerts were")} active.`,
   },
   runs: {
     find: countPerDatacenter(({ runs }) => runs.failed + runs.stale + runs.missed + runs.skipped),
-    text: (count) => `${pluralize(count, "scheduled run")} produced no good snapshot.`,
+    text: (count) => `${formatCountWithNoun(count, "scheduled run")} produced no good snapshot.`,
   },
 };
 

@@ -90,12 +90,15 @@ export async function gatherEvidence(
       now,
     ),
     ...figures,
-    notNeeded: await gatherNotNeeded(sources, counted.datacenters),
+    notNeeded: await gatherNotNeededSafeguards(sources, counted.datacenters),
     disclosures: await gatherDisclosures(store, span, scope, [...removed, ...reportScope.clusters]),
   };
 }
 
-async function gatherNotNeeded(sources: EvidenceSources, datacenters: EvidenceReport["datacenters"]) {
+async function gatherNotNeededSafeguards(
+  sources: EvidenceSources,
+  datacenters: EvidenceReport["datacenters"],
+) {
   const marks: EvidenceReport["notNeeded"] = [];
   for (const { id, name: clusterName } of await sources.clusters.list())
     if (datacenters.some((datacenter) => datacenter.clusterName === clusterName))

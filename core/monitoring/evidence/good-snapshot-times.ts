@@ -31,7 +31,7 @@ const toDayNumber = (ms: number): number => Math.floor(ms / dayMs);
 const formatDayNumber = (day: number): string => new Date(day * dayMs).toISOString().slice(0, 10);
 
 /** A gap that spans a change counts on both sides: up to the change, and in full after it. */
-function addGap(stretches: readonly Stretch[], startMs: number, endMs: number): void {
+function updateLongestGaps(stretches: readonly Stretch[], startMs: number, endMs: number): void {
   for (const stretch of stretches)
     if (endMs > stretch.fromMs)
       stretch.gapMs = Math.max(stretch.gapMs, Math.min(endMs, stretch.untilMs) - startMs);
@@ -42,7 +42,7 @@ export function addGoodTime(times: GoodTimes, ms: number): void {
   times.count += 1;
   if (ms < times.lastMs) return;
   if (times.count === 1) times.firstMs = ms;
-  else addGap(times.stretches, times.lastMs, ms);
+  else updateLongestGaps(times.stretches, times.lastMs, ms);
   times.lastMs = ms;
   if (times.days.at(-1) !== toDayNumber(ms)) times.days.push(toDayNumber(ms));
 }
@@ -50,8 +50,8 @@ export function addGoodTime(times: GoodTimes, ms: number): void {
 /** For each stretch, the longest time without a good snapshot between `start` and `end`. */
 export function findLongestGapsMinutes(times: GoodTimes, start: Date, end: Date): number[] {
   const stretches = times.stretches.map((stretch) => ({ ...stretch }));
-  addGap(stretches, start.getTime(), times.count === 0 ? end.getTime() : times.firstMs);
-  if (times.count > 0) addGap(stretches, times.lastMs, end.getTime());
+  updateLongestGaps(stretches, start.getTime(), times.count === 0 ? end.getTime() : times.firstMs);
+  if (times.count > 0) updateLongestGaps(stretches, times.lastMs, end.getTime());
   return stretches.map(({ gapMs }) => Math.round(gapMs / minuteMs));
 }
 

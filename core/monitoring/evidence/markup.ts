@@ -10,14 +10,16 @@ const entities: Readonly<Record<string, string>> = {
   "'": "&#39;",
 };
 
-const toText = (part: Part): string => {
-  if (typeof part === "object") return "text" in part ? part.text : part.map(toText).join("");
+const toEscapedHtml = (part: Part): string => {
+  if (typeof part === "object") return "text" in part ? part.text : part.map(toEscapedHtml).join("");
   return String(part).replace(/[&<>"']/g, (letter) => entities[letter] ?? letter);
 };
 
 /** html`<p>${name}</p>`: escapes all values, except those created by this function. */
 export function html(texts: TemplateStringsArray, ...parts: readonly Part[]): Markup {
-  return { text: texts.reduce((markup, text, at) => `${markup}${toText(parts[at - 1] ?? "")}${text}`) };
+  return {
+    text: texts.reduce((markup, text, at) => `${markup}${toEscapedHtml(parts[at - 1] ?? "")}${text}`),
+  };
 }
 
 /** Marks a text as safe. Only for constants. */

@@ -8,7 +8,7 @@ import { formatReportDay, formatReportMinutes, formatReportTime, renderHtmlTable
 type Row = [what: string, where: string];
 
 /** Lists assumed RPOs, RPO changes and the safeguards that are marked as not needed. Equal rows of a fleet are merged. */
-export function renderStandardsSection({ datacenters, notNeeded }: EvidenceReport): Markup | "" {
+export function renderRpoAndSafeguardNotes({ datacenters, notNeeded }: EvidenceReport): Markup | "" {
   const rows = [
     ...buildAssumedRpoRows(datacenters),
     ...buildRpoChangeRows(datacenters),

@@ -1,4 +1,4 @@
-import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCount, formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { hasMissedRpo, hasProvenRestore } from "./exceptions.ts";
 import { relabelExceptions } from "./labels.ts";
@@ -10,7 +10,7 @@ import {
   formatReportTime,
   renderHtmlTable,
 } from "./page-parts.ts";
-import { renderStandardsSection } from "./page-rpo-notes.ts";
+import { renderRpoAndSafeguardNotes } from "./page-rpo-notes.ts";
 
 type Datacenter = EvidenceReport["datacenters"][number];
 
@@ -28,10 +28,10 @@ export function renderSummarySection(evidence: EvidenceReport): Markup {
 <span class="n">Created on ${formatReportTime(madeAt)} by ${madeBy} with Snapkeep ${version}.</span></p>
 <p class="verdict ${verdict}"><b>${headline}</b>${sentence}</p>
 ${rows.length === 0 ? "" : html`<h2>Exceptions</h2>${renderHtmlTable(["Exception", "Where"], rows)}`}
-${renderStandardsSection(evidence)}
+${renderRpoAndSafeguardNotes(evidence)}
 <h2>The period in figures</h2>
 ${renderHtmlTable(["Figure", "Value"], buildFigureRows(evidence))}
-<p class="n">Schedules, retention rules and safeguards are shown as of ${formatReportDay(madeAt)}. Each moment is judged by the RPO that applied then, with a margin of 10%, up to 90 minutes.${gaps.length === 0 ? "" : ` This report has ${pluralize(gaps.length, "limitation")}. See “Not covered” below.`}</p>
+<p class="n">Schedules, retention rules and safeguards are shown as of ${formatReportDay(madeAt)}. Each moment is judged by the RPO that applied then, with a margin of 10%, up to 90 minutes.${gaps.length === 0 ? "" : ` This report has ${formatCountWithNoun(gaps.length, "limitation")}. See “Not covered” below.`}</p>
 </section>`;
 }
 
@@ -44,10 +44,10 @@ function describeReportResult({
   const met = datacenters.filter(
     (datacenter) => datacenter.snapshots.good > 0 && !hasMissedRpo(datacenter),
   ).length;
-  const totalText = pluralize(datacenters.length, "datacenter");
+  const totalText = formatCountWithNoun(datacenters.length, "datacenter");
   const proven = formatCount(datacenters.filter(hasProvenRestore).length);
   return [
-    verdict === "passed" ? "No exceptions" : pluralize(exceptions.length, "exception"),
+    verdict === "passed" ? "No exceptions" : formatCountWithNoun(exceptions.length, "exception"),
     `${formatCount(met)} of ${totalText} met the recovery point objective (RPO) at all times. A restore was proven for ${proven}.`,
   ];
 }
@@ -58,36 +58,36 @@ function buildFigureRows({
   secrets,
   chain,
 }: EvidenceReport): [string, string][] {
-  const sum = (count: (datacenter: Datacenter) => number) =>
+  const formatDatacenterSum = (count: (datacenter: Datacenter) => number) =>
     formatCount(datacenters.reduce((total, datacenter) => total + count(datacenter), 0));
   const formatRestoreCount = (isRollback: boolean) =>
-    sum(
+    formatDatacenterSum(
       (datacenter) =>
         datacenter.restores.filter(
           (restore) => restore.state === "succeeded" && (restore.rollbackOf !== null) === isRollback,
         ).length,
     );
-  const partial = sum(
+  const partial = formatDatacenterSum(
     (datacenter) =>
       datacenter.partialRestores.filter(({ action, outcome }) => action === "apply" && outcome === "ok")
         .length,
   );
-  const passed = sum(({ drills }) => drills.filter(({ state }) => state === "passed").length);
+  const passed = formatDatacenterSum(({ drills }) => drills.filter(({ state }) => state === "passed").length);
   const formatHolderCounts = (accounts: EvidenceReport["people"]) => {
     const tokens = accounts.filter(({ kind }) => kind === "token").length;
-    return `${pluralize(accounts.length - tokens, "user")}, ${pluralize(tokens, "API token")}`;
+    return `${formatCountWithNoun(accounts.length - tokens, "user")}, ${formatCountWithNoun(tokens, "API token")}`;
   };
   return [
-    ["Good snapshots", sum(({ snapshots }) => snapshots.good)],
+    ["Good snapshots", formatDatacenterSum(({ snapshots }) => snapshots.good)],
     [
       "Scheduled runs with a good snapshot",
-      `${sum(({ runs }) => runs.done)} of ${sum(({ runs }) => runs.due)}`,
+      `${formatDatacenterSum(({ runs }) => runs.done)} of ${formatDatacenterSum(({ runs }) => runs.due)}`,
     ],
     [
       "Good copies that still exist",
-      sum(({ copies }) => copies.reduce((total, { good }) => total + good, 0)),
+      formatDatacenterSum(({ copies }) => copies.reduce((total, { good }) => total + good, 0)),
     ],
-    ["Passed restore drills", `${passed} of ${sum(({ drills }) => drills.length)}`],
+    ["Passed restore drills", `${passed} of ${formatDatacenterSum(({ drills }) => drills.length)}`],
     ["Successful restores", `${formatRestoreCount(false)} full, ${partial} partial`],
     ["Successful rollbacks", formatRestoreCount(true)],
     ["Can restore or delete snapshots now", formatHolderCounts(holders)],

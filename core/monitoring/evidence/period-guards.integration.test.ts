@@ -7,7 +7,7 @@ import { actOf } from "#testing/fixtures/audit-fixture.ts";
 import { type CopyChange, daysAgo, dc1, type SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
 import { type HistoryFixture, prepareHistoryFixtures } from "#testing/fixtures/history-fixture.ts";
 import { gatherAlerts } from "./alerts.ts";
-import { countPeriod } from "./count-period.ts";
+import { tallyPeriodPerDatacenter } from "./count-period.ts";
 import { createEvidenceStore, type EvidenceStore } from "./store.ts";
 
 const newFixture = prepareHistoryFixtures();
@@ -33,7 +33,7 @@ function openAudit() {
 }
 
 async function countDc1() {
-  const { tallies } = await countPeriod(store, span, dc1);
+  const { tallies } = await tallyPeriodPerDatacenter(store, span, dc1);
   return tallies.findOrCreate(dc1.clusterId, dc1.datacenter);
 }
 

@@ -10,7 +10,7 @@ export type SliceEnd = (span: ReportSpan) => Promise<Date | undefined>;
  * Divides a span into slices that have a limited number of rows in each of some tables, oldest first. Other work runs
  * between two slices, and no query for a slice takes long, whichever index on time the database chooses.
  */
-export async function* splitIntoSlices(
+export async function* splitIntoTimeSlices(
   span: ReportSpan,
   ...ends: readonly SliceEnd[]
 ): AsyncGenerator<ReportSpan> {

@@ -15,7 +15,7 @@ import {
   readAllSlices,
   type ScopeFilter,
   type SliceEnd,
-  splitIntoSlices,
+  splitIntoTimeSlices,
 } from "./slices.ts";
 
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
@@ -69,8 +69,8 @@ const outcomeWithinMs = 8 * dayMs;
 const sliceRows = { small: 2_000, entries: 5_000, large: 100 };
 
 /** Stale snapshots and uploads aren't good snapshots. */
-const isGoodSql = (row: string): string => `"${row}"."state" = 'verified' AND "${row}"."mode" <> 'file'`;
-const isComparedSql = (id: string): string =>
+const buildIsGoodSql = (row: string): string => `"${row}"."state" = 'verified' AND "${row}"."mode" <> 'file'`;
+const buildIsComparedSql = (id: string): string =>
   `coalesce((SELECT "c"."isTaken" FROM "SnapshotChange" AS "c" WHERE "c"."id" = ${id}), false)`;
 
 /** The audit log has its times as text on both databases, because they are hashed. */
@@ -119,7 +119,7 @@ export function createEvidenceStore(db: Database) {
     snapshots: createSliceEndFinder("Snapshot", "takenAt"),
     copies: createSliceEndFinder("Copy", "takenAt"),
     entries: createSliceEndFinder("AuditEntry", "at", sliceRows.entries),
-    async alerts(span: ReportSpan) {
+    async findAlertSliceEnd(span: ReportSpan) {
       const next = { orderBy: { since: "asc" }, skip: sliceRows.large, select: { since: true } } as const;
       return (await prisma.alarm.findFirst({ where: { since: toTimeFilter(span) }, ...next }))?.since;
     },
@@ -137,7 +137,7 @@ export function createEvidenceStore(db: Database) {
     outcomes: AuditOutcome[] = ["ok"],
     scope: ScopeFilter = {},
   ) {
-    const auditEntries = await readAllSlices(splitIntoSlices(span, ends.entries), (slice) =>
+    const auditEntries = await readAllSlices(splitIntoTimeSlices(span, ends.entries), (slice) =>
       prisma.auditEntry.findMany({
         where: { ...scope, action: { in: [...actions] }, outcome: { in: outcomes }, at: toTimeFilter(slice) },
         omit: { hash: true, seal: true, userAgent: true },
@@ -158,8 +158,8 @@ export function createEvidenceStore(db: Database) {
       '"text"',
       toJsonTimeSql("dueAt"),
       toJsonTimeSql("finishedAt"),
-      jsonFlag(`"state" = 'verified' AND NOT ${isComparedSql('"row"."snapshotId"')} AND NOT coalesce(
-        (SELECT ${isGoodSql("s")} FROM "Snapshot" AS "s" WHERE "s"."id" = "row"."snapshotId"), false)`),
+      jsonFlag(`"state" = 'verified' AND NOT ${buildIsComparedSql('"row"."snapshotId"')} AND NOT coalesce(
+        (SELECT ${buildIsGoodSql("s")} FROM "Snapshot" AS "s" WHERE "s"."id" = "row"."snapshotId"), false)`),
     ]),
     /** Good snapshots, also deleted ones, that were compared with the previous one. */
     listComparedSnapshots: createSliceReader<ComparedRow>(
@@ -176,7 +176,7 @@ export function createEvidenceStore(db: Database) {
         '"state"',
         toJsonTimeSql("takenAt"),
         toJsonTimeSql("checkedAt"),
-        jsonFlag(`${isGoodSql("row")} AND NOT ${isComparedSql('"row"."id"')}`),
+        jsonFlag(`${buildIsGoodSql("row")} AND NOT ${buildIsComparedSql('"row"."id"')}`),
       ],
       `${unindexed('"state"')} IN ('verified', 'stale', 'corrupt')`,
     ),

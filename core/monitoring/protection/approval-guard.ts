@@ -2,7 +2,7 @@ import type { z } from "zod";
 import { type OperationRunContext, withSavepoint } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Operation } from "#core/kernel/operations/operation.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { type ApprovalService, createSettingsChangedError } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -46,7 +46,7 @@ export function createApprovalGuard(deps: {
   }
 
   /** @throws AppError `conflict`, which ends the transaction, unless the change does what was approved. */
-  async function runApproved(
+  async function runAndAssertMatchesApproval(
     operation: AnyOperation,
     context: OperationRunContext,
     input: object,
@@ -58,7 +58,7 @@ export function createApprovalGuard(deps: {
     return output;
   }
 
-  async function runOrHold(operation: AnyOperation, context: OperationRunContext, input: object) {
+  async function runOrRequestApproval(operation: AnyOperation, context: OperationRunContext, input: object) {
     const guarded = await listClusterIdsNeedingApproval();
     if (guarded.length === 0) return operation.run(context, input);
     const afterCommitWork: (() => unknown)[] = [];
@@ -89,16 +89,16 @@ export function createApprovalGuard(deps: {
     });
   }
 
-  function guard(operation: AnyOperation): AnyOperation["run"] {
+  function wrapWithApprovalCheck(operation: AnyOperation): AnyOperation["run"] {
     return (context, parsed) => {
       const input = parsed as object;
       const { cause } = context.request;
       // An operation without `whileWaiting` has requests of its own, which approve no change of settings.
       if (cause?.kind === "approval" && operation.whileWaiting !== undefined)
-        return runApproved(operation, context, input, cause.state);
+        return runAndAssertMatchesApproval(operation, context, input, cause.state);
       // The settings file and commands belong to the owner of the host, who could also edit the database.
       if (context.caller.kind === "system") return operation.run(context, input);
-      return runOrHold(operation, context, input);
+      return runOrRequestApproval(operation, context, input);
     };
   }
 
@@ -107,7 +107,9 @@ export function createApprovalGuard(deps: {
     guardOperations<All extends Record<string, Declared>>(operations: All): All {
       const entries = Object.entries(operations).map(([name, operation]) => [
         name,
-        canChangeSettings(operation) ? { ...operation, run: guard(operation as AnyOperation) } : operation,
+        canChangeSettings(operation)
+          ? { ...operation, run: wrapWithApprovalCheck(operation as AnyOperation) }
+          : operation,
       ]);
       return Object.fromEntries(entries) as All;
     },
@@ -125,7 +127,7 @@ function buildApprovalRequest(weaker: readonly Weakening[], after: ProtectionSet
     clusterId,
     datacenter: datacenter === "" || more.length > 0 ? null : datacenter,
     // Users of one cluster see no names of others.
-    alsoIn: others.length === 0 ? null : pluralize(others.length, "more cluster"),
+    alsoIn: others.length === 0 ? null : formatCountWithNoun(others.length, "more cluster"),
     text: [...new Set(weaker.map(({ text }) => text))].join(" and "),
     skipWithoutApprover: endsApprovals && others.length === 0,
   };

@@ -49,12 +49,12 @@ export function listLegacyRequestStates(
   input: { id?: string; clusterId?: string },
   now: ProtectionSettings,
 ): string[] {
-  const isAsked = ({ id }: SettingRowVersion) => id === input.id;
-  const clusterId = input.clusterId ?? [...now.schedules, ...now.retentions].find(isAsked)?.clusterId;
+  const isRequestedRow = ({ id }: SettingRowVersion) => id === input.id;
+  const clusterId = input.clusterId ?? [...now.schedules, ...now.retentions].find(isRequestedRow)?.clusterId;
   const [schedules = "", retentions = ""] = [now.schedules, now.retentions].map((rows) =>
     encodeRowVersions(rows.filter((row) => row.clusterId === clusterId)),
   );
   if (operation.startsWith("schedules.")) return [schedules, `${schedules} ${retentions}`];
   if (operation.startsWith("retention.")) return [retentions];
-  return [encodeRowVersions(flattenSettingRows(now).filter(isAsked))];
+  return [encodeRowVersions(flattenSettingRows(now).filter(isRequestedRow))];
 }

@@ -16,7 +16,7 @@ const drivers = createDrivers({
   managed: createManagedSettings(),
   box,
   targets: createTargetPolicy(false),
-  deletion: { guardDriver: (one) => one },
+  deletion: { withoutDeleteMethods: (one) => one },
   isRehearsal: false,
 });
 const made = { enabled: true, byName: "ada", createdAt: at(0), updatedAt: at(0) };

@@ -1,6 +1,6 @@
 import {
   type CopyStore,
-  createSharedLossDetector,
+  createSameDiskOrHostDetector,
   type Drivers,
   isOnHold,
 } from "#core/backup/destinations/index.ts";
@@ -26,10 +26,13 @@ export function createProtectionService(deps: {
   clock: Clock;
 }) {
   const { store, copyStore, drivers, clock } = deps;
-  const lostWith = createSharedLossDetector(deps.archivesFolder);
+  const lostWith = createSameDiskOrHostDetector(deps.archivesFolder);
 
   /** Copies in a destination on hold don't count, nor do those of a datacenter that no longer gets any. */
-  async function readCopies(wanted: readonly { status: Status; protection: Protection | null }[], now: Date) {
+  async function readLatestOffHostCopies(
+    wanted: readonly { status: Status; protection: Protection | null }[],
+    now: Date,
+  ) {
     const destinations = await copyStore.listDestinations();
     const lost = await Promise.all(
       destinations.map((destination) => lostWith(destination.kind, drivers.tryDecryptConfig(destination))),
@@ -74,7 +77,7 @@ export function createProtectionService(deps: {
         .filter((entry) => entry !== null);
       const runs = new Map((await store.listLatestRuns(scheduled, now)).map((run) => [toScopeKey(run), run]));
       const lastDeliveries = await store.readLastDeliveries(settings.channels.map(({ id }) => id));
-      const { offHostIds, latest } = await readCopies(protectedDatacenters, now);
+      const { offHostIds, latest } = await readLatestOffHostCopies(protectedDatacenters, now);
       const marks = await store.readMarks();
       return protectedDatacenters.map(({ status, protection }) => {
         const latestActivity = {

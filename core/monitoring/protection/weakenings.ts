@@ -2,7 +2,7 @@ import type { RetentionRules } from "#core/backup/retention/index.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
 import { computeRpoMinutes } from "#core/backup/schedules/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { measureYearlyRuns } from "#core/kernel/time/cron.ts";
 import {
   type ChannelSettings,
@@ -125,8 +125,10 @@ function findRpoWeakenings(before: Protection, after: Protection, now: Date): Te
 }
 
 function formatMinutes(minutes: number): string {
-  if (minutes % 1_440 === 0) return pluralize(minutes / 1_440, "day");
-  return minutes % 60 === 0 ? pluralize(minutes / 60, "hour") : pluralize(minutes, "minute");
+  if (minutes % 1_440 === 0) return formatCountWithNoun(minutes / 1_440, "day");
+  return minutes % 60 === 0
+    ? formatCountWithNoun(minutes / 60, "hour")
+    : formatCountWithNoun(minutes, "minute");
 }
 
 const snapshotScheduleTexts = { name: "the schedule", work: "take snapshots" };
@@ -173,7 +175,7 @@ function findDestinationWeakenings(before: DestinationSettings, after: Destinati
     ...findLockWeakenings(name, before.lock, after.lock),
     findCopyRetentionWeakening(before, after),
     after.checkDays > before.checkDays &&
-      `check copies in ${name} every ${after.checkDays} days instead of every ${pluralize(before.checkDays, "day")}`,
+      `check copies in ${name} every ${after.checkDays} days instead of every ${formatCountWithNoun(before.checkDays, "day")}`,
     // The text names the kit, so that an approval applies to no other one.
     before.recoveryKit !== null &&
       after.recoveryKit !== before.recoveryKit &&
@@ -205,7 +207,7 @@ function findLockWeakenings(
   if (before === null) return [];
   if (after === null) return [`turn off Object Lock in ${name}`];
   const describeLockDuration = ({ days }: ObjectLockSetting) =>
-    days === "rules" ? "by the retention rules" : `for ${pluralize(days, "day")}`;
+    days === "rules" ? "by the retention rules" : `for ${formatCountWithNoun(days, "day")}`;
   const isShorter =
     before.days === "rules" || after.days === "rules" ? before.days !== after.days : after.days < before.days;
   return [
@@ -239,7 +241,7 @@ function findLocalArchiveWeakening(
     enabled &&
     giveUpDays !== null &&
     giveUpDays < (old?.giveUpDays ?? Number.POSITIVE_INFINITY) &&
-    `remove local archives older than ${pluralize(giveUpDays, "day")} that have a copy in ${where}`
+    `remove local archives older than ${formatCountWithNoun(giveUpDays, "day")} that have a copy in ${where}`
   );
 }
 

@@ -102,7 +102,7 @@ export function evaluateAccess(
  * Whether the caller can read the messages of destinations, channels and gateways: only users who decide where requests
  * go.
  */
-export const canReadForeignMessages = (caller: Caller): boolean =>
+export const canReadExternalErrorTexts = (caller: Caller): boolean =>
   caller.kind === "system" || evaluateAccess(caller, "destination.manage", [everywhere]).allowed;
 
 /** The scopes where a caller has a permission; null: everywhere. Lists only show objects in these scopes. */

@@ -2,7 +2,7 @@ export { createAccountOperations } from "./account/account-operations.ts";
 export { createConfirmationRequiredError, findSessionPolicyError } from "./policy/session-needs.ts";
 export { readOidcSettings } from "./provider/oidc-settings.ts";
 export { type AccessService, createAccessService } from "./service.ts";
-export { changeSignInKey } from "./sign-in/key-change.ts";
+export { reencryptTwoFactorAndEndSessions } from "./sign-in/key-change.ts";
 export type { SignedIn, SignInAnswer } from "./sign-in/sign-in.ts";
 export { toClientNetwork } from "./sign-in/throttle.ts";
 export {

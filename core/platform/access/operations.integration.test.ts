@@ -132,6 +132,6 @@ it("a passkey response without a matching request is rejected", async () => {
   expect(await verdict(run("account.finishPasskey", { name: "laptop", response }, ada))).toBe(
     "invalid_input: This passkey was not accepted. Try again.",
   );
-  const sign = snapkeep.runtime.sessions.passkey({ response }, new Headers(), testRequest());
+  const sign = snapkeep.runtime.sessions.signInWithPasskey({ response }, new Headers(), testRequest());
   expect(await verdict(sign)).toBe("unauthenticated: This passkey was not accepted. Try again.");
 });

@@ -20,7 +20,7 @@ beforeEach(async () => {
 afterEach(() => fixture.remove());
 
 async function setupToken(): Promise<string> {
-  const token = await fixture.access.prepareSetup();
+  const token = await fixture.access.issueSetupTokenIfNoUsers();
   if (token === null) throw new Error("Somebody can sign in already.");
   return token;
 }
@@ -49,7 +49,7 @@ describe("before the first administrator", () => {
     const { caller } = await setUp(token);
     expect(caller).toMatchObject({ kind: "person", name: "ada", role: "administrator" });
     expect(await verdict(setUp(token, "eve"))).toBe(setUpAlready);
-    expect(await fixture.access.prepareSetup()).toBeNull();
+    expect(await fixture.access.issueSetupTokenIfNoUsers()).toBeNull();
     expect(await fixture.access.isSetupNeeded()).toBe(false);
     expect(
       await fixture.db.prisma.user.findMany({

@@ -186,7 +186,7 @@ function createSetup(deps: {
     isSetupNeeded: async () => (await store.countUsers()) === 0,
 
     /** Creates a new setup token if there is no account yet. Only its hash is stored. */
-    async prepareSetup(): Promise<string | null> {
+    async issueSetupTokenIfNoUsers(): Promise<string | null> {
       if ((await store.countUsers()) > 0) return null;
       const token = randomBytes(18).toString("base64url");
       await store.writeSetting(setupKey, hashToken(token));
@@ -195,7 +195,7 @@ function createSetup(deps: {
 
     /** @throws AppError `unauthenticated` if the token is wrong or was already used. */
     async createFirstAdmin(input: SetupInput, headers: Headers, address: string): Promise<SignedIn> {
-      const markSucceeded = throttle.begin("setup", address);
+      const markSucceeded = throttle.countAttemptOrThrow("setup", address);
       const { username, password } = input;
       // In one transaction, because a crash must not leave a used token without an administrator.
       await db.transaction(async (tx) => {

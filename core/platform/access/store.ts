@@ -86,7 +86,7 @@ function createUserQueries(db: Database) {
       tx.user.update({ where: { id }, data: { grantsJson, grantsFrom } }),
     changeUser: (id: string, data: UserChange, tx: Tx = db.prisma) => tx.user.update({ where: { id }, data }),
     /** Also deletes sessions, passwords, codes and passkeys. API tokens stay as revoked rows. */
-    async removeUser(id: string, now: Date, tx: Tx): Promise<void> {
+    async removeUserAndRevokeTokens(id: string, now: Date, tx: Tx): Promise<void> {
       await tx.apiToken.updateMany({ where: { makerId: id, revokedAt: null }, data: { revokedAt: now } });
       await tx.setting.deleteMany({
         where: { key: { in: Object.values(userKeys).map((key) => key(id)) } },
@@ -145,7 +145,10 @@ function createSignInQueries(db: Database) {
 
     findTwoFactor: (userId: string, tx: Tx = db.prisma) => tx.twoFactor.findFirst({ where: { userId } }),
     /** Replaces any existing one. */
-    async putTwoFactor(row: { id: string; userId: string; secret: string; backupCodes: string }, tx: Tx) {
+    async replaceWithUnverifiedTwoFactor(
+      row: { id: string; userId: string; secret: string; backupCodes: string },
+      tx: Tx,
+    ) {
       await tx.twoFactor.deleteMany({ where: { userId: row.userId } });
       await tx.twoFactor.create({ data: { ...row, verified: false } });
     },

@@ -110,7 +110,7 @@ export function createTicketService(deps: {
     },
 
     /** The correlation IDs of unused tickets: still valid ones, and expired ones. */
-    async listUnused(): Promise<{ open: Set<string>; late: Set<string> }> {
+    async listUnusedCorrelationIds(): Promise<{ open: Set<string>; late: Set<string> }> {
       const rows = await store.listUnusedTickets();
       const isOpen = ({ expiresAt }: { expiresAt: Date }) => expiresAt.getTime() > clock.nowMs();
       const collectCorrelationIds = (some: typeof rows) =>

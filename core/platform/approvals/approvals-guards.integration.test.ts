@@ -50,7 +50,7 @@ function change(caller: Caller, more: Partial<ApprovalChangeRequest> = {}, cause
   return fixture.act(
     caller,
     async (context) => {
-      const id = await approvals.holdForApproval(context, wanted);
+      const id = await approvals.requestApprovalIfRequired(context, wanted);
       expect(context.subject.action).toBe(id === null ? "change" : "change.request");
       if (id === null) made.push({ by: caller.name, operation: wanted.operation, input: wanted.input });
       return id ?? "";
@@ -59,7 +59,7 @@ function change(caller: Caller, more: Partial<ApprovalChangeRequest> = {}, cause
   );
 }
 const waiting = async () => (await fixture.prisma.approval.findMany()).map(({ id }) => id);
-const approve = (id: string, caller: Caller) => refusal(approvals.approve(id, { caller, request }));
+const approve = (id: string, caller: Caller) => refusal(approvals.approveAndExecute(id, { caller, request }));
 
 beforeAll(async () => {
   fixture = await openApprovalFixture();

@@ -31,7 +31,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
       signIn: "recent",
       auditAction: "approval.agree",
       run: async (context, { id }) => {
-        await approvals.approve(id, context);
+        await approvals.approveAndExecute(id, context);
         return { id };
       },
     }),

@@ -70,7 +70,7 @@ export function createApprovalService(deps: {
   const { store, clusters, box, clock } = deps;
   const getExpiryCutoff = () => new Date(clock.nowMs() - validMs);
 
-  async function find(id: string): Promise<ApprovalRecord> {
+  async function requirePendingRequest(id: string): Promise<ApprovalRecord> {
     const pendingRequest = await store.find(id);
     if (pendingRequest === null || pendingRequest.at < getExpiryCutoff())
       throw createNotFoundError("request");
@@ -90,7 +90,7 @@ export function createApprovalService(deps: {
   }
 
   /** Whether a change that needs approval waits for it. Users who have never signed in can't give it. */
-  async function mustWait(
+  async function mustWaitForApprover(
     change: RequestTarget & Pick<ApprovalChangeRequest, "skipWithoutApprover">,
     caller: Caller,
   ): Promise<boolean> {
@@ -106,7 +106,7 @@ export function createApprovalService(deps: {
   }
 
   /** Stores a request. Its input is encrypted, because it can contain a token or a key. @returns its ID. */
-  async function request(
+  async function createApprovalRequest(
     { caller, subject, tx }: OperationRunContext,
     change: ApprovalChangeRequest,
   ): Promise<string> {
@@ -153,16 +153,16 @@ export function createApprovalService(deps: {
   }
 
   return {
-    find,
-    mustWait,
-    request,
+    find: requirePendingRequest,
+    mustWait: mustWaitForApprover,
+    request: createApprovalRequest,
 
     /**
      * For an action that knows its own effect. Changes of settings are judged by `core/monitoring/protection`.
      * @returns the ID of the waiting request; null: the change can be made now.
      * @throws AppError `conflict` if the state has changed since the request.
      */
-    async holdForApproval(
+    async requestApprovalIfRequired(
       context: OperationRunContext,
       change: ApprovalChangeRequest,
     ): Promise<string | null> {
@@ -171,7 +171,7 @@ export function createApprovalService(deps: {
       if (approved !== null && approved.state !== change.state) throw createSettingsChangedError();
       if (caller.kind === "system" || change.text === null || approved !== null) return null;
       if ((await clusters.get(change.clusterId)).restoreApproval !== "second-person") return null;
-      return (await mustWait(change, caller)) ? request(context, change) : null;
+      return (await mustWaitForApprover(change, caller)) ? createApprovalRequest(context, change) : null;
     },
 
     async list(reach: Reach, caller: Caller): Promise<ApprovalList> {
@@ -223,9 +223,12 @@ export function createApprovalService(deps: {
     },
 
     /** Makes the requested change. @throws AppError `forbidden` for the user who requested it. */
-    async approve(id: string, context: Pick<OperationRunContext, "caller" | "request">): Promise<void> {
+    async approveAndExecute(
+      id: string,
+      context: Pick<OperationRunContext, "caller" | "request">,
+    ): Promise<void> {
       const { caller } = context;
-      const record = await find(id);
+      const record = await requirePendingRequest(id);
       const { operation, byUserId, state } = record;
       if (caller.kind === "token")
         throw new AppError({
@@ -247,7 +250,7 @@ export function createApprovalService(deps: {
 
     /** @throws AppError `forbidden` for users who don't have the permission for the change either. */
     async decline(id: string, caller: Caller): Promise<void> {
-      const reason = findRefusalReason(caller, await find(id));
+      const reason = findRefusalReason(caller, await requirePendingRequest(id));
       if (reason !== null) throw new AppError({ code: "forbidden", userMessage: `${reason}.` });
       await store.remove(id);
     },

@@ -17,7 +17,7 @@ afterEach(() => fixture.close());
 /** The next start, on this host with this folder. */
 async function startOn(host: string, folder: string): Promise<AuditService> {
   const { audit } = await fixture.another({ host, folder: folderOf(folder) });
-  await audit.prepare();
+  await audit.prepareChainAndSearchIndex();
   return audit;
 }
 const folderOf = (name: string) => path.join(fixture.folder, name);

@@ -50,7 +50,7 @@ it("a log with any text still verifies after a move from SQLite, which stored th
     await fillLog(before, rows);
     await before.close();
     await copyToPostgresql(file, { url: databaseUrlOf(fixture.folder) });
-    await fixture.audit.prepare();
+    await fixture.audit.prepareChainAndSearchIndex();
   } else await fillLog(fixture.db, rows);
   expect(await fixture.audit.verify()).toMatchObject({ state: "intact", entries: texts.length });
   const at = texts.findIndex((text) => text.includes("\0"));

@@ -152,7 +152,7 @@ function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOpe
       output: lastChainReport,
       auditAction: "audit.chain",
       ...readDefaults,
-      run: ({ request }) => audit.readChainStatus({ mayCheck: request.isAhead !== true }),
+      run: ({ request }) => audit.readStatusAndVerifyIfDue({ mayCheck: request.isAhead !== true }),
     }),
     "audit.segments": defineOperation({
       api: ["GET /audit/segments", "List archive files of the log"],
@@ -177,7 +177,7 @@ function createReadOperations({ audit, loadSnapshotTarget, rollbacks }: AuditOpe
           events.filter(({ action }) => action === "restore.run" || action === "recovery.apply"),
         );
         const visibleEvents = events.map((event) => ({
-          ...(reach === null ? event : hideOtherSide(event, id)),
+          ...(reach === null ? event : redactEventTarget(event, id)),
           // Deleted keys are the target's, which this reader may not see.
           detail: event.detail && withoutKeyNames(event.detail),
           approval: findApproval(event) ?? undefined,
@@ -258,7 +258,7 @@ function createMaintenanceOperations({ audit, issueTicket }: AuditOperationDeps)
  * Hides the other side of a comparison or restore, which can be in a cluster that this reader may not see. Users who
  * may see everything get the full entry.
  */
-function hideOtherSide<Event extends { action: string }>(event: Event, id: string): Event {
+function redactEventTarget<Event extends { action: string }>(event: Event, id: string): Event {
   return { ...event, target: event.action.startsWith("restore.") ? `a datacenter from ${id}` : id };
 }
 

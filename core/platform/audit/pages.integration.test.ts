@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { fillLog, plausibleRows, testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
-import { type AuditColumns, createSeals } from "./chain/canonical.ts";
+import { type AuditColumns, createChainSigners } from "./chain/canonical.ts";
 import {
   type AuditEntry,
   type AuditListInput,
@@ -331,7 +331,7 @@ describe("many matches", () => {
   afterAll(() => crowd.close());
 
   it("two conditions with many matches each are searched in parts, so that no search reads the whole log", async () => {
-    const store = createAuditStore(crowd.db, createSeals(testChainKey));
+    const store = createAuditStore(crowd.db, createChainSigners(testChainKey));
     const looked: number[] = [];
     const watched = {
       ...store,

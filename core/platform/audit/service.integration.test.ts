@@ -6,7 +6,7 @@ import { plausibleRows, testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
 import { registerChild } from "#testing/leftovers.ts";
 import { isOnPostgresql, openTestDatabase } from "#testing/test-records.ts";
-import { createSeals } from "./chain/canonical.ts";
+import { createChainSigners } from "./chain/canonical.ts";
 import { createAuditStore, type NewAuditEntry } from "./store.ts";
 
 let fixture: AuditFixture;
@@ -149,7 +149,7 @@ it("an entry counts as a change to the audit log, so that open pages show it", a
   const written = new Set<string>();
   const onWritten = (tables: ReadonlySet<string>) => void tables.forEach((table) => void written.add(table));
   const db = await openTestDatabase(fixture.folder, { onWritten });
-  await createAuditStore(db, createSeals(testChainKey)).append(someEntry as NewAuditEntry);
+  await createAuditStore(db, createChainSigners(testChainKey)).append(someEntry as NewAuditEntry);
   await db.close();
   expect([...written]).toContain(isOnPostgresql ? "AuditEntry" : "AuditAppend");
 });
@@ -167,14 +167,14 @@ describe("the first start after the upgrade", () => {
     fixture = await openAuditFixture({}, { isUpgraded: true });
     for (let i = 0; i < 5; i += 1) await fixture.audit.write(actOf(), "ok");
     await unchain();
-    await fixture.audit.prepare();
+    await fixture.audit.prepareChainAndSearchIndex();
     expect((await fixture.audit.verify()).state).toBe("intact");
     expect(await fixture.audit.get(6)).toMatchObject({
       action: "audit.chain",
       actorKind: "system",
       detail: "5 entries from before the chain",
     });
-    await fixture.audit.prepare();
+    await fixture.audit.prepareChainAndSearchIndex();
     expect(await entries()).toEqual(upTo(6));
   });
 
@@ -183,7 +183,7 @@ describe("the first start after the upgrade", () => {
     await unchain();
     await fixture.tamper((ask) => ask(`UPDATE "AuditEntry" SET "actorName" = 'eve' WHERE "entry" = 3`));
     const later = await fixture.another();
-    await later.audit.prepare();
+    await later.audit.prepareChainAndSearchIndex();
     expect(fixture.logged).toMatchObject([{ fault: "the head is missing" }]);
     expect(await entries()).toEqual(upTo(5));
     expect((await later.audit.verify()).broken).toMatchObject({ entry: 1, kind: "changed" });
@@ -192,7 +192,7 @@ describe("the first start after the upgrade", () => {
   });
 
   it("on an empty log does nothing, and warns of nothing", async () => {
-    await fixture.audit.prepare();
+    await fixture.audit.prepareChainAndSearchIndex();
     expect(await entries()).toEqual([]);
     expect(fixture.logged).toEqual([]);
   });
@@ -200,7 +200,7 @@ describe("the first start after the upgrade", () => {
   it("adds no hashes if only some rows lack them, and reports a broken chain instead of failing", async () => {
     for (let i = 0; i < 5; i += 1) await fixture.audit.write(actOf(), "ok");
     await unchain(`"entry" > 2`);
-    await fixture.audit.prepare();
+    await fixture.audit.prepareChainAndSearchIndex();
     expect(fixture.logged).toMatchObject([{ fault: "the head is missing" }]);
     expect((await fixture.audit.verify()).state).toBe("broken");
   });

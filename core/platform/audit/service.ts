@@ -6,8 +6,8 @@ import type { AuditedAction, Caller } from "#core/kernel/operations/operation.ts
 import { createStoppingError, isAbandoned } from "#core/kernel/rounds.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { createApprovalReader } from "./approvals/approvals.ts";
-import { createSeals, type EarlierKey } from "./chain/canonical.ts";
-import { prepareChain } from "./chain/prepare.ts";
+import { createChainSigners, type EarlierKey } from "./chain/canonical.ts";
+import { upgradeChainAndCheckEnd } from "./chain/prepare.ts";
 import { verifyAuditChain } from "./chain/verify.ts";
 import type {
   AuditEntry,
@@ -70,7 +70,7 @@ const noAnchors: AnchorSettings = {
 /** Writes and reads the audit log. A failed write is always thrown, because no action may happen without its entry. */
 export function createAuditService(deps: AuditDeps) {
   const { db, clock, log, folder, entriesPerSegment } = deps;
-  const seals = createSeals(deps.chainKey, deps.earlierKeys);
+  const seals = createChainSigners(deps.chainKey, deps.earlierKeys);
   const store = createAuditStore(db, seals, deps.assertKey);
   const { list, get, readFacets, readActivity, ...reads } = createAuditReads(store);
   const filing = createUploadScopeResolver(store);
@@ -136,9 +136,14 @@ export function createAuditService(deps: AuditDeps) {
     feeds,
 
     /** Writes the last entry with this key, and hands the log over to the next. @returns the number of that entry. */
-    async changeKey(subject: AuditSubject, detail: string, nextKey: string, tx: Tx): Promise<number> {
+    async logKeyChangeAndResign(
+      subject: AuditSubject,
+      detail: string,
+      nextKey: string,
+      tx: Tx,
+    ): Promise<number> {
       const entry = await write(subject, "ok", detail, tx);
-      await store.sealAgain(createSeals(nextKey), tx);
+      await store.resignHeadAndSegments(createChainSigners(nextKey), tx);
       return entry;
     },
 
@@ -146,9 +151,9 @@ export function createAuditService(deps: AuditDeps) {
      * Call it before anything is written. Adds the older rows to the chain in the start that upgrades, and checks the
      * chain's end.
      */
-    async prepare(): Promise<void> {
+    async prepareChainAndSearchIndex(): Promise<void> {
       const isUpgrade = db.migration.applied.includes(chainMigration);
-      const { chained, fault } = await prepareChain(store, seals, isUpgrade);
+      const { chained, fault } = await upgradeChainAndCheckEnd(store, seals, isUpgrade);
       await store.fillSearch();
       if (fault !== null) log.warn({ fault }, "unexpected end of the audit log hash chain; verify the log");
       if (chained === 0) return;
@@ -201,7 +206,7 @@ export function createAuditService(deps: AuditDeps) {
      * The result of the last check, and the number of entries since then.
      * @param mayCheck checks them now, unless a long check has just ended
      */
-    async readChainStatus({ mayCheck }: { mayCheck: boolean }): Promise<LastChainReport> {
+    async readStatusAndVerifyIfDue({ mayCheck }: { mayCheck: boolean }): Promise<LastChainReport> {
       const { last } = await store.readBounds();
       const unchecked = Math.max(
         0,
@@ -216,7 +221,7 @@ export function createAuditService(deps: AuditDeps) {
     export: (filter: z.output<typeof auditFilter>, format: ExportFormat) =>
       exportRows({ list, get, readFacets, readActivity, ...reads }, filter, format),
     listSegments: segments.list,
-    archive: (keepDays: number) => inTurn(() => segments.archive(keepDays)),
+    archive: (keepDays: number) => inTurn(() => segments.archiveAndDeleteOldEntries(keepDays)),
     /** Abandons checking and archiving, whether a round, a page or a user has started it. Entries can still be written. */
     async stopChecks(): Promise<void> {
       stopping.abort(createStoppingError());

@@ -290,7 +290,7 @@ export function createAuditStore(db: Database, seals: Seals, assertKey?: () => P
         await tx.$executeRawUnsafe(putSegmentSql, ...segmentColumns.map((name) => row[name]));
       }),
     /** Signs the head and the records of segments with another key. Forged ones stay as they are. */
-    async sealAgain(next: Seals, tx: Tx): Promise<void> {
+    async resignHeadAndSegments(next: Seals, tx: Tx): Promise<void> {
       const { head, segments } = await queryJson<AuditBounds>(boundsSql.bounds, tx);
       if (head !== null && head.seal === seals.head(head.entry, head.hash))
         await tx.$executeRawUnsafe(putHeadSql, head.entry, head.hash, next.head(head.entry, head.hash));

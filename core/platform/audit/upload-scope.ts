@@ -28,7 +28,7 @@ export function createUploadScopeResolver(store: Pick<AuditStore, "listUploadsAm
         if (writer !== null)
           resolvedTargets.set(
             target,
-            moveTargetToWriter(resolvedTargets.get(target) ?? target, file, writer),
+            moveTargetToSourceDatacenter(resolvedTargets.get(target) ?? target, file, writer),
           );
       }
       return resolvedTargets.get(target) ?? target;
@@ -43,7 +43,7 @@ export function findSecondScope({ action, target }: AuditedAction, outcome: Audi
   return first && second && toScopeKey(first) !== toScopeKey(second) ? second : null;
 }
 
-function moveTargetToWriter(target: Target, file: Scope & { id: string }, writer: Scope): Target {
+function moveTargetToSourceDatacenter(target: Target, file: Scope & { id: string }, writer: Scope): Target {
   const { label, scopes = [] } = target;
   return {
     ...target,

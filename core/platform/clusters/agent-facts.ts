@@ -28,12 +28,12 @@ const responseSchemas: Record<Exclude<AgentPath, "agent/self">, z.ZodType> = {
 const noStalenessHeaders = { index: null, knownLeader: null, lastContactMs: null };
 
 /** Asks Consul about the servers of a datacenter for a backup script. */
-export async function askAgent(
+export async function answerAgentApiRequest(
   client: ConsulClient,
   { datacenter, path, query }: AgentQuestion,
 ): Promise<AgentAnswer> {
   if (path === "agent/self")
-    return { json: await readLeaderAsAgent(client, datacenter), ...noStalenessHeaders };
+    return { json: await emulateAgentSelfFromLeader(client, datacenter), ...noStalenessHeaders };
   if (path === "agent/members") await assertAgentInDatacenter(client, datacenter);
   const url = `/v1/${path}?${new URLSearchParams([["dc", datacenter], ...query])}`;
   const { json, index, knownLeader, lastContactMs } = await client.getJsonWithStaleness(url, {
@@ -58,7 +58,7 @@ async function assertAgentInDatacenter(client: ConsulClient, datacenter: string)
  * the fields that Consul has told. The agent that Snapkeep asks would make scripts that run only on the leader do
  * nothing.
  */
-async function readLeaderAsAgent(client: ConsulClient, datacenter: string) {
+async function emulateAgentSelfFromLeader(client: ConsulClient, datacenter: string) {
   const address = await readLeader(client, datacenter);
   if (address === null)
     return { Config: { Datacenter: datacenter }, Stats: { consul: { leader: "false", leader_addr: "" } } };

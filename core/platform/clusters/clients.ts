@@ -29,7 +29,7 @@ export function createClients(deps: {
     return () => deps.managed.applyRenewedCredentials(clusterRow.id, first);
   }
 
-  function forget(id: string): void {
+  function evictAndCloseClient(id: string): void {
     const cachedClient = clients.get(id);
     clients.delete(id);
     // Running requests keep their sockets until they end, even a long restore. New requests use the new client.
@@ -43,7 +43,7 @@ export function createClients(deps: {
       const cachedClient = clients.get(id);
       if (cachedClient !== undefined && cachedClient.updatedAtMs === clusterRow.updatedAt.getTime())
         return cachedClient.client;
-      forget(id);
+      evictAndCloseClient(id);
       const plainClient = createConsulClient(
         environment.findRenewedConnection(clusterRow)?.read ?? createConnectionReader(clusterRow),
         targets,
@@ -58,7 +58,7 @@ export function createClients(deps: {
       return client;
     },
 
-    forget,
+    forget: evictAndCloseClient,
 
     async close(): Promise<void> {
       await Promise.all([...clients.values()].map((cachedClient) => cachedClient.client.close()));

@@ -14,7 +14,7 @@ import { runConnectionTest } from "./connection-test/run.ts";
 import type { ConnectionReport, testConnectionInput } from "./contract.ts";
 import type { Credentials } from "./credentials.ts";
 import type { createEnvironmentCluster } from "./environment-cluster.ts";
-import { assertSecretsKeepTheirAddress, assertValidClusterInput } from "./input-checks.ts";
+import { assertSecretsReenteredIfNewAddress, assertValidClusterInput } from "./input-checks.ts";
 import type { ClusterRow } from "./store.ts";
 import { parseClusterTextList } from "./view.ts";
 
@@ -79,7 +79,7 @@ export function createConnectionTester(deps: {
         targets,
         isFromEnvironment ? parseClusterTextList(before.addressesJson) : [],
       );
-      if (before !== null) assertSecretsKeepTheirAddress(before, input);
+      if (before !== null) assertSecretsReenteredIfNewAddress(before, input);
       const stored =
         before === null
           ? null

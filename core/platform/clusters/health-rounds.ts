@@ -5,7 +5,7 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { noteProgress } from "#core/kernel/workers/round-state.ts";
 import type { ClusterView } from "./contract.ts";
 import type { KnownDatacenters } from "./known-datacenters.ts";
-import { type Listings, readListings } from "./listings.ts";
+import { type Listings, readDatacenterNamesByAddress } from "./listings.ts";
 import { type BackupReliance, type NeededDatacenters, readNeededDatacenters } from "./needed-datacenters.ts";
 import { toFailedHealthReading } from "./read-health.ts";
 import type { SavedDatacenters } from "./saved-datacenters.ts";
@@ -81,8 +81,8 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
       .map(({ datacenter }) => datacenter);
     let listings: Listings;
     try {
-      listings = await readListings(client, expectedNames, (names) =>
-        knownDatacenters.areForeignNames(cluster.id, names),
+      listings = await readDatacenterNamesByAddress(client, expectedNames, (names) =>
+        knownDatacenters.areNamesFromOtherCluster(cluster.id, names),
       );
     } catch (error) {
       if (signal.aborted) return;
@@ -98,7 +98,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
       onCompared: () => refreshAfterChange(cluster.id),
     });
     const remainingNames = names.values();
-    const checkInTurn = async () => {
+    const checkRemainingDatacenters = async () => {
       for (const name of remainingNames) {
         const reading = await readHealth(name);
         if (signal.aborted) return;
@@ -106,7 +106,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
         noteProgress();
       }
     };
-    await Promise.all(Array.from({ length: checksAtOnce }, checkInTurn));
+    await Promise.all(Array.from({ length: checksAtOnce }, checkRemainingDatacenters));
     knownDatacenters.noteUnlisted(cluster, names, needed);
   }
 
@@ -156,7 +156,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
     await seen.write(knownDatacenters.toSavedState());
   }
 
-  async function checkChanged(): Promise<void> {
+  async function checkChangedClusters(): Promise<void> {
     // The command line changes clusters, too, and sends no requests.
     if (changedClusterIds.size > 0 && rounds.isStarted()) await runRound([...changedClusterIds]);
   }
@@ -176,7 +176,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
   /** A changed cluster shows at once. The others aren't asked, because a script can add hundreds in a row. */
   function refreshAfterChange(clusterId: string): void {
     changedClusterIds.add(clusterId);
-    turns.inTurn(checkChanged).catch(warn);
+    turns.inTurn(checkChangedClusters).catch(warn);
   }
 
   async function refreshIfDue(): Promise<void> {

@@ -120,7 +120,7 @@ export function createHealthMonitor(deps: HealthDeps) {
     /** @throws AppError `consul_error` if an answer is known to be from other servers than the datacenter's. */
     async assertOwnServers(dc: Datacenter, answerer: Answerer): Promise<void> {
       await rounds.loadSavedState();
-      await rounds.ownServers.assertOwn(dc, answerer);
+      await rounds.ownServers.assertAnsweredByOwnServers(dc, answerer);
     },
 
     /** Whether the cluster's addresses were compared since it was saved. */
@@ -130,7 +130,7 @@ export function createHealthMonitor(deps: HealthDeps) {
     getAddressSides: rounds.getAddressSides,
 
     /** Accepts that a datacenter has the servers of another connected one. @throws AppError `conflict`. */
-    async dismissMove(dc: Datacenter): Promise<void> {
+    async dismissServerChange(dc: Datacenter): Promise<void> {
       await rounds.loadSavedState();
       const trail = knownDatacenters.get(toScopeKey(dc))?.trail;
       if (!trail?.movedAddress)

@@ -1,13 +1,13 @@
 export { createHealthMonitor, type HealthMonitor } from "./health.ts";
 export { createClusterOperations } from "./operations.ts";
-export { hasNewAddress, hasOtherAddresses } from "./other-addresses.ts";
+export { areAllAddressesNew, hasNewAddress } from "./other-addresses.ts";
 export { readHealth } from "./read-health.ts";
 export { createSavedDatacenters } from "./saved-datacenters.ts";
-export { askServers } from "./server-answers.ts";
+export { readServerStatuses } from "./server-answers.ts";
 export { readAnsweringServers } from "./servers/answering.ts";
-export { areOtherThanChecked, OtherServersError } from "./servers/checked.ts";
+export { haveServersChangedSinceCheck, OtherServersError } from "./servers/checked.ts";
 export { withAddressCheck } from "./servers/checked-client.ts";
-export { assertForwarded } from "./servers/misrouting.ts";
+export { assertRoutedToDatacenter } from "./servers/misrouting.ts";
 export { type ClusterService, createClusterService } from "./service.ts";
 export { findServiceAddressWarning } from "./service-address.ts";
 export { createClusterStore } from "./store.ts";

@@ -13,7 +13,7 @@ type Input = z.output<typeof clusterInput>;
  * A stored token is only sent to its original addresses. Otherwise, a user who can edit a cluster could send the token
  * to an address of their own and read it there.
  */
-export function assertSecretsKeepTheirAddress(
+export function assertSecretsReenteredIfNewAddress(
   before: ClusterRow,
   input: Pick<Input, "addresses" | "token" | "httpAuth">,
 ): void {
@@ -37,7 +37,7 @@ export function assertRemovable(clusterRow: ClusterRow): void {
 }
 
 /** For the cluster of CONSUL_HTTP_ADDR, only settings outside of its connection can change. */
-export function assertConnectionKept(current: ClusterView, input: Input): void {
+export function assertEnvConnectionUnchanged(current: ClusterView, input: Input): void {
   if ((input.restoreApproval ?? current.restoreApproval) !== current.restoreApproval)
     throw createSetByVariableError("Approval of restores into this cluster is", "SNAPKEEP_RESTORE_APPROVAL");
   const secrets = [

@@ -7,7 +7,7 @@ import { findRestoreObstacle } from "./names.ts";
 import type { NeededDatacenters } from "./needed-datacenters.ts";
 import type { HealthReading } from "./read-health.ts";
 import type { SavedDatacenter } from "./saved-datacenters.ts";
-import { advanceServerTrail, type ServerTrail } from "./servers/trail.ts";
+import { type ServerTrail, trackServerChange } from "./servers/trail.ts";
 
 export type KnownDatacenter = Omit<DatacenterHealth, "removal"> & {
   sinceMs: number;
@@ -38,7 +38,11 @@ export function createKnownDatacenters(clock: Clock) {
   const list = (): KnownDatacenter[] => [...datacentersByKey.values()];
   const listInCluster = (id: string): KnownDatacenter[] => list().filter(({ clusterId }) => clusterId === id);
 
-  function note(cluster: ClusterView, datacenter: string, { answeredBy, ...reading }: HealthReading): void {
+  function recordHealthReading(
+    cluster: ClusterView,
+    datacenter: string,
+    { answeredBy, ...reading }: HealthReading,
+  ): void {
     const key = toScopeKey({ clusterId: cluster.id, datacenter });
     const nowMs = clock.nowMs();
     const before = datacentersByKey.get(key);
@@ -62,7 +66,7 @@ export function createKnownDatacenters(clock: Clock) {
     const trail =
       reading.raftServers === undefined || answeredBy === undefined
         ? before?.trail
-        : advanceServerTrail(
+        : trackServerChange(
             before,
             { servers: reading.raftServers, address: answeredBy, addresses: cluster.addresses },
             list(),
@@ -104,7 +108,7 @@ export function createKnownDatacenters(clock: Clock) {
     for (const [key, { clusterId, datacenter, state, since, ...facts }] of byKey) {
       const cluster = clusters.find(({ id }) => id === clusterId);
       if (cluster === undefined) continue;
-      note(cluster, datacenter, { ...facts, state: "unknown" });
+      recordHealthReading(cluster, datacenter, { ...facts, state: "unknown" });
       const noted = datacentersByKey.get(key);
       if (noted === undefined) continue;
       noted.checkedAt = null;
@@ -117,18 +121,26 @@ export function createKnownDatacenters(clock: Clock) {
     [...datacentersByKey.values(), ...needed.datacenters].filter(({ clusterId }) => clusterId === cluster.id);
 
   /** Datacenters that no address lists stay as long as backups depend on them. */
-  function noteUnlisted(cluster: ClusterView, names: readonly string[], needed: NeededDatacenters): void {
+  function markOrForgetUnlisted(
+    cluster: ClusterView,
+    names: readonly string[],
+    needed: NeededDatacenters,
+  ): void {
     for (const dc of getExpectedDatacenters(cluster, needed)) {
       if (names.includes(dc.datacenter)) continue;
       if (needed.has(dc))
-        note(cluster, dc.datacenter, { state: "unreachable", problem: unlistedText, isListed: false });
+        recordHealthReading(cluster, dc.datacenter, {
+          state: "unreachable",
+          problem: unlistedText,
+          isListed: false,
+        });
       else datacentersByKey.delete(toScopeKey(dc));
     }
   }
 
   function noteFailure(cluster: ClusterView, { state, problem }: HealthReading & { problem: string }): void {
     const before = listInCluster(cluster.id);
-    for (const entry of before) note(cluster, entry.datacenter, { state, problem });
+    for (const entry of before) recordHealthReading(cluster, entry.datacenter, { state, problem });
     if (before.length > 0) return;
     const since = unreached.get(cluster.id)?.since ?? new Date(clock.nowMs()).toISOString();
     unreached.set(cluster.id, { clusterId: cluster.id, clusterName: cluster.name, problem, since });
@@ -141,13 +153,13 @@ export function createKnownDatacenters(clock: Clock) {
     get: (key: string) => datacentersByKey.get(key),
     listUnreached: () => [...unreached.values()],
     restoreSavedState,
-    note,
-    noteUnlisted,
+    note: recordHealthReading,
+    noteUnlisted: markOrForgetUnlisted,
     noteFailure,
     noteReached: (cluster: ClusterView): void => void unreached.delete(cluster.id),
 
     /** Whether the cluster has datacenters, and these names include none of them. */
-    areForeignNames(clusterId: string, names: readonly unknown[]): boolean {
+    areNamesFromOtherCluster(clusterId: string, names: readonly unknown[]): boolean {
       const datacenters = listInCluster(clusterId);
       return datacenters.length > 0 && !datacenters.some(({ datacenter }) => names.includes(datacenter));
     },

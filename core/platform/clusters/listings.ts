@@ -10,7 +10,7 @@ export type Listings = ReadonlyMap<string, readonly string[]>;
  * @param areForeign whether these are another cluster's datacenters
  * @throws AppError if no address responds.
  */
-export async function readListings(
+export async function readDatacenterNamesByAddress(
   client: ConsulClient,
   expectedNames: readonly string[],
   areForeign: (names: readonly unknown[]) => boolean,

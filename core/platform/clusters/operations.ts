@@ -4,7 +4,7 @@ import { haveSameServer } from "#core/kernel/consul/consul-servers.ts";
 import { type Datacenter, everywhere } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { isPartlyInReach } from "#core/platform/access/contract.ts";
-import { askAgent } from "./agent-facts.ts";
+import { answerAgentApiRequest } from "./agent-facts.ts";
 import { clusterAuditFields, toAuditedCluster } from "./audit-fields.ts";
 import {
   agentAnswer,
@@ -19,7 +19,7 @@ import {
   testConnectionInput,
 } from "./contract.ts";
 import type { HealthMonitor } from "./health.ts";
-import { askServers } from "./server-answers.ts";
+import { readServerStatuses } from "./server-answers.ts";
 import type { ClusterService } from "./service.ts";
 
 const allClustersTarget = { kind: "cluster", id: null, label: "clusters" };
@@ -31,7 +31,7 @@ export function createClusterOperations(deps: {
   clusters: ClusterService;
   health: Pick<
     HealthMonitor,
-    "dismissMove" | "listKnownServers" | "refreshAfterChange" | "remove" | "getAddressSides"
+    "dismissServerChange" | "listKnownServers" | "refreshAfterChange" | "remove" | "getAddressSides"
   >;
   clock: Clock;
 }) {
@@ -88,7 +88,7 @@ export function createClusterOperations(deps: {
         scopes: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
       }),
       run: async (_, input) =>
-        askServers(await clusters.getClient(input.clusterId), input.datacenter, clock.nowMs()),
+        readServerStatuses(await clusters.getClient(input.clusterId), input.datacenter, clock.nowMs()),
     }),
     "clusters.agent": defineOperation({
       uses: "answer",
@@ -103,7 +103,7 @@ export function createClusterOperations(deps: {
         ...(await loadClusterTarget(input.clusterId)),
         scopes: [{ clusterId: input.clusterId, datacenter: input.datacenter }],
       }),
-      run: async (_, input) => askAgent(await clusters.getClient(input.clusterId), input),
+      run: async (_, input) => answerAgentApiRequest(await clusters.getClient(input.clusterId), input),
     }),
     "clusters.create": defineOperation({
       api: ["POST /clusters", "Add a cluster"],
@@ -201,7 +201,7 @@ export function createClusterOperations(deps: {
       seenWith,
       target: (_, input) => loadDatacenterTarget(input),
       run: async (_, input) => {
-        await health.dismissMove(input);
+        await health.dismissServerChange(input);
         return input;
       },
     }),

@@ -8,7 +8,7 @@ const storedAddresses = defineStoredJson("the addresses that a restore used", z.
  * a dead one doesn't count.
  * @param earlierJson the addresses at the time of the operation, as JSON; null: from a version that didn't store them.
  */
-export function hasOtherAddresses(earlierJson: string | null, addresses: readonly string[]): boolean {
+export function areAllAddressesNew(earlierJson: string | null, addresses: readonly string[]): boolean {
   if (earlierJson === null) return false;
   const earlierAddresses = new Set(storedAddresses.readOr(earlierJson, []));
   return !addresses.some((address) => earlierAddresses.has(address));

@@ -17,13 +17,15 @@ type AskedServer = ServerAnswer & { status?: ServerStatus };
  * this only works for the datacenter of the addresses. For another one, the result has one line for the forwarded
  * request.
  */
-export async function askServers(
+export async function readServerStatuses(
   client: ConsulClient,
   datacenter: string,
   nowMs: number,
 ): Promise<{ servers: AskedServer[]; askedAt: string }> {
   const inUse = client.addresses.filter((address) => client.listAddressesInOrder().includes(address));
-  const serverAnswers = await Promise.all(inUse.map((address) => askServer(client, address, datacenter)));
+  const serverAnswers = await Promise.all(
+    inUse.map((address) => readStatusAtAddress(client, address, datacenter)),
+  );
   const peers = [...new Set(serverAnswers.flatMap(({ status }) => status?.peers ?? []))];
   const answeredAddresses = new Set(
     serverAnswers.map((answer) => answer.serverAddress).filter((address) => address !== null),
@@ -52,7 +54,11 @@ export async function askServers(
   return { servers: [...serverAnswers, ...unaskedPeers], askedAt: new Date(nowMs).toISOString() };
 }
 
-async function askServer(client: ConsulClient, address: string, datacenter: string): Promise<AskedServer> {
+async function readStatusAtAddress(
+  client: ConsulClient,
+  address: string,
+  datacenter: string,
+): Promise<AskedServer> {
   const base = {
     httpAddress: address,
     serverAddress: null,
@@ -61,8 +67,9 @@ async function askServer(client: ConsulClient, address: string, datacenter: stri
     lastContactMs: null,
   };
   try {
-    const ask = (path: string) => client.getJsonWithStaleness(path, { address, timeoutMs: statusTimeoutMs });
-    const status = await readServerStatus(ask, datacenter);
+    const getJsonFromAddress = (path: string) =>
+      client.getJsonWithStaleness(path, { address, timeoutMs: statusTimeoutMs });
+    const status = await readServerStatus(getJsonFromAddress, datacenter);
     const { server, isRestarted, hasLeader, lastContactMs } = status;
     // Without its own raft statistics, the address can also be a client that forwards to such a server.
     const restartedText =

@@ -14,9 +14,9 @@ import type { ClusterView, clusterInput } from "./contract.ts";
 import { createCredentials } from "./credentials.ts";
 import { createEnvironmentCluster } from "./environment-cluster.ts";
 import {
-  assertConnectionKept,
+  assertEnvConnectionUnchanged,
   assertRemovable,
-  assertSecretsKeepTheirAddress,
+  assertSecretsReenteredIfNewAddress,
   assertValidClusterInput,
 } from "./input-checks.ts";
 import { pickClusterSettings, pickMonitoringSettings } from "./names.ts";
@@ -101,7 +101,7 @@ export function createClusterService(deps: {
 
   /** The connection doesn't change, so its client and planned operations stay. */
   async function updateWithoutConnection(before: ClusterRow, input: Input, tx: Tx): Promise<ClusterView> {
-    assertConnectionKept(toCurrentView(before), input);
+    assertEnvConnectionUnchanged(toCurrentView(before), input);
     await assertNameFree(input.name, before.id);
     const changes = {
       name: input.name,
@@ -173,7 +173,7 @@ export function createClusterService(deps: {
       if (before.source === "environment") return updateWithoutConnection(before, input, tx);
       assertValidClusterInput(input, targets);
       await assertChangeAllowed(id);
-      assertSecretsKeepTheirAddress(before, input);
+      assertSecretsReenteredIfNewAddress(before, input);
       await assertNameFree(input.name, id);
       const secrets = encrypt(id, input);
       const changes = {
@@ -211,7 +211,7 @@ export function createClusterService(deps: {
       requireRow: requireRow,
     }),
 
-    syncEnvironment: environment.sync,
+    syncEnvironment: environment.syncClusterFromEnv,
 
     close: clients.close,
   };

@@ -5,7 +5,7 @@ import { sortByName } from "#core/kernel/text/compare-names.ts";
 export type ClusterRow = Cluster;
 
 export function createClusterStore(db: Database) {
-  async function remove(id: string, tx: Tx): Promise<void> {
+  async function removeAndKeepFormerName(id: string, tx: Tx): Promise<void> {
     const { name } = await tx.cluster.delete({ where: { id } });
     // A cluster's former name can be used by another one.
     await tx.formerCluster.deleteMany({ where: { id } });
@@ -53,8 +53,8 @@ export function createClusterStore(db: Database) {
         where: { id, updatedAt: new Date(updatedAt) },
         data: { asideJson: addresses.length === 0 ? null : JSON.stringify(addresses) },
       }),
-    remove,
-    removeInOwnTransaction: (id: string) => db.transaction((tx) => remove(id, tx)),
+    remove: removeAndKeepFormerName,
+    removeInOwnTransaction: (id: string) => db.transaction((tx) => removeAndKeepFormerName(id, tx)),
     upsert: (row: ClusterRow) =>
       db.prisma.cluster.upsert({ where: { id: row.id }, create: row, update: row }),
   };

@@ -24,7 +24,7 @@ export const toStartedBy = ({ caller, request, correlationId }: Context): Starte
 });
 
 /** Starts the job after its call has committed. Its outcome entry follows when it ends, with the job's ID. */
-export function beginAfterCommit<Id extends string>(
+export function startJobAfterCommit<Id extends string>(
   context: Pick<OperationContext<unknown>, "subject" | "afterCommit">,
   { id, start }: PreparedJob<Id>,
 ): { id: Id } {

@@ -73,7 +73,7 @@ it("a stream keeps its turn while it flows, and loses nothing if it stalls", asy
   const { events, add } = open(1);
   const stream = new PassThrough({ objectMode: true });
   add("a", async (turn) => {
-    for await (const piece of turn.receive<string>(stream)) events.push(piece);
+    for await (const piece of turn.streamYieldingTurnOnStall<string>(stream)) events.push(piece);
   });
   add("b", works(1));
   for (const piece of ["1", "2"]) {

@@ -31,7 +31,7 @@ export function createJobQueue(limit: number) {
     );
   }
 
-  function advance(): void {
+  function startWaitingJobs(): void {
     while (workingJobs.size < limit) {
       const job = pickNextJob();
       if (job === undefined) return;
@@ -46,22 +46,22 @@ export function createJobQueue(limit: number) {
     const { signal } = job;
     return new Promise((resolve, reject) => {
       signal.throwIfAborted();
-      const leave = () => {
+      const leaveQueueOnAbort = () => {
         waitingJobs.delete(job);
         reject(signal.reason);
       };
-      signal.addEventListener("abort", leave, { once: true });
+      signal.addEventListener("abort", leaveQueueOnAbort, { once: true });
       waitingJobs.set(job, () => {
-        signal.removeEventListener("abort", leave);
+        signal.removeEventListener("abort", leaveQueueOnAbort);
         resolve();
       });
-      advance();
+      startWaitingJobs();
     });
   }
 
   function releaseSlot(job: QueuedJob): void {
     workingJobs.delete(job);
-    advance();
+    startWaitingJobs();
   }
 
   return {
@@ -72,10 +72,10 @@ export function createJobQueue(limit: number) {
     async run<T>(request: QueuedJob, work: (turn: Turn) => Promise<T>): Promise<T> {
       const job = { ...request };
       // A stream can deliver another piece after its job has ended.
-      const comeBack = async () => (startedJobs.has(job) ? waitForSlot(job) : undefined);
+      const reacquireSlot = async () => (startedJobs.has(job) ? waitForSlot(job) : undefined);
       await waitForSlot(job);
       try {
-        return await work(createTurn({ stepAside: () => releaseSlot(job), comeBack }));
+        return await work(createTurn({ stepAside: () => releaseSlot(job), comeBack: reacquireSlot }));
       } finally {
         waitingJobs.get(job)?.();
         waitingJobs.delete(job);

@@ -54,7 +54,7 @@ export type JobsDeps<Progress> = {
 };
 
 /** Writes the end of a job in one transaction. */
-export function createSaveEnd({ db, audit }: Pick<JobsDeps<unknown>, "db" | "audit">) {
+export function createJobOutcomeWriter({ db, audit }: Pick<JobsDeps<unknown>, "db" | "audit">) {
   return ({ subject, outcome, text, row }: JobEnd): Promise<void> =>
     db.transaction(async (tx) => {
       await row?.(tx);
@@ -66,7 +66,7 @@ export function createSaveEnd({ db, audit }: Pick<JobsDeps<unknown>, "db" | "aud
 export function createJobs<Progress>(deps: JobsDeps<Progress>) {
   const { noun, log, stoppedText = "Snapkeep stopped.", mayFinish = () => false } = deps;
   const jobs = new Map<string, RunningJob<Progress> & { stop: () => void }>();
-  const saveEnd = createSaveEnd(deps);
+  const saveEnd = createJobOutcomeWriter(deps);
   let isStopping = false;
 
   function start(id: string, { progress, run, resume }: JobWork<Progress>): RunningJob<Progress> {
@@ -77,7 +77,7 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
       stopping: stopping.signal,
       onFailure: (error: unknown) => log.error({ err: error, ...logFields }, message),
     });
-    const write = <T>(work: () => Promise<T>) =>
+    const saveWithRetries = <T>(work: () => Promise<T>) =>
       retryUntilDone(work, createRetryOptions(`state of a ${noun} could not be saved; retrying`));
     const resumeOptions = createRetryOptions(`${noun} interrupted; resuming`);
     let done: Promise<void> = Promise.resolve();
@@ -90,8 +90,8 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
         return done;
       },
       abort: (reason: AppError) => controller.abort(reason),
-      write,
-      end: (jobEnd: JobEnd) => write(() => saveEnd(jobEnd)),
+      write: saveWithRetries,
+      end: (jobEnd: JobEnd) => saveWithRetries(() => saveEnd(jobEnd)),
       stop(): void {
         controller.abort(new AppError({ code: "stopping", userMessage: stoppedText, retryable: true }));
         stopping.abort();

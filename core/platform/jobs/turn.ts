@@ -8,7 +8,7 @@ export type Turn = {
    */
   waitFor<T>(response: Promise<T>): Promise<T>;
   /** The same for each piece of a stream. */
-  receive<T>(stream: AsyncIterable<T>): AsyncIterable<T>;
+  streamYieldingTurnOnStall<T>(stream: AsyncIterable<T>): AsyncIterable<T>;
 };
 
 const responseMs = 3_000;
@@ -16,10 +16,13 @@ const responseMs = 3_000;
 const nextPieceMs = 10_000;
 
 /** For work that no queue limits. */
-export const outOfTurn: Turn = { waitFor: (response) => response, receive: (stream) => stream };
+export const outOfTurn: Turn = {
+  waitFor: (response) => response,
+  streamYieldingTurnOnStall: (stream) => stream,
+};
 
 export function createTurn(queue: { stepAside(): void; comeBack(): Promise<void> }): Turn {
-  async function waitFor<T>(response: Promise<T>, patienceMs: number): Promise<T> {
+  async function awaitYieldingTurnOnStall<T>(response: Promise<T>, patienceMs: number): Promise<T> {
     if (await waitAtMost(response, patienceMs)) return response;
     queue.stepAside();
     const value = await response;
@@ -28,10 +31,10 @@ export function createTurn(queue: { stepAside(): void; comeBack(): Promise<void>
   }
 
   return {
-    waitFor: (response) => waitFor(response, responseMs),
-    async *receive(stream) {
+    waitFor: (response) => awaitYieldingTurnOnStall(response, responseMs),
+    async *streamYieldingTurnOnStall(stream) {
       const pieces = stream[Symbol.asyncIterator]();
-      const waitForNextPiece = () => waitFor(pieces.next(), nextPieceMs);
+      const waitForNextPiece = () => awaitYieldingTurnOnStall(pieces.next(), nextPieceMs);
       try {
         for (let piece = await waitForNextPiece(); !piece.done; piece = await waitForNextPiece())
           yield piece.value;

@@ -86,7 +86,7 @@ export function createTokenService(deps: {
     },
 
     /** Records a request for Consul's API that Snapkeep doesn't serve. */
-    async noteUnserved(id: string, request: string): Promise<void> {
+    async recordUnsupportedRequest(id: string, request: string): Promise<void> {
       await store.recordUnservedRequest(id, new Date(clock.nowMs()), request);
     },
 

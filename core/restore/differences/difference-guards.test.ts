@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { findRecordOwner, type RecordFields } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceGroup, DifferenceSelection, LeftOutReason } from "./contract.ts";
-import { createSelectionFocus, formatWithinParameter, isPreselected, parseWithin } from "./focus.ts";
+import { createSelectionFocus, formatWithinParameter, isPreselected, parseWithinFilter } from "./focus.ts";
 import { createFolderGrouper } from "./folders.ts";
 import type { GetLaterChange } from "./later-changes.ts";
 import { findLeftOutReason } from "./left-out.ts";
@@ -87,8 +87,10 @@ it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
   ["a removed policy", false, { kind: "acl-policy", change: "removed" }],
 ])("%s is preselected: %s", (_, expected, more) => {
   const one = { ...changedKey, identityNow: null, deletesItems: false, ...more };
-  expect(isPreselected(one, one, createSelectionFocus(parseWithin(within), laterChangeOf))).toBe(expected);
-  expect(isPreselected(one, one, createSelectionFocus(parseWithin(), laterChangeOf))).toBe(false);
+  expect(isPreselected(one, one, createSelectionFocus(parseWithinFilter(within), laterChangeOf))).toBe(
+    expected,
+  );
+  expect(isPreselected(one, one, createSelectionFocus(parseWithinFilter(), laterChangeOf))).toBe(false);
 });
 
 it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
@@ -102,7 +104,7 @@ it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
   ["a key that was deleted later", false, { id: keyId("app/new"), change: "removed" }],
 ])("%s stands apart as rewritten: %s", (_, isRewritten, more) => {
   const line = { ...changedKey, ...more };
-  const fate = createSelectionFocus(parseWithin(within), laterChangeOf).classifyDifference(
+  const fate = createSelectionFocus(parseWithinFilter(within), laterChangeOf).classifyDifference(
     line,
     line.identityNow,
   );
@@ -110,8 +112,9 @@ it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
 });
 
 it("says how to name a folder, instead of selecting something else", () => {
-  for (const text of ["app/", "prefix:app/", "PREFIX:"]) expect(() => parseWithin(text)).toThrow("base64url");
-  expect(parseWithin(` prefix:${keyId("app/")} , `)("kv", keyId("app/url"))).toBe(true);
+  for (const text of ["app/", "prefix:app/", "PREFIX:"])
+    expect(() => parseWithinFilter(text)).toThrow("base64url");
+  expect(parseWithinFilter(` prefix:${keyId("app/")} , `)("kv", keyId("app/url"))).toBe(true);
 });
 
 const group = (id: number, action: DifferenceGroup["action"], items: number[]): DifferenceGroup => ({
@@ -170,11 +173,11 @@ it.each<[string, DifferenceLine["after"], boolean, number[]]>([
 it("keeps the list short if each key has its own folder", () => {
   const keys = Array.from({ length: 1_000 }, (_, n) => [`jobs/${n}/state`, `${n}/state`]).flat();
   const folders = createFolderGrouper();
-  for (const key of keys) folders.add(key);
+  for (const key of keys) folders.registerKeyFolders(key);
   expect(new Set(keys.map(folders.getGroupTitle)).size).toBe(101);
 });
 
 it("a focus with too many parts is refused", () => {
-  expect(parseWithin("kind:intention,".repeat(200))("intention", "web")).toBe(true);
-  expect(() => parseWithin("kind:intention,".repeat(201))).toThrow("at most 200");
+  expect(parseWithinFilter("kind:intention,".repeat(200))("intention", "web")).toBe(true);
+  expect(() => parseWithinFilter("kind:intention,".repeat(201))).toThrow("at most 200");
 });

@@ -10,7 +10,7 @@ function getTopAndSubfolder(key: string): { top: string; sub: string } {
 export function createFolderGrouper() {
   const subfolders = new Map<string, Set<string>>();
   return {
-    add(key: string): void {
+    registerKeyFolders(key: string): void {
       const { top, sub } = getTopAndSubfolder(key);
       if (!subfolders.has(top) && subfolders.size < topFoldersMax) subfolders.set(top, new Set());
       const siblings = subfolders.get(top);

@@ -11,7 +11,7 @@ export type GetLaterChange = (kind: string, id: string) => "changed" | "added or
 
 type Deps = {
   contents: Pick<ContentsService, "loadIndex">;
-  comparisons: Pick<ComparisonService, "streamLinesBetween">;
+  comparisons: Pick<ComparisonService, "compareAndStreamLines">;
 };
 
 /**
@@ -21,7 +21,7 @@ type Deps = {
  * @param changed the first snapshot with the change.
  * @throws AppError `archive_invalid`
  */
-export async function findLaterChanges(
+export async function buildLaterChangeLookup(
   { contents, comparisons }: Deps,
   changed: StoredArchive,
   now: StoredArchive,
@@ -33,7 +33,7 @@ export async function findLaterChanges(
     () => contents.loadIndex(now),
   );
   try {
-    for await (const { kind, id, change } of comparisons.streamLinesBetween([changed, now]))
+    for await (const { kind, id, change } of comparisons.compareAndStreamLines([changed, now]))
       if (kind !== "kv") survey.add(kind, id, change);
       else if (change === "added" || change === "removed") otherKeys.add(Buffer.from(id, "base64url"));
       else changedKeys.add(Buffer.from(id, "base64url"));

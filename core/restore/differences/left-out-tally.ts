@@ -2,7 +2,7 @@ import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { DifferenceList, LeftOutReason } from "./contract.ts";
 import { decodeDifferenceKey, toRestorableKind } from "./left-out.ts";
-import { createReturnedRecords } from "./returned-records.ts";
+import { createReturnedRecordCollector } from "./returned-records.ts";
 
 /** `lostLine`: the datacenter went back, and this difference may be one of its lost writes. */
 export type LeftOutDifference = { reason: LeftOutReason; lostLine?: DifferenceLine };
@@ -13,7 +13,7 @@ const tokensMax = 200;
 const accessorId = /^[\da-f-]{36}$/i;
 
 /** Whether its owner writes it again. Nobody does that for an external service. */
-function isSelfHealing(reason: LeftOutReason, line: DifferenceLine): boolean {
+function isRecreatedAutomatically(reason: LeftOutReason, line: DifferenceLine): boolean {
   if (reason === "catalog") return line.kind !== "service" || line.id.endsWith("/consul");
   if (reason === "vault") return /(^|\/)core\/(leader\/|lock$)/.test(decodeDifferenceKey(line));
   return reason === "locks" || reason === "replicated";
@@ -23,13 +23,13 @@ function isSelfHealing(reason: LeftOutReason, line: DifferenceLine): boolean {
 export function createLeftOutTally(formatLabel: (line: DifferenceLine) => string, showsAccident = false) {
   const entries = new Map<LeftOutReason, DifferenceList["leftOut"][number]>();
   const returnedTokens: NonNullable<DifferenceList["returnedTokens"]> = [];
-  const returnedRecords = createReturnedRecords(formatLabel);
+  const returnedRecords = createReturnedRecordCollector(formatLabel);
   return {
     add({ reason, lostLine: line }: LeftOutDifference): void {
       const entry = entries.get(reason) ?? { reason, count: 0 };
       entries.set(reason, entry);
       entry.count += 1;
-      if (line === undefined || isSelfHealing(reason, line)) return;
+      if (line === undefined || isRecreatedAutomatically(reason, line)) return;
       if (reason === "returned") {
         returnedRecords.add(line);
         return;

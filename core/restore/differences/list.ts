@@ -1,7 +1,7 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList } from "./contract.ts";
 import { type DifferenceFocusRules, isPreselected } from "./focus.ts";
@@ -21,7 +21,7 @@ const firstKeysMax = 5;
  * Gives each difference its group. The list, its rows and the plan all use it, so a plan has exactly what the list has
  * shown. Call the result once for each difference, in order. It returns null if a plan would write nothing.
  */
-export function createDifferenceSorter(survey: DifferenceSurvey, focus: DifferenceFocusRules) {
+export function createDifferenceGrouper(survey: DifferenceSurvey, focus: DifferenceFocusRules) {
   const groups = new Map<string, GroupHead>();
   let id = 0;
   return (compared: DifferenceLine): SortedDifference | null => {
@@ -51,7 +51,7 @@ export function createDifferenceSorter(survey: DifferenceSurvey, focus: Differen
       kind,
       isPreselected: isMeant,
       ...(fate && { fate }),
-      title: cleanText(title, differenceLabelCharsMax),
+      title: toShortPrintableLine(title, differenceLabelCharsMax),
     };
     groups.set(name, group);
     id += 1;
@@ -63,12 +63,12 @@ export function createDifferenceSorter(survey: DifferenceSurvey, focus: Differen
 export const findGroupTitle = (line: DifferenceLine, { folders }: DifferenceSurvey): string =>
   line.kind === "kv" ? folders.getGroupTitle(decodeDifferenceKey(line)) : formatKindTitle(line);
 
-export async function* sortDifferences(
+export async function* assignDifferencesToGroups(
   lines: AsyncIterable<DifferenceLine>,
   survey: DifferenceSurvey,
   focus: DifferenceFocusRules,
 ): AsyncGenerator<SortedDifference> {
-  const sort = createDifferenceSorter(survey, focus);
+  const sort = createDifferenceGrouper(survey, focus);
   for await (const line of lines) {
     const difference = sort(line);
     if (difference !== null) yield difference;
@@ -85,7 +85,7 @@ function pairWithRecreatedRecord(
 }
 
 /** One old password matters more than the hundred missing keys that sort before it. `group` has counted the line. */
-function addFirstKey(
+function addToGroupPreviewKeys(
   group: DifferenceGroup,
   line: DifferenceLine,
   formatLabel: (line: DifferenceLine) => string,
@@ -103,7 +103,7 @@ export async function toDifferenceList(
 ): Promise<DifferenceList> {
   const groups: DifferenceGroup[] = [];
   const formatDifferenceLabel = (line: DifferenceLine): string =>
-    cleanText(
+    toShortPrintableLine(
       line.kind === "kv"
         ? decodeDifferenceKey(line)
         : (records.get(toKindAndIdentity(line.kind, line.id))?.label ?? line.id),
@@ -131,7 +131,8 @@ export async function toDifferenceList(
         label: formatDifferenceLabel(line),
         ...(line.kind === "kv" && { keyId: toShortName(line.id).keyId }),
       });
-    if (group.kind === "kv" && group.fate !== undefined) addFirstKey(group, line, formatDifferenceLabel);
+    if (group.kind === "kv" && group.fate !== undefined)
+      addToGroupPreviewKeys(group, line, formatDifferenceLabel);
   }
   const itemsPerGroup = Math.ceil(itemsMax / groups.length);
   return {

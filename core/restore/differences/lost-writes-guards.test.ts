@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { compareHistories } from "#core/engine/archive/changes/index.ts";
 import { differencesOf, replay, toHistory, type Write } from "#testing/data/raft-history.ts";
 import { isPreselected } from "./focus.ts";
-import { findLostWrites } from "./lost-writes.ts";
+import { buildLostWriteRules } from "./lost-writes.ts";
 
 const anyWrite: fc.Arbitrary<Write> = fc.record({
   kind: fc.constantFrom("kv", "kv", "config-entry", "acl-token"),
@@ -23,7 +23,7 @@ async function contradictionsOf(earlier: Write[], later: Write[]): Promise<numbe
 
 async function judge(snapshotWrites: Write[], liveWrites: Write[], survivorIndex: number | null) {
   const [snapshot, live] = [replay(snapshotWrites), replay(liveWrites)];
-  const focus = await findLostWrites(await toHistory(snapshot), await toHistory(live), survivorIndex);
+  const focus = await buildLostWriteRules(await toHistory(snapshot), await toHistory(live), survivorIndex);
   return differencesOf(snapshot, live).map((difference) => ({
     ...difference,
     focus,
@@ -168,7 +168,7 @@ it("a file from before the index fell brings back old values, and only later wri
   const old = [idle, idle, idle, key("a", 1), key("b", 1)];
   const [snapshot, live] = [replay([key("a", 2), key("b", 2)]), replay([...old, key("b", 3)])];
   const abandoned = await toHistory(replay(old));
-  const { classifyDifference } = await findLostWrites(
+  const { classifyDifference } = await buildLostWriteRules(
     await toHistory(snapshot),
     await toHistory(live),
     null,

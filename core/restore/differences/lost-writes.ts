@@ -21,7 +21,7 @@ import { toRestorableKind } from "./left-out.ts";
  * @param earlierHistory what the datacenter had before its index fell, if that was before the snapshot. A file from that time
  *   brings back old values with higher indexes than the snapshot's, and those are no hotfixes.
  */
-export async function findLostWrites(
+export async function buildLostWriteRules(
   snapshot: SnapshotHistory,
   live: SnapshotHistory,
   survivorIndex: number | null,
@@ -36,7 +36,7 @@ export async function findLostWrites(
     high,
     earlierHistory ? (await compareHistories(earlierHistory, live)).highestFork : 0,
   );
-  const wasCreatedLater = await findCreatedAfter(high, [snapshot, live]);
+  const wasCreatedLater = await buildCreatedAfterTest(high, [snapshot, live]);
 
   /** `newer`: the snapshot has nothing that the datacenter has missed. */
   function classifyDifference(line: DifferenceLine): DifferenceFate | "newer" {
@@ -64,7 +64,7 @@ export async function findLostWrites(
 }
 
 /** @returns a test for a record that only one side has */
-async function findCreatedAfter(raftIndex: number, sides: readonly SnapshotHistory[]) {
+async function buildCreatedAfterTest(raftIndex: number, sides: readonly SnapshotHistory[]) {
   const keys = createNameSet();
   const records = new Set<string>();
   for (const { index } of sides) {

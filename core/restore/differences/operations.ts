@@ -1,10 +1,10 @@
-import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import { createRestoreAuditTargetLoader, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { type ComparisonService, toComparisonTarget } from "#core/inspect/comparisons/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
+import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import { partialRestoreRef } from "#core/restore/partial/contract.ts";
 import { formatPartialRestoreLabel, type PartialRestoreService } from "#core/restore/partial/index.ts";
 import {
@@ -26,7 +26,7 @@ export function createDifferenceOperations(deps: {
   snapshots: SnapshotService;
 }) {
   const { differences, comparisons, partialRestores, snapshots } = deps;
-  const restoreTarget = createRestoreTarget(deps, (aim) =>
+  const restoreTarget = createRestoreAuditTargetLoader(deps, (aim) =>
     formatPartialRestoreLabel({ ...aim, selections: [{ differences: "what differs" }] }),
   );
 
@@ -97,14 +97,14 @@ export function createDifferenceOperations(deps: {
         return { ...target, scopes: [...target.scopes, ...compared.scopes] };
       },
       before: async (input) => {
-        await snapshots.checkArchive(requireSideASnapshotId(input.id));
+        await snapshots.refreshArchiveState(requireSideASnapshotId(input.id));
         // Creating the list inside the transaction would block other writers.
         await differences.list(input);
       },
       run: async (context, input) => {
         const selected = await differences.resolveSelection(input);
         const request = { ...input, ...selected, snapshotId: requireSideASnapshotId(input.id) };
-        return beginAfterCommit(
+        return startJobAfterCommit(
           context,
           await partialRestores.preparePlan(request, toStartedBy(context), context.tx),
         );

@@ -2,7 +2,7 @@
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { createDifferenceMatcher, toDifferenceRow } from "#core/inspect/comparisons/index.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { DifferenceOutline, FolderRows, OutlineFolder, OutlineRequest, OutlineRow } from "./contract.ts";
 import { differenceLabelCharsMax } from "./list.ts";
@@ -38,7 +38,7 @@ function createFilter({ kind, changes, pattern }: Filter, survey: DifferenceSurv
 }
 
 /** Numbers the folders in the order of their first differences, which doesn't depend on the filter. */
-function createFolderIds() {
+function createFolderIdAssigner() {
   const ids = new Map<string, string>();
   return ({ section, groupId, reason, title, line }: DifferencePlacement): string => {
     const name = `${section} ${groupId} ${reason} ${line.kind} ${title}`;
@@ -53,7 +53,10 @@ function toRow({ line, itemId, identityNow }: DifferencePlacement, survey: Diffe
   return {
     kind,
     id: name?.keyId ?? line.id,
-    label: name === null ? cleanText(findLabel(line, survey), differenceLabelCharsMax) || line.id : label,
+    label:
+      name === null
+        ? toShortPrintableLine(findLabel(line, survey), differenceLabelCharsMax) || line.id
+        : label,
     change,
     closed,
     before,
@@ -74,7 +77,7 @@ function createFolder(
     ...(groupId !== undefined && { groupId }),
     ...(reason !== undefined && { reason }),
     kind: line.kind,
-    title: cleanText(title, differenceLabelCharsMax),
+    title: toShortPrintableLine(title, differenceLabelCharsMax),
     size: 0,
     count: 0,
     changes: { removed: 0, changed: 0, added: 0, touched: 0 },
@@ -89,7 +92,7 @@ export async function readDifferenceOutline(
   filter: Filter,
 ): Promise<DifferenceOutline> {
   const matches = createFilter(filter, survey);
-  const findFolderId = createFolderIds();
+  const findFolderId = createFolderIdAssigner();
   const folders = new Map<string, OutlineFolder>();
   const kinds = new Map<string, DifferenceOutline["kinds"][number]>();
   const counts = { total: 0, churn: 0 };
@@ -127,7 +130,7 @@ export async function readFolderRows(
   request: Filter & { folder: string; from: number },
 ): Promise<FolderRows> {
   const matches = createFilter(request, survey);
-  const findFolderId = createFolderIds();
+  const findFolderId = createFolderIdAssigner();
   const rows: OutlineRow[] = [];
   let position = 0;
   for await (const compared of lines) {

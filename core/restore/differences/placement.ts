@@ -4,7 +4,7 @@ import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { DifferenceList, OutlineFolder } from "./contract.ts";
 import type { DifferenceFocusRules } from "./focus.ts";
-import { createDifferenceSorter, findGroupTitle } from "./list.ts";
+import { createDifferenceGrouper, findGroupTitle } from "./list.ts";
 import type { DifferenceSurvey } from "./survey.ts";
 
 export type DifferencePlacement = Pick<OutlineFolder, "section" | "title" | "groupId" | "reason"> & {
@@ -30,7 +30,7 @@ const opposites = { added: "removed", removed: "added", changed: "changed", touc
  * Sections for deleted, changed and added records.
  * @param isReversed a preflight compares the live data with a snapshot. A key that only the snapshot has was deleted.
  */
-export function createChangePlacer(survey: DifferenceSurvey, isReversed: boolean): DifferencePlacer {
+export function createSectionFinderByChange(survey: DifferenceSurvey, isReversed: boolean): DifferencePlacer {
   return (compared) => {
     const { change, before, after } = compared;
     const line = isReversed
@@ -42,12 +42,12 @@ export function createChangePlacer(survey: DifferenceSurvey, isReversed: boolean
 }
 
 /** The groups of the list of what can be restored, and what it leaves out. */
-export function createRestorePlacer(
+export function createSectionFinderForRestore(
   survey: DifferenceSurvey,
   focus: DifferenceFocusRules,
   list: DifferenceList,
 ): DifferencePlacer {
-  const sort = createDifferenceSorter(survey, focus);
+  const sort = createDifferenceGrouper(survey, focus);
   const itemIds = new Set(list.groups.flatMap(({ items }) => items.map(({ id }) => id)));
   return (line) => {
     // The sorter only numbers what a plan can have, so it needn't see churn.

@@ -64,9 +64,11 @@ export function createRecordSurvey(openA: Side["open"], openB: Side["open"]) {
 
 async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFacts>> {
   const facts = new Map<string, RecordFacts>();
-  const before = await readSide(a, facts);
-  const after = await readSide(b, facts);
-  const links = [...after.values()].some(({ kind }) => isAclKind(kind)) ? await readLinks(a, b) : noLinks;
+  const before = await readSideRecordsAndAddFacts(a, facts);
+  const after = await readSideRecordsAndAddFacts(b, facts);
+  const links = [...after.values()].some(({ kind }) => isAclKind(kind))
+    ? await readAclLinkNamesAndIds(a, b)
+    : noLinks;
   const added = groupBy(
     [...after.values()].filter((record) => !before.has(toIdentityKey(record))),
     toNameKey,
@@ -108,7 +110,7 @@ function toRecordFacts(record: WantedRecord): RecordFacts {
 }
 
 /** Saves the label and owner of each differing record of one side in `facts`. Returns the records that users own. */
-async function readSide({ identities, open }: Side, facts: Map<string, RecordFacts>) {
+async function readSideRecordsAndAddFacts({ identities, open }: Side, facts: Map<string, RecordFacts>) {
   const records = new Map<string, WantedRecord>();
   for (const [kind, kindIdentities] of identities)
     for await (const stored of readIndexRecords(await open(), kind)) {
@@ -123,7 +125,7 @@ async function readSide({ identities, open }: Side, facts: Map<string, RecordFac
   return records;
 }
 
-async function readLinks(a: Side, b: Side): Promise<Links> {
+async function readAclLinkNamesAndIds(a: Side, b: Side): Promise<Links> {
   const index = await b.open();
   const before = await readPolicyAndRoleNames(await a.open());
   const after = await readPolicyAndRoleNames(index);

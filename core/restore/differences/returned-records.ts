@@ -5,7 +5,7 @@ import { toRestorableKind } from "./left-out.ts";
 const namesMax = 200;
 
 /** Names the records that the snapshot of an accident lacks, and that are back. Keys are only counted as left out. */
-export function createReturnedRecords(formatLabel: (line: DifferenceLine) => string) {
+export function createReturnedRecordCollector(formatLabel: (line: DifferenceLine) => string) {
   const result: ReturnedRecords = { tokens: [], others: [], unnamedCount: 0 };
   function add(line: DifferenceLine): void {
     const kind = toRestorableKind(line);

@@ -26,7 +26,7 @@ export async function surveyDifferences(
   for await (const line of lines) {
     if (line.kind === "kv") {
       const key = decodeDifferenceKey(line);
-      folders.add(key);
+      folders.registerKeyFolders(key);
       const vault = parseVaultStoragePath(key);
       if (vault !== null) vaults.add(vault);
     } else {

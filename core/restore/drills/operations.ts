@@ -1,13 +1,13 @@
 import {
   formatSnapshotAuditLabel,
-  loadDatacenterTarget,
-  loadSnapshotTarget,
+  loadDatacenterAuditTarget,
+  loadSnapshotAuditTarget,
   type SnapshotService,
 } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { beginAfterCommit } from "#core/platform/jobs/index.ts";
+import { startJobAfterCommit } from "#core/platform/jobs/index.ts";
 import {
   drillAbility,
   drillListInput,
@@ -61,7 +61,7 @@ export function createDrillOperations(deps: {
       startsWork: true,
       auditAction: "drill.ability",
       target: () => allDrillsTarget,
-      run: () => drills.checkAbility(),
+      run: () => drills.checkDrillAvailability(),
     }),
     "drills.start": defineOperation({
       api: ["POST /drills", "Run a restore drill in a temporary Consul server", { status: 202 }],
@@ -73,13 +73,13 @@ export function createDrillOperations(deps: {
       auditAction: "snapshot.drill",
       seenWith: "snapshot.read",
       target: async (_, { snapshotId }) => ({
-        ...(await loadSnapshotTarget(deps.snapshots, snapshotId)),
+        ...(await loadSnapshotAuditTarget(deps.snapshots, snapshotId)),
         id: null,
         snapshotId,
       }),
-      before: ({ snapshotId }) => deps.snapshots.checkArchive(snapshotId),
+      before: ({ snapshotId }) => deps.snapshots.refreshArchiveState(snapshotId),
       run: async (context, input) =>
-        beginAfterCommit(context, await drills.prepare(input.snapshotId, context)),
+        startJobAfterCommit(context, await drills.prepareDrillJob(input.snapshotId, context)),
     }),
     "drills.cancel": defineOperation({
       api: ["POST /drills/{id}/cancel", "Cancel a running drill"],
@@ -121,7 +121,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
       auditAction: "drill.schedule",
       auditFields,
       seenWith: "cluster.read",
-      target: (_, input) => loadDatacenterTarget(clusters, input),
+      target: (_, input) => loadDatacenterAuditTarget(clusters, input),
       run: async (context, input) => {
         const { before, after } = await drills.saveSchedule(input, context.caller.name, context.tx);
         context.changed(before, after);

@@ -10,7 +10,7 @@ import type { JobEnd, RunningJob } from "#core/platform/jobs/index.ts";
 import {
   type ConsulBinaryEnv,
   findConsulBinary,
-  runTempConsul,
+  runDrillInTempConsul,
   type TempConsulResult,
 } from "#core/restore/temp-consul/index.ts";
 import type { DrillPhase, DrillState } from "./contract.ts";
@@ -65,7 +65,7 @@ export async function runDrillJob(
     await deps.snapshots.recheckArchive(row.snapshotId);
   const durationMs = Math.round(deps.clock.monotonicMs() - startedMs);
   deps.log.info({ drillId: row.id, state: outcome.state, durationMs }, "drill ended");
-  await job.end(buildDrillEnd(deps, { row, outcome, durationMs, subject }));
+  await job.end(buildDrillJobEnd(deps, { row, outcome, durationMs, subject }));
 }
 
 async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): Promise<DrillOutcome> {
@@ -82,7 +82,7 @@ async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): P
     const archive = await deps.snapshots.openArchive(row.snapshotId);
     const binary = await findConsulBinary(deps.where);
     consulVersion = binary.version;
-    const result = await runTempConsul({
+    const result = await runDrillInTempConsul({
       binary,
       open: () => archive.open(),
       parent: deps.folder,
@@ -127,7 +127,7 @@ type EndedDrill = {
 };
 
 /** Writes the row, the snapshot's result and the audit outcome together. */
-function buildDrillEnd(deps: DrillDeps, { row, outcome, durationMs, subject }: EndedDrill): JobEnd {
+function buildDrillJobEnd(deps: DrillDeps, { row, outcome, durationMs, subject }: EndedDrill): JobEnd {
   const { state, result, consulVersion } = outcome;
   const snapshotVersion = row.snapshotVersion ?? getSoleVersion(result?.archiveVersions ?? []);
   const text = appendVersionNote(outcome.text, consulVersion, snapshotVersion);
@@ -185,7 +185,7 @@ export async function endInterruptedDrills(
       isProof: false,
     };
     await saveEnd(
-      buildDrillEnd(deps, { row, outcome, durationMs: null, subject: createInterruptedDrillSubject(row) }),
+      buildDrillJobEnd(deps, { row, outcome, durationMs: null, subject: createInterruptedDrillSubject(row) }),
     );
   }
   return interruptedDrills.length;

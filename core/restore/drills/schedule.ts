@@ -32,7 +32,7 @@ export type DrillScheduleDeps = {
 export function createDrillSchedule(deps: DrillScheduleDeps) {
   const { store, drills, snapshots, clock, log, everyMs = everyMsDefault } = deps;
 
-  async function runRound(): Promise<void> {
+  async function startDueDrills(): Promise<void> {
     for (const schedule of await store.listSchedules(null)) {
       rounds.signal.throwIfAborted();
       if (!schedule.enabled) continue;
@@ -79,7 +79,7 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
     }
   }
 
-  const rounds = createRounds(runRound, {
+  const rounds = createRounds(startDueDrills, {
     name: "drills",
     everyMs,
     log,

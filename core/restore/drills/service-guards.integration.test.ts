@@ -34,7 +34,11 @@ const saveSchedule = (timeZone: string) =>
     fixture.prisma,
   );
 const prepare = () =>
-  fixture.act(system, (context) => drills.prepare("s", context), { kind: "slot", scheduleId, due: at(0) });
+  fixture.act(system, (context) => drills.prepareDrillJob("s", context), {
+    kind: "slot",
+    scheduleId,
+    due: at(0),
+  });
 
 prepareApprovalFixture((opened) => {
   fixture = opened;

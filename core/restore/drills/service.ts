@@ -113,7 +113,7 @@ export function createDrillService(deps: DrillDeps) {
     },
     get: async (id: string): Promise<DrillRow> => toView(await getRecord(id)),
 
-    async checkAbility(): Promise<DrillAbility> {
+    async checkDrillAvailability(): Promise<DrillAbility> {
       try {
         const { version } = await findConsulBinary(deps.where);
         return { able: true, consulVersion: version, problem: "" };
@@ -123,7 +123,7 @@ export function createDrillService(deps: DrillDeps) {
     },
 
     /** Writes the row. Call `start` after the commit. */
-    async prepare(snapshotId: string, context: OperationRunContext): Promise<PreparedJob> {
+    async prepareDrillJob(snapshotId: string, context: OperationRunContext): Promise<PreparedJob> {
       const { tx, request } = context;
       const starter = toStartedBy(context);
       const slot = request.cause?.kind === "slot" ? request.cause : null;

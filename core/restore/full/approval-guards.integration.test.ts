@@ -226,7 +226,7 @@ describe("a request that was read earlier", () => {
   it("isn't started once it is declined", async () => {
     const read = await stored(await begin("request"));
     await decline(read.id);
-    const approved = fixture.act(bob, ({ tx }) => createApprovals().approve(read, bob, tx));
+    const approved = fixture.act(bob, ({ tx }) => createApprovals().approveAndPrepareRestore(read, bob, tx));
     expect(await refusal(approved)).toContain("no longer waiting");
     expect((await stored(read.id)).state).toBe("declined");
   });
@@ -247,9 +247,9 @@ describe("a request that was read earlier", () => {
     const read = await fixture.services.store.listWaiting();
     if (isApproved) await approve(id);
     fixture.setTime(ageMs);
-    const { jobs, expire } = createApprovals(async () => read);
+    const { jobs, expireOverdueRequests } = createApprovals(async () => read);
     jobs.typedSecrets.set(id, { token: "typed", tokenAfter: undefined });
-    await expire();
+    await expireOverdueRequests();
     expect((await stored(id)).state).toBe(state);
     expect([await expiryEntries(id), jobs.typedSecrets.size]).toEqual(state === "expired" ? [1, 0] : [0, 1]);
   });

@@ -68,14 +68,14 @@ export function createRestoreApprovals(deps: Deps) {
   async function endWaitingRequest(id: string, state: RestoreState, text: string, tx?: Tx): Promise<boolean> {
     const finishedAt = new Date(clock.nowMs());
     const data = { state, phase: "done", outcomeText: text, finishedAt, runner: null } as const;
-    if (!(await store.updateIf(id, "waiting", data, tx))) return false;
+    if (!(await store.updateIfInState(id, "waiting", data, tx))) return false;
     jobs.typedSecrets.delete(id);
     return true;
   }
 
   return {
     /** Starts exactly the requested restore. */
-    async approve(request: RestoreRecord, approver: Caller, tx: Tx): Promise<PreparedJob> {
+    async approveAndPrepareRestore(request: RestoreRecord, approver: Caller, tx: Tx): Promise<PreparedJob> {
       await assertApprovable(request, approver);
       await newRows.assertNoOtherWriter(request.clusterId ?? "", request.datacenter, tx);
       const now = new Date(clock.nowMs());
@@ -87,7 +87,7 @@ export function createRestoreApprovals(deps: Deps) {
         approvedAt: now,
         runner: deps.runner,
       } as const;
-      if (!(await store.updateIf(request.id, "waiting", data, tx)))
+      if (!(await store.updateIfInState(request.id, "waiting", data, tx)))
         throw createConflictError("This restore is no longer waiting for approval.");
       const text = `${approver.name} approved the request by ${request.byName}`;
       await store.addEvent({ restoreId: request.id, at: now, kind: "step", step: "approval", text }, tx);
@@ -107,7 +107,7 @@ export function createRestoreApprovals(deps: Deps) {
         throw createConflictError("This restore is no longer waiting for approval.");
     },
 
-    async expire(): Promise<void> {
+    async expireOverdueRequests(): Promise<void> {
       for (const request of await store.listWaiting()) {
         if (isExpired(request)) await expireRequest(request);
       }

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
+import { mayKeepOnlyOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { createConsulCertificates } from "#testing/consul/consul-tls.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
@@ -12,7 +12,7 @@ import { waitFor } from "#testing/wait-for.ts";
 import type { RestoreDetail } from "./contract.ts";
 
 const { version } = await findConsul({ fetch: true });
-const isFaulty = keepsOneAuthMethod(parseConsulVersion(version));
+const isFaulty = mayKeepOnlyOneAuthMethod(parseConsulVersion(version));
 
 const inBase64 = (value: unknown) => Buffer.from(JSON.stringify(value)).toString("base64url");
 /** A token that Consul accepts, because it only checks the format. */

@@ -14,7 +14,7 @@ import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.t
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { alwaysRequiredWarnings, type RestoreDetail } from "./contract.ts";
-import { createCheckCounter } from "./run/check-counter.ts";
+import { createCachedHealthCheckCounter } from "./run/check-counter.ts";
 
 // Restores through a client agent, into a datacenter whose workloads come and go.
 
@@ -294,7 +294,7 @@ describe("more than 16 MiB of health checks", () => {
     if (found === null) throw new Error("An address was given.");
     const client = createConsulClient(found.read, createTargetPolicy(true));
     let nowMs = 0;
-    const count = createCheckCounter({ nowMs: () => nowMs, monotonicMs: () => nowMs });
+    const count = createCachedHealthCheckCounter({ nowMs: () => nowMs, monotonicMs: () => nowMs });
     async function countAt(seconds: number) {
       nowMs = seconds * 1_000;
       const counts = await count(client, { datacenter: "dc1", token: tokens.saved.SecretID });

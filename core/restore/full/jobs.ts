@@ -20,7 +20,7 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
   const typedSecrets = new Map<string, RestoreSecrets>();
 
   /** Starts the work on a committed row. */
-  function begin(from: StartPhase, runStart: RunStart): void {
+  function startRestoreJobAtPhase(from: StartPhase, runStart: RunStart): void {
     const { id } = runStart.row;
     const progress: RestoreProgress = {
       phase: from,
@@ -32,11 +32,11 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
     };
     const steps = createRestoreStepRecorder({ store, clock, log, restoreId: id });
     const work = { checking: restore.run, comparing: restore.conclude, watching: restore.watch }[from];
-    const toRestoring = (job: RunningRestore["job"]): RunningRestore => ({ ...runStart, job, steps });
+    const toRunningRestore = (job: RunningRestore["job"]): RunningRestore => ({ ...runStart, job, steps });
     const { done } = jobs.start(id, {
       progress,
-      run: (job) => work(toRestoring(job)),
-      resume: (job) => restore.resume(toRestoring(job)),
+      run: (job) => work(toRunningRestore(job)),
+      resume: (job) => restore.resume(toRunningRestore(job)),
     });
     void done.then(async () => {
       await steps.flush();
@@ -52,7 +52,7 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
 
   return {
     get: jobs.get,
-    begin,
+    begin: startRestoreJobAtPhase,
     saveEnd: jobs.saveEnd,
     assertNotStopping: jobs.assertNotStopping,
     typedSecrets,
@@ -62,7 +62,7 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
         endEarlierMonitoring(row).catch((error: unknown) =>
           log.warn({ err: error }, "monitoring of an earlier restore could not be ended"),
         );
-        begin("checking", { row, secrets, subject });
+        startRestoreJobAtPhase("checking", { row, secrets, subject });
       };
     },
     /** Restores that have not sent anything end immediately. Others get some time to receive Consul's response. */

@@ -47,15 +47,17 @@ export function createRestoreRowWriter(deps: NewRestoreRowDeps) {
   const { store, snapshots, clusters, preflights, clock } = deps;
 
   /** Verifies that the preflight belongs to this restore. */
-  async function bindToPreflight(input: z.output<typeof startRestoreInput>): Promise<PreflightBinding> {
+  async function requireMatchingPreflight(
+    input: z.output<typeof startRestoreInput>,
+  ): Promise<PreflightBinding> {
     const { sha256 } = await snapshots.openArchive(input.snapshotId);
-    const binding = await preflights.accept(input, sha256);
+    const binding = await preflights.validatePreflightForRestore(input, sha256);
     assertMaySkipSafety(input.withoutSafetyReason, binding.withoutSafety);
     return binding;
   }
 
   return {
-    bindToPreflight,
+    bindToPreflight: requireMatchingPreflight,
 
     /** @throws AppError `conflict` while something else writes there. */
     async assertNoOtherWriter(clusterId: string, datacenter: string, tx: Tx): Promise<void> {
@@ -69,12 +71,12 @@ export function createRestoreRowWriter(deps: NewRestoreRowDeps) {
      * Reads the snapshot's tokens. This can take long, so call it before a transaction. @throws AppError
      * `invalid_input`.
      */
-    async assertTokenAfter(input: z.output<typeof startRestoreInput>): Promise<void> {
+    async assertNewTokenInSnapshot(input: z.output<typeof startRestoreInput>): Promise<void> {
       const { preflightId, tokenAfter } = input;
       if (tokenAfter === undefined || tokenAfter === "") return;
       // Otherwise, a user with access to one snapshot could use another's preflight to find out which tokens that one
       // contains.
-      await bindToPreflight(input);
+      await requireMatchingPreflight(input);
       const check = await preflights.checkToken(preflightId, tokenAfter);
       if (!check.inSnapshot)
         throw new AppError({ code: "invalid_input", field: "tokenAfter", userMessage: check.text });

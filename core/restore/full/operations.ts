@@ -1,9 +1,9 @@
 import type { z } from "zod";
-import { createRestoreTarget } from "#core/backup/snapshots/index.ts";
+import { createRestoreAuditTargetLoader } from "#core/backup/snapshots/index.ts";
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
+import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import type { OriginDeps } from "#core/restore/origin/index.ts";
 import {
   authMethodsCheck,
@@ -57,9 +57,9 @@ export function createRestoreOperations(
       snapshotId,
     };
   };
-  const loadNewRestoreTarget = createRestoreTarget({ clusters, snapshots }, formatRestoreLabel);
-  const checkBeforeStart = async (input: z.output<typeof startRestoreInput>): Promise<void> => {
-    await snapshots.checkArchive(input.snapshotId);
+  const loadNewRestoreTarget = createRestoreAuditTargetLoader({ clusters, snapshots }, formatRestoreLabel);
+  const checkArchiveAndNewToken = async (input: z.output<typeof startRestoreInput>): Promise<void> => {
+    await snapshots.refreshArchiveState(input.snapshotId);
     await restores.assertTokenAfter(input);
   };
   const running = {
@@ -102,9 +102,9 @@ export function createRestoreOperations(
       seenWith: "cluster.read",
       target: loadNewRestoreTarget,
       reason: (input) => input.reason,
-      before: checkBeforeStart,
+      before: checkArchiveAndNewToken,
       run: async (context, input) =>
-        beginAfterCommit(context, await restores.prepare(input, toRequester(context), context.tx)),
+        startJobAfterCommit(context, await restores.prepare(input, toRequester(context), context.tx)),
     }),
     "restores.request": defineOperation({
       api: ["POST /restores/requests", "Request a restore that requires approval"],
@@ -116,7 +116,7 @@ export function createRestoreOperations(
       seenWith: "cluster.read",
       target: loadNewRestoreTarget,
       reason: (input) => input.reason,
-      before: checkBeforeStart,
+      before: checkArchiveAndNewToken,
       run: async (context, input) => {
         const { id } = await restores.request(input, toRequester(context), context.tx);
         context.subject.target = { ...context.subject.target, id };
@@ -167,7 +167,7 @@ export function createRestoreOperations(
       target: (_, input) => loadRollbackTarget(input.id),
       reason: (input) => input.reason,
       run: async (context, input) =>
-        beginAfterCommit(context, await restores.prepareRollback(input, toRequester(context), context.tx)),
+        startJobAfterCommit(context, await restores.prepareRollback(input, toRequester(context), context.tx)),
     }),
     "restores.checkAgain": defineOperation({
       api: ["POST /restores/{id}/check", "Compare the datacenter with the snapshot again", { status: 202 }],
@@ -179,7 +179,10 @@ export function createRestoreOperations(
       target: (_, input) => loadRestoreTarget(input.id),
       run: async (context, { id, token, saveToken }) => {
         const saveTokenFor = saveToken ? context.subject : undefined;
-        return beginAfterCommit(context, await restores.prepareCheck(id, token, context.tx, saveTokenFor));
+        return startJobAfterCommit(
+          context,
+          await restores.prepareRepeatedComparison(id, token, context.tx, saveTokenFor),
+        );
       },
     }),
     "restores.checkAuthMethods": defineOperation({
@@ -218,7 +221,7 @@ export function createRestoreOperations(
       auditAction: "restore.finish_watch",
       target: (_, input) => loadRestoreTarget(input.id),
       run: async (_, input) => {
-        await restores.finishWatch(input.id);
+        await restores.endMonitoringEarly(input.id);
         return { id: input.id };
       },
     }),

@@ -39,7 +39,7 @@ export function createPreflightBinding(deps: {
    * Checks that the preflight is still valid: no restore has been sent since, and the cluster is the same.
    * @throws AppError `conflict`.
    */
-  async function assertCurrent(preflight: PreflightRecord): Promise<void> {
+  async function assertPreflightNotOutdated(preflight: PreflightRecord): Promise<void> {
     const { updatedAt } = await clusters.get(preflight.clusterId);
     if (Date.parse(updatedAt) !== preflight.clusterUpdatedAt?.getTime())
       throw createConflictError(
@@ -57,7 +57,7 @@ export function createPreflightBinding(deps: {
      * the required warnings accepted.
      * @throws AppError `conflict` or `invalid_input`, with the reason.
      */
-    async accept(
+    async validatePreflightForRestore(
       request: {
         preflightId: string;
         snapshotId: string;
@@ -78,7 +78,7 @@ export function createPreflightBinding(deps: {
         throw createConflictError("This preflight is for another snapshot or target. Run the checks again.");
       if (preflight.state !== "ready" || preflight.finishedAt === null)
         throw createConflictError("The preflight hasn't finished successfully. Run the checks again.");
-      await assertCurrent(preflight);
+      await assertPreflightNotOutdated(preflight);
       const ageMs = clock.nowMs() - preflight.finishedAt.getTime();
       // If the clock was set back, a preflight would look recent forever. So one from the future counts as outdated,
       // too.
@@ -106,14 +106,14 @@ export function createPreflightBinding(deps: {
       return { liveIndex: preflight.liveIndex, accepted, withoutSafety, origin: findOriginInChecks(lines) };
     },
 
-    assertCurrent,
+    assertCurrent: assertPreflightNotOutdated,
 
     /**
      * Checks the target again right before anything is sent.
      * @param preflightId the preflight with the accepted warnings; null: only blockers count, for a rollback.
      * @returns new problems since then. A warning with another reason or a larger extent counts as new.
      */
-    async recheck(
+    async recheckForNewProblems(
       target: { snapshotId: string; clusterId: string; datacenter: string },
       preflightId: string | null,
       token: string | undefined,

@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
@@ -36,5 +36,5 @@ export function buildPreflightEnd(
 function formatPreflightSummary(lines: readonly PreflightCheckView[]): string {
   const countByResult = (result: PreflightCheckView["result"]) =>
     lines.filter((line) => line.result === result).length;
-  return `${countByResult("pass")} passed, ${pluralize(countByResult("warning"), "warning")}, ${pluralize(countByResult("block"), "blocker")}`;
+  return `${countByResult("pass")} passed, ${formatCountWithNoun(countByResult("warning"), "warning")}, ${formatCountWithNoun(countByResult("block"), "blocker")}`;
 }

@@ -1,8 +1,8 @@
 import { snapshotRef } from "#core/backup/snapshots/contract.ts";
-import { createRestoreTarget, loadSnapshotTarget } from "#core/backup/snapshots/index.ts";
+import { createRestoreAuditTargetLoader, loadSnapshotAuditTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
+import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { findOrigin, type OriginDeps, redactHiddenOrigin } from "#core/restore/origin/index.ts";
 import { checkTokenInput, preflight, restoreRef, startPreflightInput, tokenCheck } from "./contract.ts";
@@ -16,7 +16,7 @@ export function createPreflightOperations(
   },
 ) {
   const { preflights, clusters, snapshots } = deps;
-  const loadNewRestoreTarget = createRestoreTarget({ clusters, snapshots }, formatRestoreLabel);
+  const loadNewRestoreTarget = createRestoreAuditTargetLoader({ clusters, snapshots }, formatRestoreLabel);
   const loadPreflightTarget = async (_: OperationRunContext, { id }: { id: string }) => {
     const row = await preflights.loadRecord(id);
     const { snapshotId, clusterId, datacenter } = row;
@@ -38,7 +38,7 @@ export function createPreflightOperations(
       audit: "none",
       auditAction: "snapshot.get",
       seenWith: "snapshot.read",
-      target: (_, { id }) => loadSnapshotTarget(snapshots, id),
+      target: (_, { id }) => loadSnapshotAuditTarget(snapshots, id),
       run: async ({ reach }, { id }) => {
         const snapshot = await snapshots.get(id);
         return redactHiddenOrigin(await findOrigin(deps, snapshot, snapshot), reach);
@@ -54,9 +54,12 @@ export function createPreflightOperations(
       auditAction: "restore.preflight",
       seenWith: "cluster.read",
       target: loadNewRestoreTarget,
-      before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
+      before: ({ snapshotId }) => snapshots.refreshArchiveState(snapshotId),
       run: async (context, input) =>
-        beginAfterCommit(context, await preflights.prepare(input, toStartedBy(context), context.tx)),
+        startJobAfterCommit(
+          context,
+          await preflights.preparePreflightJob(input, toStartedBy(context), context.tx),
+        ),
     }),
     "restores.preflight": defineOperation({
       api: ["GET /restores/preflights/{id}", "Get the results and impact of a preflight"],

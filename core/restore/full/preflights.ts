@@ -27,7 +27,7 @@ import {
   type TokenCheck,
 } from "./contract.ts";
 import { type CopyRole, resolveCopyRole } from "./copy/role.ts";
-import { describeCopyWarning, foldForCopy } from "./copy/warnings.ts";
+import { adaptWarningsForCopy, describeCopyWarning } from "./copy/warnings.ts";
 import { isWithoutAcls, type PreflightCheckResult, parsePreflightChecks } from "./preflight/check-result.ts";
 import { findOriginInChecks } from "./preflight/origin-check.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
@@ -66,14 +66,18 @@ export function createPreflightService(deps: PreflightsDeps) {
   const readTargetFacts = createTargetFactsReader(deps);
   const jobs = createJobs<Progress>({ audit, db, log, noun: "preflight" });
 
-  async function run(
+  async function runPreflightJob(
     row: PreflightRecord,
     { progress, signal, end }: RunningJob<Progress>,
     { token, subject, copyRole }: { token: string | undefined; copyRole: CopyRole; subject: AuditSubject },
   ): Promise<void> {
     const { snapshotId, clusterId, datacenter } = row;
     const foldWarnings = (lines: readonly PreflightCheckResult[]) =>
-      foldForCopy(lines, isCopyOrigin(findOriginInChecks(lines)) ? "copy" : copyRole, formatStoredLabel(row));
+      adaptWarningsForCopy(
+        lines,
+        isCopyOrigin(findOriginInChecks(lines)) ? "copy" : copyRole,
+        formatStoredLabel(row),
+      );
     const context = {
       token,
       signal,
@@ -120,7 +124,11 @@ export function createPreflightService(deps: PreflightsDeps) {
 
   return {
     /** Writes the row. Call `start` after the commit. */
-    async prepare(input: z.output<typeof startPreflightInput>, by: StartedBy, tx: Tx): Promise<PreparedJob> {
+    async preparePreflightJob(
+      input: z.output<typeof startPreflightInput>,
+      by: StartedBy,
+      tx: Tx,
+    ): Promise<PreparedJob> {
       const cluster = await clusters.get(input.clusterId);
       const archive = await snapshots.openArchive(input.snapshotId);
       const id = newPreflightId();
@@ -147,7 +155,7 @@ export function createPreflightService(deps: PreflightsDeps) {
       const start = (subject: AuditSubject) =>
         jobs.start(id, {
           progress: { lines: [], phase: "target", comparisonId: null },
-          run: (job) => run(created, job, { token: input.token, subject, copyRole }),
+          run: (job) => runPreflightJob(created, job, { token: input.token, subject, copyRole }),
         }).done;
       return { id, start };
     },

@@ -7,7 +7,7 @@ import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
 import { approvalValidMs, type rollbackInput, type startRestoreInput } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import { type createRestoreRowWriter, toRestoreSecrets } from "./new-row.ts";
-import { isOtherConsul } from "./other-consul.ts";
+import { wereClusterAddressesReplaced } from "./other-consul.ts";
 import { findComparisonObstacle, findRollbackObstacle } from "./rows.ts";
 import type { RestoreRunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
@@ -24,14 +24,14 @@ type Deps = Pick<RestoreRunDeps, "store" | "snapshots" | "clusters" | "clock" | 
 type Requester = StartedBy & { subject?: AuditSubject };
 
 /** Decides whether a restore, a rollback or another comparison can start, and returns the work for after the commit. */
-export function createPreparations(deps: Deps) {
+export function createRestoreJobPreparer(deps: Deps) {
   const { store, clusters, clock, jobs, newRows, loadRecord, findSafetySnapshot } = deps;
 
   const needsApproval = async (clusterId: string) =>
     (await clusters.get(clusterId)).restoreApproval === "second-person";
 
   /** Accepts the datacenter's name, also as `staging/dc1`, because two clusters can have a dc1. */
-  async function assertConfirmed(
+  async function assertTypedDatacenterMatches(
     typed: string,
     target: { clusterId: string | null; clusterName?: string; datacenter: string },
   ): Promise<void> {
@@ -44,14 +44,14 @@ export function createPreparations(deps: Deps) {
   }
 
   /** @param isRequest whether it waits for approval. */
-  async function prepare(
+  async function prepareRestoreOrRequest(
     input: z.output<typeof startRestoreInput>,
     by: Requester,
     isRequest: boolean,
     tx: Tx,
   ): Promise<PreparedJob> {
     jobs.assertNotStopping();
-    await assertConfirmed(input.confirmDatacenter, input);
+    await assertTypedDatacenterMatches(input.confirmDatacenter, input);
     const isApprovalNeeded = await needsApproval(input.clusterId);
     if (isApprovalNeeded && !isRequest)
       throw createConflictError("Restores in this cluster require approval. Request approval instead.");
@@ -85,9 +85,9 @@ export function createPreparations(deps: Deps) {
   return {
     /** Writes the row. Call `start` after the commit. */
     prepare: (input: z.output<typeof startRestoreInput>, by: Requester, tx: Tx) =>
-      prepare(input, by, false, tx),
+      prepareRestoreOrRequest(input, by, false, tx),
     request: (input: z.output<typeof startRestoreInput>, by: Requester, tx: Tx) =>
-      prepare(input, by, true, tx),
+      prepareRestoreOrRequest(input, by, true, tx),
 
     /**
      * A rollback: restores the safety snapshot of a restore into the same datacenter. The approval of the restore also
@@ -101,10 +101,10 @@ export function createPreparations(deps: Deps) {
       jobs.assertNotStopping();
       const restore = await loadRecord(input.id);
       const { safetySnapshotId, clusterId, datacenter } = restore;
-      await assertConfirmed(input.confirmDatacenter, restore);
+      await assertTypedDatacenterMatches(input.confirmDatacenter, restore);
       const parts = {
-        sentLater: await store.findSentLater(restore, tx),
-        isOtherConsul: await isOtherConsul(clusters, restore),
+        sentLater: await store.findLaterRestoreKind(restore, tx),
+        isOtherConsul: await wereClusterAddressesReplaced(clusters, restore),
         nowMs: clock.nowMs(),
       };
       const obstacle = findRollbackObstacle(restore, await findSafetySnapshot(restore), parts);
@@ -143,7 +143,7 @@ export function createPreparations(deps: Deps) {
      * Prepares another comparison for a restore whose outcome is unknown.
      * @param saveTokenFor the request, if it has asked to save `token`.
      */
-    async prepareCheck(
+    async prepareRepeatedComparison(
       id: string,
       token: string | undefined,
       tx: Tx,
@@ -152,14 +152,14 @@ export function createPreparations(deps: Deps) {
       jobs.assertNotStopping();
       const restore = await loadRecord(id);
       const obstacle = findComparisonObstacle(restore, {
-        sentLater: await store.findSentLater(restore, tx),
-        isOtherConsul: await isOtherConsul(clusters, restore),
+        sentLater: await store.findLaterRestoreKind(restore, tx),
+        isOtherConsul: await wereClusterAddressesReplaced(clusters, restore),
         nowMs: clock.nowMs(),
       });
       if (obstacle !== null) throw createConflictError(obstacle);
       await newRows.assertNoOtherWriter(restore.clusterId ?? "", restore.datacenter, tx);
       const data = { state: "interrupted", phase: "comparing", runner: deps.runner } as const;
-      if (!(await store.updateIf(id, restore.state, data, tx)))
+      if (!(await store.updateIfInState(id, restore.state, data, tx)))
         throw createConflictError("A comparison is already running.");
       const secrets = { ...toRestoreSecrets({ tokenAfter: token }), saveTokenFor };
       const claimed = { ...restore, ...data };

@@ -11,7 +11,7 @@ import {
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { rollbackInput } from "./contract.ts";
-import { createFreshSnapshots } from "./run/sides.ts";
+import { createVerificationSnapshotTaker } from "./run/sides.ts";
 
 type Row = Parameters<typeof restoreRow>[1];
 const watchMs = 10 * minuteMs;
@@ -169,14 +169,14 @@ it("a restore isn't compared after a rollback with an unknown outcome", async ()
   await addRestore(unknown(0));
   await addRestore({ sendNumber: 2, returnOf: "r-1", state: "unknown" }, "r-2");
   const check = fixture.act(user("ada"), ({ tx }) =>
-    fixture.services.restores.prepareCheck("r-1", undefined, tx),
+    fixture.services.restores.prepareRepeatedComparison("r-1", undefined, tx),
   );
   expect(await refusal(check)).toContain("has run since");
 });
 
 it("a restore isn't compared with another Consul that the cluster points to now", async () => {
   const row = await addRestore({ addressesJson: '["http://old.invalid"]' });
-  const fresh = createFreshSnapshots(fixture.services, row);
+  const fresh = createVerificationSnapshotTaker(fixture.services, row);
   expect(await refusal(fresh.take(undefined, AbortSignal.abort()))).toContain("addresses have changed");
 });
 

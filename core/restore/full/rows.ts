@@ -21,11 +21,11 @@ import type { CopyRole } from "./copy/role.ts";
 import { buildRestoreNextSteps } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
 import { findUnacceptedWarnings, type PreflightCheckResult } from "./preflight/check-result.ts";
-import { withDeletedTokens } from "./preflight/late-impact.ts";
+import { replaceDeletedTokenChecks } from "./preflight/late-impact.ts";
 import { findNodeRepairSource } from "./preflight/new-servers-checks.ts";
 import type { RestoreProgress } from "./run/deps.ts";
 import { parseRestoreDoubts } from "./run/doubts.ts";
-import { resolveLateImpact } from "./run/late-impact.ts";
+import { resolveWorkloadAndTokenImpact } from "./run/late-impact.ts";
 import { mayServersDiffer, parseAcceptedWarningNames } from "./run/outcome-text.ts";
 import { summarizeRemovedRecords } from "./run/removed.ts";
 import { toRestoreStepView } from "./step-titles.ts";
@@ -92,7 +92,7 @@ export function toRestoreDetail(
   const findings = parseFindings(row);
   const { hasMetOtherServers = false } = parseRestoreDoubts(row);
   const samples = parts.samples.map((sample) => toJson(restoreSample, sample));
-  const { workloads, deletedTokens } = resolveLateImpact(row, parts.lines);
+  const { workloads, deletedTokens } = resolveWorkloadAndTokenImpact(row, parts.lines);
   const whyNoReturn = findRollbackObstacle(row, parts.safety, parts);
   const { openRepairs, copyRole, hasVault } = parts;
   return {
@@ -100,7 +100,7 @@ export function toRestoreDetail(
     steps: parts.steps.map(toRestoreStepView).filter((step) => step !== null),
     log: parts.log.lines.map(({ at, text }) => ({ at: at.toISOString(), text })),
     logTotal: parts.log.total,
-    safetySnapshot: toSafety(parts.safety),
+    safetySnapshot: toSafetySnapshotView(parts.safety),
     withoutSafetyReason: row.withoutSafetyReason,
     withoutSafety: parts.withoutSafety,
     approval: toApproval(row, viewer),
@@ -126,7 +126,7 @@ export function toRestoreDetail(
     watch: assessMonitoringResult(row, samples),
     nextSteps: buildRestoreNextSteps(
       { ...listRow, hasMetOtherServers, openRepairs, copyRole, hasVault },
-      withDeletedTokens(parts.undoneLines ?? parts.lines, deletedTokens),
+      replaceDeletedTokenChecks(parts.undoneLines ?? parts.lines, deletedTokens),
       workloads,
     ),
     isCopy: isCopyOrigin(parseRestoreOrigin(row)),
@@ -179,7 +179,7 @@ function assessMonitoringResult(
   return last.serversHealthy === last.serversTotal && last.serversTotal >= before ? "steady" : "unsettled";
 }
 
-function toSafety(safety: SnapshotDetail | null): RestoreDetail["safetySnapshot"] {
+function toSafetySnapshotView(safety: SnapshotDetail | null): RestoreDetail["safetySnapshot"] {
   if (safety === null) return null;
   const { id, takenAt, archiveBytes, raftIndex, pinned, state } = safety;
   return { id, takenAt, archiveBytes, raftIndex, pinned, state };

@@ -4,9 +4,9 @@ import { type RaftServers, raftServerList } from "#core/kernel/consul/consul-ser
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import {
-  areOtherThanChecked,
   type ClusterService,
   type HealthMonitor,
+  haveServersChangedSinceCheck,
   OtherServersError,
   readAnsweringServers,
   withAddressCheck,
@@ -48,7 +48,7 @@ async function areOtherServers(
 ): Promise<boolean> {
   const dc = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
   for (const servers of [await readCheckedServers(deps, row), await readSafetyServers(deps, row)])
-    if (await areOtherThanChecked(deps.health, { ...dc, servers }, answering)) return true;
+    if (await haveServersChangedSinceCheck(deps.health, { ...dc, servers }, answering)) return true;
   return false;
 }
 
@@ -58,7 +58,7 @@ const createOtherServersError = ({ returnOf }: RestoreRecord): OtherServersError
   );
 
 /** @throws AppError `conflict` if these are known not to be the servers of the restore. */
-export async function assertRestoreServers(
+export async function assertSameServersAsChecked(
   deps: SameServersDeps,
   row: RestoreRecord,
   servers: RaftServers,
@@ -68,7 +68,7 @@ export async function assertRestoreServers(
 
 /** An archive names its servers even if the token can't list them. @throws AppError `conflict`. */
 export async function assertSafetyOfSameServers(deps: SameServersDeps, row: RestoreRecord): Promise<void> {
-  await assertRestoreServers(deps, row, await readSafetyServers(deps, row));
+  await assertSameServersAsChecked(deps, row, await readSafetyServers(deps, row));
 }
 
 /** Whether the servers that answer now are known not to be those of the restore. */

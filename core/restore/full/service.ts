@@ -14,7 +14,7 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { createCancelledByError, type PreparedJob } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";
-import { createSavedAuthMethods } from "./auth-methods/saved-auth-methods.ts";
+import { createAuthMethodBackupService } from "./auth-methods/saved-auth-methods.ts";
 import type {
   AuthMethodsCheck,
   RestoreDetail,
@@ -27,9 +27,9 @@ import { decideTokenPlan } from "./copy/token-plan.ts";
 import { resumeInterruptedRestores } from "./interrupted.ts";
 import { createRestoreJobs } from "./jobs.ts";
 import { createRestoreRowWriter, type NewRestoreRowDeps, toRestoreSecrets } from "./new-row.ts";
-import { isOtherConsul } from "./other-consul.ts";
+import { wereClusterAddressesReplaced } from "./other-consul.ts";
 import type { PreflightDeps } from "./preflight/deps.ts";
-import { createPreparations } from "./preparations.ts";
+import { createRestoreJobPreparer } from "./preparations.ts";
 import { createRestoreRepairs } from "./repairs/service.ts";
 import { toRestoreDetail, toRestoreRow } from "./rows.ts";
 import type { RestoreRunDeps } from "./run/deps.ts";
@@ -50,9 +50,13 @@ const unknownHoldsMs = 24 * 3_600_000;
  */
 export function createRestoreService(deps: RestoreServiceDeps) {
   const { store, snapshots, clusters, preflights, clock, log, runner, db, audit, watchMs, checks } = deps;
-  const authMethods = createSavedAuthMethods(deps);
+  const authMethods = createAuthMethodBackupService(deps);
   const repairs = createRestoreRepairs(deps);
-  const jobs = createRestoreJobs({ ...deps, saveAuthMethods: authMethods.save, repairs });
+  const jobs = createRestoreJobs({
+    ...deps,
+    saveAuthMethods: authMethods.saveLiveAuthMethodsIfAtRisk,
+    repairs,
+  });
   const newRows = createRestoreRowWriter(deps);
   const approvals = createRestoreApprovals({
     snapshots,
@@ -65,7 +69,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     jobs,
     newRows,
   });
-  const expiry = createRounds(approvals.expire, {
+  const expiry = createRounds(approvals.expireOverdueRequests, {
     name: "restore requests",
     everyMs: expiryCheckEveryMs,
     firstAfterMs: 0,
@@ -140,8 +144,8 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         samples: await store.listSamples(id),
         safety: await findSafetySnapshot(restore),
         returns: await store.listRollbacks(id),
-        sentLater: await store.findSentLater(restore),
-        isOtherConsul: await isOtherConsul(clusters, restore),
+        sentLater: await store.findLaterRestoreKind(restore),
+        isOtherConsul: await wereClusterAddressesReplaced(clusters, restore),
         withoutSafety: await checkMaySkipSafety(deps, restore, []),
         authMethods: await authMethods.readSaved(restore),
         lines,
@@ -159,8 +163,8 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     },
 
     /** Takes too long for a transaction. @throws AppError `invalid_input`. */
-    assertTokenAfter: newRows.assertTokenAfter,
-    ...createPreparations({
+    assertTokenAfter: newRows.assertNewTokenInSnapshot,
+    ...createRestoreJobPreparer({
       snapshots,
       clusters,
       store,
@@ -175,7 +179,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     async approve(id: string, approver: Caller, tx: Tx): Promise<PreparedJob> {
       jobs.assertNotStopping();
-      return approvals.approve(await loadRecord(id), approver, tx);
+      return approvals.approveAndPrepareRestore(await loadRecord(id), approver, tx);
     },
     decline: approvals.decline,
 
@@ -194,12 +198,12 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     /** Creates auth methods from before the restore that neither snapshot may contain. */
     writeAuthMethods: async (id: string, token: string | undefined): Promise<WrittenAuthMethods> =>
-      authMethods.writeBack(await loadRecord(id), toRestoreSecrets({ token }).token),
+      authMethods.recreateMissingAuthMethods(await loadRecord(id), toRestoreSecrets({ token }).token),
     checkAuthMethods: async (id: string): Promise<AuthMethodsCheck> =>
-      authMethods.checkRoute(await loadRecord(id)),
+      authMethods.checkAuthMethodWriteRoute(await loadRecord(id)),
 
     /** Ends the monitoring early. */
-    async finishWatch(id: string): Promise<void> {
+    async endMonitoringEarly(id: string): Promise<void> {
       const job = jobs.get(id);
       if ((await loadRecord(id)).phase !== "watching" || job === null)
         throw createConflictError("This restore isn't being monitored.");

@@ -13,12 +13,12 @@ import {
 } from "#testing/fixtures/approval-fixture.ts";
 import type { SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createSavedAuthMethods } from "./auth-methods/saved-auth-methods.ts";
+import { createAuthMethodBackupService } from "./auth-methods/saved-auth-methods.ts";
 import { preflightValidMs, startRestoreInput } from "./contract.ts";
 import { parsePreflightChecks } from "./preflight/check-result.ts";
 import { createPreflightBinding } from "./preflight-binding.ts";
 import { createRestoreRepairs } from "./repairs/service.ts";
-import { assertSafetySnapshot } from "./run/final-checks.ts";
+import { assertSafetySnapshotVerified } from "./run/final-checks.ts";
 
 type RestoreChange = Parameters<typeof restoreRow>[1];
 type Situation = {
@@ -170,7 +170,7 @@ it.each<[string, string | RegExp, () => unknown]>([
 ])("if the safety snapshot is %s before the first byte, the restore gets %s", async (_, outcome, change) => {
   await addRestore({ safetySnapshotId: "s-1" });
   await change();
-  expect(await refusal(assertSafetySnapshot(fixture.services, "r-1"))).toMatch(outcome);
+  expect(await refusal(assertSafetySnapshotVerified(fixture.services, "r-1"))).toMatch(outcome);
 });
 
 it.each<[string, boolean, RestoreChange]>([
@@ -206,7 +206,9 @@ it.each<[string, string, RestoreChange]>([
     firstByteSentAt: at(0),
     ...change,
   });
-  expect(await refusal(createSavedAuthMethods(fixture.services).writeBack(row, undefined))).toMatch(reason);
+  expect(
+    await refusal(createAuthMethodBackupService(fixture.services).recreateMissingAuthMethods(row, undefined)),
+  ).toMatch(reason);
 });
 
 it.each<[string, string, RestoreChange, RestoreChange]>([
@@ -231,7 +233,7 @@ it.each<[string, string, RestoreChange, RestoreChange]>([
   await addRestore(other, "r-2");
   const repairs = createRestoreRepairs(fixture.services);
   expect(await refusal(repairs.repairNodes(row, undefined, true))).toMatch(reason);
-  expect(await refusal(repairs.usePreviousToken(row))).toMatch(reason);
+  expect(await refusal(repairs.switchClusterToPreviousToken(row))).toMatch(reason);
 });
 
 it.each<[string, string | RegExp, RestoreChange, RestoreChange]>([
@@ -250,7 +252,7 @@ it.each<[string, string | RegExp, RestoreChange, RestoreChange]>([
   await addRestore({ state: "unknown", firstByteSentAt: at(0), sendNumber: 1, ...own });
   await addRestore(other, "r-2");
   const comparing = fixture.db.transaction((tx) =>
-    fixture.services.restores.prepareCheck("r-1", undefined, tx),
+    fixture.services.restores.prepareRepeatedComparison("r-1", undefined, tx),
   );
   expect(await refusal(comparing)).toMatch(outcome);
 });
@@ -270,6 +272,10 @@ it.each([
     loadRecord: (id) => fixture.prisma.restorePreflight.findUniqueOrThrow({ where: { id } }),
   });
   expect(
-    await binding.recheck({ ...dc1, snapshotId: "s-1" }, kind === "restore" ? "p-1" : null, undefined),
+    await binding.recheckForNewProblems(
+      { ...dc1, snapshotId: "s-1" },
+      kind === "restore" ? "p-1" : null,
+      undefined,
+    ),
   ).toHaveLength(count);
 });

@@ -31,7 +31,7 @@ export function createArchivedFactsCollector() {
   const bound: DatacenterBoundAcl[] = [];
   const servers = new Set<ArchivedNode>();
 
-  function addBoundRecords(
+  function addDatacenterBoundAcls(
     kind: DatacenterBoundAcl["kind"],
     name: DecodedFieldValue | undefined,
     lists: string[][],
@@ -59,9 +59,10 @@ export function createArchivedFactsCollector() {
       if (node !== undefined && toMap(fields.Service).Service === "consul") servers.add(node);
       if (kind === "session" && ["", "0s"].includes(toText(fields.TTL))) sessions.set(toText(fields.ID), []);
       if (kind === "acl-policy")
-        addBoundRecords("policy", fields.Name, [toList(fields.Datacenters).map(toText)]);
-      if (kind === "acl-role") addBoundRecords("role", fields.Name, getIdentityDatacenters(fields));
-      if (kind === "acl-token") addBoundRecords("token", fields.AccessorID, getIdentityDatacenters(fields));
+        addDatacenterBoundAcls("policy", fields.Name, [toList(fields.Datacenters).map(toText)]);
+      if (kind === "acl-role") addDatacenterBoundAcls("role", fields.Name, getIdentityDatacenters(fields));
+      if (kind === "acl-token")
+        addDatacenterBoundAcls("token", fields.AccessorID, getIdentityDatacenters(fields));
     },
     addLockedKey({ key, session }: { key: Uint8Array; session: string }): void {
       sessions.get(session)?.push(Buffer.from(key).toString("utf8"));

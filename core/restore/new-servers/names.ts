@@ -1,6 +1,6 @@
 // Without zod, because the browser imports this file.
 
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 
 /** What lookups return for nodes that wait for their agents. */
 export const unsyncedText =
@@ -25,26 +25,34 @@ export function findWorstNodeProblem({
 }: NodeCounts) {
   if (staleNodes > sameAddressNodes)
     return {
-      title: pluralize(staleNodes - sameAddressNodes, "node has an old address", "nodes have old addresses"),
+      title: formatCountWithNoun(
+        staleNodes - sameAddressNodes,
+        "node has an old address",
+        "nodes have old addresses",
+      ),
       detail: "Since the restore, lookups can return hosts that no longer exist.",
       isCritical: true,
     };
   if (staleNodes > 0)
     return {
-      title: pluralize(staleNodes, "node has an old ID", "nodes have old IDs"),
+      title: formatCountWithNoun(staleNodes, "node has an old ID", "nodes have old IDs"),
       detail: oldIdsText,
       isCritical: unsyncedNodes > absentNodes,
     };
   if (unsyncedNodes === 0) return null;
   return {
-    title: pluralize(unsyncedNodes, "node is waiting for its agent", "nodes are waiting for their agents"),
+    title: formatCountWithNoun(
+      unsyncedNodes,
+      "node is waiting for its agent",
+      "nodes are waiting for their agents",
+    ),
     detail: unsyncedText,
     isCritical: unsyncedNodes > absentNodes,
   };
 }
 
 /** The same for a datacenter's status. null also if snapshots fail for a rejected token, and nothing about the nodes is as urgent. */
-export function findLeadingNodeProblem(
+export function findNodeProblemToShowFirst(
   open: NodeCounts & { isTokenRejected: boolean },
 ): ReturnType<typeof findWorstNodeProblem> {
   const problem = findWorstNodeProblem(open);

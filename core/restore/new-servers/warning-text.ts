@@ -1,4 +1,4 @@
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { DatacenterBoundAcl } from "./archived.ts";
 import { oldIdsText } from "./names.ts";
 import type { ReplacedNode } from "./replaced.ts";
@@ -14,7 +14,7 @@ export function createReplacedNodesWarning(replaced: readonly ReplacedNode[]): N
       ? "Until it is repaired, Consul returns its old address."
       : "Until they are repaired, Consul returns their old addresses.";
   return {
-    title: `${pluralize(replaced.length, "node has", "nodes have")} the same name but a new ID`,
+    title: `${formatCountWithNoun(replaced.length, "node has", "nodes have")} the same name but a new ID`,
     detail: `${formatShortList(replaced.map(({ name }) => name))}. ${consequence}`,
   };
 }
@@ -37,14 +37,17 @@ export function createDatacenterNameWarning(
     const names = [
       ...new Set(unusableRecords.filter(({ kind }) => kind === singular).map(({ name }) => name)),
     ];
-    return { names, text: `${pluralize(names.length, singular, plural)} (${formatShortList(names)})` };
+    return {
+      names,
+      text: `${formatCountWithNoun(names.length, singular, plural)} (${formatShortList(names)})`,
+    };
   });
   const affected = groups.filter(({ names }) => names.length > 0);
   if (affected.length === 0) return null;
   const count = affected.reduce((sum, { names }) => sum + names.length, 0);
   return {
     // Titles also go into errors and the target's audit log, whose readers may have no role in the source.
-    title: `${pluralize(count, "ACL record is", "ACL records are")} limited to another datacenter`,
+    title: `${formatCountWithNoun(count, "ACL record is", "ACL records are")} limited to another datacenter`,
     detail: `${affected.map(({ text }) => text).join(", ")}. Permissions that are limited to ${from} don't apply in ${to}.`,
   };
 }

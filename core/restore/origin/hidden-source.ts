@@ -1,13 +1,14 @@
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { Origin } from "./contract.ts";
 
-const isHidden = (origin: Origin | null, reach: Reach): boolean =>
+const isSourceHiddenFromCaller = (origin: Origin | null, reach: Reach): boolean =>
   origin?.source?.clusterId != null && !isPartlyInReach(reach, origin.source);
 
 export const redactHiddenOrigin = <Known extends Origin | null>(
   origin: Known,
   reach: Reach,
-): Known | Origin => (isHidden(origin, reach) ? { ...origin, kind: "other", source: null } : origin);
+): Known | Origin =>
+  isSourceHiddenFromCaller(origin, reach) ? { ...origin, kind: "other", source: null } : origin;
 
 /** Without an origin, the snapshot's cluster is unknown. Another name than the target's then needs a role for all clusters. */
 export function redactHiddenDatacenter(
@@ -16,7 +17,7 @@ export function redactHiddenDatacenter(
   reach: Reach,
 ): string | null {
   const mayBeHidden = origin === null && reach !== null && snapshotDatacenter !== datacenter;
-  return mayBeHidden || isHidden(origin, reach) ? null : snapshotDatacenter;
+  return mayBeHidden || isSourceHiddenFromCaller(origin, reach) ? null : snapshotDatacenter;
 }
 
 const hiddenSourceTexts = {
@@ -37,7 +38,7 @@ export function redactHiddenSourceWarnings<Warning extends { name: string; detai
   reach: Reach,
   texts = hiddenSourceTexts,
 ): Warning[] {
-  if (!isHidden(origin, reach)) return [...warnings];
+  if (!isSourceHiddenFromCaller(origin, reach)) return [...warnings];
   return warnings.map((warning) => {
     if (warning.name === "datacenter_name") return { ...warning, ...hiddenNameTexts };
     return ["same_cluster", "origin"].includes(warning.name) ? { ...warning, ...texts } : warning;

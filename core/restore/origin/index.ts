@@ -2,12 +2,12 @@ export { redactHiddenDatacenter, redactHiddenOrigin, redactHiddenSourceWarnings 
 export { determineSnapshotOrigin } from "./origin.ts";
 export {
   areServersOfOtherCluster,
+  findMislabelledFileSource,
   findOrigin,
-  findOtherWriter,
   isMislabelled,
   type OriginDeps,
   readLatestSnapshotServers,
   readSnapshotServers,
 } from "./service.ts";
-export { formatStoredLabel, writeSourceEntry } from "./source-entry.ts";
+export { formatStoredLabel, writeAuditEntryForSource } from "./source-entry.ts";
 export { createOriginWarning, type OriginContext } from "./warning-text.ts";

@@ -15,7 +15,7 @@ type Transfer = {
 export const formatStoredLabel = createDatacenterLabeler([], true);
 
 /** Records in the source's part of the audit log that its data, with any secrets in it, went to another datacenter. */
-export async function writeSourceEntry(
+export async function writeAuditEntryForSource(
   audit: AuditService,
   { kind, row, origin, subject }: Transfer,
   tx?: Tx,

@@ -178,7 +178,7 @@ describe("a partial restore that needs approval", () => {
     await run("recoveries.request", ada);
     await meanwhile();
     const { id } = await fixture.prisma.approval.findFirstOrThrow();
-    await expectOutcome(approvals().approve(id, { caller: bob, request }), refused);
+    await expectOutcome(approvals().approveAndExecute(id, { caller: bob, request }), refused);
   });
 
   it("tells the approver about ACL records and warnings", async () => {

@@ -32,7 +32,7 @@ export function createApprovalCheck(deps: {
    * @param userName how the text names that user.
    * @returns what needs the approval, as the end of a sentence about the plan. null: nothing does.
    */
-  async function findCause(
+  async function findWhyApprovalIsNeeded(
     plan: PartialRestoreRecord,
     userId: string | null,
     userName: string,
@@ -68,7 +68,7 @@ export function createApprovalCheck(deps: {
     plan: PartialRestoreRecord,
     userId = plan.byUserId,
   ): Promise<string | null> {
-    const cause = await findCause(plan, userId, "you");
+    const cause = await findWhyApprovalIsNeeded(plan, userId, "you");
     return cause === null ? null : `This plan ${cause}, so someone else must approve it.`;
   }
 
@@ -79,11 +79,11 @@ export function createApprovalCheck(deps: {
       plan: PartialRestoreRecord,
       requester: Pick<PartialRestoreRecord, "byUserId" | "byName">,
     ): Promise<string | null> {
-      const cause = await findCause(plan, requester.byUserId, requester.byName);
+      const cause = await findWhyApprovalIsNeeded(plan, requester.byUserId, requester.byName);
       return cause === null ? null : `Approval is required, because this plan ${cause}.`;
     },
     /** @throws AppError `conflict` if someone else must approve it. */
-    async assertNotNeeded(plan: PartialRestoreRecord, userId: string | null): Promise<void> {
+    async assertNoApprovalNeeded(plan: PartialRestoreRecord, userId: string | null): Promise<void> {
       const text = await explainApprovalNeed(plan, userId);
       if (text !== null) throw createConflictError(text);
     },

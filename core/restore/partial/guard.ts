@@ -1,6 +1,6 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import { type ClusterService, hasOtherAddresses } from "#core/platform/clusters/index.ts";
+import { areAllAddressesNew, type ClusterService } from "#core/platform/clusters/index.ts";
 import type { PartialRestoreRecord } from "./store.ts";
 
 /** What partial restores need to know about full restores. */
@@ -53,7 +53,7 @@ export function createPartialRestoreGuard({
     async assertMayUndo(plan: PlannedTarget, tx: Tx): Promise<void> {
       const { datacenter, sendsBefore } = plan;
       const { addresses } = await clusters.get(plan.clusterId ?? "");
-      if (hasOtherAddresses(plan.addressesJson, addresses))
+      if (areAllAddressesNew(plan.addressesJson, addresses))
         throw createConflictError(
           "All of the cluster's addresses have changed since then, so this partial restore can't be undone.",
         );

@@ -8,7 +8,7 @@ import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { type ClusterService, readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { createJobs, type JobEnd, type RunningJob } from "#core/platform/jobs/index.ts";
 import { findOrigin, type OriginDeps } from "#core/restore/origin/index.ts";
-import { readEarlierPlans } from "./acl/earlier-plans.ts";
+import { readAclHistoryFromPlans } from "./acl/earlier-plans.ts";
 import { readLiveAcls, type SnapshotTimeouts } from "./acl/live-acls.ts";
 import { countWrites } from "./contract.ts";
 import { buildPartialRestoreEnd } from "./outcome/end.ts";
@@ -16,15 +16,15 @@ import {
   activePartialRestoreStates,
   createInterruptedPlanSubject,
   type OpenPlanConnection,
-  readTransactionResult,
   resolveInterruptedPartialRestore,
+  tryResolveUnansweredWrites,
 } from "./outcome/interrupted.ts";
 import { type PlanRunEnd, toApplyOutcome, toUndoOutcome } from "./outcome/outcome.ts";
 import { addRemainingWork } from "./outcome/remaining-work.ts";
 import type { PartialRestoreFiles } from "./plan-files/files.ts";
 import type { PlanCleanup } from "./plan-files/plan-cleanup.ts";
 import { findFirstRefusal, type PlanJournal } from "./plan-files/results.ts";
-import { updateOlderPlan } from "./planning/older-plan.ts";
+import { upgradePlanOfOlderVersion } from "./planning/older-plan.ts";
 import { createPlan } from "./planning/plan.ts";
 import { type PartialRestoreProgress, parseSelections, parseStoredPlanFacts, toFactsJson } from "./rows.ts";
 import { isDirectSelection, type PlanChoice } from "./selection/selection.ts";
@@ -67,10 +67,13 @@ export function createPartialRestoreJobs(deps: Deps) {
   const interruptedDeps = { ...deps, openConnection };
 
   /** If the run fails, its results show how far it came. */
-  function begin(action: PlanAction, run: (job: PartialRestoreJob) => Promise<void>): Promise<void> {
+  function startResumableJob(
+    action: PlanAction,
+    run: (job: PartialRestoreJob) => Promise<void>,
+  ): Promise<void> {
     const { id } = action.row;
     const progress = { progress: null, waitingText: null, counts: null };
-    const resume = async (job: PartialRestoreJob): Promise<void> => {
+    const endInterruptedJob = async (job: PartialRestoreJob): Promise<void> => {
       const row = await store.find(id);
       // The row may already have its outcome.
       if (row === null || !activePartialRestoreStates.includes(row.state)) return;
@@ -82,7 +85,7 @@ export function createPartialRestoreJobs(deps: Deps) {
         ),
       );
     };
-    return jobs.start(id, { progress, run, resume }).done;
+    return jobs.start(id, { progress, run, resume: endInterruptedJob }).done;
   }
 
   async function runPlanningJob(
@@ -101,7 +104,8 @@ export function createPartialRestoreJobs(deps: Deps) {
       const origin = await findOrigin(deps, snapshot, row);
       const sources = {
         nowMs: deps.clock.nowMs(),
-        readLiveAcls: async () => readLiveAcls(reading, deps.timeouts, await readEarlierPlans(deps, row)),
+        readLiveAcls: async () =>
+          readLiveAcls(reading, deps.timeouts, await readAclHistoryFromPlans(deps, row)),
       };
       const formatLabel = createLabelerForClusters(await clusters.list());
       const route = { origin, label: snapshot, target: row, formatLabel };
@@ -166,7 +170,7 @@ export function createPartialRestoreJobs(deps: Deps) {
           archive: () => snapshots.findStoredArchive(row.snapshotId),
         };
         const selections = parseSelections(row).filter(isDirectSelection);
-        facts = await updateOlderPlan(olderPlanDeps, selections, facts);
+        facts = await upgradePlanOfOlderVersion(olderPlanDeps, selections, facts);
         await store.update(row.id, { countsJson: toFactsJson(facts) });
       }
       const total = isUndo ? facts.counts.applied : countWrites(facts.counts);
@@ -186,7 +190,7 @@ export function createPartialRestoreJobs(deps: Deps) {
     const runEnd = await sendChanges().catch(async (error: unknown): Promise<PlanRunEnd> => {
       const { code, message, userMessage } = toAppError(error);
       log.error({ err: error, recoveryId: row.id }, "partial restore ended early");
-      await readTransactionResult(interruptedDeps, { row, token }, stopping);
+      await tryResolveUnansweredWrites(interruptedDeps, { row, token }, stopping);
       return { stoppedBy: code === "internal" ? message : userMessage, stopped: false };
     });
     const counts = await planCleanup.countStoredResults(row.id, facts.counts);
@@ -202,16 +206,16 @@ export function createPartialRestoreJobs(deps: Deps) {
     get: jobs.get,
     assertNotStopping: jobs.assertNotStopping,
     plan: (action: PlanAction, choose: () => Promise<PlanChoice>) =>
-      begin(action, (job) => runPlanningJob(action, choose, job)),
-    apply: (action: PlanAction) => begin(action, (job) => applyOrUndo(action, false, job)),
-    undo: (action: PlanAction) => begin(action, (job) => applyOrUndo(action, true, job)),
+      startResumableJob(action, (job) => runPlanningJob(action, choose, job)),
+    apply: (action: PlanAction) => startResumableJob(action, (job) => applyOrUndo(action, false, job)),
+    undo: (action: PlanAction) => startResumableJob(action, (job) => applyOrUndo(action, true, job)),
 
     /**
      * Runs once at start: finishes the partial restores of an earlier process. For requests without a response, it
      * reads the keys with the stored token, because typed tokens are not kept.
      * @returns how many there were.
      */
-    async resumeInterrupted(): Promise<number> {
+    async endInterruptedPartialRestores(): Promise<number> {
       const interrupted = await store.listInStates(activePartialRestoreStates);
       const options = { isStop: true, stopping: new AbortController().signal };
       for (const row of interrupted) {

@@ -1,4 +1,4 @@
-import { createRestoreTarget, type SnapshotService } from "#core/backup/snapshots/index.ts";
+import { createRestoreAuditTargetLoader, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { formatUtcTime, toUtcDayKey } from "#core/kernel/text/time-text.ts";
@@ -6,7 +6,7 @@ import { evaluateAccess, formatNeededRoles } from "#core/platform/access/contrac
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { beginAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
+import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import { checkWarningsAccepted } from "./accepted.ts";
 import {
   addFoldersInput,
@@ -25,7 +25,7 @@ import {
   undoInput,
 } from "./contract.ts";
 import { type PlanRequestDeps, readApprovalRequests } from "./requests.ts";
-import { assertNotIntended, type FindLoss, readSelectedLosses } from "./selection/loss-records.ts";
+import { assertLossNotMarkedIntended, type FindLoss, readSelectedLosses } from "./selection/loss-records.ts";
 import { hasAclSelection, toPlanChoice } from "./selection/selection.ts";
 import { formatPartialRestoreLabel } from "./selection/selection-names.ts";
 import type { PartialRestoreService } from "./service.ts";
@@ -38,7 +38,7 @@ export function createPartialRestoreOperations(deps: {
   partialRestores: PartialRestoreService;
   clusters: ClusterService;
   snapshots: SnapshotService;
-  approvals: Pick<ApprovalService, "holdForApproval" | "listPlanRequests">;
+  approvals: Pick<ApprovalService, "requestApprovalIfRequired" | "listPlanRequests">;
   audit: PlanRequestDeps["audit"];
   findLoss: FindLoss;
 }) {
@@ -50,7 +50,7 @@ export function createPartialRestoreOperations(deps: {
     if (evaluateAccess(caller, "snapshot.values", (await loadValuesTarget(id)).scopes).allowed) return null;
     return `To see values, you need the ${formatNeededRoles("snapshot.values")} role for the source and the target.`;
   }
-  const choose = async (input: PlanInput) => {
+  const resolvePlanChoice = async (input: PlanInput) => {
     const datacenters = [input, await snapshots.readScope(input.snapshotId)];
     return toPlanChoice(input.selections, await readSelectedLosses(input, datacenters, deps.findLoss));
   };
@@ -128,13 +128,13 @@ export function createPartialRestoreOperations(deps: {
       auditAction: "recovery.plan",
       seenWith: "cluster.read",
       target: (context, input) =>
-        createRestoreTarget({ clusters, snapshots }, (aim) =>
+        createRestoreAuditTargetLoader({ clusters, snapshots }, (aim) =>
           formatPartialRestoreLabel({ ...input, ...aim }),
         )(context, input),
-      before: ({ snapshotId }) => snapshots.checkArchive(snapshotId),
+      before: ({ snapshotId }) => snapshots.refreshArchiveState(snapshotId),
       run: async (context, input) => {
-        const request = { ...input, choose: () => choose(input) };
-        return beginAfterCommit(
+        const request = { ...input, choose: () => resolvePlanChoice(input) };
+        return startJobAfterCommit(
           context,
           await partialRestores.preparePlan(request, toStartedBy(context), context.tx),
         );
@@ -154,11 +154,12 @@ export function createPartialRestoreOperations(deps: {
       auditAction: "recovery.plan",
       seenWith: "restore.read",
       target: (_, input) => loadTargetWithSource(input.id),
-      before: async ({ id }) => snapshots.checkArchive((await partialRestores.loadRecord(id)).snapshotId),
+      before: async ({ id }) =>
+        snapshots.refreshArchiveState((await partialRestores.loadRecord(id)).snapshotId),
       run: async (context, { id, token }) => {
-        const request = await partialRestores.buildAddFoldersRequest(id, choose);
+        const request = await partialRestores.buildAddFoldersRequest(id, resolvePlanChoice);
         context.subject.target = { ...context.subject.target, label: formatPartialRestoreLabel(request) };
-        return beginAfterCommit(
+        return startJobAfterCommit(
           context,
           await partialRestores.preparePlan({ ...request, token }, toStartedBy(context), context.tx),
         );
@@ -178,11 +179,13 @@ export function createPartialRestoreOperations(deps: {
       reason: (input) => input.reason,
       run: async (context, input) => {
         const plan = await partialRestores.get(input.id);
-        await assertNotIntended(plan, deps.findLoss, () => partialRestores.readCreatedAcls(plan.id));
+        await assertLossNotMarkedIntended(plan, deps.findLoss, () =>
+          partialRestores.readCreatedAcls(plan.id),
+        );
         const { cause } = context.request;
         const isApproved = cause?.kind === "approval" && cause.state === input.id;
         const by = { ...toStartedBy(context), isApproved };
-        return beginAfterCommit(context, await partialRestores.prepareApply(input, by, context.tx));
+        return startJobAfterCommit(context, await partialRestores.prepareApply(input, by, context.tx));
       },
     }),
     "recoveries.request": defineOperation({
@@ -213,7 +216,7 @@ export function createPartialRestoreOperations(deps: {
             ? snapshotId
             : `the snapshot of ${toUtcDayKey(takenAt)} ${formatUtcTime(takenAt)} UTC`;
         const text = `restore ${changes} from ${snapshot}${acls}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
-        const approvalRequestId = await approvals.holdForApproval(context, {
+        const approvalRequestId = await approvals.requestApprovalIfRequired(context, {
           operation: "recoveries.apply",
           input,
           clusterId,
@@ -237,7 +240,10 @@ export function createPartialRestoreOperations(deps: {
       target: (_, input) => loadTarget(input.id),
       reason: (input) => input.reason,
       run: async (context, input) =>
-        beginAfterCommit(context, await partialRestores.prepareUndo(input, toStartedBy(context), context.tx)),
+        startJobAfterCommit(
+          context,
+          await partialRestores.prepareUndo(input, toStartedBy(context), context.tx),
+        ),
     }),
   };
 }

@@ -129,7 +129,7 @@ describe("the reason and the accepted warnings of a request", () => {
     const input = { id, reason, accepted: ["sessions"], token: "secret-acl-token" };
     const change = { ...dc1, operation: "recoveries.apply", input, text: "restore", state: id };
     const { approvals } = createServices();
-    await fixture.act(ada, (context) => approvals.holdForApproval(context, change));
+    await fixture.act(ada, (context) => approvals.requestApprovalIfRequired(context, change));
     for (const text of [
       await readEverything(ada),
       await readEverything(bob),

@@ -30,7 +30,7 @@ import type {
 } from "./contract.ts";
 import { createPartialRestoreGuard, type FullRestoreQueries } from "./guard.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
-import { checkLatestSnapshot } from "./outcome/latest-snapshot.ts";
+import { checkLatestSnapshotOutdated } from "./outcome/latest-snapshot.ts";
 import { noUnrestoredItems } from "./outcome/missing.ts";
 import { createPartialRestoreFiles } from "./plan-files/files.ts";
 import { readCreatedAcls, readPlanItemsPage } from "./plan-files/items.ts";
@@ -92,7 +92,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     toPartialRestore(stored, jobs.get(stored.id)?.progress ?? null, clock.nowMs(), reach);
 
   /** Adds the users whom only the audit log names. */
-  async function readUsers(rows: readonly PartialRestoreRecord[]) {
+  async function loadRequesterAndUndoAdder(rows: readonly PartialRestoreRecord[]) {
     const { approvals } = deps.audit;
     const appliedRows = rows.filter(({ appliedAt }) => appliedAt !== null);
     const findApproval = await approvals.loadForPartialRestores(appliedRows.map(({ id }) => id));
@@ -144,7 +144,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       );
       const { rows, nextCursor } = toTimePage(storedRows, limit, ({ plannedAt }) => plannedAt);
       return {
-        rows: rows.map((stored) => toCurrentView(stored, reach)).map(await readUsers(rows)),
+        rows: rows.map((stored) => toCurrentView(stored, reach)).map(await loadRequesterAndUndoAdder(rows)),
         nextCursor,
       };
     },
@@ -153,7 +153,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const stored = await loadRecord(id);
       const isPlanned = stored.state === "planned";
       const partialRestore = toCurrentView(stored, reach);
-      const withUsers = await readUsers([stored]);
+      const withUsers = await loadRequesterAndUndoAdder([stored]);
       return {
         ...withUsers(partialRestore),
         approvalText: isPlanned ? await approval.explainApprovalNeed(stored) : null,
@@ -164,7 +164,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     loadRecord,
     explainRequest: approval.explainRequest,
     checkLatestSnapshot: async (id: string) =>
-      checkLatestSnapshot({ snapshots, contents, files }, await loadRecord(id)),
+      checkLatestSnapshotOutdated({ snapshots, contents, files }, await loadRecord(id)),
     /** @returns null if the plan is gone or was used. */
     async findRequestedPlan(id: string): Promise<RequestedPlan | null> {
       const plan = await store.find(id);
@@ -236,7 +236,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       tx: Tx,
     ): Promise<PreparedJob> {
       const { id, reason, token } = input;
-      if (!by.isApproved) await approval.assertNotNeeded(await loadRecord(id, tx), by.userId);
+      if (!by.isApproved) await approval.assertNoApprovalNeeded(await loadRecord(id, tx), by.userId);
       const { correlationId, userId: byUserId, name: byName } = by;
       const appliedAt = new Date(clock.nowMs());
       const sendsBefore = await deps.restoreStore.readLastSendNumber(tx);
@@ -264,7 +264,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       return { id, start: (subject) => jobs.undo({ row, token, subject }) };
     },
 
-    resumeInterrupted: jobs.resumeInterrupted,
+    resumeInterrupted: jobs.endInterruptedPartialRestores,
     start: () => planCleanup.start(),
 
     /** Aborts planning immediately. Applying and undoing stop after the current transaction. */

@@ -99,7 +99,8 @@ it("the cleanup only deletes values that have expired and aren't in use", async 
     data: Object.entries(rows).map(([id, row]) => partialRestoreRow(id, row)),
   });
   const files = createPartialRestoreFiles(path.join(fixture.folder, "recoveries"), fixture.services.box);
-  for (const id of [...Object.keys(rows), "without-a-row"]) await (await files.append(id, "plan")).close();
+  for (const id of [...Object.keys(rows), "without-a-row"])
+    await (await files.openAppender(id, "plan")).close();
 
   const cleanup = createPlanCleanup({
     ...fixture.services,

@@ -9,4 +9,4 @@ export type * from "./contract.ts";
 export { assertDrillDiskSpace } from "./disk-space.ts";
 export { removeDrillLeftovers } from "./leftovers.ts";
 export { isMemoryRefusal } from "./memory.ts";
-export { runTempConsul } from "./run.ts";
+export { runDrillInTempConsul } from "./run.ts";

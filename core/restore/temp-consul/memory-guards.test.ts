@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { assertMemory } from "./memory.ts";
+import { assertEnoughMemoryForDrill } from "./memory.ts";
 
 const small = { stateBytes: 1e6, records: { total: 1_000 } };
 const manyKeys = { stateBytes: 30e6, records: { total: 400_000 } };
@@ -13,12 +13,12 @@ it.each([
   ["the limit is unknown", manyKeys, { limitBytes: undefined }],
   ["the limit is the largest number", manyKeys, { limitBytes: 2 ** 64 }],
 ])("a drill runs if %s", (_, state, change) => {
-  expect(() => assertMemory(state, { ...host, ...change })).not.toThrow();
+  expect(() => assertEnoughMemoryForDrill(state, { ...host, ...change })).not.toThrow();
 });
 
 it.each([
   ["many records", manyKeys],
   ["large values", { ...small, stateBytes: 400e6 }],
 ])("a drill is refused if %s clearly don't fit beside Snapkeep", (_, state) => {
-  expect(() => assertMemory(state, host)).toThrow("Not enough memory");
+  expect(() => assertEnoughMemoryForDrill(state, host)).toThrow("Not enough memory");
 });

@@ -15,7 +15,7 @@ const tolerance = 1.1;
 
 const refusal = "Not enough memory for the drill";
 
-/** Whether this is the result of a drill that `assertMemory` has refused. */
+/** Whether this is the result of a drill that `assertEnoughMemoryForDrill` has refused. */
 export const isMemoryRefusal = (outcomeText: string | null): boolean =>
   outcomeText?.startsWith(refusal) ?? false;
 
@@ -28,7 +28,7 @@ const readHostMemory = (): Host => ({
  * The temporary Consul shares Snapkeep's limit, and a container that exceeds it is killed as a whole.
  * @throws DrillFailed if the state clearly doesn't fit.
  */
-export function assertMemory(
+export function assertEnoughMemoryForDrill(
   { stateBytes, records }: State,
   { limitBytes, ownBytes } = readHostMemory(),
 ): void {

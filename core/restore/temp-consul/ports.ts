@@ -8,14 +8,14 @@ export type TempConsulPorts = { readonly http: number; readonly server: number; 
  * Consul reports that and other ports are tried.
  */
 export async function findFreePorts(): Promise<TempConsulPorts> {
-  const listeners = await Promise.all([listen(), listen(), listen()]);
+  const listeners = await Promise.all([listenOnFreePort(), listenOnFreePort(), listenOnFreePort()]);
   const [http = 0, server = 0, serfLan = 0] = listeners.map(getListeningPort);
   const isFree = await isUdpFree(serfLan);
   await Promise.all(listeners.map((listener) => new Promise((resolve) => listener.close(resolve))));
   return isFree ? { http, server, serfLan } : findFreePorts();
 }
 
-function listen(): Promise<Server> {
+function listenOnFreePort(): Promise<Server> {
   return new Promise((resolve, reject) => {
     const server = createServer();
     server.once("error", reject);

@@ -56,7 +56,7 @@ export function startTempConsulProcess(binary: ConsulBinary, folder: string) {
   // Cleans up if our process exits unexpectedly. Exit handlers can't wait, so this is synchronous.
   const onExit = () => {
     child.kill("SIGKILL");
-    removeNow(folder);
+    tryRemoveFolderSync(folder);
   };
   process.on("exit", onExit);
 
@@ -67,23 +67,23 @@ export function startTempConsulProcess(binary: ConsulBinary, folder: string) {
     getKillSignal: () => killedBy,
     ended,
     /** Kills the process, and removes its folder after it has ended. */
-    async remove(): Promise<void> {
+    async killAndRemoveFolder(): Promise<void> {
       if (!hasEnded) child.kill("SIGKILL");
       await ended;
       file.destroy();
-      await removeFolder(folder);
+      await killConsulsAndRemoveFolder(folder);
       process.off("exit", onExit);
     },
   };
 }
 
 /** Kills all processes that use a folder, then removes it. */
-export async function removeFolder(folder: string): Promise<void> {
+export async function killConsulsAndRemoveFolder(folder: string): Promise<void> {
   await killLeftoverConsuls(folder);
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });
 }
 
-function removeNow(folder: string): void {
+function tryRemoveFolderSync(folder: string): void {
   try {
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   } catch {

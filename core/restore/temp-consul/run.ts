@@ -3,20 +3,20 @@ import path from "node:path";
 import { pipeline } from "node:stream/promises";
 import {
   type ArchiveRestoreFacts,
-  compareIdentity,
+  compareRestoredArchive,
   describeExpectedLosses,
   type IdentityReport,
   readRestoreFacts,
 } from "#core/engine/archive/identity/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { ConsulBinary } from "./binary.ts";
 import type { TempConsulPhase, TempConsulReport, TempConsulResult } from "./contract.ts";
 import { assertDrillDiskSpace } from "./disk-space.ts";
 import { appendEditionNote } from "./edition.ts";
 import { DrillFailed, describeConsulExit, isEndedByHost, isFullDisk, shortenToOneLine } from "./failure.ts";
-import { assertMemory } from "./memory.ts";
-import { readSample } from "./sample.ts";
+import { assertEnoughMemoryForDrill } from "./memory.ts";
+import { countMatchingSampledKeys } from "./sample.ts";
 import { startTempConsul, type TempConsul } from "./start.ts";
 
 export type TempConsulRunOptions = {
@@ -43,7 +43,7 @@ const readBytes = 1024 * 1024;
  * all its files. Contacts no other host.
  * @throws AppError `storage_full` if there is not enough disk space; the reason of `signal` if that aborts
  */
-export async function runTempConsul(options: TempConsulRunOptions): Promise<TempConsulResult> {
+export async function runDrillInTempConsul(options: TempConsulRunOptions): Promise<TempConsulResult> {
   const startedMs = performance.now();
   const limit = AbortSignal.timeout(options.timeLimitMs);
   const signal = AbortSignal.any([options.signal, limit]);
@@ -65,7 +65,7 @@ export async function runTempConsul(options: TempConsulRunOptions): Promise<Temp
     return toResult({ ...failed, ...(await diagnoseFailure(error, runState, options.binary.version)) });
   } finally {
     options.onPhase("removing");
-    await runState.tempConsul?.consul.remove();
+    await runState.tempConsul?.consul.killAndRemoveFolder();
   }
 }
 
@@ -83,14 +83,14 @@ async function restoreAndCompare(
 ): Promise<TempConsulReport> {
   const { binary, open, signal, inThread, onPhase } = options;
   const folder = path.resolve(options.parent, options.name);
-  const measureLapMs = createLaps();
+  const measureLapMs = createLapTimer();
   onPhase("starting");
   // The system's time, even if the caller uses another clock, because Consul expires tokens by it.
   const endsBeforeMs = Date.now() + options.timeLimitMs;
   const facts = await readRestoreFacts({ open, inThread, signal, sampleKeys: sampledKeys, endsBeforeMs });
   runState.archiveVersions = facts.versions;
   assertVerified(facts);
-  assertMemory(facts.report);
+  assertEnoughMemoryForDrill(facts.report);
   await assertDrillDiskSpace(options.parent, facts.report.stateBytes);
   const datacenter = options.datacenter ?? facts.datacenter ?? "dc1";
   const tempConsul = await startTempConsul({
@@ -115,7 +115,7 @@ async function restoreAndCompare(
   onPhase("comparing");
   const restoredFile = path.join(folder, "found.snap");
   await saveSnapshot(tempConsul, restoredFile, signal);
-  const identity = await compareIdentity({
+  const identity = await compareRestoredArchive({
     wanted: open,
     found: async () => createReadStream(restoredFile, { highWaterMark: readBytes }),
     // Raft continues above both indexes, so any record with a higher index was written after the restore.
@@ -126,7 +126,7 @@ async function restoreAndCompare(
     inProcess: !inThread,
     signal,
   });
-  const sample = await readSample(tempConsul.api, facts.sample);
+  const sample = await countMatchingSampledKeys(tempConsul.api, facts.sample);
   const compareMs = measureLapMs();
   return {
     ...omitFoundIndex(identity),
@@ -169,7 +169,7 @@ async function saveSnapshot(tempConsul: TempConsul, file: string, signal: AbortS
 }
 
 /** Measures consecutive durations. */
-function createLaps(): () => number {
+function createLapTimer(): () => number {
   let lastMs = performance.now();
   return () => {
     const fromMs = lastMs;
@@ -221,10 +221,12 @@ function describeExpectedDifferences({ moved, migrated, kinds }: TempConsulRepor
   const otherRecords = moved - catalogRecords;
   return [
     ...(migrated > 0 ? [`${formatCount(migrated)} migrated by Consul`] : []),
-    ...(catalogRecords > 0 ? [`${pluralize(catalogRecords, "catalog record")} changed automatically`] : []),
+    ...(catalogRecords > 0
+      ? [`${formatCountWithNoun(catalogRecords, "catalog record")} changed automatically`]
+      : []),
     ...(otherRecords > 0
       ? [
-          `${pluralize(otherRecords, "other record")} changed automatically (sessions, locks, expired records)`,
+          `${formatCountWithNoun(otherRecords, "other record")} changed automatically (sessions, locks, expired records)`,
         ]
       : []),
   ];

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { beforeAll, expect, it } from "vitest";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { createTempConsulApi } from "./http.ts";
-import { readSample } from "./sample.ts";
+import { countMatchingSampledKeys } from "./sample.ts";
 
 const consul = prepareConsul();
 const sampled = {
@@ -20,5 +20,8 @@ it.each([
 ])("if the second key of a drill %s, %i of two are equal", async (_, equal, change) => {
   const { token, signal } = consul.connection();
   const api = createTempConsulApi(Number(new URL(consul.address()).port), token, signal);
-  expect(await readSample(api, [sampled, { ...sampled, ...change }])).toEqual({ read: 2, equal });
+  expect(await countMatchingSampledKeys(api, [sampled, { ...sampled, ...change }])).toEqual({
+    read: 2,
+    equal,
+  });
 });

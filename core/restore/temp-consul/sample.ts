@@ -23,10 +23,13 @@ export type SampleRead = { readonly read: number; readonly equal: number };
  * Reads keys back like any client. Consul 2.0 and later refuses some key names that its store contains, so no client
  * can read them. They aren't counted here, because the comparison of both archives covers their bytes.
  */
-export async function readSample(api: TempConsulApi, keys: readonly SampledKey[]): Promise<SampleRead> {
+export async function countMatchingSampledKeys(
+  api: TempConsulApi,
+  keys: readonly SampledKey[],
+): Promise<SampleRead> {
   const parts: SampleRead[] = [];
   for (let from = 0; from < keys.length; from += keysPerTransaction)
-    parts.push(await readBatch(api, keys.slice(from, from + keysPerTransaction)));
+    parts.push(await countMatchingKeysInBatch(api, keys.slice(from, from + keysPerTransaction)));
   return sumSampleReads(parts);
 }
 
@@ -35,7 +38,10 @@ function sumSampleReads(parts: readonly SampleRead[]): SampleRead {
   return { read: sum(({ read }) => read), equal: sum(({ equal }) => equal) };
 }
 
-async function readBatch(api: TempConsulApi, keys: readonly SampledKey[]): Promise<SampleRead> {
+async function countMatchingKeysInBatch(
+  api: TempConsulApi,
+  keys: readonly SampledKey[],
+): Promise<SampleRead> {
   if (keys.length === 0) return { read: 0, equal: 0 };
   // A transaction instead of one path per key: HTTP paths can't contain control characters, and Go rewrites double
   // slashes.
@@ -46,8 +52,8 @@ async function readBatch(api: TempConsulApi, keys: readonly SampledKey[]): Promi
     const half = Math.ceil(keys.length / 2);
     if (keys.length === 1) return { read: 0, equal: 0 };
     return sumSampleReads([
-      await readBatch(api, keys.slice(0, half)),
-      await readBatch(api, keys.slice(half)),
+      await countMatchingKeysInBatch(api, keys.slice(0, half)),
+      await countMatchingKeysInBatch(api, keys.slice(half)),
     ]);
   }
   if (status !== 200 && status !== 409)
@@ -61,7 +67,10 @@ async function readBatch(api: TempConsulApi, keys: readonly SampledKey[]): Promi
   const missingPositions = new Set((Errors ?? []).map((error) => error.OpIndex));
   if (missingPositions.size > 0) {
     const remainingKeys = keys.filter((_, at) => !missingPositions.has(at));
-    return sumSampleReads([{ read: missingPositions.size, equal: 0 }, await readBatch(api, remainingKeys)]);
+    return sumSampleReads([
+      { read: missingPositions.size, equal: 0 },
+      await countMatchingKeysInBatch(api, remainingKeys),
+    ]);
   }
   if (status === 409)
     throw new DrillFailed("Consul rejected the request for the sample of keys without giving a reason.");

@@ -8,7 +8,7 @@ import { DrillFailed, describeConsulExit } from "./failure.ts";
 import { type ApiAnswer, createTempConsulApi, type TempConsulApi } from "./http.ts";
 import { getTempConsulConfigPath } from "./leftovers.ts";
 import { findFreePorts } from "./ports.ts";
-import { removeFolder, startTempConsulProcess, type TempConsulProcess } from "./process.ts";
+import { killConsulsAndRemoveFolder, startTempConsulProcess, type TempConsulProcess } from "./process.ts";
 
 const startAttempts = 5;
 const pollMs = 50;
@@ -42,7 +42,7 @@ export async function startTempConsul(options: TempConsulStartOptions): Promise<
       return tempConsul;
     } catch (error) {
       const wasPortTaken = /address already in use|bind: /.test(tempConsul.consul.getLog());
-      await tempConsul.consul.remove();
+      await tempConsul.consul.killAndRemoveFolder();
       if (!wasPortTaken || attempt === startAttempts || options.signal.aborted) throw error;
     }
   }
@@ -64,7 +64,7 @@ async function launchConsul({
     const config = toTempConsulConfig({ version: binary.version, datacenter, folder, ports, token });
     await writeFile(getTempConsulConfigPath(folder), JSON.stringify(config), { mode: 0o600 });
   } catch (error) {
-    await removeFolder(folder);
+    await killConsulsAndRemoveFolder(folder);
     throw error;
   }
   const consul = startTempConsulProcess(binary, folder);

@@ -24,7 +24,7 @@ import {
   type ConsulBinary,
   findConsulBinary,
   removeDrillLeftovers,
-  runTempConsul,
+  runDrillInTempConsul,
   type TempConsulPhase,
 } from "./index.ts";
 import type { TempConsulRunOptions } from "./run.ts";
@@ -74,7 +74,7 @@ async function* inPieces(archive: Buffer) {
 }
 
 function run(archive: Buffer, more: Partial<TempConsulRunOptions> = {}) {
-  return runTempConsul({
+  return runDrillInTempConsul({
     binary,
     open: async () => inPieces(archive),
     parent,

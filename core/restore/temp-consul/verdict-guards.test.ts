@@ -4,7 +4,7 @@ import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import type { TempConsulReport } from "./contract.ts";
 import { isEndedByHost } from "./failure.ts";
 import type { TempConsulProcess } from "./process.ts";
-import { judgeDrillReport, runTempConsul } from "./run.ts";
+import { judgeDrillReport, runDrillInTempConsul } from "./run.ts";
 
 it.each([
   [2, "passed"],
@@ -39,7 +39,7 @@ it.each([
   ["storage_full", { code: "storage_full" }],
 ] as const)("if opening the archive fails with %s, the drill ends with %j", async (code, end) => {
   const parent = folderWith({});
-  const ended = await runTempConsul({
+  const ended = await runDrillInTempConsul({
     binary: { file: `${parent}/never-started`, version: "1.21.0" },
     open: () => Promise.reject(new AppError({ code, userMessage: "The disk failed." })),
     parent,

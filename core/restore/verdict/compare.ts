@@ -1,4 +1,4 @@
-import { compareIdentity, type IdentityReport } from "#core/engine/archive/identity/index.ts";
+import { compareRestoredArchive, type IdentityReport } from "#core/engine/archive/identity/index.ts";
 import type { ConsulPrimary } from "#core/engine/consul/index.ts";
 import { decideRestoreVerdict, type RestoreVerdict } from "./verdict.ts";
 
@@ -61,7 +61,7 @@ export async function compareRestoreSides(
     { open, listExpiringRecords }: RestoreComparisonSide,
     sinceIndex: number | null,
   ) =>
-    compareIdentity({
+    compareRestoredArchive({
       wanted: open,
       found: openTarget,
       sinceIndex,
@@ -79,7 +79,7 @@ export async function compareRestoreSides(
   const safety = await compareWithSide(before, liveIndex);
   const areAlike = async () => {
     const both = { wanted: sent.open, found: before.open, sinceIndex: null, primary, inProcess, signal };
-    const { matches, moved } = await compareIdentity(both);
+    const { matches, moved } = await compareRestoredArchive(both);
     return matches && moved === 0;
   };
   const verdict = await decideRestoreVerdict(snapshot, safety, areAlike);

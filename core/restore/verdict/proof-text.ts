@@ -1,6 +1,6 @@
 import { describeExpectedLosses, type IdentityReport } from "#core/engine/archive/identity/index.ts";
 import { tooLargeHelp } from "#core/engine/consul/index.ts";
-import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { RestoreComparison } from "./compare.ts";
 import type { FailedRestoreComparison } from "./retry-comparison.ts";
@@ -37,7 +37,7 @@ export const isProvenUnchanged = (verdict: RestoreVerdict | null, consulStatus: 
   verdict === "both" ? isRefusal(consulStatus) : verdict === "safety" && consulStatus !== 200;
 
 /** Whether the data differs from the safety snapshot by more than what agents and applications write all the time. */
-const hasChanged = ({ snapshot, safety }: RestoreComparison): boolean =>
+const differsFromSafetySnapshot = ({ snapshot, safety }: RestoreComparison): boolean =>
   safety !== null && (!safety.matches || safety.writtenSince > snapshot.writtenSince);
 
 /** Describes what a comparison after a restore proves, in one sentence. */
@@ -63,14 +63,14 @@ export function describeRestoreProof(examination: RestoreComparison, attempt: Re
     };
   switch (verdict) {
     case "snapshot":
-      if (isRefusal(consulStatus) && !hasChanged(examination))
+      if (isRefusal(consulStatus) && !differsFromSafetySnapshot(examination))
         return toUnprovenResult(
           `. ${datacenter} matches the snapshot, but nothing shows that the restore replaced any data.`,
         );
       if (!isAnswered && !hasSafety && report.writtenSince > 0)
         // Records that look newer can also be older ones: the servers' index can be a few seconds old.
         return toUnprovenResult(
-          `. ${datacenter} has the restored data and ${pluralize(report.writtenSince, "more record")}. Without a safety snapshot, it is unknown whether the restore replaced any data.`,
+          `. ${datacenter} has the restored data and ${formatCountWithNoun(report.writtenSince, "more record")}. Without a safety snapshot, it is unknown whether the restore replaced any data.`,
         );
       return {
         end: "restored",
@@ -88,7 +88,7 @@ export function describeRestoreProof(examination: RestoreComparison, attempt: Re
         ? "and it doesn't match its previous data either"
         : "and there is no safety snapshot to compare with";
       return toUnprovenResult(
-        `. ${datacenter} doesn't match the restored data (${pluralize(report.unexplained, "record differs", "records differ")}), ${previousDataText}.`,
+        `. ${datacenter} doesn't match the restored data (${formatCountWithNoun(report.unexplained, "record differs", "records differ")}), ${previousDataText}.`,
       );
     }
     default:
@@ -100,7 +100,7 @@ export function describeRestoreProof(examination: RestoreComparison, attempt: Re
 function describeMatchCounts(report: IdentityReport): string {
   const { equal, wanted, migrated, moved, replicated, writtenSince } = report;
   const parts = [
-    `${formatCount(equal)} of ${pluralize(wanted, "record matches", "records match")}`,
+    `${formatCount(equal)} of ${formatCountWithNoun(wanted, "record matches", "records match")}`,
     ...(migrated > 0 ? [`${formatCount(migrated)} migrated by Consul`] : []),
     ...(moved > 0 ? [`${formatCount(moved)} changed by Consul itself`] : []),
     ...(replicated > 0 ? [`${formatCount(replicated)} replicated from the primary datacenter`] : []),

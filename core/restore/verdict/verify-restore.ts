@@ -77,7 +77,7 @@ export async function verifyRestoredData(
   const forMs = estimateMaxApplyMs(examineForMs, question.stateBytes);
   const untilMs = clock.monotonicMs() + forMs;
   const compareWithRetries = (pausedMs = 0) =>
-    retryComparisonUntil((limited) => compareOnce(question, clock, limited), {
+    retryComparisonUntil((limited) => takeSnapshotAndCompare(question, clock, limited), {
       nowMs: clock.monotonicMs,
       untilMs: untilMs + pausedMs,
       readDeniedForMs: async () =>
@@ -110,7 +110,7 @@ export async function verifyRestoredData(
 const fetchPrimaryOrNull = (question: RestoreVerificationInput): Promise<ConsulPrimary | null> =>
   question.readPrimary().catch(nullIfExpected);
 
-async function compareOnce(
+async function takeSnapshotAndCompare(
   question: RestoreVerificationInput,
   clock: Clock,
   signal: AbortSignal,

@@ -28,7 +28,7 @@ export function createConsulApi(deps: {
   clusters: ClusterService;
   health: Pick<HealthMonitor, "listDatacenterNames">;
   snapshots: SnapshotService;
-  tokens: Pick<TokenService, "noteUnserved">;
+  tokens: Pick<TokenService, "recordUnsupportedRequest">;
   audit: AuditService;
   baseUrl: string;
   execute: ExecuteByName;
@@ -114,10 +114,10 @@ export function createConsulApi(deps: {
     restoreUrl: `${baseUrl}/restores/new`,
 
     /** Notes on a token that its script has requested a path that Snapkeep doesn't serve. */
-    noteUnserved: deps.tokens.noteUnserved,
+    noteUnserved: deps.tokens.recordUnsupportedRequest,
 
     /** Asks Consul about its servers, or for the datacenters that the caller can save. */
-    async agent(
+    async answerAgentRequest(
       caller: TicketOwner,
       { path, query, ...where }: RequestedDatacenterNames & AgentRequest,
       request: RequestContext,
@@ -144,7 +144,7 @@ export function createConsulApi(deps: {
     },
 
     /** Takes a snapshot. @returns the archive, readable while it is being stored */
-    async save(
+    async takeAndOpenSnapshot(
       caller: TicketOwner,
       snapshotRequest: RequestedDatacenterNames & { isStale: boolean },
       request: RequestContext,

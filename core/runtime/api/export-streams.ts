@@ -5,8 +5,8 @@ import { isAppError } from "#core/kernel/errors.ts";
 import type { RequestContext, TicketOwner } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
-import { formatByteSize, pluralize } from "#core/kernel/text/format-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
+import { formatByteSize, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { exportInput } from "#core/platform/audit/contract.ts";
 import { auditExportTypes, formatAuditExportName } from "#core/platform/audit/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
@@ -100,7 +100,7 @@ export function createExportStreams(
         assertStillAllowed(caller, "secret.reveal", [await snapshots.readScope(id)]);
         return contents.exportFolder(id, path);
       });
-      const what = `${formatFolderLabel(folder)} with ${pluralize(keys, "key")}`;
+      const what = `${formatFolderLabel(folder)} with ${formatCountWithNoun(keys, "key")}`;
       return {
         contentType: "application/json; charset=utf-8",
         fileName: formatFolderFileName(id, folder),
@@ -108,7 +108,7 @@ export function createExportStreams(
         finished(sentBytes, complete, error) {
           if (complete)
             return audit.write(auditSubject, "ok", `${what}, downloaded as ${formatByteSize(sentBytes)}`);
-          const why = isAppError(error) ? ` (${cleanText(error.userMessage, 200)})` : "";
+          const why = isAppError(error) ? ` (${toShortPrintableLine(error.userMessage, 200)})` : "";
           return audit.write(auditSubject, "failed", `${what}${why}, ${formatInterruptedDetail(sentBytes)}`);
         },
       };

@@ -183,23 +183,25 @@ function liftDefinitions(document: Json, schemas: Record<string, unknown>): Json
     names.set(text, name);
     return name;
   };
-  const visit = (value: unknown, local: Record<string, string>): unknown => {
-    if (Array.isArray(value)) return value.map((item) => visit(item, local));
+  const hoistNestedDefinitions = (value: unknown, local: Record<string, string>): unknown => {
+    if (Array.isArray(value)) return value.map((item) => hoistNestedDefinitions(item, local));
     if (typeof value !== "object" || value === null) return value;
     const { $defs, ...rest } = value as { $defs?: Record<string, unknown> };
     const within = { ...local };
     for (const [key, definition] of Object.entries($defs ?? {}))
       within[`#/$defs/${key}`] = `#/components/schemas/${assignSharedName(definition)}`;
     for (const definition of Object.values($defs ?? {}))
-      schemas[assignSharedName(definition)] ??= visit(definition, within);
+      schemas[assignSharedName(definition)] ??= hoistNestedDefinitions(definition, within);
     return Object.fromEntries(
       Object.entries(rest).map(([key, item]) => [
         key,
-        key === "$ref" && typeof item === "string" ? (within[item] ?? item) : visit(item, within),
+        key === "$ref" && typeof item === "string"
+          ? (within[item] ?? item)
+          : hoistNestedDefinitions(item, within),
       ]),
     );
   };
-  return visit(document, {}) as Json;
+  return hoistNestedDefinitions(document, {}) as Json;
 }
 
 function omitProperties(schema: JsonObject, names: readonly string[]): JsonObject {

@@ -31,7 +31,7 @@ export function createProxyWatch({
 }) {
   let notedMs = Number.NEGATIVE_INFINITY;
   return {
-    note(): void {
+    recordUntrustedProxy(): void {
       if (trustedHops > 0 || clock.monotonicMs() - notedMs < hourMs) return;
       if (notedMs === Number.NEGATIVE_INFINITY) log.warn(text);
       notedMs = clock.monotonicMs();

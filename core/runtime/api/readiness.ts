@@ -43,7 +43,7 @@ export function createReadiness({ db, snapshots, getLastCheckMs, supervisor, isS
     return next.fault;
   }
 
-  const raceWithTimeout = (fault: Promise<string | null>): Promise<string | null> => {
+  const awaitDatabaseFaultOrTimeout = (fault: Promise<string | null>): Promise<string | null> => {
     const late = new Promise<string>((resolve) =>
       setTimeout(resolve, patienceMs, "The database is not responding.").unref(),
     );
@@ -71,7 +71,10 @@ export function createReadiness({ db, snapshots, getLastCheckMs, supervisor, isS
     /** Problems that would make the next snapshot fail. */
     async ready(): Promise<string[]> {
       if (isStopping()) return ["Snapkeep is stopping."];
-      const faults = await Promise.all([raceWithTimeout(checkDatabaseWritable()), snapshots.readDiskFault()]);
+      const faults = await Promise.all([
+        awaitDatabaseFaultOrTimeout(checkDatabaseWritable()),
+        snapshots.readDiskFault(),
+      ]);
       return faults.filter((fault) => fault !== null);
     },
   };

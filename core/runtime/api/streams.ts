@@ -42,11 +42,11 @@ export function createStreams(deps: TicketRedeemerDeps & { contents: ContentsSer
           { id: ticket.objectId, label, scopes },
           ticket.correlationId,
         );
-      const open = async () => {
+      const openArchiveIfStillAllowed = async () => {
         assertStillAllowed(caller, "snapshot.download", [await snapshots.readScope(ticket.objectId)]);
         return snapshots.openArchive(ticket.objectId);
       };
-      const archive = await open().catch(async (error: unknown) => {
+      const archive = await openArchiveIfStillAllowed().catch(async (error: unknown) => {
         if (use !== "look") await writeRefusal(createDownloadSubject(ticket.objectId), error);
         throw error;
       });

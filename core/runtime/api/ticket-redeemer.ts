@@ -75,7 +75,7 @@ export function createTicketRedeemer(deps: TicketRedeemerDeps) {
       return await tickets.redeem(kind, text, requireTicketOwnerId(caller), use);
     } catch (error) {
       if (!(error instanceof TicketRefused)) throw error;
-      const detail = refusalRows.countRefusal(request.address, error.why);
+      const detail = refusalRows.countAndGetDetailToLog(request.address, error.why);
       const { objectId } = error;
       const target = {
         id: objectId,

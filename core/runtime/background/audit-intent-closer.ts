@@ -14,7 +14,7 @@ export function createAuditIntentCloser(deps: { audit: AuditService; tickets: Ti
   const { audit, tickets, log } = deps;
 
   /** A ticket is the link of an upload or a download. An unused one gets its outcome a day after it has expired. */
-  async function closeUnusedTickets(): Promise<void> {
+  async function failIntentsOfExpiredTickets(): Promise<void> {
     const unused = new Set((await tickets.sweep()).map((ticket) => ticket.correlationId));
     // Searches even if no ticket is unused. Each search starts where the last one ended, so regular ones stay short.
     for (const intent of await audit.listOpenIntents()) {
@@ -22,7 +22,7 @@ export function createAuditIntentCloser(deps: { audit: AuditService; tickets: Ti
     }
   }
 
-  const rounds = createRounds(closeUnusedTickets, {
+  const rounds = createRounds(failIntentsOfExpiredTickets, {
     name: "unused links",
     firstAfterMs: 0,
     everyMs: sweepEveryMs,
@@ -37,7 +37,7 @@ export function createAuditIntentCloser(deps: { audit: AuditService; tickets: Ti
      * @returns the number of closed entries
      */
     async closeInterrupted(resumed: ReadonlySet<string>): Promise<number> {
-      const { open: validTickets, late: expiredTickets } = await tickets.listUnused();
+      const { open: validTickets, late: expiredTickets } = await tickets.listUnusedCorrelationIds();
       const interrupted = (await audit.listOpenIntents()).filter(
         ({ correlationId }) => !validTickets.has(correlationId) && !resumed.has(correlationId),
       );

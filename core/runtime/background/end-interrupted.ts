@@ -5,11 +5,11 @@ import type { createAuditIntentCloser } from "./audit-intent-closer.ts";
  * Ends the work that a crashed process left: first the rows of each feature, then their entries in the audit log.
  * Restores whose datacenter has to be compared continue.
  */
-export async function endInterruptedWork(
+export async function cleanUpOrResumeInterruptedWork(
   { comparisons, drills, log, partialRestores, restores, snapshots }: Services,
   openIntents: ReturnType<typeof createAuditIntentCloser>,
 ): Promise<void> {
-  await comparisons.sweep();
+  await comparisons.deleteAllTemporaryFiles();
   const snapshotsLeft = await snapshots.cleanUpAfterCrash();
   const restoresLeft = await restores.cleanUpAfterCrash();
   const settled = {

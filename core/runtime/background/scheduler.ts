@@ -1,8 +1,8 @@
 import { createCopier } from "#core/backup/destinations/index.ts";
 import { createSweep } from "#core/backup/retention/index.ts";
-import { createScheduleClock } from "#core/backup/schedules/index.ts";
+import { createScheduleRunner } from "#core/backup/schedules/index.ts";
 import { lossCheckName } from "#core/backup/snapshots/names.ts";
-import { createSecondLooks } from "#core/inspect/changes/index.ts";
+import { createLossFollowUpWorker } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { createAlertChecker } from "#core/monitoring/alerts/index.ts";
@@ -58,7 +58,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     execute: (input, request) => execute("drills.start", createSystemCaller("schedule"), input, request),
     everyMs: options.drillScheduleEveryMs,
   });
-  const scheduleClock = createScheduleClock({
+  const scheduleClock = createScheduleRunner({
     snapshots,
     schedules,
     clock,
@@ -78,7 +78,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     store: retentionStore,
     listAwaitingFirstCopy: copyStore.listAwaitingFirstCopy,
     remove: (id, request) => execute("snapshots.delete", createSystemCaller("retention"), { id }, request),
-    async endHolds() {
+    async resumeRetentionIfOnlyMoved() {
       if (
         await checkDatabaseWasOnlyMoved({ oldDatabase, copyStore, ownership, listingTimes, backups, clock })
       )
@@ -89,7 +89,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     listRestoringDatacenters,
     searchLosses: losses.search.catchUp,
   });
-  const secondLooks = createSecondLooks({
+  const secondLooks = createLossFollowUpWorker({
     clusters,
     snapshots,
     clock,
@@ -99,7 +99,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     searchLosses: losses.search.catchUp,
     restoringDatacenters: listRestoringDatacenters,
     everyMs: options.liveChecksEveryMs,
-    findWentBackTime: services.outages.findWentBackTime,
+    findWentBackTime: services.outages.findLatestLostWritesTime,
     listRestoresFromOffers: services.outages.listRestoresFromOffers,
     findLastWriteTime: (dc, since) =>
       services.ownWrites.findLastWriteTime(dc, since, new Date(clock.nowMs())),
@@ -161,11 +161,11 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     },
   });
   // A rebuilt datacenter has lower indexes, too. Without a new good snapshot, all its later ones would be stale.
-  snapshots.setBehindListener(async (dc) => {
+  snapshots.setLaggingFollowerListener(async (dc) => {
     if (!(await listRestoringDatacenters()).has(toScopeKey(dc)))
       await execute("snapshots.take", createSystemCaller("staleness check"), dc, createSystemRequest());
   });
-  services.events.listen((topics) => {
+  services.events.setOwnListener((topics) => {
     if (topics.includes("snapshots")) summarizer.onChange();
     if (topics.includes("restores") || topics.includes("recoveries")) losses.checks.onRestores();
     if (!topics.some((topic) => alertTopics.includes(topic))) return;

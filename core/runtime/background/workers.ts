@@ -26,7 +26,7 @@ export function createWorkers(deps: Deps) {
   const groups: Worker[][] = [
     // A check of alerts can be waiting for a health round, and a check of the chain would slow down all that follows.
     [deps.health, { stop: audit.stopChecks }],
-    [disableInRehearsal({ start: scheduleClock.start, stop: scheduleClock.halt })],
+    [disableInRehearsal({ start: scheduleClock.start, stop: scheduleClock.stopStartingRuns })],
     // These start jobs, so they stop before the jobs do.
     [
       scheduler.alertChecks,

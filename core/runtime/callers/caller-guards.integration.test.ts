@@ -45,7 +45,7 @@ async function openFixture() {
 
 const onlyCookie: Step<Fixture> = (r) => r.headers.delete("authorization");
 const requireTwoFactor: Step<Fixture> = (r) =>
-  r.access.policy.save({ ...recommendedPolicy, twoFactor: "everyone" }, r.prisma);
+  r.access.policy.saveAndUpdateSessionExpiry({ ...recommendedPolicy, twoFactor: "everyone" }, r.prisma);
 
 it.each<[string, string, Step<Fixture>]>([
   ["a valid token", "api:ci", () => null],

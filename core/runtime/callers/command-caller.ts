@@ -2,7 +2,7 @@ import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import type { TicketOwner } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { parseTokenOfUser } from "#core/kernel/settings/command-access.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { tokenPrefix } from "#core/platform/tokens/contract.ts";
 
 const hashToken = (text: string): Buffer => createHash("sha256").update(text).digest();
@@ -23,7 +23,7 @@ export function createCommandCaller() {
       return {
         kind: "token",
         tokenId: "command-line",
-        name: `command line (${cleanText(credentials.user).slice(0, 60)})`,
+        name: `command line (${toShortPrintableLine(credentials.user).slice(0, 60)})`,
         role: "operator",
         makerId: null,
         grants: [{ role: "operator", ...everywhere }],

@@ -71,7 +71,10 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       const failure = toAppError(error);
       const outcome = refusalCodes.includes(failure.code) ? "denied" : "failed";
       const target = { id: about.userId, label: about.label };
-      const words = refusalRows.countRefusal(request.address, `${about.words}${failure.userMessage}`);
+      const words = refusalRows.countAndGetDetailToLog(
+        request.address,
+        `${about.words}${failure.userMessage}`,
+      );
       if (words !== null)
         await audit.write(createSubject(about.action, null, target, request), outcome, words);
       throw failure;
@@ -95,7 +98,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       return runAudited(about, request, () => access.signIn(input, headers, request.address));
     },
 
-    async secondFactor(
+    async signInWithTwoFactorCode(
       raw: SecondFactorInput,
       headers: Headers,
       request: RequestContext,
@@ -114,7 +117,11 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
     /** @returns the options for `startAuthentication` in the browser */
     beginPasskey: access.beginPasskeySignIn,
 
-    async passkey(raw: PasskeySignInInput, headers: Headers, request: RequestContext): Promise<SignInAnswer> {
+    async signInWithPasskey(
+      raw: PasskeySignInInput,
+      headers: Headers,
+      request: RequestContext,
+    ): Promise<SignInAnswer> {
       const { response } = parseInput(passkeySignInInput, raw);
       const about = { action: "session.sign_in", label: "passkey", userId: null, words: "" };
       return runAudited(about, request, () => access.passkeySignIn(response, headers, request.address));
@@ -153,7 +160,7 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
       }
       const problem = describeProviderProblem(outcome.problem, name);
       const problemText = outcome.who === null ? problem : `${outcome.who}: ${problem}`;
-      const words = refusalRows.countRefusal(request.address, problemText);
+      const words = refusalRows.countAndGetDetailToLog(request.address, problemText);
       if (words !== null) await audit.write(about, "denied", words);
       return { to: `/sign-in?problem=${outcome.problem}`, setCookies };
     },

@@ -7,9 +7,9 @@ import {
   type ImportOptions,
   type ImportResult,
   listSnapshotDatacenters,
-  loadSnapshotTarget,
+  loadSnapshotAuditTarget,
 } from "#core/backup/snapshots/index.ts";
-import { createSeenTime, lockInstance, toFileOpenError } from "#core/engine/db/index.ts";
+import { createObservedTimeClock, lockInstance, toFileOpenError } from "#core/engine/db/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import {
   createChangeOperations,
@@ -43,7 +43,7 @@ import { keyOfCommand } from "../keyring/master-key.ts";
 import type { Operations } from "../operations.ts";
 import { createPlatformServices } from "../services/platform.ts";
 import { createBackupServices } from "../services.ts";
-import { followAppliedFile } from "../settings-file/apply.ts";
+import { followAppliedCredentialFiles } from "../settings-file/apply.ts";
 import { createSettingsImporter } from "../settings-file/import-settings.ts";
 import { createLocalSettingsOperations } from "./settings-operations.ts";
 
@@ -70,22 +70,22 @@ export async function openLocalRuntime({
   mayMigrate = true,
 }: Options) {
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
-  const { db, isAlone, close } = await openDatabaseForCommand({
+  const { db, isAlone, closeDatabaseAndUnlock } = await openDatabaseForCommand({
     env,
     dataFolder,
     migrationsFolder,
     mayMigrate,
   });
   const box = await keyOfCommand({ env, dataFolder, db }).catch(async (error: unknown) => {
-    await close();
+    await closeDatabaseAndUnlock();
     throw error;
   });
   // Only the server updates this time.
-  const { clock } = await createSeenTime({ db, clock: wallClock, log });
+  const { clock } = await createObservedTimeClock({ db, clock: wallClock, log });
   const platform = createPlatformServices({ env, db, box, clock, log, dataFolder, version });
   const { archivesFolder, audit, clusters, fingerprintKey, managed } = platform;
-  await audit.prepare();
-  await followAppliedFile({ clusters, managed, db, box });
+  await audit.prepareChainAndSearchIndex();
+  await followAppliedCredentialFiles({ clusters, managed, db, box });
   const deletion = createDeletion({ db, archives: createLocalStore(archivesFolder), clock });
   const services = createBackupServices({
     ...platform,
@@ -111,7 +111,7 @@ export async function openLocalRuntime({
   const operations = assignOperationNames({
     ...createAuditOperations({
       audit,
-      loadSnapshotTarget: (id) => loadSnapshotTarget(snapshots, id),
+      loadSnapshotTarget: (id) => loadSnapshotAuditTarget(snapshots, id),
       rollbacks: restoreStore,
       issueTicket: platform.access.tickets.issue,
     }),
@@ -237,7 +237,7 @@ export async function openLocalRuntime({
       name: Name,
       input: z.input<(typeof operations)[Name]["input"]>,
     ) => run(operations[name], caller, input, createLocalRequest()),
-    close,
+    close: closeDatabaseAndUnlock,
   };
 }
 

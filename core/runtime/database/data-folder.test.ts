@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { makePrivateIfOwn } from "#core/kernel/files/owner.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { checkDataFolderPermissions, removeFormerPrograms } from "./data-folder.ts";
+import { checkDataFolderPermissions, removeOldProgramCopies } from "./data-folder.ts";
 
 it("leaves the programs of other instances that share the data folder", () => {
   const folder = makeTempFolder("snapkeep-programs-");
@@ -14,9 +14,9 @@ it("leaves the programs of other instances that share the data folder", () => {
   const elsewhere = ".program-other.example.com.4000000.abcdef";
   const names = [own, alive, elsewhere, `.program-${hostname()}.4194305.abcdef`, "archives"];
   for (const name of names) mkdirSync(path.join(folder, name));
-  removeFormerPrograms(folder, path.join("/app", own), true);
+  removeOldProgramCopies(folder, path.join("/app", own), true);
   expect(readdirSync(folder).sort()).toEqual([own, alive, elsewhere, "archives"].sort());
-  removeFormerPrograms(folder, path.join("/app", own), false);
+  removeOldProgramCopies(folder, path.join("/app", own), false);
   expect(readdirSync(folder).sort()).toEqual([own, "archives"].sort());
 });
 

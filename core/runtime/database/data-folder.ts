@@ -43,7 +43,7 @@ const programPrefix = ".program-";
  * @param running the folder of this process's program
  * @param isShared whether other instances may run from the same data folder
  */
-export function removeFormerPrograms(dataFolder: string, running: string, isShared: boolean): void {
+export function removeOldProgramCopies(dataFolder: string, running: string, isShared: boolean): void {
   const copies = readdirSync(dataFolder).filter((name) => name.startsWith(programPrefix));
   const former = copies.filter(
     (name) => name !== path.basename(running) && (!isShared || isLeftByEndedProcess(name)),

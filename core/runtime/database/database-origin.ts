@@ -27,7 +27,7 @@ type Deps = Pick<Base, "dataFolder" | "db" | "env" | "images" | "isRestored" | "
  * Finds out at the start whether the database is the one that Snapkeep left. It can't tell a clone of a whole disk from
  * the original. The markers of destinations reveal that.
  */
-export async function checkDatabaseOrigin(deps: Deps): Promise<{ stop: () => Promise<void> }> {
+export async function detectOldDatabaseAndCountStart(deps: Deps): Promise<{ stop: () => Promise<void> }> {
   const { db, log } = deps;
   const file = path.join(deps.dataFolder, startCounterFileName);
   const stored = await readSetting(db.prisma, settingKey);

@@ -19,7 +19,7 @@ export function createDiskReserve(
 ) {
   const file = path.join(dataFolder, "reserve");
 
-  async function runRound(): Promise<void> {
+  async function releaseOrRefillReserve(): Promise<void> {
     const { freeBytes, diskBytes } = await readDiskSize(dataFolder);
     const wanted = Math.min(reserveBytesMax, Math.floor(diskBytes * reserveShare));
     const reservedBytes = await stat(file).then(
@@ -47,7 +47,7 @@ export function createDiskReserve(
     }
   }
 
-  const rounds = createRounds(runRound, {
+  const rounds = createRounds(releaseOrRefillReserve, {
     name: "disk reserve",
     firstAfterMs: 0,
     everyMs: checkEveryMs,

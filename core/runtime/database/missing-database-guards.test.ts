@@ -18,7 +18,7 @@ async function start(dataFolder: string, variables: Record<string, string> = {})
     onWritten: () => undefined,
     lease: null,
   });
-  await records.close();
+  await records.closeDatabaseAndUnlock();
 }
 const listFiles = (folder: string): string[] => readdirSync(folder, { recursive: true, encoding: "utf8" });
 const newDatabaseEnv = { SNAPKEEP_NEW_DATABASE: "true" };

@@ -2,8 +2,8 @@ import { cpSync, existsSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import {
+  acquireAndKeepLease,
   copyToPostgresql,
-  holdLease,
   lockInstance,
   openDatabase,
   readDatabaseUrl,
@@ -41,7 +41,7 @@ async function install() {
     dataFolder,
     version: "test",
   });
-  await audit.prepare();
+  await audit.prepareChainAndSearchIndex();
   for (const by of ["first", "second", "third"])
     await audit.write(
       createSystemSubject({ action: "person.grants", by, target: { id: null, label: "ada" } }),
@@ -87,7 +87,7 @@ const runOnFile: Preparation = ({ dataFolder }) =>
 const replaceKey: Preparation = ({ dataFolder }) =>
   writeFileSync(path.join(dataFolder, "secret.key"), "other".repeat(8));
 const runOnTarget: Preparation = async ({ url }) => {
-  const lease = await holdLease({ url, address: "server", log, onLost: () => undefined });
+  const lease = await acquireAndKeepLease({ url, address: "server", log, onLost: () => undefined });
   await lease.release();
 };
 

@@ -55,7 +55,7 @@ export async function moveDatabaseToPostgresql(options: {
   async function openAuditLog(db: Database) {
     const box = await keyOfCommand({ env, dataFolder, db });
     const { audit } = createPlatformServices({ env, db, box, clock: systemClock, log, dataFolder, version });
-    await audit.prepare();
+    await audit.prepareChainAndSearchIndex();
     return audit;
   }
   try {

@@ -21,9 +21,9 @@ import { pathOfProgram } from "#testing/programs/find-program.mjs";
 import { clusterId, startRuntime, type TestRuntimeOptions } from "#testing/runtime.ts";
 import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { postgresqlMigrations } from "#testing/test-records.ts";
-import { openBase } from "../base.ts";
+import { openDatabaseAndBaseServices } from "../base.ts";
 import { checkPostgresql } from "../doctor/check-postgresql.ts";
-import { becomeActive } from "../instances/active-instance.ts";
+import { waitForActiveLease } from "../instances/active-instance.ts";
 import { createPostgresqlSource, hasUsedPostgresql } from "./postgresql-marks.ts";
 
 runPeriodically("schedules");
@@ -86,7 +86,7 @@ describe("an installation on PostgreSQL", () => {
       seen = next;
     };
     const waiting = { migrationsFolder, ...options, env: readEnv(settings), log, url, onWaiting };
-    const active = becomeActive(waiting).then(async (lease) => {
+    const active = waitForActiveLease(waiting).then(async (lease) => {
       const consulAddress = consul.server.httpAddress;
       const snapkeep = await startRuntime({ consulAddress, dataFolder, lease, ...options, env: settings });
       return { ...snapkeep, end: () => snapkeep.stop().then(lease.release) };
@@ -261,8 +261,8 @@ describe("an installation on PostgreSQL", () => {
       SNAPKEEP_DATA: dataFolder,
       SNAPKEEP_SECRET,
     });
-    const lease = await becomeActive({ env, log, url, migrationsFolder });
-    const { clusters, db } = await openBase(
+    const lease = await waitForActiveLease({ env, log, url, migrationsFolder });
+    const { clusters, db } = await openDatabaseAndBaseServices(
       { env, log, migrationsFolder, lease: { ...lease, whenHeld } },
       [],
     );

@@ -1,7 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import {
-  checkDatabase,
   createDatabaseImages,
   type Database,
   type DatabaseImages,
@@ -11,6 +10,7 @@ import {
   openDatabase,
   openPostgresql,
   readDatabaseUrl,
+  startDatabaseCheck,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, createConflictError, toAppError } from "#core/kernel/errors.ts";
@@ -37,7 +37,7 @@ export type ServerDatabase = {
   recordsFault: () => string | null;
   /** Whether the check of the whole database has finished. */
   isChecked: () => boolean;
-  close(): Promise<void>;
+  closeDatabaseAndUnlock(): Promise<void>;
 };
 
 export const resolveSqlitePath = (env: Env): string => path.resolve(env.SNAPKEEP_DATA, "snapkeep.db");
@@ -63,7 +63,13 @@ export async function openServerDatabase(options: Options): Promise<ServerDataba
       onWritten,
     });
     markPostgresqlUsed(env);
-    return { db, images: null, recordsFault: () => null, isChecked: () => true, close: db.close };
+    return {
+      db,
+      images: null,
+      recordsFault: () => null,
+      isChecked: () => true,
+      closeDatabaseAndUnlock: db.close,
+    };
   }
   const refusal = findNewDatabaseObstacle(env);
   if (refusal !== null) throw createConflictError(refusal);
@@ -89,7 +95,7 @@ export async function openServerDatabase(options: Options): Promise<ServerDataba
  */
 export async function openDatabaseForCommand(
   options: Pick<Options, "env" | "dataFolder" | "migrationsFolder"> & { mayMigrate: boolean },
-): Promise<{ db: Database; isAlone: boolean; close(): Promise<void> }> {
+): Promise<{ db: Database; isAlone: boolean; closeDatabaseAndUnlock(): Promise<void> }> {
   const { env, dataFolder, migrationsFolder, mayMigrate } = options;
   const assertKey = (keyMark: string | null): void => assertKeyMatchesMark({ env, dataFolder }, keyMark);
   const url = readDatabaseUrl(env);
@@ -102,7 +108,7 @@ export async function openDatabaseForCommand(
       mayMigrate: false,
       assertKey,
     });
-    return { db, isAlone: false, close: db.close };
+    return { db, isAlone: false, closeDatabaseAndUnlock: db.close };
   }
   const file = resolveSqlitePath(env);
   if (!existsSync(file))
@@ -120,7 +126,7 @@ export async function openDatabaseForCommand(
     return {
       db,
       isAlone,
-      async close() {
+      async closeDatabaseAndUnlock() {
         await db.close();
         unlock?.();
       },
@@ -149,7 +155,7 @@ async function openSqliteFile(
   },
 ): Promise<ServerDatabase> {
   const db = await openDatabase({ file, ...options });
-  const check = checkDatabase(file);
+  const check = startDatabaseCheck(file);
   // The server still starts, because the readable data may be exactly what is needed.
   let fault: string | null = null;
   let isChecked = false;
@@ -165,7 +171,7 @@ async function openSqliteFile(
     images,
     recordsFault: () => fault,
     isChecked: () => isChecked,
-    async close() {
+    async closeDatabaseAndUnlock() {
       await check.end();
       await db.close();
       images.close();

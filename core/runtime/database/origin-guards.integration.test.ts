@@ -7,7 +7,7 @@ import { dayMs } from "#core/kernel/time/durations.ts";
 import { ago } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { isOnPostgresql } from "#testing/test-records.ts";
-import { checkDatabaseOrigin } from "./database-origin.ts";
+import { detectOldDatabaseAndCountStart } from "./database-origin.ts";
 import { checkDatabaseWasOnlyMoved } from "./moved-database.ts";
 
 const newFixture = prepareRetentionFixtures();
@@ -33,14 +33,14 @@ it.each<[string, string | null, { origin?: object; isRestored?: true; isCounterU
     if (isCounterUnreadable) mkdirSync(path.join(folder, "starts"));
     const key = "database.origin";
     await db.prisma.setting.deleteMany({ where: { key } });
-    await checkDatabaseOrigin({ ...deps, isRestored: false });
+    await detectOldDatabaseAndCountStart({ ...deps, isRestored: false });
     await writeSetting(
       db.prisma,
       key,
       JSON.stringify({ ...JSON.parse((await readSetting(db.prisma, key)) ?? ""), ...origin }),
     );
 
-    await checkDatabaseOrigin({ ...deps, isRestored });
+    await detectOldDatabaseAndCountStart({ ...deps, isRestored });
     expect((await fixture.oldDatabase.read())?.text ?? null).toEqual(
       reason && expect.stringContaining(reason),
     );

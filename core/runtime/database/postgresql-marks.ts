@@ -1,7 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { type PostgresqlSource, postgresqlMarkName } from "#core/engine/db/index.ts";
-import { type Env, followSecret } from "#core/kernel/env.ts";
+import { createSecretFileReader, type Env } from "#core/kernel/env.ts";
 import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 
 // What a data folder knows about its PostgreSQL database, for when the database itself can't be trusted.
@@ -11,16 +11,16 @@ const earlierLine = "It was used by an earlier version, which ignored ?schema= i
 const hasDataFile = (env: Env, name: string): boolean => existsSync(path.resolve(env.SNAPKEEP_DATA, name));
 
 /** Earlier versions wrote no mark. Their traces are the URL saved by a move, or audit anchors without a SQLite file. */
-const wasUsedUnmarked = (env: Env): boolean =>
+const usedPostgresqlWithoutMarker = (env: Env): boolean =>
   !hasDataFile(env, postgresqlMarkName) &&
   (hasDataFile(env, "database.url") ||
     (hasDataFile(env, "audit/anchors.jsonl") && !hasDataFile(env, "snapkeep.db")));
 
 export const hasUsedPostgresql = (env: Env): boolean =>
-  hasDataFile(env, postgresqlMarkName) || wasUsedUnmarked(env);
+  hasDataFile(env, postgresqlMarkName) || usedPostgresqlWithoutMarker(env);
 
 function wasUsedByEarlierVersion(env: Env): boolean {
-  if (!hasDataFile(env, postgresqlMarkName)) return wasUsedUnmarked(env);
+  if (!hasDataFile(env, postgresqlMarkName)) return usedPostgresqlWithoutMarker(env);
   return readFileSync(path.resolve(env.SNAPKEEP_DATA, postgresqlMarkName), "utf8").includes(earlierLine);
 }
 
@@ -30,7 +30,7 @@ export function markPostgresqlUsed(env: Env): void {
   try {
     mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
     const text = "This data folder belongs to a PostgreSQL database. See docs/postgresql.md.\n";
-    writeFileSync(file, wasUsedUnmarked(env) ? `${text}${earlierLine}` : text, { mode: 0o600 });
+    writeFileSync(file, usedPostgresqlWithoutMarker(env) ? `${text}${earlierLine}` : text, { mode: 0o600 });
     inheritFolderOwner(file);
   } catch {
     // A full disk must not stop the start. The next one tries again.
@@ -40,11 +40,11 @@ export function markPostgresqlUsed(env: Env): void {
 /** The connection settings for a database, with the list of servers whose certificates were verified before. */
 export function createPostgresqlSource(env: Env, url: string): PostgresqlSource {
   const file = path.resolve(env.SNAPKEEP_DATA, verifiedName);
-  const isListed = (server: string) =>
+  const wasServerVerified = (server: string) =>
     existsSync(file) && readFileSync(file, "utf8").split("\n").includes(server);
-  function add(server: string): void {
+  function rememberVerifiedServer(server: string): void {
     try {
-      if (isListed(server)) return;
+      if (wasServerVerified(server)) return;
       appendFileSync(file, `${server}\n`, { mode: 0o600 });
       inheritFolderOwner(file);
     } catch {
@@ -52,9 +52,12 @@ export function createPostgresqlSource(env: Env, url: string): PostgresqlSource 
     }
   }
   // Earlier versions verified every certificate.
-  const verified = { has: (server: string) => isListed(server) || wasUsedUnmarked(env), add };
+  const verified = {
+    has: (server: string) => wasServerVerified(server) || usedPostgresqlWithoutMarker(env),
+    add: rememberVerifiedServer,
+  };
   const renewedUrl =
-    url === env.SNAPKEEP_DATABASE_URL ? followSecret(env, "SNAPKEEP_DATABASE_URL") : undefined;
+    url === env.SNAPKEEP_DATABASE_URL ? createSecretFileReader(env, "SNAPKEEP_DATABASE_URL") : undefined;
   return {
     url,
     renewedUrl,

@@ -1,4 +1,4 @@
-import { type PostgresqlContents, readPostgresqlContents } from "#core/engine/db/index.ts";
+import { type PostgresqlContents, readPostgresqlDataState } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { hasUsedPostgresql, markPostgresqlUsed } from "./postgresql-marks.ts";
 
@@ -19,8 +19,8 @@ export function findReasonToWaitForDump(env: Env, state: PostgresqlContents["sta
 /** Returns a check that reads the database's state and applies {@link findReasonToWaitForDump}. */
 export function createRestoredDumpCheck(env: Env) {
   let isWaiting = false;
-  return async (ask: Parameters<typeof readPostgresqlContents>[0]): Promise<string | null> => {
-    const { state, isRestoring } = await readPostgresqlContents(ask);
+  return async (ask: Parameters<typeof readPostgresqlDataState>[0]): Promise<string | null> => {
+    const { state, isRestoring } = await readPostgresqlDataState(ask);
     // With several jobs, pg_restore finishes the tables in any order.
     const reason = findReasonToWaitForDump(env, isWaiting && isRestoring ? "partial" : state);
     isWaiting = reason !== null;

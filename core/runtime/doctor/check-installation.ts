@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { checkDatabase, describeDamagedDatabase, readDatabaseUrl } from "#core/engine/db/index.ts";
+import { describeDamagedDatabase, readDatabaseUrl, startDatabaseCheck } from "#core/engine/db/index.ts";
 import { type Env, listExistingOddPaths, listUnknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { readDiskSize } from "#core/kernel/files/disk-size.ts";
@@ -66,7 +66,7 @@ export async function* checkInstallation({
     if (env.SNAPKEEP_NEW_DATABASE === true)
       yield { name: "settings", result: "warning", text: newDatabaseWarning };
     yield await runCheck("database", async () => {
-      const fault = await checkDatabase(file).fault;
+      const fault = await startDatabaseCheck(file).fault;
       if (fault !== null) throw new Error(describeDamagedDatabase(file, fault));
       return "whole";
     });
@@ -79,7 +79,7 @@ export async function* checkInstallation({
   });
   if (local === null) return;
   yield await checkProxy(local, env);
-  yield* checkClusters(local);
+  yield* checkClustersAndCloseRuntime(local);
 }
 
 /** Node 20 and 25 no longer get fixes, but Snapkeep still supports them. scripts/doctor.mjs has the same rule. */
@@ -142,7 +142,7 @@ async function checkDiskSpace(folder: string): Promise<DoctorFinding> {
   };
 }
 
-async function* checkClusters(local: LocalRuntime): AsyncGenerator<DoctorFinding> {
+async function* checkClustersAndCloseRuntime(local: LocalRuntime): AsyncGenerator<DoctorFinding> {
   try {
     for (const { id, name } of await local.clusters.list()) {
       const { checks } = await local.clusters.testSaved(id);

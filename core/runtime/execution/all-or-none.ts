@@ -17,13 +17,20 @@ export async function executeAllOrNone<T>(
   try {
     const result = await db.transaction((tx) => {
       const joined: Database = { ...db, transaction: (inner) => inner(tx) };
-      const write: AuditService["write"] = async (subject, outcome, detail, callerTx) => {
+      const writeOrDeferAuditEntry: AuditService["write"] = async (subject, outcome, detail, callerTx) => {
         if (callerTx !== undefined) return audit.write(subject, outcome, detail, callerTx);
         refusals.push(() => audit.write(subject, outcome, detail));
         return 0;
       };
-      const later = (done: () => unknown) => void afterCommit.push(done);
-      return work(createExecute({ ...rest, db: joined, audit: { ...audit, write }, later }));
+      const deferUntilCommit = (done: () => unknown) => void afterCommit.push(done);
+      return work(
+        createExecute({
+          ...rest,
+          db: joined,
+          audit: { ...audit, write: writeOrDeferAuditEntry },
+          later: deferUntilCommit,
+        }),
+      );
     });
     for (const done of afterCommit) done();
     return result;

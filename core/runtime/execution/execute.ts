@@ -24,7 +24,7 @@ import type { Permission } from "#core/kernel/operations/permission.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import {
   type AccessDecision,
-  canReadForeignMessages,
+  canReadExternalErrorTexts,
   computeReach,
   evaluateAccess,
   type Reach,
@@ -33,7 +33,7 @@ import { findSessionPolicyError } from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { LogFailure } from "./failure-log.ts";
 import type { RefusalSummarizer, RefusedRequest } from "./refusal-summarizer.ts";
-import { runShared } from "./run-shared.ts";
+import { runOrJoinQueuedRun } from "./run-shared.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: the registry holds operations of every input and output.
 export type AnyOperation = Operation<any, any, OperationRunContext>;
@@ -67,11 +67,15 @@ export function createExecute(deps: Deps) {
     const startedMs = performance.now();
     try {
       if (request.isAhead === true && !isSafeToPrefetch(operation)) throw createNotPreloadableError();
-      const output = await perform(request.isAhead === true ? skipRefusalEntries(deps) : deps, operation, {
-        caller: requireCaller(caller),
-        raw: input,
-        request,
-      });
+      const output = await authorizeAndRunOperation(
+        request.isAhead === true ? skipRefusalEntries(deps) : deps,
+        operation,
+        {
+          caller: requireCaller(caller),
+          raw: input,
+          request,
+        },
+      );
       const durationMs = Math.round(performance.now() - startedMs);
       const level = operation.audit === "none" || operation.audit === "read" ? "debug" : "info";
       log[level]({ operation: operation.name, requestId: request.requestId, durationMs }, "done");
@@ -80,7 +84,7 @@ export function createExecute(deps: Deps) {
       const about = { operation: operation.name, requestId: request.requestId };
       const failure = toDatabaseFullError(error) ?? toAppError(error);
       const forCaller =
-        caller !== null && canReadForeignMessages(caller) ? revealServerMessage(failure) : failure;
+        caller !== null && canReadExternalErrorTexts(caller) ? revealServerMessage(failure) : failure;
       // The page repeats the request if allowed, and that is logged.
       if (request.isAhead === true) throw forCaller;
       throw deps.logFailure(forCaller, about, "request rejected or failed");
@@ -146,7 +150,7 @@ type Call = {
   context: (tx: Tx) => OperationRunContext;
 };
 
-async function perform(
+async function authorizeAndRunOperation(
   deps: Deps,
   operation: AnyOperation,
   { caller, raw, request }: { caller: Caller; raw: unknown; request: RequestContext },
@@ -154,7 +158,7 @@ async function perform(
   const subject = createInitialSubject(operation, caller, request);
   const later: (() => unknown)[] = [];
   const reach = getCallerReach(caller, operation.permission);
-  const context = (tx: Tx): OperationRunContext => ({
+  const createRunContext = (tx: Tx): OperationRunContext => ({
     caller,
     request,
     correlationId: subject.correlationId,
@@ -166,13 +170,13 @@ async function perform(
       subject.changes = toAuditChanges(operation.auditFields ?? [], before, after);
     },
   });
-  const call: Call = { operation, subject, context };
+  const call: Call = { operation, subject, context: createRunContext };
   const policyError = findSessionPolicyError(caller, operation.signIn);
-  if (policyError?.code === "unauthenticated") return refuse(deps, call, raw, policyError);
+  if (policyError?.code === "unauthenticated") return auditAndThrowRefusal(deps, call, raw, policyError);
   // A caller without the permission anywhere learns nothing else, not even whether the input is valid.
   const accessInAnyScope = decideAccess(caller, operation.permission, null);
   if (!accessInAnyScope.allowed)
-    return refuse(deps, call, raw, createForbiddenError(accessInAnyScope.reason));
+    return auditAndThrowRefusal(deps, call, raw, createForbiddenError(accessInAnyScope.reason));
 
   const input: unknown = parseInput(operation.input, raw);
   subject.reason = operation.reason?.(input) ?? null;
@@ -183,7 +187,7 @@ async function perform(
     const target = await loadTarget(deps, call, input);
     await assertTargetAccess(deps, call, target);
     // Last, so that users only confirm an action that they are allowed to perform.
-    if (policyError !== null) return await refuse(deps, call, raw, policyError);
+    if (policyError !== null) return await auditAndThrowRefusal(deps, call, raw, policyError);
     const output = await runAudited(deps, call, input);
     for (const work of later) deps.later === undefined ? runningWork.push(work()) : deps.later(work);
     return operation.output.parse(output);
@@ -193,16 +197,17 @@ async function perform(
 }
 
 /** Records the denied action with its target, as far as the input contains it. */
-async function refuse(
+async function auditAndThrowRefusal(
   deps: Deps,
-  { operation, subject, context }: Call,
+  { operation, subject, context: createRunContext }: Call,
   raw: unknown,
   refusal: AppError,
 ): Promise<never> {
   const parsed = operation.input.safeParse(raw);
   if (parsed.success) {
-    const load = async () => operation.target(context(deps.db.prisma), parsed.data);
-    const target = await load().catch(() => null);
+    const resolveOperationTarget = async () =>
+      operation.target(createRunContext(deps.db.prisma), parsed.data);
+    const target = await resolveOperationTarget().catch(() => null);
     if (target !== null) subject.target = target;
   }
   await writeRefusal(deps, { subject, outcome: "denied", detail: refusal.userMessage });
@@ -212,11 +217,11 @@ async function refuse(
 /** Loads the target. Only the audit log distinguishes an unknown target from a forbidden one. */
 async function loadTarget(
   deps: Deps,
-  { operation, subject, context }: Call,
+  { operation, subject, context: createRunContext }: Call,
   input: unknown,
 ): Promise<OperationTarget> {
   try {
-    const target = await operation.target(context(deps.db.prisma), input);
+    const target = await operation.target(createRunContext(deps.db.prisma), input);
     subject.target = target;
     return target;
   } catch (error) {
@@ -251,18 +256,18 @@ async function assertTargetAccess(
 
 async function runAudited(
   deps: Deps,
-  { operation, subject, context }: Call,
+  { operation, subject, context: createRunContext }: Call,
   input: unknown,
 ): Promise<unknown> {
   const { db, audit } = deps;
   const detail = operation.detail?.(input) ?? null;
   switch (operation.audit) {
     case "none":
-      return runShared(operation, context(db.prisma), input);
+      return runOrJoinQueuedRun(operation, createRunContext(db.prisma), input);
     case "read":
       return runAndAuditFailure(deps, subject, async () => {
-        const output = await operation.run(context(db.prisma), input);
-        const judged = judgeOutput(operation, output);
+        const output = await operation.run(createRunContext(db.prisma), input);
+        const judged = toAuditOutcome(operation, output);
         if (judged !== null) await audit.write(subject, judged.outcome, judged.detail ?? detail);
         return output;
       });
@@ -270,7 +275,7 @@ async function runAudited(
       return runAndAuditFailure(deps, subject, async () => {
         await operation.before?.(input, subject.caller);
         return db.transaction(async (tx) => {
-          const output = await operation.run(context(tx), input);
+          const output = await operation.run(createRunContext(tx), input);
           await audit.write(subject, "ok", detail, tx);
           return output;
         });
@@ -279,8 +284,8 @@ async function runAudited(
       await audit.write(subject, "intent", detail);
       // An intent always gets its own outcome.
       return runAndAuditFailure({ audit }, subject, async () => {
-        const output = await operation.run(context(db.prisma), input);
-        const judged = judgeOutput(operation, output);
+        const output = await operation.run(createRunContext(db.prisma), input);
+        const judged = toAuditOutcome(operation, output);
         await audit.write(subject, judged?.outcome ?? "ok", judged?.detail ?? detail);
         return output;
       });
@@ -289,7 +294,7 @@ async function runAudited(
       return runAndAuditFailure(deps, subject, async () => {
         await operation.before?.(input, subject.caller);
         return db.transaction(async (tx) => {
-          const output = await operation.run(context(tx), input);
+          const output = await operation.run(createRunContext(tx), input);
           await audit.write(subject, "intent", detail, tx);
           return output;
         });
@@ -301,7 +306,7 @@ async function runAudited(
 
 type AuditedOutcome = { outcome: "ok" | "failed"; detail?: string } | null;
 
-const judgeOutput = ({ judge }: AnyOperation, output: unknown): AuditedOutcome =>
+const toAuditOutcome = ({ judge }: AnyOperation, output: unknown): AuditedOutcome =>
   judge === undefined ? { outcome: "ok" } : judge(output);
 
 async function runAndAuditFailure<T>(

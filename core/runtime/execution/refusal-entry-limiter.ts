@@ -17,7 +17,7 @@ export function createRefusalEntryLimiter(clock: Clock) {
     /**
      * Counts a rejected request. @returns the text for its entry, with a remark in the last one, or null for no entry
      */
-    countRefusal(address: string, detail: string): string | null {
+    countAndGetDetailToLog(address: string, detail: string): string | null {
       const nowMs = clock.monotonicMs();
       const network = toClientNetwork(address);
       const previousEntry = networks.get(network);

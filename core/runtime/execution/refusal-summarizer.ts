@@ -1,7 +1,7 @@
 import type { Logger } from "#core/kernel/logger.ts";
 import { type AuditedAction, requireTicketOwnerId } from "#core/kernel/operations/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
@@ -33,7 +33,7 @@ export function createRefusalSummarizer(deps: {
   /** By caller, action and outcome. Targets and texts aren't part of the key, because callers choose them. */
   const seriesByKey = new Map<string, Series>();
 
-  async function summarize(): Promise<void> {
+  async function writePendingSummaries(): Promise<void> {
     for (const [key, series] of seriesByKey) {
       const { pending } = series;
       if (pending === null) {
@@ -41,7 +41,7 @@ export function createRefusalSummarizer(deps: {
         continue;
       }
       const { count, fromMs, toMs, last } = pending;
-      const more = `${pluralize(count, "more request")} from ${formatIsoSeconds(fromMs)} to ${formatIsoSeconds(toMs)}`;
+      const more = `${formatCountWithNoun(count, "more request")} from ${formatIsoSeconds(fromMs)} to ${formatIsoSeconds(toMs)}`;
       await audit.write(last.subject, last.outcome, `Summary of ${more}. The last one: ${last.detail}`);
       // Only after the write, so that a failed one loses nothing. More can have come in the meantime.
       const now = series.pending ?? pending;
@@ -50,7 +50,7 @@ export function createRefusalSummarizer(deps: {
   }
 
   const failure = "repeated refusals could not be summarized";
-  const rounds = createRounds(summarize, {
+  const rounds = createRounds(writePendingSummaries, {
     name: "refusal summaries",
     everyMs: summaryEveryMs,
     log,
@@ -81,7 +81,7 @@ export function createRefusalSummarizer(deps: {
     start: rounds.start,
     async stop(): Promise<void> {
       await rounds.stop();
-      await summarize().catch((error: unknown) => log.warn({ err: error }, failure));
+      await writePendingSummaries().catch((error: unknown) => log.warn({ err: error }, failure));
     },
   };
 }

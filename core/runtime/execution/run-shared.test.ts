@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, it } from "vitest";
 import type { OperationRunContext } from "#core/engine/db/index.ts";
-import { runShared } from "./run-shared.ts";
+import { runOrJoinQueuedRun } from "./run-shared.ts";
 
 it("only a caller's equal calls share a run, never one in progress, and a failed run doesn't affect others", async () => {
   let runs = 0;
@@ -14,7 +14,7 @@ it("only a caller's equal calls share a run, never one in progress, and a failed
   }
   const operation = { sharesRun: true as const, run };
   const call = (name: string, input: unknown) =>
-    runShared(operation, { caller: { name } } as OperationRunContext, input);
+    runOrJoinQueuedRun(operation, { caller: { name } } as OperationRunContext, input);
   const first = call("ada", 1);
   await Promise.resolve();
   const later = Promise.all([call("ada", 1), call("bob", 1), call("ada", 2), call("ada", 1)]);

@@ -5,13 +5,17 @@ import type { Operation } from "#core/kernel/operations/operation.ts";
 type AnyOperation = Pick<Operation<z.ZodType, z.ZodType, OperationRunContext>, "run" | "sharesRun">;
 type Queue = { last: Promise<void>; waiting: Map<string, Promise<unknown>> };
 const queues = new WeakMap<AnyOperation, Queue>();
-const forget = (): void => undefined;
+const ignoreResult = (): void => undefined;
 
 /**
  * Runs an operation. With `sharesRun`, calls run one at a time, and equal waiting calls share the next run. No call gets
  * the result of a run that began before it, because that could lack the caller's last change.
  */
-export function runShared(operation: AnyOperation, context: OperationRunContext, input: unknown): unknown {
+export function runOrJoinQueuedRun(
+  operation: AnyOperation,
+  context: OperationRunContext,
+  input: unknown,
+): unknown {
   if (operation.sharesRun !== true) return operation.run(context, input);
   const queue = queues.get(operation) ?? { last: Promise.resolve(), waiting: new Map() };
   queues.set(operation, queue);
@@ -23,6 +27,6 @@ export function runShared(operation: AnyOperation, context: OperationRunContext,
     return operation.run(context, input);
   });
   queue.waiting.set(key, run);
-  queue.last = run.then(forget, forget);
+  queue.last = run.then(ignoreResult, ignoreResult);
   return run;
 }

@@ -7,7 +7,7 @@ import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { getPostgresqlMigrationsFolder } from "../database/open-server-database.ts";
-import { becomeActive } from "./active-instance.ts";
+import { waitForActiveLease } from "./active-instance.ts";
 
 const secret = "a secret that all instances share";
 const log = createLogger("silent");
@@ -17,7 +17,13 @@ describe("an instance on PostgreSQL", () => {
 
   const start = (SNAPKEEP_SECRET: string, signal?: AbortSignal) => {
     const env = readEnv({ SNAPKEEP_DATA: makeTempFolder("snapkeep-data-"), SNAPKEEP_SECRET });
-    return becomeActive({ env, log, url, migrationsFolder, ...(signal === undefined ? {} : { signal }) });
+    return waitForActiveLease({
+      env,
+      log,
+      url,
+      migrationsFolder,
+      ...(signal === undefined ? {} : { signal }),
+    });
   };
 
   beforeAll(async () => {
@@ -53,7 +59,7 @@ describe("an instance on PostgreSQL", () => {
   it("names the setting if the database refuses it", async () => {
     const { href } = Object.assign(new URL(url), { password: "wrong" });
     const env = readEnv({});
-    await expect(becomeActive({ env, log, url: href, migrationsFolder })).rejects.toThrow(
+    await expect(waitForActiveLease({ env, log, url: href, migrationsFolder })).rejects.toThrow(
       /Check the user and the password in SNAPKEEP_DATABASE_URL/,
     );
   });

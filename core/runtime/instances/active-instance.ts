@@ -3,9 +3,9 @@ import { networkInterfaces } from "node:os";
 import path from "node:path";
 import {
   type ActiveInstanceStatus,
+  acquireAndKeepLease,
   assertCanTakeOverPostgresql,
   describeIgnoredParameters,
-  holdLease,
   type Lease,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
@@ -40,7 +40,7 @@ type Options = {
  * @throws AppError if this instance could never take over: the database refuses it or doesn't exist, is of a
  * newer version, or is encrypted with another key
  */
-export function becomeActive({
+export function waitForActiveLease({
   env,
   log,
   url,
@@ -48,7 +48,7 @@ export function becomeActive({
   onWaiting,
   signal,
 }: Options): Promise<Lease> {
-  const onLost = (reason: string): never => {
+  const exitOnLeaseLost = (reason: string): never => {
     log.error({ reason }, "this instance is no longer the active one and ends; once restarted, it stands by");
     process.exit(1);
   };
@@ -60,11 +60,11 @@ export function becomeActive({
       log.debug({ err: error }, "deleted snapshots could not be read"),
     ),
   );
-  return holdLease({
+  return acquireAndKeepLease({
     ...createPostgresqlSource(env, url),
     address: getInstanceAddress(env),
     obstacle: createRestoredDumpCheck(env),
-    onLost,
+    onLost: exitOnLeaseLost,
     log,
     signal: signal === undefined ? cannotTakeOver.signal : AbortSignal.any([signal, cannotTakeOver.signal]),
     onWaiting(seen) {

@@ -9,7 +9,7 @@ import { openDatabaseForCommand } from "../database/open-server-database.ts";
 
 // Without a shared folder, the active instance can only delete the archives of its own host.
 
-const hasOwnFolder = (env: Env): boolean => env.SNAPKEEP_NEW_ARCHIVES === true;
+const hasUnsharedArchivesFolder = (env: Env): boolean => env.SNAPKEEP_NEW_ARCHIVES === true;
 
 /** Removes this host's archives of snapshots that were deleted while another host was active. */
 export async function cleanUpArchivesDeletedElsewhere(deps: {
@@ -18,7 +18,7 @@ export async function cleanUpArchivesDeletedElsewhere(deps: {
   log: Logger;
 }): Promise<void> {
   const { env, deletion, log } = deps;
-  if (!hasOwnFolder(env)) return;
+  if (!hasUnsharedArchivesFolder(env)) return;
   try {
     const ids = await deletion.removeArchivesDeletedElsewhere();
     if (ids.length > 0)
@@ -35,13 +35,17 @@ export async function cleanUpDeletedArchivesOnStandby(options: {
   log: Logger;
 }) {
   const { env, log } = options;
-  if (!hasOwnFolder(env)) return;
+  if (!hasUnsharedArchivesFolder(env)) return;
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
-  const { db, close } = await openDatabaseForCommand({ ...options, dataFolder, mayMigrate: false });
+  const { db, closeDatabaseAndUnlock } = await openDatabaseForCommand({
+    ...options,
+    dataFolder,
+    mayMigrate: false,
+  });
   const deletion = createDeletion({
     db,
     archives: createLocalStore(resolveArchivesFolder(env)),
     clock: systemClock,
   });
-  await cleanUpArchivesDeletedElsewhere({ env, deletion, log }).finally(close);
+  await cleanUpArchivesDeletedElsewhere({ env, deletion, log }).finally(closeDatabaseAndUnlock);
 }

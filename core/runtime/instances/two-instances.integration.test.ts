@@ -19,7 +19,7 @@ import { clusterId, newDataFolder, startRuntime, testEnv } from "#testing/runtim
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
 import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { becomeActive } from "./active-instance.ts";
+import { waitForActiveLease } from "./active-instance.ts";
 
 runPeriodically("schedules", "copies");
 
@@ -76,7 +76,7 @@ describe("a second instance takes over all work", () => {
     // Nothing happens to the second one, so it needs no process. This resolves when it is the active one.
     const env = readEnv(testEnv(options(url), dataFolder));
     const clock = { ...systemClock, nowMs: () => Date.now() + 3 * minuteMs };
-    const next = becomeActive({ env, log: createLogger("silent"), url, migrationsFolder }).then(
+    const next = waitForActiveLease({ env, log: createLogger("silent"), url, migrationsFolder }).then(
       async (lease) => ({ lease, second: await startRuntime({ ...options(url), clock, lease }) }),
     );
     return { url, dataFolder, first, next };

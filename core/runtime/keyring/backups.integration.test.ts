@@ -9,7 +9,7 @@ import { noteSecret } from "#testing/evidence.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime } from "#testing/runtime.ts";
-import { rotateKey } from "./rotate.ts";
+import { rotateKeyAndEndSessions } from "./rotate.ts";
 
 type Variables = Record<string, string>;
 const fixture = makeTempFolder("snapkeep-rotated-backups-");
@@ -51,7 +51,7 @@ async function backUpAround(name: string, before: Variables, after: Variables, i
   await expect.poll(() => new Date().toISOString().slice(0, 19)).not.toBe(second);
 
   const env = readEnv({ SNAPKEEP_DATA: dataFolder, ...before, SNAPKEEP_NEW_SECRET: after.SNAPKEEP_SECRET });
-  const rotation = await rotateKey({ env, migrationsFolder, log: createLogger("silent") });
+  const rotation = await rotateKeyAndEndSessions({ env, migrationsFolder, log: createLogger("silent") });
   expect(rotation.destinations).toMatchObject([{ name, hasBackups: true, isEncrypted }]);
   const next = await start(dataFolder, after);
   await next.runtime.copy();

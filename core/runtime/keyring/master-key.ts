@@ -4,7 +4,7 @@ import {
   computeMarkFromKey,
   type Database,
   finishKeyFileRotation,
-  hasMatchingKeyFile,
+  finishRotationAndMatchKeyFile,
   listOldKeyFiles,
   readKeyFileMark,
   readKeyMark,
@@ -33,7 +33,7 @@ export async function loadServerKeyring(
   const { env, dataFolder, db, log } = installation;
   const keyMark = await readKeyMark(db);
   const isLost = env.SNAPKEEP_KEY_LOST === true;
-  const key = readKey(installation, keyMark, keyMark === null || isLost);
+  const key = readOrCreateInstanceKey(installation, keyMark, keyMark === null || isLost);
   if (key !== null && computeMarkFromKey(key) === keyMark) {
     if (isLost) log.warn("SNAPKEEP_KEY_LOST is set, but the key is correct; remove this setting");
     return readKeyring(db, key);
@@ -54,7 +54,7 @@ export async function loadServerKeyring(
  */
 export function assertKeyMatchesMark(installation: Installation, keyMark: string | null): void {
   if (keyMark === null || installation.env.SNAPKEEP_KEY_LOST === true) return;
-  const key = readKey(installation, keyMark, false);
+  const key = readOrCreateInstanceKey(installation, keyMark, false);
   if (key === null || computeMarkFromKey(key) !== keyMark) throw createWrongKeyError(installation, keyMark);
 }
 
@@ -70,14 +70,14 @@ export async function readVerifiedInstanceKey(
   installation: Installation & { db: Database },
 ): Promise<string> {
   const keyMark = await readKeyMark(installation.db);
-  const key = readKey(installation, keyMark, false);
+  const key = readOrCreateInstanceKey(installation, keyMark, false);
   if (key !== null && (keyMark === null || computeMarkFromKey(key) === keyMark)) return key;
   throw createWrongKeyError(installation, keyMark);
 }
 
 /** The key for a waiting instance; null until the first instance has created it. */
 export function readStandbyKey(installation: Installation): SecretBox | null {
-  const key = readKey(installation, null, false);
+  const key = readOrCreateInstanceKey(installation, null, false);
   return key === null ? null : createSecretBox(key);
 }
 
@@ -85,7 +85,7 @@ export function readStandbyKey(installation: Installation): SecretBox | null {
  * Uses SNAPKEEP_SECRET, or else the key file; null if there is neither and none may be created.
  * @param keyMark the mark in the database
  */
-function readKey(
+function readOrCreateInstanceKey(
   { env, dataFolder }: Installation,
   keyMark: string | null,
   mayCreate: boolean,
@@ -127,7 +127,7 @@ function describeKeyLookup(env: Env, file: string): string {
 
 function describeKeyRemedy({ env, dataFolder }: Installation, keyMark: string | null): string {
   const file = toKeyFilePath(dataFolder);
-  if (env.SNAPKEEP_SECRET !== undefined && hasMatchingKeyFile(dataFolder, keyMark))
+  if (env.SNAPKEEP_SECRET !== undefined && finishRotationAndMatchKeyFile(dataFolder, keyMark))
     return `The correct key is in ${file}. Unset SNAPKEEP_SECRET.`;
   const old = listOldKeyFiles(dataFolder).find((oldFile) => readKeyFileMark(oldFile) === keyMark);
   if (old !== undefined)

@@ -6,7 +6,7 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { openLocalRuntime } from "../commands/local.ts";
-import { rotateKey } from "./rotate.ts";
+import { rotateKeyAndEndSessions } from "./rotate.ts";
 
 const firstKey = "released-data-folder-0123456789abcdef";
 const rotatedKey = "released-data-folder-after-its-rotation";
@@ -36,7 +36,9 @@ it.each([
       migrationsFolder,
     });
 
-    const { counts } = await rotateKey(options({ SNAPKEEP_SECRET: oldKey, SNAPKEEP_NEW_SECRET: newKey }));
+    const { counts } = await rotateKeyAndEndSessions(
+      options({ SNAPKEEP_SECRET: oldKey, SNAPKEEP_NEW_SECRET: newKey }),
+    );
     expect(counts).toMatchObject({ secrets, lost: 0 });
     await expect(openLocalRuntime(options({ SNAPKEEP_SECRET: oldKey }))).rejects.toThrow("another key");
     const local = await openLocalRuntime(options({ SNAPKEEP_SECRET: newKey }));

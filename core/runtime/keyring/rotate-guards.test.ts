@@ -17,7 +17,7 @@ import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { refusal } from "#testing/refusal.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
-import { rotateKey } from "./rotate.ts";
+import { rotateKeyAndEndSessions } from "./rotate.ts";
 
 const buildKey = (name: string) => name.padEnd(40, "-");
 const [oldKey, nextKey] = [buildKey("old"), buildKey("next")];
@@ -42,7 +42,7 @@ async function install(keyOfSecret = oldKey) {
     folder,
     db,
     rotate: (variables: Record<string, string> = {}) =>
-      rotateKey({
+      rotateKeyAndEndSessions({
         env: readEnv({ ...variables, SNAPKEEP_DATA: folder }),
         migrationsFolder,
         log: createLogger("silent"),

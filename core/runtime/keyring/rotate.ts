@@ -4,24 +4,24 @@ import {
   computeMarkFromKey,
   type Database,
   finishKeyFileRotation,
-  prepareKeyFile,
   readKeyMark,
+  writeOldAndNextKeyFiles,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { readProcessUserName } from "#core/kernel/files/owner.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { systemClock } from "#core/kernel/time/clock.ts";
-import { changeSignInKey } from "#core/platform/access/index.ts";
+import { reencryptTwoFactorAndEndSessions } from "#core/platform/access/index.ts";
 import { createSystemRequest, createSystemSubject } from "#core/platform/audit/index.ts";
 import { createPlatformServices } from "../services/platform.ts";
 import { type RotationConsequences, readRotationConsequences } from "./consequences.ts";
 import { createKeyring, deriveChainKey, type Keyring, readKeyring, replaceKeyring } from "./keyring.ts";
 import { generateInstanceKey, readVerifiedInstanceKey } from "./master-key.ts";
 import { reencryptStoredSecrets } from "./reencrypt.ts";
-import { runWhileStopped } from "./while-stopped.ts";
+import { runIfServerStopped } from "./while-stopped.ts";
 
 type Counts = { secrets: number; lost: number; sessions: number };
 export type Rotation = RotationConsequences & {
@@ -38,10 +38,14 @@ type Installation = { env: Env; dataFolder: string; log: Logger; db: Database };
  * and a kill after it the new one.
  * @throws AppError
  */
-export function rotateKey(options: { env: Env; migrationsFolder: string; log: Logger }): Promise<Rotation> {
+export function rotateKeyAndEndSessions(options: {
+  env: Env;
+  migrationsFolder: string;
+  log: Logger;
+}): Promise<Rotation> {
   const { env } = options;
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
-  return runWhileStopped({ ...options, dataFolder }, async (db) => {
+  return runIfServerStopped({ ...options, dataFolder }, async (db) => {
     const installation = { ...options, dataFolder, db };
     const key = env.SNAPKEEP_NEW_SECRET ?? generateInstanceKey();
     const counts = (await isAlreadyRotated(db, key)) ? null : await rotateToKey(key, installation);
@@ -65,16 +69,21 @@ async function rotateToKey(key: string, installation: Installation): Promise<Cou
   const before = await readKeyring(db, old);
   assertKeyIsUnused(key, before, env);
   const { audit } = createPlatformServices({ ...installation, box: before, clock: systemClock, version });
-  await audit.prepare();
-  if (env.SNAPKEEP_NEW_SECRET === undefined) prepareKeyFile(dataFolder, { old, next: key });
+  await audit.prepareChainAndSearchIndex();
+  if (env.SNAPKEEP_NEW_SECRET === undefined) writeOldAndNextKeyFiles(dataFolder, { old, next: key });
 
   const secret = generateInstanceKey();
   const after = createKeyring(key, { newest: secret, earlier: [] });
   const counts = await db.transaction(async (tx) => {
     const encrypted = await reencryptStoredSecrets(before, after, tx);
-    const sessions = await changeSignInKey(before, after, tx);
-    const detail = `${pluralize(encrypted.secrets, "secret")} encrypted again, ${pluralize(sessions, "session")} ended`;
-    const lastEntry = await audit.changeKey(createRotationSubject(), detail, deriveChainKey(secret), tx);
+    const sessions = await reencryptTwoFactorAndEndSessions(before, after, tx);
+    const detail = `${formatCountWithNoun(encrypted.secrets, "secret")} encrypted again, ${formatCountWithNoun(sessions, "session")} ended`;
+    const lastEntry = await audit.logKeyChangeAndResign(
+      createRotationSubject(),
+      detail,
+      deriveChainKey(secret),
+      tx,
+    );
     await replaceKeyring(db, before, { instanceKey: key, secret, lastEntry, at: new Date().toISOString() });
     return { ...encrypted, sessions };
   });
@@ -83,13 +92,17 @@ async function rotateToKey(key: string, installation: Installation): Promise<Cou
 }
 
 function assertKeyIsUnused(key: string, before: Keyring, env: Env): void {
-  const refuse = (userMessage: string) => new AppError({ code: "invalid_input", userMessage });
+  const createInvalidKeyError = (userMessage: string) => new AppError({ code: "invalid_input", userMessage });
   const example = "Create one with: openssl rand -base64 32";
   if (env.SNAPKEEP_SECRET !== undefined && env.SNAPKEEP_NEW_SECRET === undefined)
-    throw refuse(`The key comes from SNAPKEEP_SECRET, so set SNAPKEEP_NEW_SECRET to the new one. ${example}`);
+    throw createInvalidKeyError(
+      `The key comes from SNAPKEEP_SECRET, so set SNAPKEEP_NEW_SECRET to the new one. ${example}`,
+    );
   const used = [computeKeyMark(before), ...before.generations.earlier.map(({ mark }) => mark)];
   if (used.includes(computeMarkFromKey(key)))
-    throw refuse(`SNAPKEEP_NEW_SECRET is the current key or an earlier one. Use a new key. ${example}`);
+    throw createInvalidKeyError(
+      `SNAPKEEP_NEW_SECRET is the current key or an earlier one. Use a new key. ${example}`,
+    );
 }
 
 const createRotationSubject = () => ({

@@ -1,7 +1,7 @@
 import path from "node:path";
 import {
+  acquireAndKeepLease,
   type Database,
-  holdLease,
   lockInstance,
   openPostgresql,
   readDatabaseUrl,
@@ -24,13 +24,16 @@ const leaseWaitMs = 8_000;
  * Runs `work` while no server and no second rotation can use the database. It doesn't check the key.
  * @throws AppError `conflict` if one does.
  */
-export function runWhileStopped<T>(options: Options, work: Work<T>): Promise<T> {
+export function runIfServerStopped<T>(options: Options, work: Work<T>): Promise<T> {
   const url = readDatabaseUrl(options.env);
   return url === null ? runWithInstanceLock(options, work) : runWithLease({ ...options, url }, work);
 }
 
 async function runWithInstanceLock<T>(options: Options, work: Work<T>): Promise<T> {
-  const { db, isAlone, close } = await openDatabaseForCommand({ ...options, mayMigrate: true });
+  const { db, isAlone, closeDatabaseAndUnlock } = await openDatabaseForCommand({
+    ...options,
+    mayMigrate: true,
+  });
   try {
     if (!isAlone)
       throw createConflictError(
@@ -39,7 +42,7 @@ async function runWithInstanceLock<T>(options: Options, work: Work<T>): Promise<
     const unlock = lockOutBackups(options.dataFolder);
     return await work(db).finally(unlock);
   } finally {
-    await close();
+    await closeDatabaseAndUnlock();
   }
 }
 
@@ -63,7 +66,7 @@ async function runWithLease<T>(options: Options & { url: string }, work: Work<T>
   });
   lost.catch(() => undefined);
   let firstMs: number | null = null;
-  const lease = await holdLease({
+  const lease = await acquireAndKeepLease({
     ...source,
     address: formatOwnAddress(env),
     obstacle: createRestoredDumpCheck(env),

@@ -1,4 +1,4 @@
-import { type Env, followSecret } from "#core/kernel/env.ts";
+import { createSecretFileReader, type Env } from "#core/kernel/env.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { sendHttp } from "#core/monitoring/channels/index.ts";
@@ -14,8 +14,8 @@ export function createAuditReceivers(env: Env, targets: TargetPolicy): AuditRece
 }
 
 function createWebhookReceiver(env: Env, firstUrl: string, targets: TargetPolicy): AuditReceiver {
-  const readUrl = followSecret(env, "SNAPKEEP_AUDIT_URL");
-  const readAuthorization = followSecret(env, "SNAPKEEP_AUDIT_AUTHORIZATION");
+  const readUrl = createSecretFileReader(env, "SNAPKEEP_AUDIT_URL");
+  const readAuthorization = createSecretFileReader(env, "SNAPKEEP_AUDIT_AUTHORIZATION");
   // The rest of the URL can be a secret, and replacing that must not send the whole log again.
   const name = new URL(firstUrl).host;
   async function send(body: string): Promise<void> {

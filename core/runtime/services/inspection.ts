@@ -25,7 +25,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     snapshots,
     store: createChoiceStore(db),
     readRecordCounts,
-    listLargeLosses: (dc) => lossStore.listLoweringCounts(dc, new Date(0)),
+    listLargeLosses: (dc) => lossStore.listLossesExplainingLowCounts(dc, new Date(0)),
   });
   const outages = createOutageService({
     health,
@@ -53,10 +53,10 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     summarize: (): Promise<void> => summarizer.compareAllNow(),
     onDownloadEnd: (): void => summarizer.retryUnreadable(),
     onSearched: (id): void => summarizer.retry(id),
-    judgeHistory: outages.judgeHistory,
+    judgeHistory: outages.detectLostWritesInSnapshot,
     datacenters: health.listLastStates,
     findReplacingRestore: restoreStore.findLastReplacing,
-    restoredFrom: deps.ownWrites.restoredFrom,
+    restoredFrom: deps.ownWrites.listRestoredSnapshotIds,
     readDeletedNames: deps.ownWrites.readDeletedNames,
     onNews: () => events.publish(["datacenters"]),
     everyMs: options.liveChecksEveryMs,

@@ -32,7 +32,7 @@ export function createOwnWritesReader(
   }
 
   return {
-    async between(dc: Datacenter, since: Date, until: Date): Promise<OwnWrites> {
+    async readWritesBetween(dc: Datacenter, since: Date, until: Date): Promise<OwnWrites> {
       const restore = await restoreStore.findLastReplacing(dc, since, until);
       const undone = await partialRestoreStore.listUndone(dc, since, until);
       return {
@@ -66,7 +66,7 @@ export function createOwnWritesReader(
     },
 
     /** The IDs of the snapshots that were restored, in full or in part. A rollback repairs no deletion. */
-    async restoredFrom(dc: Datacenter, since: Date, until: Date): Promise<string[]> {
+    async listRestoredSnapshotIds(dc: Datacenter, since: Date, until: Date): Promise<string[]> {
       const restore = await restoreStore.findLastReplacing(dc, since, until);
       const appliedRestores = [
         ...(restore?.returnOf === null ? [restore] : []),

@@ -2,7 +2,7 @@ import { isIPv6 } from "node:net";
 import path from "node:path";
 import type { Database } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { followSecret } from "#core/kernel/env.ts";
+import { createSecretFileReader } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { readNonConsulProxies, readProxies } from "#core/kernel/network/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
@@ -56,7 +56,7 @@ export function createPlatformServices({
   const targets = createTargetPolicy(env.SNAPKEEP_PRIVATE_TARGETS, readNonConsulProxies(env));
   const baseUrl = env.SNAPKEEP_BASE_URL ?? toReachableAddress(formatOwnAddress(env));
   const chainKeys = chainKeysOf(box);
-  const anchorUrl = followSecret(env, "SNAPKEEP_AUDIT_ANCHOR_URL");
+  const anchorUrl = createSecretFileReader(env, "SNAPKEEP_AUDIT_ANCHOR_URL");
   const audit = createAuditService({
     db,
     clock,
@@ -91,7 +91,7 @@ export function createPlatformServices({
     isDemo: env.SNAPKEEP_DEMO !== undefined,
     proxies: targets.proxies,
     oidc: readOidcSettings(env),
-    readClientSecret: followSecret(env, "SNAPKEEP_OIDC_CLIENT_SECRET"),
+    readClientSecret: createSecretFileReader(env, "SNAPKEEP_OIDC_CLIENT_SECRET"),
     localSignIn: env.SNAPKEEP_LOCAL_SIGN_IN,
     findCluster: async (nameOrId) => findByIdOrName(await clusters.list(), nameOrId)?.id ?? null,
     noteGroupRoles: ({ provider, userId, name, from, before, after }, tx) => {

@@ -1,4 +1,8 @@
-import { createOldDatabase, createOutlook, createRetentionService } from "#core/backup/retention/index.ts";
+import {
+  createOutdatedDatabaseGuard,
+  createOutlook,
+  createRetentionService,
+} from "#core/backup/retention/index.ts";
 import { createScheduleService } from "#core/backup/schedules/index.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { SnapshotServices } from "./snapshots.ts";
@@ -22,7 +26,7 @@ export function wireRetention(deps: SnapshotServices) {
       return (dc) => full.get(toScopeKey(dc)) ?? { latest: null, withoutLoss: null };
     },
   });
-  const oldDatabase = createOldDatabase({ clock, log, store: retentionStore });
+  const oldDatabase = createOutdatedDatabaseGuard({ clock, log, store: retentionStore });
   const outlook = createOutlook({
     loadLossHoldFinder,
     snapshots,

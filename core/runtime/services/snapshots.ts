@@ -3,15 +3,15 @@ import { createSnapshotService } from "#core/backup/snapshots/index.ts";
 import {
   createCountStore,
   createEarlierSnapshotFinder,
-  createLossHolds,
   createLossReports,
+  createLossRetentionHolds,
   createUsualCounts,
 } from "#core/inspect/changes/index.ts";
 import { createContentsService } from "#core/inspect/contents/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { addOutageHolds } from "#core/monitoring/datacenters/index.ts";
+import { addOutageRetentionHolds } from "#core/monitoring/datacenters/index.ts";
 import { createHealthMonitor, createSavedDatacenters } from "#core/platform/clusters/index.ts";
-import { findOtherWriter, readLatestSnapshotServers } from "#core/restore/origin/index.ts";
+import { findMislabelledFileSource, readLatestSnapshotServers } from "#core/restore/origin/index.ts";
 import { createPartialRestoreFiles } from "#core/restore/partial/index.ts";
 import type { CommonBase, TestIntervals } from "../base.ts";
 import { createOwnWritesReader } from "./own-writes.ts";
@@ -65,7 +65,9 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     isUnreachable: health.isUnreachable,
     checksEveryMs: options.archiveChecksEveryMs,
   });
-  audit.setWriterLookup(async (id) => findOtherWriter(health, await snapshots.get(id).catch(nullIfExpected)));
+  audit.setWriterLookup(async (id) =>
+    findMislabelledFileSource(health, await snapshots.get(id).catch(nullIfExpected)),
+  );
   const contents = createContentsService({ fingerprintKey, clock, log, snapshots });
   const findEarlierSnapshots = createEarlierSnapshotFinder({ clock, log, store: lossStore, contents });
   const lossDeps = { clusters, clock, store: lossStore, findEarlierSnapshots };
@@ -75,9 +77,9 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     snapshots,
     store: createCountStore(db),
     lossStore,
-    ownWrites: ownWrites.between,
+    ownWrites: ownWrites.readWritesBetween,
   });
-  const { read: readLossHolds, findDeletionObstacle } = createLossHolds(lossDeps);
+  const { read: readLossHolds, findDeletionObstacle } = createLossRetentionHolds(lossDeps);
   snapshots.addChangeGuard(findDeletionObstacle);
   const listRestoringDatacenters = () => findRestoringDatacenters({ restoreStore, partialRestoreStore });
   return {
@@ -92,7 +94,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     usualCounts,
     findEarlierSnapshots,
     whyLossNeeds: findDeletionObstacle,
-    loadLossHoldFinder: addOutageHolds(readLossHolds, { clock, store: outageStore }),
+    loadLossHoldFinder: addOutageRetentionHolds(readLossHolds, { clock, store: outageStore }),
     listRestoringDatacenters,
   };
 }

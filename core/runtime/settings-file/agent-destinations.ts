@@ -93,7 +93,7 @@ export function convertAgentDestination(
       .filter(([key]) => agentSettings[key])
       .map(([key, name]) => [name, agentSettings[key]]),
   );
-  const read = (config: object): DriverConfig => {
+  const parseDriverConfigOrThrow = (config: object): DriverConfig => {
     const parsed = tryParseInput(driverConfig, config);
     if (parsed.fault === null) return parsed.data;
     const { fault } = parsed;
@@ -105,11 +105,14 @@ export function convertAgentDestination(
     case "local_storage": {
       const { path: folder = "" } = driverFields;
       // The agent's working directory is unknown, so a relative path is refused.
-      return read({ kind: "folder", path: path.isAbsolute(folder) ? path.resolve(folder) : folder });
+      return parseDriverConfigOrThrow({
+        kind: "folder",
+        path: path.isAbsolute(folder) ? path.resolve(folder) : folder,
+      });
     }
     case "aws_storage": {
       const prefix = `${(driverFields.prefix ?? "consul-snapshot").replace(/\/$/, "")}/`;
-      return read({ kind: "s3", ...driverFields, prefix });
+      return parseDriverConfigOrThrow({ kind: "s3", ...driverFields, prefix });
     }
     case "azure_blob_storage": {
       const { environment = "", account = "", ...others } = driverFields;
@@ -120,7 +123,7 @@ export function convertAgentDestination(
       const cloud = azureClouds[environment.toUpperCase()];
       const address = cloud === undefined ? account : `https://${account}.blob.${cloud}`;
       // The agent has no prefix there, and existing archives should be found.
-      return read({ kind: "azure", ...others, account: address, prefix: "" });
+      return parseDriverConfigOrThrow({ kind: "azure", ...others, account: address, prefix: "" });
     }
     default:
       return "Snapkeep uses Google Cloud Storage through its S3 API with HMAC keys. Add the bucket on the Destinations page.";

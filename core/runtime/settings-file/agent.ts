@@ -61,18 +61,19 @@ const notNeeded: Record<string, string> = {
  * @throws AppError `invalid_input` if the file isn't one, or if a value has the wrong type.
  */
 export function readAgentFile(file: string, name: string, knownCluster?: KnownCluster): AgentFile {
-  const refuse = (why: string) => new AppError({ code: "invalid_input", userMessage: `${file} ${why}` });
+  const createAgentFileError = (why: string) =>
+    new AppError({ code: "invalid_input", userMessage: `${file} ${why}` });
   let json: JsonFile;
   try {
     json = readJsonSettingsFile(file);
   } catch (error) {
-    throw refuse(`can't be read: ${error instanceof Error ? error.message : String(error)}.`);
+    throw createAgentFileError(`can't be read: ${error instanceof Error ? error.message : String(error)}.`);
   }
   const { snapshot_agent: agent, ...others } = isRecord(json.value) ? json.value : {};
-  if (!isRecord(agent)) throw refuse("has no snapshot_agent object.");
+  if (!isRecord(agent)) throw createAgentFileError("has no snapshot_agent object.");
   try {
     const converter = new AgentFileConverter(name, knownCluster);
-    for (const [key, value] of flattenSettings(agent)) converter.read(key, value);
+    for (const [key, value] of flattenSettings(agent)) converter.convertAndReportSetting(key, value);
     const lines: AgentLine[] = [
       ...converter.lines,
       ...Object.keys(others).map(
@@ -87,15 +88,15 @@ export function readAgentFile(file: string, name: string, knownCluster?: KnownCl
           }) as const,
       ),
     ];
-    const isNeeded = ({ key, verdict }: AgentLine) =>
+    const isEssentialButUnsupported = ({ key, verdict }: AgentLine) =>
       verdict === "not supported" && (agentDestinations.includes(key) || key === "login.auth_method");
     return {
       settings: converter.buildSettings(),
       lines,
-      leftOut: lines.filter(isNeeded).map(({ key }) => key),
+      leftOut: lines.filter(isEssentialButUnsupported).map(({ key }) => key),
     };
   } catch (error) {
-    throw isAppError(error) ? refuse(`can't be taken over: ${error.userMessage}`) : error;
+    throw isAppError(error) ? createAgentFileError(`can't be taken over: ${error.userMessage}`) : error;
   }
 }
 
@@ -132,7 +133,7 @@ class AgentFileConverter {
     this.#cluster = { name, addresses, tlsServerName, tlsVerify, objectiveMinutes };
   }
 
-  read(key: string, value: unknown): void {
+  convertAndReportSetting(key: string, value: unknown): void {
     const shortKey = key.replace(/^backup_destinations\./, "");
     if (isAgentValueUnset(value)) this.#addLine(shortKey, "not needed", empty);
     else if (agentDestinations.includes(shortKey))
@@ -201,32 +202,32 @@ class AgentFileConverter {
 
   /** @returns a description of the converted setting; null if Snapkeep has no equivalent */
   #convertSetting(key: string, value: unknown): string | null {
-    const text = () => parseAgentText(key, value);
+    const parseValueAsText = () => parseAgentText(key, value);
     switch (key) {
       case "http_addr":
-        this.#cluster.addresses = [text()];
+        this.#cluster.addresses = [parseValueAsText()];
         return `Address of cluster ${this.#cluster.name}.`;
       case "token":
-        this.#cluster.token = text();
+        this.#cluster.token = parseValueAsText();
         return "ACL token of the cluster, encrypted.";
       case "datacenter":
-        this.#datacenter = text();
+        this.#datacenter = parseValueAsText();
         return "Datacenter for the schedule and retention.";
       case "ca_file":
-        this.#cluster.caPem = readCaFromFile(key, text());
+        this.#cluster.caPem = readCaFromFile(key, parseValueAsText());
         return "The cluster's CA certificate.";
       case "ca_path":
         // Like Consul, prefers a file over a folder.
-        this.#cluster.caPem ??= readCaFromFolder(key, text());
+        this.#cluster.caPem ??= readCaFromFolder(key, parseValueAsText());
         return "The cluster's CA certificates.";
       case "cert_file":
-        this.#cluster.clientCertPem = readPem(key, text());
+        this.#cluster.clientCertPem = readPem(key, parseValueAsText());
         return "The cluster's client certificate.";
       case "key_file":
-        this.#cluster.clientKeyPem = readPem(key, text());
+        this.#cluster.clientKeyPem = readPem(key, parseValueAsText());
         return "Client key, encrypted.";
       case "tls_server_name":
-        this.#cluster.tlsServerName = text();
+        this.#cluster.tlsServerName = parseValueAsText();
         return "TLS server name.";
       case "snapshot.interval":
         return this.#convertInterval(parseAgentMinutes(key, value));
@@ -298,8 +299,9 @@ function convertIntervalToCron(minutes: number): { text: string; minutes: number
   const findLongestStep = (steps: readonly number[]) => steps.findLast((step) => step <= minutes);
   const hours = findLongestStep([1, 2, 3, 4, 6, 8, 12, 24].map((step) => step * 60));
   if (hours !== undefined) {
-    const text = hours === 60 ? "0 * * * *" : hours === 1_440 ? "0 0 * * *" : `0 */${hours / 60} * * *`;
-    return { text, minutes: hours };
+    const parseValueAsText =
+      hours === 60 ? "0 * * * *" : hours === 1_440 ? "0 0 * * *" : `0 */${hours / 60} * * *`;
+    return { text: parseValueAsText, minutes: hours };
   }
   const step = findLongestStep([1, 2, 3, 4, 5, 6, 10, 12, 15, 20, 30]) ?? 1;
   return { text: step === 1 ? "* * * * *" : `*/${step} * * * *`, minutes: step };

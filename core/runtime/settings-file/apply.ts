@@ -62,7 +62,7 @@ export async function applySettingsFile(
   const { settings, written, text, doubts } = read;
   const emptyFields = read.fileFields.filter(({ isEmpty }) => isEmpty);
   for (const { setting } of emptyFields) deps.log.warn({ setting }, "credential file is empty");
-  const { sign, translateMark } = createMarks(box);
+  const { sign, translateMark } = createSettingsSigner(box);
   const signEntry = (kind: string, entry: object) => sign(`${kind} ${JSON.stringify(entry)}`);
   const marks = Object.entries(settings).flatMap(([kind, entries]) =>
     entries.map((entry) => signEntry(kind, entry)),
@@ -78,13 +78,13 @@ export async function applySettingsFile(
   const hadDoubts = applied?.hasDoubts ?? [...stored].some((mark) => !marks.includes(mark));
   const appliedMarks = hadDoubts && doubts.length === 0 ? new Set<string>() : stored;
   // If only a file has become empty, saving the entry would do nothing but erase a secret.
-  const isEmptied = (kind: keyof DeclaredSettings, at: number) =>
+  const hasEmptiedSecretFile = (kind: keyof DeclaredSettings, at: number) =>
     applied !== null && hasRun && filterEntryFileFields(emptyFields, kind, at).length > 0;
-  const isNew =
+  const createChangedEntryFilter =
     (kind: keyof DeclaredSettings) =>
     (entry: SettingsFileEntry, at: number, siblingEntries: readonly SettingsFileEntry[]) =>
       !appliedMarks.has(signEntry(kind, entry)) &&
-      !isEmptied(kind, at) &&
+      !hasEmptiedSecretFile(kind, at) &&
       siblingEntries.findLastIndex(
         (otherEntry) => getSettingsEntryName(otherEntry) === getSettingsEntryName(entry),
       ) === at;
@@ -96,7 +96,7 @@ export async function applySettingsFile(
   ) =>
     configuredEntries
       .map((configuredEntry, at) =>
-        isNew(kind)(configuredEntry, at, configuredEntries)
+        createChangedEntryFilter(kind)(configuredEntry, at, configuredEntries)
           ? fillInSavedSecrets(
               configuredEntry,
               filterEntryFileFields(emptyFields, kind, at),
@@ -107,10 +107,10 @@ export async function applySettingsFile(
       .filter((entry) => entry !== null);
   const changed: DeclaredSettings = {
     clusters: settings.clusters
-      .filter(isNew("clusters"))
+      .filter(createChangedEntryFilter("clusters"))
       .map((cluster) => omitEmptyFileFields(cluster, read, saved)),
-    schedules: settings.schedules.filter(isNew("schedules")),
-    retention: settings.retention.filter(isNew("retention")),
+    schedules: settings.schedules.filter(createChangedEntryFilter("schedules")),
+    retention: settings.retention.filter(createChangedEntryFilter("retention")),
     destinations: listNewWithSecrets("destinations", settings.destinations),
     channels: listNewWithSecrets("channels", settings.channels),
   };
@@ -128,7 +128,7 @@ export async function applySettingsFile(
  * Gives a command the clusters' renewed credentials, because the database has those of the server's start. An edited
  * file isn't used: its tokens may be meant for other addresses than the saved ones.
  */
-export async function followAppliedFile(
+export async function followAppliedCredentialFiles(
   deps: Pick<ApplySettingsDeps, "clusters"> & { db: Database; managed: ManagedSettings; box: Keyring },
 ): Promise<void> {
   const applied = await readLastAppliedSettingsFile(deps.db.prisma);
@@ -146,7 +146,7 @@ export async function followAppliedFile(
 }
 
 /** Entries contain secrets, which could be guessed from a plain hash, or from a mark with a replaced key. */
-function createMarks({ boxes: [newest, ...earlier] }: Keyring) {
+function createSettingsSigner({ boxes: [newest, ...earlier] }: Keyring) {
   const successors = new Map<string, string>();
   return {
     sign(text: string): string {

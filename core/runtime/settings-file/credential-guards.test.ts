@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
 import { followConnectionFromEnv } from "#core/engine/consul/index.ts";
-import { followSecret, readEnv } from "#core/kernel/env.ts";
+import { createSecretFileReader, readEnv } from "#core/kernel/env.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { createAuthority } from "#testing/servers/certificates.ts";
 import { fillInSavedSecrets, omitEmptyFileFields } from "./empty-files.ts";
@@ -87,7 +87,7 @@ it.each([
 ])("the secret of a variable's file after a renewal with %s", (_, variables, next, used) => {
   writeFileSync(file, "a:old");
   const env = readEnv({ CONSUL_HTTP_ADDR: "127.0.0.1:1", CONSUL_HTTP_AUTH_FILE: file, ...variables });
-  const secret = followSecret(env, "CONSUL_HTTP_AUTH");
+  const secret = createSecretFileReader(env, "CONSUL_HTTP_AUTH");
   const connection = followConnectionFromEnv(env);
   renew(next);
   expect([secret(), connection?.read().httpAuth]).toEqual([used, used]);

@@ -42,22 +42,25 @@ export function createSettingsImporter({ executing, services, caller, createLoca
     let reductions: string[] = [];
     const getImportResult = () => ({ changes, reductions });
     const { audit } = executing;
-    const write: typeof audit.write = (subject, outcome, ...rest) => {
+    const auditAndCollectChanges: typeof audit.write = (subject, outcome, ...rest) => {
       if (outcome === "ok") changes.push(...extractSettingChanges(subject));
       return audit.write(subject, outcome, ...rest);
     };
-    await executeAllOrNone({ ...executing, audit: { ...audit, write } }, async (run) => {
-      const before = await readSettings();
-      await applySettings(settings, {
-        clusters,
-        execute: (name, input) => run(operations[name], caller, input, createLocalRequest()),
-      });
-      // `describeSurprisingChanges` describes the changes of the cluster itself.
-      const weaker = findWeakenings(before, await readSettings(), new Date(clock.nowMs()));
-      const texts = weaker.filter(({ topic }) => topic !== "cluster").map(({ text }) => text);
-      reductions = [...new Set([...texts, ...describeSurprisingChanges(changes)])];
-      if (!isWanted(getImportResult())) throw rolledBack;
-    }).catch((error: unknown) => (error === rolledBack ? undefined : Promise.reject(error)));
+    await executeAllOrNone(
+      { ...executing, audit: { ...audit, write: auditAndCollectChanges } },
+      async (run) => {
+        const before = await readSettings();
+        await applySettings(settings, {
+          clusters,
+          execute: (name, input) => run(operations[name], caller, input, createLocalRequest()),
+        });
+        // `describeSurprisingChanges` describes the changes of the cluster itself.
+        const weaker = findWeakenings(before, await readSettings(), new Date(clock.nowMs()));
+        const texts = weaker.filter(({ topic }) => topic !== "cluster").map(({ text }) => text);
+        reductions = [...new Set([...texts, ...describeSurprisingChanges(changes)])];
+        if (!isWanted(getImportResult())) throw rolledBack;
+      },
+    ).catch((error: unknown) => (error === rolledBack ? undefined : Promise.reject(error)));
     return getImportResult();
   };
 }

@@ -4,7 +4,7 @@ import { type DriverConfig, driverConfig, formatDestinationLocation } from "#cor
 import { AppError } from "#core/kernel/errors.ts";
 import { readSecretFile } from "#core/kernel/files/secret-file.ts";
 import { describeInputFault, tryParseInput } from "#core/kernel/operations/parse-input.ts";
-import { followFiles } from "#core/kernel/settings/follow-files.ts";
+import { createFileReloader } from "#core/kernel/settings/follow-files.ts";
 import type { FileCredentials } from "#core/kernel/settings/managed-settings.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { channelConfig } from "#core/monitoring/channels/contract.ts";
@@ -29,7 +29,12 @@ export function followCredentials(
   ids: Partial<Record<EntryKind, ReadonlyMap<string, string>>>,
 ): Map<string, FileCredentials> {
   const followed = new Map<string, FileCredentials>();
-  function add(kind: EntryKind, index: number, name: string, check: (texts: FieldTexts) => object): void {
+  function followEntryCredentials(
+    kind: EntryKind,
+    index: number,
+    name: string,
+    check: (texts: FieldTexts) => object,
+  ): void {
     const id = ids[kind]?.get(name);
     const fields = filterEntryFileFields(fileFields, kind, index).filter(({ field }) =>
       credentialFields[kind].includes(field),
@@ -37,12 +42,18 @@ export function followCredentials(
     if (id !== undefined) followed.set(id, followFields(fields, check));
   }
   for (const [index, cluster] of settings.clusters.entries())
-    add("clusters", index, cluster.name, (texts) => validateRenewedCluster({ ...cluster, ...texts }));
+    followEntryCredentials("clusters", index, cluster.name, (texts) =>
+      validateRenewedCluster({ ...cluster, ...texts }),
+    );
   for (const [index, { name, config }] of settings.destinations.entries())
     if (config !== undefined)
-      add("destinations", index, name, (texts) => validateRenewedDestination(config, texts));
+      followEntryCredentials("destinations", index, name, (texts) =>
+        validateRenewedDestination(config, texts),
+      );
   for (const [index, { name, config }] of settings.channels.entries())
-    add("channels", index, name, (texts) => parseOrThrow(channelConfig, { ...config, ...texts }));
+    followEntryCredentials("channels", index, name, (texts) =>
+      parseOrThrow(channelConfig, { ...config, ...texts }),
+    );
   return followed;
 }
 
@@ -68,7 +79,11 @@ function followFields(fields: readonly FileField[], check: (texts: FieldTexts) =
       return {};
     }
   }
-  return followFiles({ files: () => fields.map(({ file }) => file), first: readFirst, next: readNext });
+  return createFileReloader({
+    files: () => fields.map(({ file }) => file),
+    first: readFirst,
+    next: readNext,
+  });
 }
 
 function validateRenewedCluster(entry: object): object {

@@ -3,7 +3,7 @@ import { isNoticeOrSmaller } from "#core/inspect/changes/losses/loss.ts";
 import {
   type Lesson,
   lessonKeptMs,
-  listCandidateGroups,
+  listFolderOrKindGroups,
   youngRecordMs,
 } from "#core/inspect/changes/rule/ages.ts";
 import { judgeDeletion } from "#core/inspect/changes/rule/judge.ts";
@@ -25,7 +25,7 @@ export async function replay({ records }: Cluster) {
   const created = groupBy(records, ({ createdAt }) => createdAt);
   const deleted = groupBy(records, ({ deletedAt }) => deletedAt);
   const byLevel = [-2, -3].map((level) =>
-    groupBy(records, (record) => listCandidateGroups(record).at(level)),
+    groupBy(records, (record) => listFolderOrKindGroups(record).at(level)),
   );
   const lessons: (Lesson & { atMs: number })[] = [];
 

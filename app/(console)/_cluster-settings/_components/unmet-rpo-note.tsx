@@ -1,5 +1,5 @@
 "use client";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -9,7 +9,7 @@ import type { UnmetRpoText } from "../_lib/unmet-rpo.ts";
 
 /** Offers to let a cluster's RPO follow its schedules. */
 export function UnmetRpoNote({ id, name, unmet }: { id: string; name: string; unmet: UnmetRpoText }) {
-  const follow = useAction(() => saveRpoFollowsSchedule({ id, name }), toastIfAwaitingApproval);
+  const follow = useActionAndRefresh(() => saveRpoFollowsSchedule({ id, name }), toastIfAwaitingApproval);
   const action = (
     <GuardedButton
       permission="cluster.manage"

@@ -10,7 +10,7 @@ import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatBytes, formatNumber, toMidSentenceCase } from "#app/_ui/text/format.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { ContentsSummary } from "#core/inspect/contents/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { contentsSummaryQuery } from "../queries.ts";
 import css from "./contents.module.css";
 import { listKindsForType, recordTableTitles, type TableKind } from "./kinds.ts";
@@ -49,12 +49,12 @@ export function ContentsPanel({ row, onOpen }: Props) {
   );
   return (
     <Panel className={css.panel}>
-      <PanelHeader title="Contents" sub={`${pluralize(count, "record")}, ${formatBytes(bytes)}`} />
+      <PanelHeader title="Contents" sub={`${formatCountWithNoun(count, "record")}, ${formatBytes(bytes)}`} />
       {leading.length > 0 && renderTable("Contents", leading)}
       {others.length > 0 && (
         <Fold
           look="foot"
-          title={pluralize(others.length, "other record type")}
+          title={formatCountWithNoun(others.length, "other record type")}
           mustOpen={leading.length === 0 || (bytes > 1e6 && (others[0]?.bytes ?? 0) > bytes * largeShare)}
         >
           {renderTable("Other record types", others)}

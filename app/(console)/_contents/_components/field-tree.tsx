@@ -8,11 +8,11 @@ import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import {
   type BrowsedRecordField,
   type BrowsedRecordFields,
-  getBase64Bytes,
+  getBase64Text,
   getTruncatedLength,
   hasNestedFields,
   isRedacted,
@@ -69,7 +69,9 @@ function Entry({ name, value, depth }: { name: string; value: BrowsedRecordField
       </li>
     );
   }
-  const size = Array.isArray(value) ? pluralize(entries.length, "item") : pluralize(entries.length, "field");
+  const size = Array.isArray(value)
+    ? formatCountWithNoun(entries.length, "item")
+    : formatCountWithNoun(entries.length, "field");
   return (
     <li>
       <details open={open} onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -88,7 +90,7 @@ function listInnerFields(value: BrowsedRecordField): (readonly [string, BrowsedR
   if (
     !hasNestedFields(value) ||
     isRedacted(value) ||
-    getBase64Bytes(value) !== null ||
+    getBase64Text(value) !== null ||
     getTruncatedLength(value) !== null
   )
     return null;
@@ -132,7 +134,7 @@ function Whole({ value }: { value: { [name: string]: BrowsedRecordField } }) {
   }
   const cut = getTruncatedLength(value);
   if (cut !== null) return <span className="t3">{formatBytes(cut)}, too large to show here</span>;
-  const base64 = getBase64Bytes(value);
+  const base64 = getBase64Text(value);
   if (base64 === null) return <span className="t3">no fields</span>;
   const address = base64.length === virtualIpChars ? decodeVirtualIp(fromBase64(base64)) : null;
   if (address !== null) return <span className="mono">{address}</span>;

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
 import {
-  getBase64Bytes,
+  getBase64Text,
   getField,
-  getFieldNames,
   getFieldText,
   getFieldTime,
   getTruncatedLength,
   isRedacted,
+  listItemNamesInField,
 } from "./field-values.ts";
 
 const fields = {
@@ -30,16 +30,16 @@ describe("a field", () => {
   });
 
   it("lists the names in an array of strings or of links", () => {
-    expect(getFieldNames(fields, "Service", "Tags")).toEqual(["a", "b"]);
-    expect(getFieldNames(fields, "Policies")).toEqual(["read", "2"]);
-    expect(getFieldNames(fields, "Nothing")).toEqual([]);
+    expect(listItemNamesInField(fields, "Service", "Tags")).toEqual(["a", "b"]);
+    expect(listItemNamesInField(fields, "Policies")).toEqual(["read", "2"]);
+    expect(listItemNamesInField(fields, "Nothing")).toEqual([]);
   });
 
   it("distinguishes text from secrets, binary data and truncated values", () => {
     expect(isRedacted(fields.SecretID)).toBe(true);
     expect(isRedacted({ redacted: true })).toBe(false);
-    expect(getBase64Bytes(fields.Hash)).toBe("AAA=");
-    expect(getBase64Bytes({ base64: "x", more: 1 })).toBeNull();
+    expect(getBase64Text(fields.Hash)).toBe("AAA=");
+    expect(getBase64Text({ base64: "x", more: 1 })).toBeNull();
     expect(getTruncatedLength(fields.Large)).toBe(70_000);
   });
 

@@ -25,7 +25,7 @@ export function getFieldText(fields: BrowsedRecordFields, ...path: readonly stri
 }
 
 /** The names in a list of texts or of objects with a name, such as the links of tokens and roles. */
-export function getFieldNames(fields: BrowsedRecordFields, ...path: readonly string[]): string[] {
+export function listItemNamesInField(fields: BrowsedRecordFields, ...path: readonly string[]): string[] {
   const value = getField(fields, ...path);
   if (!Array.isArray(value)) return [];
   return value
@@ -52,7 +52,7 @@ export function isRedacted(value: BrowsedRecordField): value is RedactedValueVie
 }
 
 /** The base64 of bytes that aren't text. */
-export function getBase64Bytes(value: BrowsedRecordField): string | null {
+export function getBase64Text(value: BrowsedRecordField): string | null {
   return hasNestedFields(value) && Object.keys(value).length === 1 && typeof value.base64 === "string"
     ? value.base64
     : null;
@@ -60,7 +60,7 @@ export function getBase64Bytes(value: BrowsedRecordField): string | null {
 
 /** The address of a virtual IP, or an empty text for other bytes. */
 export function getVirtualIpField(fields: BrowsedRecordFields, ...path: readonly string[]): string {
-  const base64 = getBase64Bytes(getField(fields, ...path) ?? null);
+  const base64 = getBase64Text(getField(fields, ...path) ?? null);
   return base64 === null ? "" : (decodeVirtualIp(fromBase64(base64)) ?? "");
 }
 

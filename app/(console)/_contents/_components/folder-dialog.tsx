@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
 import { startDownload } from "#app/_client/server-actions/start-download.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
@@ -20,7 +20,7 @@ export function FolderDialog({ id, path, opened, onClose }: Props) {
   const [reason, setReason] = useState("");
   const summary = useQuery(contentsSummaryQuery(id));
   const vaultTitle = describeVaultOverlap(path, summary.data?.vaultPaths ?? null);
-  const download = useAction(exportFolder, (ticket) => {
+  const download = useActionAndRefresh(exportFolder, (ticket) => {
     startDownload(ticket);
     onClose();
   });

@@ -10,10 +10,10 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { parsePrefixPattern } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { keyChildrenQuery, keySearchQuery, keysPerPage } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
-import { listAncestorIds, listFoldersToOpen } from "./key-path.ts";
+import { listAncestorFolderIds, listFoldersToOpen } from "./key-path.ts";
 import { KeyTree } from "./key-tree.tsx";
 import css from "./keys.module.css";
 import { type PageState, type TreeRow, toFolderRowId, toKeyRowId, toTreeRows } from "./tree-rows.ts";
@@ -31,16 +31,16 @@ export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl
   const { id } = row;
   const [atFirst] = useState(() => [
     ...listFoldersToOpen(url.prefix ?? ""),
-    ...(url.keyId === null ? [] : listAncestorIds(url.keyId)),
+    ...(url.keyId === null ? [] : listAncestorFolderIds(url.keyId)),
   ]);
-  const tree = useTree(id, atFirst);
+  const tree = useKeyTreePages(id, atFirst);
   const { keyId } = url;
   // Also opens the target of the Back button and of links within the page.
   const lastKeyId = useRef(keyId);
   useEffect(() => {
     if (keyId === null || lastKeyId.current === keyId) return;
     lastKeyId.current = keyId;
-    tree.openAll(listAncestorIds(keyId));
+    tree.openAll(listAncestorFolderIds(keyId));
   });
   const [searched, setSearched] = useState<KeyEntry | null>(null);
   const selectedId = keyId !== null ? toKeyRowId(keyId) : url.prefix && toFolderRowId(url.prefix);
@@ -122,9 +122,9 @@ export function KeyBrowser({ row, url }: { row: SnapshotDetail; url: ContentsUrl
 }
 
 const describeFolderSize = ({ keys, valueBytes }: { keys: number; valueBytes: number }): string =>
-  `${pluralize(keys, "key")}, ${formatBytes(valueBytes)} of values`;
+  `${formatCountWithNoun(keys, "key")}, ${formatBytes(valueBytes)} of values`;
 
-type AreaProps = { tree: ReturnType<typeof useTree>; children: ReactNode };
+type AreaProps = { tree: ReturnType<typeof useKeyTreePages>; children: ReactNode };
 
 function TreeArea({ tree, children }: AreaProps) {
   if (tree.totals === undefined && tree.error !== null) {
@@ -160,7 +160,7 @@ type Cursor = string | null;
 const firstPage: readonly Cursor[] = [null];
 
 /** The tree of keys: which folders are open, and as many pages of each as were scrolled into view. */
-function useTree(id: string, openAtFirst: readonly string[]) {
+function useKeyTreePages(id: string, openAtFirst: readonly string[]) {
   const [open, setOpen] = useState<ReadonlySet<string>>(() => new Set(openAtFirst));
   const [cursors, setCursors] = useState<ReadonlyMap<string, readonly Cursor[]>>(new Map());
 

@@ -1,27 +1,27 @@
 import { describe, expect, it } from "vitest";
-import { listAncestorIds, listFoldersToOpen } from "./key-path.ts";
+import { listAncestorFolderIds, listFoldersToOpen } from "./key-path.ts";
 
 const id = (bytes: string | number[]) => Buffer.from(bytes as string).toString("base64url");
 
 describe("the folders above a key", () => {
   it("follow from its bytes, outermost first", () => {
-    expect(listAncestorIds(id("a/b/c"))).toEqual([id("a/"), id("a/b/")]);
-    expect(listAncestorIds(id("a/b/"))).toEqual([id("a/")]);
+    expect(listAncestorFolderIds(id("a/b/c"))).toEqual([id("a/"), id("a/b/")]);
+    expect(listAncestorFolderIds(id("a/b/"))).toEqual([id("a/")]);
     expect(listFoldersToOpen(id("a/b/"))).toEqual([id("a/"), id("a/b/")]);
-    expect(listAncestorIds(id("top"))).toEqual([]);
+    expect(listAncestorFolderIds(id("top"))).toEqual([]);
     expect(listFoldersToOpen("")).toEqual([]);
   });
 
   it("are found despite double slashes and invalid UTF-8", () => {
-    expect(listAncestorIds(id("/a//b"))).toEqual([id("/"), id("/a/"), id("/a//")]);
-    expect(listAncestorIds(id([0xff, 0x2f, 0xfe]))).toEqual([id([0xff, 0x2f])]);
+    expect(listAncestorFolderIds(id("/a//b"))).toEqual([id("/"), id("/a/"), id("/a//")]);
+    expect(listAncestorFolderIds(id([0xff, 0x2f, 0xfe]))).toEqual([id([0xff, 0x2f])]);
   });
 
   it("are empty for an invalid key ID", () => {
-    expect(listAncestorIds("%%%")).toEqual([]);
+    expect(listAncestorFolderIds("%%%")).toEqual([]);
   });
 });
 
 it("opens at most 64 of a key's folders", () => {
-  expect(listAncestorIds(Buffer.from("d/".repeat(60_000)).toString("base64url"))).toHaveLength(64);
+  expect(listAncestorFolderIds(Buffer.from("d/".repeat(60_000)).toString("base64url"))).toHaveLength(64);
 });

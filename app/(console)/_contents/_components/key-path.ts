@@ -5,9 +5,9 @@ const slash = 0x2f;
 const ancestorsMax = 64;
 
 /** The keyIds of the folders above a key, outermost first, without the key itself. */
-export function listAncestorIds(keyId: string): string[] {
+export function listAncestorFolderIds(keyId: string): string[] {
   // A partition and a namespace can follow the key.
-  const bytes = toBytes(keyId.split(".")[0] ?? "");
+  const bytes = decodeKeyIdToBytes(keyId.split(".")[0] ?? "");
   const ancestors: string[] = [];
   for (const [at, byte] of bytes.entries()) {
     if (ancestors.length === ancestorsMax) break;
@@ -18,10 +18,10 @@ export function listAncestorIds(keyId: string): string[] {
 
 /** The folders to open so that a folder's contents are visible: its parents and itself. */
 export function listFoldersToOpen(folderId: string): string[] {
-  return folderId === "" ? [] : [...listAncestorIds(folderId), folderId];
+  return folderId === "" ? [] : [...listAncestorFolderIds(folderId), folderId];
 }
 
-function toBytes(keyId: string): Uint8Array {
+function decodeKeyIdToBytes(keyId: string): Uint8Array {
   try {
     const binary = atob(keyId.replaceAll("-", "+").replaceAll("_", "/"));
     return Uint8Array.from(binary, (character) => character.charCodeAt(0));

@@ -16,7 +16,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import type { KeyChild } from "#core/inspect/contents/contract.ts";
 import { formatNamespace } from "#core/inspect/contents/names.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import css from "./keys.module.css";
 import type { TreeRow } from "./tree-rows.ts";
 
@@ -98,7 +98,7 @@ function Child({ row }: { row: Extract<TreeRow, { type: "child" }> }) {
       )}
       {closed !== null && <Tag>redacted</Tag>}
       <span className={css.count}>
-        {child.isFolder ? pluralize(child.keys, "key") : formatBytes(child.valueBytes)}
+        {child.isFolder ? formatCountWithNoun(child.keys, "key") : formatBytes(child.valueBytes)}
       </span>
     </>
   );

@@ -5,7 +5,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { KeyTree } from "./key-tree.tsx";
@@ -102,5 +102,5 @@ export function KeySearch({ id, pattern, isInsideNames, keys, selected, onSelect
 }
 
 function describeMatchCount(count: number, hasMore: boolean): string {
-  return hasMore ? `${formatNumber(count)} keys so far` : pluralize(count, "key");
+  return hasMore ? `${formatNumber(count)} keys so far` : formatCountWithNoun(count, "key");
 }

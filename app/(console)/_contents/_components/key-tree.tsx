@@ -62,7 +62,7 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
     show(rows.indexOf(row), 0);
   }
 
-  function activateRow(row: TreeRow | undefined) {
+  function toggleSelectOrRetryRow(row: TreeRow | undefined) {
     if (row?.type === "error") row.retry();
     if (row?.type !== "child") return;
     setCurrentId(row.id);
@@ -77,13 +77,13 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
     const row = rows[current];
     const step = steps[event.key];
     if (step !== undefined) moveToRow(step(current, rows.length));
-    else if (event.key === "Enter" || event.key === " ") activateRow(row);
+    else if (event.key === "Enter" || event.key === " ") toggleSelectOrRetryRow(row);
     else if (event.key === "ArrowRight" && row?.type === "child" && row.child.isFolder) {
-      if (!row.open) activateRow(row);
+      if (!row.open) toggleSelectOrRetryRow(row);
       // Doesn't select the loading row, because it disappears when the children arrive.
       else if (rows[current + 1]?.type === "child") moveToRow(current + 1);
     } else if (event.key === "ArrowLeft" && row !== undefined) {
-      if (row.type === "child" && row.open) activateRow(row);
+      if (row.type === "child" && row.open) toggleSelectOrRetryRow(row);
       else if (row.parent !== -1) moveToRow(row.parent);
     } else return;
     event.preventDefault();
@@ -113,7 +113,7 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
               height={height}
               selected={at === selectedAt}
               current={at === current}
-              onAct={() => activateRow(row)}
+              onAct={() => toggleSelectOrRetryRow(row)}
               onMore={onMore}
             />
           );

@@ -8,11 +8,11 @@ import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import {
   type BrowsedRecordFields,
   getField,
-  getFieldNames,
   getFieldText,
   getFieldTime,
   getVirtualIpField,
   hasNestedFields,
+  listItemNamesInField,
 } from "./field-values.ts";
 import type { TableKind } from "./kinds.ts";
 
@@ -25,27 +25,27 @@ export type RecordColumn = {
 const nothing = <span className="t3">{unknownText}</span>;
 
 /** A text that is safe to show whatever it contains. */
-function renderSafeText(text: string, className = "trunc"): ReactNode {
+function renderKeyNameText(text: string, className = "trunc"): ReactNode {
   return text === "" ? nothing : <KeyNameText text={text} charsMax={80} className={className} />;
 }
-const renderPlainText = (text: string): ReactNode =>
+const renderTruncatedText = (text: string): ReactNode =>
   text === "" ? nothing : <bdi>{text.slice(0, 120)}</bdi>;
 
 const createMonoColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
-  cell: (fields) => renderSafeText(getFieldText(fields, ...path)),
+  cell: (fields) => renderKeyNameText(getFieldText(fields, ...path)),
 });
 const createMutedColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
-  cell: (fields) => <span className="t2">{renderSafeText(getFieldText(fields, ...path))}</span>,
+  cell: (fields) => <span className="t2">{renderKeyNameText(getFieldText(fields, ...path))}</span>,
 });
 const createTextColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
-  cell: (fields) => renderPlainText(getFieldText(fields, ...path)),
+  cell: (fields) => renderTruncatedText(getFieldText(fields, ...path)),
 });
 const createNamesColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
-  cell: (fields) => renderSafeText(getFieldNames(fields, ...path).join(", ")),
+  cell: (fields) => renderKeyNameText(listItemNamesInField(fields, ...path).join(", ")),
 });
 const createTimeColumn = (head: string, ...path: string[]): RecordColumn => ({
   head,
@@ -65,7 +65,7 @@ const createDurationColumn = (head: string, ...path: string[]): RecordColumn => 
   cell: (fields) => {
     const value = getField(fields, ...path);
     if (typeof value === "number") return value === 0 ? nothing : formatDuration(value / 1e6);
-    return renderPlainText(getFieldText(fields, ...path));
+    return renderTruncatedText(getFieldText(fields, ...path));
   },
 });
 const createNumberColumn = (head: string, ...path: string[]): RecordColumn => ({
@@ -77,7 +77,7 @@ const createNumberColumn = (head: string, ...path: string[]): RecordColumn => ({
   },
 });
 const modified = createNumberColumn("ModifyIndex", "ModifyIndex");
-const identity: RecordColumn = { head: "Record", cell: (_fields, row) => renderSafeText(row.identity) };
+const identity: RecordColumn = { head: "Record", cell: (_fields, row) => renderKeyNameText(row.identity) };
 
 const formatServiceAddress = (fields: BrowsedRecordFields): string => {
   const address = getFieldText(fields, "Service", "Address") || getFieldText(fields, "Address");
@@ -107,14 +107,14 @@ const columns: Partial<Record<TableKind, readonly RecordColumn[]>> = {
     createMonoColumn("Node", "Node"),
     createMonoColumn("Address", "Address"),
     createMutedColumn("ID", "ID"),
-    { head: "Meta", cell: (fields) => renderSafeText(formatKeyValuePairs(fields, "NodeMeta")) },
+    { head: "Meta", cell: (fields) => renderKeyNameText(formatKeyValuePairs(fields, "NodeMeta")) },
     modified,
   ],
   service: [
     createMonoColumn("Service", "Service", "Service"),
     createMonoColumn("ID", "Service", "ID"),
     createMonoColumn("Node", "Node"),
-    { head: "Address", cell: (fields) => renderSafeText(formatServiceAddress(fields)) },
+    { head: "Address", cell: (fields) => renderKeyNameText(formatServiceAddress(fields)) },
     createTextColumn("Kind", "Service", "Kind"),
     createNamesColumn("Tags", "Service", "Tags"),
     createNumberColumn("ModifyIndex", "Service", "ModifyIndex"),
@@ -124,7 +124,7 @@ const columns: Partial<Record<TableKind, readonly RecordColumn[]>> = {
       head: "Status",
       cell: (fields) => {
         const status = getFieldText(fields, "Check", "Status");
-        return statusLabels[status] ?? renderPlainText(status);
+        return statusLabels[status] ?? renderTruncatedText(status);
       },
     },
     createTextColumn("Name", "Check", "Name"),
@@ -211,7 +211,7 @@ const columns: Partial<Record<TableKind, readonly RecordColumn[]>> = {
   peering: [
     createMonoColumn("Name", "Name"),
     createMonoColumn("ID", "ID"),
-    { head: "State", cell: (fields) => renderPlainText(describePeeringState(fields)) },
+    { head: "State", cell: (fields) => renderTruncatedText(describePeeringState(fields)) },
     createMonoColumn("Peer ID", "PeerID"),
     createNamesColumn("Servers", "PeerServerAddresses"),
     createNumberColumn("ModifyIndex", "ModifyIndex"),
@@ -223,12 +223,12 @@ const columns: Partial<Record<TableKind, readonly RecordColumn[]>> = {
   ],
   "service-virtual-ip": [
     identity,
-    { head: "Address", cell: (fields) => renderSafeText(getVirtualIpField(fields, "IP")) },
+    { head: "Address", cell: (fields) => renderKeyNameText(getVirtualIpField(fields, "IP")) },
     createNamesColumn("Manual", "ManualIPs"),
     modified,
   ],
   "free-virtual-ip": [
-    { head: "Address", cell: (fields) => renderSafeText(getVirtualIpField(fields, "IP")) },
+    { head: "Address", cell: (fields) => renderKeyNameText(getVirtualIpField(fields, "IP")) },
     createYesNoColumn("Next to assign", "IsCounter"),
   ],
   tombstone: [createMonoColumn("Key", "Key"), modified],

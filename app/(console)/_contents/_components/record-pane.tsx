@@ -2,7 +2,7 @@
 import { ActionIcon } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { Suspense } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { useSnapshotScope } from "#app/_client/shared-data/use-snapshot-scope.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { isRestorableRecord } from "#app/_ui/restores/restorable-kinds.ts";
@@ -10,7 +10,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { formatKeyName, KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { RevealedBar, RevealForm } from "#app/_ui/values/reveal-form.tsx";
-import { useReveal } from "#app/_ui/values/use-reveal.ts";
+import { useTimedReveal } from "#app/_ui/values/use-reveal.ts";
 import { ItemRestoreButtons, toSelectedRecord } from "#app/(console)/_selection/index.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
 import { revealRecord } from "../actions.ts";
@@ -76,7 +76,7 @@ function getDisplayName({ identity, fields }: RecordRow): string {
 function Opened({ id, kind, row }: { id: string; kind: TableKind; row: RecordRow }) {
   const { identity } = row;
   const scope = useSnapshotScope(id);
-  const reveal = useReveal((reason) => unwrapAsync(revealRecord({ id, kind, identity, reason })));
+  const reveal = useTimedReveal((reason) => awaitActionData(revealRecord({ id, kind, identity, reason })));
   return (
     <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}

@@ -8,7 +8,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatNumber, toMidSentenceCase } from "#app/_ui/text/format.ts";
 import type { RecordRow } from "#core/inspect/contents/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { contentsSummaryQuery, recordsQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { recordTableTitles, type TableKind, tableKinds } from "./kinds.ts";
@@ -121,7 +121,7 @@ function Records({ id, kind, url }: Props) {
         </div>
         <p className={css.foot} role="status">
           {query.data !== undefined &&
-            `${pluralize(rows.length, "record")} ${hasNextPage ? "so far" : "shown"}`}
+            `${formatCountWithNoun(rows.length, "record")} ${hasNextPage ? "so far" : "shown"}`}
         </p>
       </div>
       {url.record !== null && (

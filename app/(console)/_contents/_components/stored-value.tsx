@@ -3,7 +3,7 @@ import { Button } from "@mantine/core";
 import { IconLoader2 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -68,7 +68,7 @@ export function StoredValue({ id, keyId, scope, earlier, footer }: Props) {
 }
 
 async function fetchRevealedValue({ id, value: { entry } }: InSnapshot, reason: string): Promise<KeyValue> {
-  const revealed = await unwrapAsync(revealValue({ id, keyId: entry.keyId, reason }));
+  const revealed = await awaitActionData(revealValue({ id, keyId: entry.keyId, reason }));
   return { entry, value: { state: "open", ...revealed } };
 }
 

@@ -26,13 +26,13 @@ type Pages = (prefix: string) => readonly PageState[];
 /** The visible rows of the tree as a flat list: the children of open folders follow their folder. */
 export function toTreeRows(pages: Pages, open: ReadonlySet<string>): TreeRow[] {
   const rows: TreeRow[] = [];
-  addFolder(rows, pages, open, { prefix: "", level: 1, parent: -1 });
+  appendFolderRows(rows, pages, open, { prefix: "", level: 1, parent: -1 });
   return rows;
 }
 
 type Folder = { prefix: string; level: number; parent: number };
 
-function addFolder(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, folder: Folder): void {
+function appendFolderRows(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, folder: Folder): void {
   const { prefix, level, parent } = folder;
   const folderPages = pages(prefix);
   const isWhole = folderPages.at(-1)?.data?.nextCursor === null;
@@ -63,7 +63,8 @@ function addFolder(rows: TreeRow[], pages: Pages, open: ReadonlySet<string>, fol
         open: isOpen,
         parent,
       });
-      if (isOpen) addFolder(rows, pages, open, { prefix: child.path.keyId, level: level + 1, parent: at });
+      if (isOpen)
+        appendFolderRows(rows, pages, open, { prefix: child.path.keyId, level: level + 1, parent: at });
     }
   }
   const cursor = folderPages.at(-1)?.data?.nextCursor ?? null;

@@ -10,7 +10,7 @@ import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import { selectionsMax } from "#core/restore/partial/names.ts";
 import type { SelectableItem } from "../_lib/selectable-items.ts";
 import { type SelectedSnapshotItem, selectSnapshotItem, useSelectedItems } from "../_lib/selection-store.ts";
-import { useCreatePlan } from "../_lib/use-create-plan.ts";
+import { useCreateAndOpenPlan } from "../_lib/use-create-plan.ts";
 
 type Props = {
   id: string;
@@ -29,7 +29,7 @@ export function ItemRestoreButtons({ id, choice, label, isMain = false }: Props)
   const snapshot = useQuery({ ...snapshotDetailQuery(id), enabled: false }).data;
   const datacenters = useQuery(datacentersQuery).data?.datacenters;
   const selection = useSelectedItems(id);
-  const plan = useCreatePlan(id);
+  const plan = useCreateAndOpenPlan(id);
   if (snapshot === undefined) return null;
   const target = datacenters?.find(
     ({ clusterId, datacenter, state }) =>
@@ -39,7 +39,7 @@ export function ItemRestoreButtons({ id, choice, label, isMain = false }: Props)
   const whyNot = "reason" in choice ? choice.reason : explainNotRestorable(snapshot);
   const sharedProps = { permission: "restore.run", scopes: [snapshot], size: isMain ? "sm" : "xs" } as const;
 
-  function startRestore(): void {
+  function planRestoreOrSelectItem(): void {
     if (item === null) return;
     if (target === undefined) selectSnapshotItem(id, item);
     else
@@ -77,7 +77,7 @@ export function ItemRestoreButtons({ id, choice, label, isMain = false }: Props)
           leftSection={<IconArrowBackUp size={14} aria-hidden />}
           aria-label={`Restore ${label}…`}
           loading={plan.isPending}
-          onClick={startRestore}
+          onClick={planRestoreOrSelectItem}
         >
           Restore…
         </GuardedButton>

@@ -17,7 +17,7 @@ import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { PlanInput } from "#core/restore/partial/contract.ts";
 import { clearSelectedItems, deselectItem, type SelectedSnapshotItem } from "../_lib/selection-store.ts";
-import { useCreatePlan } from "../_lib/use-create-plan.ts";
+import { useCreateAndOpenPlan } from "../_lib/use-create-plan.ts";
 import classes from "./selection-tray.module.css";
 
 type Props = {
@@ -29,7 +29,7 @@ type Props = {
 export function PartialRestoreTray({ row, chosen }: Props) {
   const [target, setTarget] = useState(toDatacenterChoice(row));
   const [token, setToken] = useState("");
-  const plan = useCreatePlan(row.id);
+  const plan = useCreateAndOpenPlan(row.id);
   const reason = explainNotRestorable(row);
   return (
     <Panel className={classes.tray} aria-label="Partial restore">

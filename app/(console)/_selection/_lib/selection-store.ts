@@ -9,11 +9,11 @@ type State = { snapshotId: string; chosen: readonly SelectedSnapshotItem[] };
 const nothing: readonly SelectedSnapshotItem[] = [];
 const store = createStore<State>({ snapshotId: "", chosen: nothing });
 
-const selectChosenItems = (snapshotId: string) => (state: State) =>
+const createItemsSelector = (snapshotId: string) => (state: State) =>
   state.snapshotId === snapshotId ? state.chosen : nothing;
 
 export const getSelectedItems = (snapshotId: string): readonly SelectedSnapshotItem[] =>
-  selectChosenItems(snapshotId)(store.get());
+  createItemsSelector(snapshotId)(store.get());
 
 /**
  * Only one snapshot has a selection at a time; selecting in another one starts again. Ignores items beyond the maximum
@@ -35,5 +35,5 @@ export function clearSelectedItems(snapshotId: string): void {
 
 /** The selected items of this snapshot. */
 export function useSelectedItems(snapshotId: string): readonly SelectedSnapshotItem[] {
-  return store.useValue(selectChosenItems(snapshotId));
+  return store.useValue(createItemsSelector(snapshotId));
 }

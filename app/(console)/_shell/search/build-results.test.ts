@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
-import { createTimes, type Times } from "#app/_ui/text/times.ts";
+import { createTimeFormatters, type Times } from "#app/_ui/text/times.ts";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { buildSearchResults } from "./build-results.ts";
@@ -44,7 +44,7 @@ describe("search results", () => {
   it("starts with a key, including removed ones", () => {
     const lost = { ...folder, missing: { keys: 8, of: 24, last } };
     expect(
-      search("gateway", [dc("dc1")], { keys: [lost], snapshots: [] }, createTimes("UTC", now))[0],
+      search("gateway", [dc("dc1")], { keys: [lost], snapshots: [] }, createTimeFormatters("UTC", now))[0],
     ).toMatchObject({
       label: "payments/gateway/ in dc1",
       hint: "8 of 24 keys are gone, last seen 18:55 UTC",
@@ -52,10 +52,12 @@ describe("search results", () => {
     });
     const key = { ...folder, isFolder: false, missing: { keys: 1, of: 1, last } };
     expect(
-      search("gateway", [dc("dc1")], { keys: [key], snapshots: [] }, createTimes("UTC", now))[0]?.hint,
+      search("gateway", [dc("dc1")], { keys: [key], snapshots: [] }, createTimeFormatters("UTC", now))[0]
+        ?.hint,
     ).toBe("gone, last seen 18:55 UTC");
     expect(
-      search("gateway/", [dc("dc1")], { keys: [folder], snapshots: [] }, createTimes("UTC", now))[0]?.hint,
+      search("gateway/", [dc("dc1")], { keys: [folder], snapshots: [] }, createTimeFormatters("UTC", now))[0]
+        ?.hint,
     ).toBe("folder");
   });
   it.each([
@@ -63,7 +65,9 @@ describe("search results", () => {
     [{ keys: 8, of: 24, last }, "at least 8 of 24 keys are gone, last seen 18:55 UTC"],
   ])("says if a folder may have lost more than %j", (missing, hint) => {
     const keys = [{ ...folder, missing, isMissingWhole: false }];
-    expect(search("gateway", [], { keys, snapshots: [] }, createTimes("UTC", now))[0]?.hint).toBe(hint);
+    expect(search("gateway", [], { keys, snapshots: [] }, createTimeFormatters("UTC", now))[0]?.hint).toBe(
+      hint,
+    );
   });
   it("have one result for each key", () => {
     const listLabels = (typed: string, ...texts: string[]): string[] => {

@@ -5,12 +5,12 @@ import { normalizeForSearch } from "#app/_ui/table/arrange.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { ManualSection } from "#app/_ui/text/manual-sections.ts";
 import type { Times } from "#app/_ui/text/times.ts";
-import { createTimes } from "#app/_ui/text/times.ts";
+import { createTimeFormatters } from "#app/_ui/text/times.ts";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { findPagesAndActions, type ViewerPermissionCheck } from "./page-results.ts";
@@ -50,7 +50,7 @@ export function buildSearchResults(
   typed: string,
   datacenters: readonly DatacenterHealth[],
   { may, actions, keys = [], snapshots = [], usernames = [], sections = [] }: Sources,
-  times = createTimes("UTC", 0),
+  times = createTimeFormatters("UTC", 0),
 ): GlobalSearchResult[] {
   const words = typed.trim();
   if (words === "") return [];
@@ -154,7 +154,7 @@ function findMatchingDatacenters(
 
 const createAllDatacentersResult = (words: string, count: number): GlobalSearchResult => ({
   id: "datacenters",
-  label: `All ${pluralize(count, "datacenter")} matching ${words}`,
+  label: `All ${formatCountWithNoun(count, "datacenter")} matching ${words}`,
   hint: "overview",
   href: withQuery("/", { filter: words }),
 });
@@ -164,10 +164,13 @@ type KeySearch = { q: string; among: readonly DatacenterHealth[]; isNarrowed: bo
 /** `eu-west payments/` searches only `eu-west`. */
 export function parseKeySearch(words: string, datacenters: readonly DatacenterHealth[]): KeySearch {
   const lower = words.toLowerCase().replace(/\s/g, " ");
-  const listNames = (dc: DatacenterHealth) => [dc.datacenter, `${dc.clusterName}/${dc.datacenter}`];
+  const listDatacenterSpellings = (dc: DatacenterHealth) => [
+    dc.datacenter,
+    `${dc.clusterName}/${dc.datacenter}`,
+  ];
   const isFirstWord = (name: string) => lower.startsWith(`${name.toLowerCase()} `);
-  const among = datacenters.filter((dc) => listNames(dc).some(isFirstWord));
-  const name = among.flatMap(listNames).find(isFirstWord);
+  const among = datacenters.filter((dc) => listDatacenterSpellings(dc).some(isFirstWord));
+  const name = among.flatMap(listDatacenterSpellings).find(isFirstWord);
   if (name === undefined) return { q: words, among: datacenters, isNarrowed: false };
   return { q: words.slice(name.length).trim(), among, isNarrowed: true };
 }
@@ -218,5 +221,5 @@ function describeMissingKeys({ isFolder, missing, isMissingWhole }: FoundKey, ti
   const goneText = `gone, last seen ${times.short(missing.last.takenAt)}`;
   if (!isFolder) return goneText;
   const { keys, of } = missing;
-  return `${isMissingWhole || keys === of ? "" : "at least "}${formatNumber(keys)} of ${pluralize(of, "key")} ${keys === 1 ? "is" : "are"} ${goneText}`;
+  return `${isMissingWhole || keys === of ? "" : "at least "}${formatNumber(keys)} of ${formatCountWithNoun(of, "key")} ${keys === 1 ? "is" : "are"} ${goneText}`;
 }

@@ -77,12 +77,12 @@ export function findPagesAndActions(
   const typedWords = lower.split(/\s+/);
   const toSearchText = ({ label, hint }: GlobalSearchResult): string =>
     normalizeForSearch(`${label} ${hint === "page" ? (keywords[label] ?? "") : hint}`);
-  const isLikely = (result: GlobalSearchResult): boolean =>
+  const isStrongMatch = (result: GlobalSearchResult): boolean =>
     (result.hint === "page" && normalizeForSearch(result.label).includes(lower)) ||
     typedWords.every((word) => toSearchText(result).split(" ").includes(word));
   const matches = results.filter((result) => typedWords.every((word) => toSearchText(result).includes(word)));
-  const likely = matches.filter(isLikely);
-  const others = matches.filter((result) => !isLikely(result));
+  const likely = matches.filter(isStrongMatch);
+  const others = matches.filter((result) => !isStrongMatch(result));
   const command = lower.replace(/[ -]/g, "");
   const leave: GlobalSearchResult = { id: "sign out", label: "Sign out", hint: "action", act: signOut };
   if (signOutCommands.includes(command)) likely.push(leave);

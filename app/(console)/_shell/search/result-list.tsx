@@ -14,7 +14,7 @@ import { type ManualSection, searchCharsMax } from "#app/_ui/text/manual-section
 import { HighlightedText } from "#app/_ui/text/marked.tsx";
 import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
 import { formatSnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { usersQuery } from "#app/(console)/access/index.ts";
 import { openTakeDialog } from "#app/(console)/snapshots/index.ts";
 import { signOutAndReload } from "#app/sign-in/index.ts";
@@ -64,7 +64,7 @@ export function GlobalSearchResults({ id, typed, at, onFinds, onChoose }: Props)
   const { setColorScheme } = useMantineColorScheme();
   // Mantine's function is new in each render, but each of them does the same.
   const [actions] = useState({ setScheme: setColorScheme, openTakeDialog, signOut: signOutAndReload });
-  const times = useTimes();
+  const times = useTimeFormatters();
   const results = useMemo(() => {
     const snapshotOptions = (snapshots.data?.rows ?? []).map((row) => ({
       id: row.id,

@@ -29,7 +29,7 @@ export type GlobalSearchControl = {
   focus: () => void;
 };
 
-export function useGlobalSearch(): GlobalSearchControl {
+export function useGlobalSearchFocus(): GlobalSearchControl {
   const input = useRef<HTMLInputElement>(null);
   const [opened, setOpened] = useState(false);
   const focus = useCallback(() => {
@@ -63,7 +63,7 @@ export function GlobalSearchField({ find }: { find: GlobalSearchControl }) {
     setAt(-1);
     setAwaited(false);
   }
-  function choose({ href, act }: Pick<GlobalSearchResult, "href" | "act">) {
+  function openResultAndClearSearch({ href, act }: Pick<GlobalSearchResult, "href" | "act">) {
     if (href !== undefined) router.push(href);
     handleTyping("");
     find.input.current?.blur();
@@ -82,15 +82,15 @@ export function GlobalSearchField({ find }: { find: GlobalSearchControl }) {
       event.currentTarget.blur();
     }
   }
-  function submit() {
+  function openOrAwaitResult() {
     const chosen = finds[at];
-    if (chosen !== undefined) choose(chosen);
-    else if (!isOpen) choose({ href: "/snapshots" });
+    if (chosen !== undefined) openResultAndClearSearch(chosen);
+    else if (!isOpen) openResultAndClearSearch({ href: "/snapshots" });
     else setAwaited(true);
   }
   useEffect(() => {
     const [first] = finds;
-    if (isAwaited && isSettled && first !== undefined) choose(first);
+    if (isAwaited && isSettled && first !== undefined) openResultAndClearSearch(first);
   });
 
   return (
@@ -98,7 +98,7 @@ export function GlobalSearchField({ find }: { find: GlobalSearchControl }) {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          submit();
+          openOrAwaitResult();
         }}
       >
         <input
@@ -125,7 +125,13 @@ export function GlobalSearchField({ find }: { find: GlobalSearchControl }) {
       <kbd aria-hidden>Ctrl K</kbd>
       {isOpen && (
         <Suspense>
-          <GlobalSearchResults id={list} typed={typed} at={at} onFinds={hear} onChoose={choose} />
+          <GlobalSearchResults
+            id={list}
+            typed={typed}
+            at={at}
+            onFinds={hear}
+            onChoose={openResultAndClearSearch}
+          />
         </Suspense>
       )}
     </search>

@@ -6,7 +6,7 @@ import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import { createKeyHitComparator } from "#core/inspect/changes/names.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { parseKeySearch } from "./build-results.ts";
 
@@ -54,7 +54,7 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
   const notes = [
     isError && "Could not search the keys of all snapshots.",
     goesOn && "Searching keys in more snapshots…",
-    unread > 0 && `${pluralize(unread, "snapshot")} could not be searched.`,
+    unread > 0 && `${formatCountWithNoun(unread, "snapshot")} could not be searched.`,
     hasMore && `More keys match. ${howToNarrow}`,
   ];
   return {

@@ -2,7 +2,7 @@
 import { Checkbox, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { OneTimePassword } from "#core/platform/access/contract.ts";
 import { createUser } from "../actions.ts";
@@ -18,7 +18,7 @@ export function AddUserDialog({ provider, opened, onClose }: Props) {
   const [name, setName] = useState("");
   const [grants, setGrants] = useState(() => [createDefaultGrantDraft()]);
   const [breakGlass, setBreakGlass] = useState(false);
-  const create = useAction(createUser, setMade);
+  const create = useActionAndRefresh(createUser, setMade);
   const errors = pickFieldErrors(create.error, fields);
   return (
     <ActionDialog

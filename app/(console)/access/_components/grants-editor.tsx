@@ -7,7 +7,7 @@ import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { Role } from "#core/platform/access/contract.ts";
 import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-text.ts";
 import { type GrantableScopesByRole, roleNames, roleTexts } from "../_lib/role-names.ts";
-import { type ClusterScopes, useScopes } from "../_lib/use-scopes.ts";
+import { type ClusterScopes, useClustersWithDatacenters } from "../_lib/use-scopes.ts";
 import css from "./access.module.css";
 
 /** A row of the editor. `key` distinguishes rows with equal values. */
@@ -45,10 +45,10 @@ type Props = {
 export function GrantsEditor({ value, onChange, grantable, error }: Props) {
   const id = useId();
   const add = useRef<HTMLButtonElement>(null);
-  const clusters = useScopes();
+  const clusters = useClustersWithDatacenters();
   const replaceDraft = (changed: GrantDraft) =>
     onChange(value.map((draft) => (draft.key === changed.key ? changed : draft)));
-  const remove = (key: number) => {
+  const removeGrantDraft = (key: number) => {
     onChange(value.filter((draft) => draft.key !== key));
     add.current?.focus();
   };
@@ -77,7 +77,7 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
           <ActionIcon
             aria-label={`Remove role ${index + 1}`}
             disabled={value.length === 1}
-            onClick={() => remove(draft.key)}
+            onClick={() => removeGrantDraft(draft.key)}
           >
             <IconX size={14} aria-hidden />
           </ActionIcon>
@@ -145,16 +145,18 @@ function RoleSelect({ draft, number, grantable, onChange }: RoleProps) {
           <span className="med">{option.label}</span>
           <br />
           <span className="fs12 t3">
-            {option.disabled === true ? "higher than your own role" : roleTexts[toRole(option.value)]}
+            {option.disabled === true
+              ? "higher than your own role"
+              : roleTexts[parseRoleOrViewer(option.value)]}
           </span>
         </span>
       )}
-      onChange={(role) => role !== null && onChange(toRole(role))}
+      onChange={(role) => role !== null && onChange(parseRoleOrViewer(role))}
     />
   );
 }
 
-const toRole = (text: string): Role => roleNames.find((role) => role === text) ?? "viewer";
+const parseRoleOrViewer = (text: string): Role => roleNames.find((role) => role === text) ?? "viewer";
 
 type ScopeProps = {
   draft: GrantDraft;

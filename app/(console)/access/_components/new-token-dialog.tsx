@@ -2,7 +2,7 @@
 import { Button, Input, SegmentedControl, TextInput } from "@mantine/core";
 import { useId, useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { CliTabs } from "#app/_ui/layout/cli-tabs.tsx";
@@ -11,7 +11,7 @@ import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { buildBackupCommands } from "../_lib/backup-script.ts";
 import type { GrantableScopesByRole } from "../_lib/role-names.ts";
 import { buildCurlExample, defaultTokenLifetimeDays, tokenLifetimeOptions } from "../_lib/token-text.ts";
-import { useScopes } from "../_lib/use-scopes.ts";
+import { useClustersWithDatacenters } from "../_lib/use-scopes.ts";
 import { createToken } from "../actions.ts";
 import css from "./access.module.css";
 import { DoneFooter } from "./done-footer.tsx";
@@ -28,7 +28,7 @@ export function NewTokenDialog({ grantable, opened, onClose }: Props) {
   const [name, setName] = useState("");
   const [grants, setGrants] = useState(() => [createDefaultGrantDraft(grantable)]);
   const [lifeDays, setLifeDays] = useState<number | null>(defaultTokenLifetimeDays);
-  const create = useAction(createToken, setMade);
+  const create = useActionAndRefresh(createToken, setMade);
   const errors = pickFieldErrors(create.error, fields);
   return (
     <ActionDialog
@@ -105,7 +105,7 @@ function LifeField({ value, onChange, error }: LifeProps) {
 }
 
 function TokenShown({ made: { token, text }, onClose }: { made: Made; onClose: () => void }) {
-  const forScript = buildBackupCommands(token.grants, useScopes(), window.location.origin);
+  const forScript = buildBackupCommands(token.grants, useClustersWithDatacenters(), window.location.origin);
   return (
     <>
       <div className="stack" style={{ gap: 16 }}>

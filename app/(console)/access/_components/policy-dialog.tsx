@@ -3,8 +3,8 @@ import { Checkbox, Select, Switch } from "@mantine/core";
 import { useState } from "react";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { ApiError } from "#app/_client/requests/api.ts";
-import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { fetchFreshBeforeSave } from "#app/_client/requests/fetch-saved.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { twoFactorScopes } from "#core/platform/access/names.ts";
@@ -17,7 +17,7 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
   const [policy, setDraft] = useState(saved);
   const [force, setForce] = useState(false);
   const { assertUnchanged } = useConflictCheck(saved, {
-    fetchCurrent: () => fetchSaved(getSignInPolicy),
+    fetchCurrent: () => fetchFreshBeforeSave(getSignInPolicy),
     toFormValues: (values) => values,
     typed: policy,
     onMerged(merged) {
@@ -25,10 +25,10 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
       setForce(false);
     },
   });
-  const save = useAction(setSignInPolicy, common.onClose, assertUnchanged);
+  const save = useActionAndRefresh(setSignInPolicy, common.onClose, assertUnchanged);
   const locksOut = save.error instanceof ApiError && save.error.field === "force";
   /** Another policy may lock out other users than those that were named. */
-  function setPolicy(next: SignInPolicy): void {
+  function editPolicyDraft(next: SignInPolicy): void {
     setDraft(next);
     setForce(false);
     save.reset();
@@ -49,7 +49,7 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
         data={twoFactorScopes.map((value) => ({ value, label: policyScopeLabels[value] }))}
         value={policy.twoFactor}
         onChange={(value) =>
-          setPolicy({
+          editPolicyDraft({
             ...policy,
             twoFactor: twoFactorScopes.find((twoFactorScope) => twoFactorScope === value) ?? policy.twoFactor,
           })
@@ -61,7 +61,7 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
           description="Turn this on only if the provider enforces it for all users, because Snapkeep can't check that. Otherwise, the provider must report two-factor authentication at each sign-in. Google, Entra and Keycloak don't do that by default. This doesn't apply to local accounts."
           checked={policy.providerEnforcesTwoFactor}
           onChange={(event) =>
-            setPolicy({ ...policy, providerEnforcesTwoFactor: event.currentTarget.checked })
+            editPolicyDraft({ ...policy, providerEnforcesTwoFactor: event.currentTarget.checked })
           }
         />
       )}
@@ -70,14 +70,14 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
         description="Applies to downloads, revealing secrets, restores, approvals, and changes to tokens, users, clusters or destinations. Cancelling and rolling back are exempt."
         choices={[5, 15, 60, 240]}
         value={policy.recentMinutes}
-        onChange={(recentMinutes) => setPolicy({ ...policy, recentMinutes })}
+        onChange={(recentMinutes) => editPolicyDraft({ ...policy, recentMinutes })}
       />
       <MinutesField
         label="Sign out idle users"
         description="Leaving a page open doesn't count as activity. Every session expires after 12 h."
         choices={[15, 30, 60, 240]}
         value={policy.idleMinutes}
-        onChange={(idleMinutes) => setPolicy({ ...policy, idleMinutes })}
+        onChange={(idleMinutes) => editPolicyDraft({ ...policy, idleMinutes })}
       />
       {(locksOut || force) && (
         <Checkbox

@@ -1,5 +1,5 @@
 "use client";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
@@ -8,7 +8,7 @@ import { revokeToken } from "../actions.ts";
 type Props = { token: TokenView; opened: boolean; onClose: () => void };
 
 export function RevokeDialog({ token, ...common }: Props) {
-  const revoke = useAction(revokeToken, common.onClose);
+  const revoke = useActionAndRefresh(revokeToken, common.onClose);
   return (
     <ActionDialog
       {...common}

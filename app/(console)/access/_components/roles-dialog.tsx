@@ -1,13 +1,13 @@
 "use client";
 import { useState } from "react";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
-import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { fetchFreshBeforeSave } from "#app/_client/requests/fetch-saved.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
 import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-text.ts";
 import { roleNames } from "../_lib/role-names.ts";
-import { useScopes } from "../_lib/use-scopes.ts";
+import { useClustersWithDatacenters } from "../_lib/use-scopes.ts";
 import { listUsers, setGrants } from "../actions.ts";
 import {
   createDefaultGrantDraft,
@@ -20,22 +20,22 @@ import {
 type Props = { user: UserView; opened: boolean; onClose: () => void };
 
 export function RolesDialog({ user, ...common }: Props) {
-  const [grants, setDrafts] = useState(() => ensureOneDraft(toGrantDrafts(user)));
-  const clusters = useScopes();
+  const [grants, setDrafts] = useState(() => ensureAtLeastOneDraft(toGrantDrafts(user)));
+  const clusters = useClustersWithDatacenters();
   const describeGrant = ({ role, scope }: GrantDraft): string =>
     `${role} for ${describeGrantScope(parseScopeOption(scope), clusters)}`;
   const { assertUnchanged } = useConflictCheck(user, {
-    fetchCurrent: async () => (await fetchSaved(listUsers)).people.find(({ id }) => id === user.id),
+    fetchCurrent: async () => (await fetchFreshBeforeSave(listUsers)).people.find(({ id }) => id === user.id),
     toFormValues: (saved) => ({ roles: toGrantDrafts(saved).map(describeGrant).sort() }),
     typed: { roles: grants.map(describeGrant).sort() },
     onMerged({ roles }, current) {
       const drafts = new Map(
         [...toGrantDrafts(current), ...grants].map((draft) => [describeGrant(draft), draft]),
       );
-      setDrafts(ensureOneDraft(roles.flatMap((name) => drafts.get(name) ?? [])));
+      setDrafts(ensureAtLeastOneDraft(roles.flatMap((name) => drafts.get(name) ?? [])));
     },
   });
-  const save = useAction(setGrants, common.onClose, assertUnchanged);
+  const save = useActionAndRefresh(setGrants, common.onClose, assertUnchanged);
   return (
     <ActionDialog
       {...common}
@@ -66,5 +66,5 @@ function toGrantDrafts(user: UserView): GrantDraft[] {
     .filter((row) => row !== null);
 }
 
-const ensureOneDraft = (drafts: GrantDraft[]): GrantDraft[] =>
+const ensureAtLeastOneDraft = (drafts: GrantDraft[]): GrantDraft[] =>
   drafts.length === 0 ? [createDefaultGrantDraft()] : drafts;

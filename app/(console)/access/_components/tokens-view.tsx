@@ -15,7 +15,7 @@ import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { GrantableScopesByRole } from "../_lib/role-names.ts";
 import { isTokenInactive } from "../_lib/token-text.ts";
@@ -95,7 +95,7 @@ function Sub({ tokens }: { tokens: readonly TokenView[] | undefined }) {
   const everybodys = useCan("access.manage", everywhere).allowed;
   if (tokens === undefined) return null;
   const good = tokens.filter((token) => token.state === "active").length;
-  return `${pluralize(good, "active token")}${everybodys ? "" : " created by you"}`;
+  return `${formatCountWithNoun(good, "active token")}${everybodys ? "" : " created by you"}`;
 }
 
 function Actions({ children }: { children: ReactNode }) {

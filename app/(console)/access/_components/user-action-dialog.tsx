@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { OneTimePassword, UserView } from "#core/platform/access/contract.ts";
 import { describeUserAction, type UserAction } from "../_lib/user-actions.ts";
@@ -33,7 +33,9 @@ type Props = { act: UserAction; user: UserView; opened: boolean; onClose: () => 
 export function UserActionDialog({ act, user, opened, onClose }: Props) {
   const [made, setMade] = useState<OneTimePassword | null>(null);
   const words = describeUserAction(act, user);
-  const run = useAction(calls[act], (answer) => (isOneTimePassword(answer) ? setMade(answer) : onClose()));
+  const run = useActionAndRefresh(calls[act], (answer) =>
+    isOneTimePassword(answer) ? setMade(answer) : onClose(),
+  );
   return (
     <ActionDialog
       opened={opened}

@@ -14,7 +14,7 @@ import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { UserList, UserView } from "#core/platform/access/contract.ts";
 import { usersQuery } from "../queries.ts";
 import { AccessFrame } from "./access-frame.tsx";
@@ -49,7 +49,7 @@ export function UsersView() {
     <AccessFrame
       tab="people"
       actions={add}
-      sub={list === undefined ? undefined : pluralize(list.people.length, "user")}
+      sub={list === undefined ? undefined : formatCountWithNoun(list.people.length, "user")}
     >
       {!can.allowed && <NotShown />}
       {can.allowed && users.error !== null && list === undefined && (

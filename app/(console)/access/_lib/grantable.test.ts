@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { roles } from "#core/platform/access/contract.ts";
-import { listGrantableRoles } from "./grantable.ts";
+import { mapRolesToGrantableScopes } from "./grantable.ts";
 
 const grant = (role: string, clusterId: string | null = null, datacenter: string | null = null) => ({
   role,
@@ -8,20 +8,20 @@ const grant = (role: string, clusterId: string | null = null, datacenter: string
   datacenter,
 });
 
-describe("listGrantableRoles", () => {
+describe("mapRolesToGrantableScopes", () => {
   it("lets an administrator of all clusters give every role everywhere", () => {
-    expect(Object.values(listGrantableRoles([grant("administrator")]))).toEqual(roles.map(() => null));
+    expect(Object.values(mapRolesToGrantableScopes([grant("administrator")]))).toEqual(roles.map(() => null));
   });
 
   it("never offers a role with more permissions than the user has", () => {
-    const grantable = listGrantableRoles([grant("operator")]);
+    const grantable = mapRolesToGrantableScopes([grant("operator")]);
     expect(grantable.operator).toBeNull();
     expect(grantable.restorer).toEqual([]);
     expect(grantable.administrator).toEqual([]);
   });
 
   it("offers a role only for the scopes where the user has it", () => {
-    const grantable = listGrantableRoles([
+    const grantable = mapRolesToGrantableScopes([
       grant("viewer"),
       grant("operator", "c-1"),
       grant("restorer", "c-2", "dc1"),
@@ -35,6 +35,6 @@ describe("listGrantableRoles", () => {
   });
 
   it("returns nothing for an unknown role", () => {
-    expect(listGrantableRoles([grant("emperor")]).viewer).toEqual([]);
+    expect(mapRolesToGrantableScopes([grant("emperor")]).viewer).toEqual([]);
   });
 });

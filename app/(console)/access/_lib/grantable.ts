@@ -6,7 +6,7 @@ import type { GrantableScopesByRole } from "./role-names.ts";
  * The roles that a user with these roles can assign to a token, and their scopes. Calculated on the server, because the
  * table of roles would add zod to the page.
  */
-export function listGrantableRoles(grants: readonly Grant[]): GrantableScopesByRole {
+export function mapRolesToGrantableScopes(grants: readonly Grant[]): GrantableScopesByRole {
   const scopes = grants.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
   const listGrantableScopes = (role: Grant["role"]) => {
     if (areGrantsWithin([{ role, clusterId: null, datacenter: null }], grants)) return null;

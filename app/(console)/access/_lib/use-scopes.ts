@@ -5,7 +5,7 @@ import { clustersQuery, datacentersQuery } from "#app/_client/shared-data/cluste
 export type ClusterScopes = { id: string; name: string; datacenters: readonly string[] };
 
 /** The user's accessible clusters with their datacenters. */
-export function useScopes(): readonly ClusterScopes[] {
+export function useClustersWithDatacenters(): readonly ClusterScopes[] {
   const clusters = useQuery(clustersQuery);
   const { data } = useQuery(datacentersQuery);
   return (clusters.data?.clusters ?? []).map(({ id, name }) => ({

@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { UserView } from "#core/platform/access/contract.ts";
 
 /** Actions on a user besides changing roles. */
@@ -27,7 +27,7 @@ const describeEndingSessions = ({ sessions }: UserView): string =>
     : ` ${sessions === 1 ? "Their session ends" : `Their ${sessions} sessions end`} immediately.`;
 
 const describePasskeys = ({ ways }: UserView): string =>
-  ways.passkeys === 0 ? "" : pluralize(ways.passkeys, "passkey");
+  ways.passkeys === 0 ? "" : formatCountWithNoun(ways.passkeys, "passkey");
 
 /** Describes the configured methods: `the authenticator app with its recovery codes, and 2 passkeys`. */
 function describeTwoFactorMethods(user: UserView): string {
@@ -70,7 +70,7 @@ export function describeUserAction(action: UserAction, user: UserView): UserActi
       return {
         title: `Sign out ${name} everywhere`,
         lines: [
-          `Signs them out of ${pluralize(user.sessions, "session")}. They can sign in again, and their API tokens keep working.`,
+          `Signs them out of ${formatCountWithNoun(user.sessions, "session")}. They can sign in again, and their API tokens keep working.`,
         ],
         confirm: user.sessions === 1 ? "End session" : `End ${user.sessions} sessions`,
         danger: true,

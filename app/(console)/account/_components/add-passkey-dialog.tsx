@@ -2,9 +2,9 @@
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
-import { registerPasskey } from "../_lib/register-passkey.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
+import { createPasskeyInBrowser } from "../_lib/register-passkey.ts";
 import { describeUserAgent } from "../_lib/user-agent-text.ts";
 import { beginPasskey, finishPasskey } from "../actions.ts";
 import { ConfirmPasswordDialog } from "./confirm-password.tsx";
@@ -13,9 +13,9 @@ type Props = { opened: boolean; onClose: () => void };
 
 export function AddPasskeyDialog({ opened, onClose }: Props) {
   const [name, setName] = useState(() => describeUserAgent(navigator.userAgent));
-  const add = useAction(async (password: string) => {
-    const { options } = await unwrapAsync(beginPasskey({ password }));
-    return finishPasskey({ name, response: await registerPasskey(options) });
+  const add = useActionAndRefresh(async (password: string) => {
+    const { options } = await awaitActionData(beginPasskey({ password }));
+    return finishPasskey({ name, response: await createPasskeyInBrowser(options) });
   }, onClose);
   return (
     <ConfirmPasswordDialog

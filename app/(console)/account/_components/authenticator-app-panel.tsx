@@ -6,7 +6,7 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { OwnAccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 
@@ -84,13 +84,15 @@ function CodesLeft({ left }: { left: number }) {
     return (
       <Note
         tone="warn"
-        title={left === 0 ? "No recovery codes left." : `${pluralize(left, "recovery code")} left.`}
+        title={left === 0 ? "No recovery codes left." : `${formatCountWithNoun(left, "recovery code")} left.`}
       >
         If you lose the app and have no recovery code, only an administrator can restore your access.
       </Note>
     );
   }
   return (
-    <p className="t2">{pluralize(left, "recovery code")} left, for when you don't have access to the app.</p>
+    <p className="t2">
+      {formatCountWithNoun(left, "recovery code")} left, for when you don't have access to the app.
+    </p>
   );
 }

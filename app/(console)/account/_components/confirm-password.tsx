@@ -9,15 +9,15 @@ type WithPassword<Props> = Omit<Props, "onAct" | "blocked"> & { onAct: (password
 
 /** Asks for the password again, so that an unlocked screen isn't enough to change the sign-in methods. */
 export function ConfirmPasswordDialog(props: WithPassword<ActionDialogProps>) {
-  return <ActionDialog {...props} {...usePassword(props)} />;
+  return <ActionDialog {...props} {...usePasswordFormProps(props)} />;
 }
 
 /** The same as one step of a longer dialog. */
 export function ConfirmPasswordStep(props: WithPassword<ActionFormProps>) {
-  return <ActionForm {...props} {...usePassword(props)} />;
+  return <ActionForm {...props} {...usePasswordFormProps(props)} />;
 }
 
-function usePassword({ act, children, onAct, fields = [] }: WithPassword<ActionFormProps>) {
+function usePasswordFormProps({ act, children, onAct, fields = [] }: WithPassword<ActionFormProps>) {
   const [password, setPassword] = useState("");
   return {
     fields: ["password", ...fields],

@@ -1,14 +1,14 @@
 "use client";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { endOtherSessions } from "../actions.ts";
 
 type Props = { others: number; opened: boolean; onClose: () => void };
 
 export function EndOtherSessionsDialog({ others, ...common }: Props) {
-  const end = useAction(endOtherSessions, common.onClose);
-  const words = pluralize(others, "other session");
+  const end = useActionAndRefresh(endOtherSessions, common.onClose);
+  const words = formatCountWithNoun(others, "other session");
   return (
     <ActionDialog
       {...common}

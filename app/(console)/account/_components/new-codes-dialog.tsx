@@ -1,5 +1,5 @@
 "use client";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { newRecoveryCodes } from "../actions.ts";
 import { ConfirmPasswordDialog } from "./confirm-password.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";
@@ -7,7 +7,7 @@ import { RecoveryCodes } from "./recovery-codes.tsx";
 type Props = { name: string; opened: boolean; onClose: () => void };
 
 export function NewCodesDialog({ name, opened, onClose }: Props) {
-  const make = useAction(newRecoveryCodes);
+  const make = useActionAndRefresh(newRecoveryCodes);
   return (
     <ConfirmPasswordDialog
       opened={opened}

@@ -2,10 +2,10 @@
 import { PasswordInput } from "@mantine/core";
 import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { showToast } from "#app/_ui/status/toast.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { passwordCharsMin } from "#core/platform/access/names.ts";
 import { changePassword } from "../actions.ts";
 
@@ -16,12 +16,12 @@ type Props = { name: string; opened: boolean; onClose: () => void };
 export function PasswordDialog({ name, ...common }: Props) {
   const [currentPassword, setCurrent] = useState("");
   const [newPassword, setNew] = useState("");
-  const change = useAction(changePassword, ({ ended }) => {
+  const change = useActionAndRefresh(changePassword, ({ ended }) => {
     common.onClose();
     showToast({
       tone: "good",
       title: "Password changed.",
-      ...(ended === 0 ? {} : { message: `${pluralize(ended, "other session")} ended.` }),
+      ...(ended === 0 ? {} : { message: `${formatCountWithNoun(ended, "other session")} ended.` }),
     });
   });
   const errors = pickFieldErrors(change.error, fields);

@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
-import { saveFile } from "#app/_ui/controls/save-file.ts";
+import { downloadAsFile } from "#app/_ui/controls/save-file.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatRecoveryCodesFile } from "../_lib/recovery-text.ts";
@@ -27,7 +27,7 @@ export function RecoveryCodes({ codes, name, onClose }: Props) {
           <Button
             size="xs"
             leftSection={<IconDownload size={14} aria-hidden />}
-            onClick={() => saveFile(formatCodesFile(), `snapkeep-recovery-codes-${name}.txt`)}
+            onClick={() => downloadAsFile(formatCodesFile(), `snapkeep-recovery-codes-${name}.txt`)}
           >
             Download
           </Button>

@@ -1,12 +1,12 @@
 "use client";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { disableTotp } from "../actions.ts";
 import { ConfirmPasswordDialog } from "./confirm-password.tsx";
 
 type Props = { opened: boolean; onClose: () => void };
 
 export function RemoveAppDialog({ opened, onClose }: Props) {
-  const remove = useAction(disableTotp, onClose);
+  const remove = useActionAndRefresh(disableTotp, onClose);
   return (
     <ConfirmPasswordDialog
       opened={opened}

@@ -2,7 +2,7 @@
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { PasskeyView } from "#core/platform/access/contract.ts";
 import { renamePasskey } from "../actions.ts";
@@ -11,7 +11,7 @@ type Props = { passkey: PasskeyView; opened: boolean; onClose: () => void };
 
 export function RenamePasskeyDialog({ passkey, ...common }: Props) {
   const [name, setName] = useState(passkey.name);
-  const rename = useAction(renamePasskey, common.onClose);
+  const rename = useActionAndRefresh(renamePasskey, common.onClose);
   return (
     <ActionDialog
       {...common}

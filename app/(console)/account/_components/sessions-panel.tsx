@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -12,7 +12,7 @@ import { Tag } from "#app/_ui/status/state-badge.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { SessionView } from "#core/platform/access/contract.ts";
 import { describeUserAgent } from "../_lib/user-agent-text.ts";
 import { endSession } from "../actions.ts";
@@ -26,7 +26,7 @@ const EndOtherSessionsDialog = lazy(() =>
 export function SessionsPanel() {
   const sessions = useQuery(sessionsQuery);
   const dialog = useDialog<null>();
-  const end = useAction((id: string) => endSession({ id }));
+  const end = useActionAndRefresh((id: string) => endSession({ id }));
   const rows = sessions.data?.sessions;
   const others = rows?.filter((session) => !session.current).length ?? 0;
   if (rows === undefined && sessions.error !== null) {
@@ -43,7 +43,7 @@ export function SessionsPanel() {
     <Panel aria-busy={rows === undefined}>
       <PanelHeader
         title="Sessions"
-        sub={rows === undefined ? undefined : pluralize(rows.length, "browser")}
+        sub={rows === undefined ? undefined : formatCountWithNoun(rows.length, "browser")}
         actions={
           others > 0 ? (
             <Button size="xs" onClick={() => dialog.open(null)}>

@@ -2,7 +2,7 @@
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
@@ -43,7 +43,7 @@ export function SetUpAppDialog({ name, opened, onClose }: Props) {
 type BeginProps = { onBegun: (begun: TotpBegun) => void; onClose: () => void };
 
 function BeginStep({ onBegun, onClose }: BeginProps) {
-  const begin = useAction(beginTotp, onBegun);
+  const begin = useActionAndRefresh(beginTotp, onBegun);
   return (
     <ConfirmPasswordStep
       act={begin}
@@ -61,7 +61,7 @@ type ScanProps = { begun: TotpBegun; onConfirmed: (codes: readonly string[]) => 
 
 function ScanStep({ begun, onConfirmed, onClose }: ScanProps) {
   const [code, setCode] = useState("");
-  const confirm = useAction(confirmTotp, ({ recoveryCodes }) => onConfirmed(recoveryCodes));
+  const confirm = useActionAndRefresh(confirmTotp, ({ recoveryCodes }) => onConfirmed(recoveryCodes));
   return (
     <ActionForm
       act={confirm}

@@ -5,7 +5,7 @@ import type { FinishPasskeyInput } from "#core/platform/access/contract.ts";
  * Lets the browser create a passkey. The library is loaded on its first use.
  * @param options the response of `account.beginPasskey`. @throws an Error with a message for the user.
  */
-export async function registerPasskey(options: {
+export async function createPasskeyInBrowser(options: {
   challenge: string;
 }): Promise<FinishPasskeyInput["response"]> {
   const { startRegistration } = await import("@simplewebauthn/browser");

@@ -10,10 +10,10 @@ import type { TableColumn } from "#app/_ui/table/column.ts";
 import { SortableTable } from "#app/_ui/table/sortable-table.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { ChannelList, ChannelView } from "#core/monitoring/alerts/contract.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
-import { isChannelNotified, isHeartbeatChannelKind } from "../_lib/channel-text.ts";
+import { doesChannelReceiveAlert, isHeartbeatChannelKind } from "../_lib/channel-text.ts";
 import { channelsQuery } from "../queries.ts";
 
 type Watched = ChannelList["conditions"][number];
@@ -26,7 +26,7 @@ export function AlertConditionsPanel() {
   const conditions = [...data.conditions].sort(compareBySeverity);
   const isLimited = channels.some(({ clusterId }) => clusterId !== null);
   return (
-    <Fold title="What is monitored" sub={pluralize(conditions.length, "alert type")}>
+    <Fold title="What is monitored" sub={formatCountWithNoun(conditions.length, "alert type")}>
       <SortableTable
         label="What is monitored"
         name="monitored"
@@ -61,7 +61,7 @@ const buildColumns = (channels: readonly ChannelView[]): TableColumn<Watched>[] 
   ...channels.map((channel) => ({
     id: channel.id,
     head: channel.name,
-    cell: (alertType: Watched) => <Notified isOn={isChannelNotified(channel, alertType)} />,
+    cell: (alertType: Watched) => <Notified isOn={doesChannelReceiveAlert(channel, alertType)} />,
   })),
   {
     id: "last-time",

@@ -16,7 +16,7 @@ import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
 import { type ChannelDraft, fetchChannel, toChannelDraft } from "../_lib/channel-draft.ts";
 import { channelKindTexts, isHeartbeatChannelKind } from "../_lib/channel-text.ts";
-import { useSaveChannel } from "../_lib/use-save-channel.ts";
+import { useSaveAndTestChannel } from "../_lib/use-save-channel.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
 import { ChannelTestButton } from "./channel-test-button.tsx";
@@ -47,7 +47,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
   const isTyped = saved === null || isChanged(saved.settings, typed);
   const missing = isTyped ? (saved?.secrets ?? []).filter((name) => isSecretMissing(name, typed)) : [];
   const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
-  const { save, hasFailedTest } = useSaveChannel(
+  const { save, hasFailedTest } = useSaveAndTestChannel(
     {
       ...(saved === null ? {} : { id: saved.id }),
       repeatHours,

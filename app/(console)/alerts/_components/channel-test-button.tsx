@@ -1,6 +1,6 @@
 "use client";
 import { Button } from "@mantine/core";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { ChannelView, TryChannelInput } from "#core/monitoring/alerts/contract.ts";
@@ -14,7 +14,7 @@ type Props = {
 
 /** Sends a test from the form, before anything is saved. */
 export function ChannelTestButton({ saved, draft }: Props) {
-  const attempt = useAction<object>(() =>
+  const attempt = useActionAndRefresh<object>(() =>
     saved === null ? tryChannel(draft) : testChannel({ id: saved.id }),
   );
   if (saved === null && draft.config.kind === "consul") return null;

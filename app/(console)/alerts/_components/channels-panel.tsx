@@ -16,7 +16,7 @@ import {
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { pickPanelError } from "#app/_client/requests/staleness.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -55,7 +55,7 @@ const icons: Record<ChannelKind, Icon> = {
 /** The notification channels and their last results. */
 export function ChannelsPanel({ dialog }: { dialog: DialogController<OpenChannelDialog> }) {
   const query = useQuery(channelsQuery);
-  const test = useAction((id: string) => testChannel({ id }));
+  const test = useActionAndRefresh((id: string) => testChannel({ id }));
   const channels = query.data?.channels;
   return (
     <Panel aria-busy={query.isPending}>

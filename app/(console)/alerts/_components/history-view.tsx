@@ -14,7 +14,7 @@ import type { TableColumn } from "#app/_ui/table/column.ts";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { AlertView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { toDeliveryBadge } from "../_lib/channel-text.ts";
 import { deliveriesQuery } from "../queries.ts";
@@ -93,7 +93,7 @@ const kinds = {
 } as const;
 const formatDeliveryTitle = ({ kind, title }: Delivery): string => `${kinds[kind]}${title}`;
 const describeDeliveryDetails = ({ attempts, text }: Delivery): string =>
-  [attempts > 1 ? `${pluralize(attempts, "attempt")}.` : "", text ?? ""].filter(Boolean).join(" ");
+  [attempts > 1 ? `${formatCountWithNoun(attempts, "attempt")}.` : "", text ?? ""].filter(Boolean).join(" ");
 
 const columns: readonly TableColumn<Delivery>[] = [
   createStateColumn(toDeliveryBadge),

@@ -10,7 +10,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
@@ -30,7 +30,7 @@ export function OpenAlertsPanel({ alerts }: { alerts: readonly AlertView[] }) {
     <Panel>
       <PanelHeader title="Open alerts" actions={<span className="t3 fs12">checked every minute</span>}>
         <Tag>{open.length - notices}</Tag>
-        {notices > 0 && <span className="t3 fs12">and {pluralize(notices, "notice")}</span>}
+        {notices > 0 && <span className="t3 fs12">and {formatCountWithNoun(notices, "notice")}</span>}
       </PanelHeader>
       <ul className={`lines ${css.list} ${css.open}`} aria-label="Open alerts">
         {open.map((alert, index) => (
@@ -105,7 +105,7 @@ function NothingOpen() {
     <AnswerPanel tone={count === 0 ? "warn" : "good"} title="No open alerts">
       {count === 0
         ? "New alerts won't reach anyone. Add a notification channel."
-        : `Snapkeep checks every minute${count === undefined ? "" : ` and notifies ${pluralize(count, "channel")}`}.`}
+        : `Snapkeep checks every minute${count === undefined ? "" : ` and notifies ${formatCountWithNoun(count, "channel")}`}.`}
     </AnswerPanel>
   );
 }

@@ -1,7 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { SilenceDialog } from "./later.ts";
@@ -11,7 +11,7 @@ import type { SilenceSubject } from "./silence-dialog.tsx";
 export function SilenceButton(subject: Pick<SilenceSubject, "alerts">) {
   const { alerts } = subject;
   const dialog = useDialog<SilenceSubject>();
-  if (!useCanAll("alert.silence", alerts).allowed) return null;
+  if (!useCanInAllScopes("alert.silence", alerts).allowed) return null;
   const buttonProps = alerts ? { size: "xs" } : { leftSection: <IconBellOff size={16} aria-hidden /> };
   return (
     <>

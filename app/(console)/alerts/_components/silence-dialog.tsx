@@ -2,16 +2,16 @@
 import { Select, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { usePermissionCheck } from "#app/_client/session/viewer.tsx";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
-import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
+import { Time, useNow, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { parseTypedTime } from "#app/_ui/text/typed-time.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { silenceLimits } from "#core/monitoring/alerts/names.ts";
 import {
@@ -30,10 +30,13 @@ type Props = SilenceSubject & { opened: boolean; onClose: () => void };
 
 const durations = [
   { value: "30", label: "30 minutes" },
-  ...[1, 2, 4, 8, 12].map((hours) => ({ value: String(hours * 60), label: pluralize(hours, "hour") })),
+  ...[1, 2, 4, 8, 12].map((hours) => ({
+    value: String(hours * 60),
+    label: formatCountWithNoun(hours, "hour"),
+  })),
   ...[1, 3, 7, silenceLimits.days].map((days) => ({
     value: String(days * 1_440),
-    label: pluralize(days, "day"),
+    label: formatCountWithNoun(days, "day"),
   })),
 ];
 
@@ -45,12 +48,12 @@ export function SilenceDialog({ opened, onClose, ...subject }: Props) {
   const [start, setStart] = useState("");
   const [reason, setReason] = useState("");
   const nowMs = useNow(10_000);
-  const save = useAction(createSilence, (output) => {
+  const save = useActionAndRefresh(createSilence, (output) => {
     toastIfAwaitingApproval(output);
     onClose();
   });
   const scope = choices.find((choice) => choice.label === label)?.scope;
-  const times = useTimes();
+  const times = useTimeFormatters();
   const typed = parseTypedTime(start, times, "future");
   const startsAt = typed.kind === "time" ? new Date(typed.atMs).toISOString() : null;
   const example = `${times.dayKey(nowMs)} 22:00`;
@@ -127,6 +130,7 @@ function useSilenceChoices({ alerts, scope }: SilenceSubject): SilenceChoice[] {
     .filter(({ scope }) => may(scope.clusterId === null ? "alert.manage" : "alert.silence", scope));
   const distinct = [...new Map(ofScopes.map((choice) => [choice.label, choice])).values()];
   if (alerts === undefined) return distinct;
-  const label = alerts.length === 1 ? "Only this alert" : `Only these ${pluralize(alerts.length, "alert")}`;
+  const label =
+    alerts.length === 1 ? "Only this alert" : `Only these ${formatCountWithNoun(alerts.length, "alert")}`;
   return [{ label, scope: { alerts: alerts.map(({ id }) => id) } }, ...distinct];
 }

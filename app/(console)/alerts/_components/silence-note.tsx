@@ -1,8 +1,8 @@
 "use client";
 import { Button } from "@mantine/core";
 import { IconBellOff } from "@tabler/icons-react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
+import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -17,14 +17,14 @@ function describeSilenceScope({ scope, places: [first] }: SilenceView): string {
 
 export function SilenceNote({ silence }: { silence: SilenceView }) {
   const { id, state, startsAt, endsAt, byName, reason, places: scopes } = silence;
-  const end = useAction(endSilence);
+  const end = useActionAndRefresh(endSilence);
   const isPlanned = state === "planned";
   const button = (
     <Button size="xs" loading={end.isPending} onClick={() => end.mutate({ id })}>
       {isPlanned ? "Cancel silence" : "End silence"}
     </Button>
   );
-  const mayEnd = useCanAll("alert.silence", scopes).allowed;
+  const mayEnd = useCanInAllScopes("alert.silence", scopes).allowed;
   return (
     <>
       <Note

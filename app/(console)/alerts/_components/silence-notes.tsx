@@ -14,14 +14,14 @@ const SilenceNote = lazy(() =>
 /** The active and planned silences, or those that concern one datacenter. */
 export function SilenceNotes({ scope }: { scope?: Scope }) {
   const { data } = useQuery(silencesQuery);
-  const isRelevant = ({ places: scopes }: SilenceView): boolean =>
+  const isSilenceInScope = ({ places: scopes }: SilenceView): boolean =>
     scope === undefined ||
     scopes.some(
       (silencedScope) =>
         isRoleValidInScope(silencedScope, scope) &&
         (silencedScope.clusterId !== null || silencedScope.condition === null),
     );
-  return data?.silences.filter(isRelevant).map((silence) => (
+  return data?.silences.filter(isSilenceInScope).map((silence) => (
     <LazyContent key={silence.id}>
       <SilenceNote silence={silence} />
     </LazyContent>

@@ -1,4 +1,4 @@
-import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
+import { fetchFreshBeforeSave } from "#app/_client/requests/fetch-saved.ts";
 import { type DatacenterChoice, toDatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { ChannelView, ConditionName } from "#core/monitoring/alerts/contract.ts";
 import type { ChannelKind, Severity } from "#core/monitoring/channels/names.ts";
@@ -28,4 +28,4 @@ export const toChannelDraft = (saved: ChannelView | null): ChannelDraft => ({
 });
 
 export const fetchChannel = async ({ id }: { id: string }): Promise<ChannelView | undefined> =>
-  (await fetchSaved(channelsQuery)).channels.find((channel) => channel.id === id);
+  (await fetchFreshBeforeSave(channelsQuery)).channels.find((channel) => channel.id === id);

@@ -1,7 +1,7 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { BadgeSpec, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, severities } from "#core/monitoring/channels/names.ts";
@@ -74,7 +74,7 @@ export const isHeartbeatChannelKind = (kind: ChannelKind): boolean =>
   kind === "heartbeat" || kind === "consul";
 
 /** Whether a channel is notified of a condition at its highest severity. */
-export const isChannelNotified = (
+export const doesChannelReceiveAlert = (
   { leastSeverity, only }: Pick<ChannelView, "leastSeverity" | "only">,
   { name, severity }: Pick<ChannelList["conditions"][number], "name" | "severity">,
 ): boolean =>
@@ -96,5 +96,5 @@ export function describeChannelAlerts({
     warning: "critical alerts and warnings",
     notice: "all alerts",
   }[leastSeverity];
-  return `${severityText}${scopeText}${only.length === 0 ? "" : `, limited to ${pluralize(only.length, "alert type")}`}`;
+  return `${severityText}${scopeText}${only.length === 0 ? "" : `, limited to ${formatCountWithNoun(only.length, "alert type")}`}`;
 }

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import type { EveryField } from "#app/_client/forms/every-field.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { showToast } from "#app/_ui/status/toast.ts";
 import type { ChannelView, SaveChannelInput } from "#core/monitoring/alerts/contract.ts";
@@ -8,7 +8,7 @@ import { saveChannel, testChannel } from "../actions.ts";
 import { fetchChannel } from "./channel-draft.ts";
 
 /** Saves the channel of a form, and can test it. After a failed test, the form stays open and edits the saved channel. */
-export function useSaveChannel(
+export function useSaveAndTestChannel(
   input: SaveChannelInput & EveryField<Omit<SaveChannelInput, "id" | "config">>,
   onDone: () => void,
   check: { assertUnchanged: () => Promise<void>; setSaved: (channel: ChannelView) => void },
@@ -16,7 +16,7 @@ export function useSaveChannel(
   const [saved, setSaved] = useState<{ id: string } | null>(null);
   const [hasFailedTest, setHasFailedTest] = useState(false);
 
-  const save = useAction<object, { tests: boolean }>(async ({ tests }) => {
+  const save = useActionAndRefresh<object, { tests: boolean }>(async ({ tests }) => {
     setHasFailedTest(false);
     await check.assertUnchanged();
     const result = await saveChannel({ ...input, ...saved });

@@ -3,7 +3,7 @@ import { TextInput } from "@mantine/core";
 import { IconSearch } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import css from "./reference.module.css";
 
 /** A server-rendered endpoint with the text for its search. */
@@ -38,7 +38,7 @@ export function EndpointSearch({ sections }: Props) {
           onKeyDown={(event) => event.key === "Escape" && setText("")}
         />
         <span className="t3 fs12" role="status">
-          {count === 0 ? "No matching endpoints" : pluralize(count, "endpoint")}
+          {count === 0 ? "No matching endpoints" : formatCountWithNoun(count, "endpoint")}
         </span>
       </div>
       {matchingSections.map(({ tag, endpoints }) => (

@@ -4,13 +4,13 @@ import { Button } from "@mantine/core";
 import { IconFileCertificate, IconRefresh } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { resolveReportPeriod } from "#core/monitoring/evidence/names.ts";
 import { toReportDayRange } from "../_lib/filtered-days.ts";
 import { parseAuditTimeRange } from "../_lib/time-range.ts";
@@ -25,7 +25,7 @@ import type { AuditUrl } from "./use-audit-url.ts";
 export function AuditHead({ url }: { url: AuditUrl }) {
   // Rendering the page starts no check, so the browser asks for one.
   const chain = useQuery({ ...chainQuery, refetchOnMount: "always" });
-  const verify = useVerify();
+  const verify = useVerifyHashChain();
   const { report: last = null, unchecked = 0 } = chain.data ?? {};
   // The check at the first start finds an empty log, which says nothing about later entries.
   const report = last?.state === "empty" && unchecked > 0 ? null : last;
@@ -71,8 +71,8 @@ export function AuditHead({ url }: { url: AuditUrl }) {
   );
 }
 
-function useVerify() {
-  return useAction(() => verifyChain({}));
+function useVerifyHashChain() {
+  return useActionAndRefresh(() => verifyChain({}));
 }
 
 const EvidenceDialog = lazy(() =>
@@ -83,7 +83,11 @@ const EvidenceDialog = lazy(() =>
 function EvidenceButton({ url }: { url: AuditUrl }) {
   const dialog = useDialog<null>();
   const installedAt = useQuery(auditFacetsQuery).data?.beginsAt ?? null;
-  const days = toReportDayRange(parseAuditTimeRange(url.filters.time, url.nowMs), installedAt, useTimes());
+  const days = toReportDayRange(
+    parseAuditTimeRange(url.filters.time, url.nowMs),
+    installedAt,
+    useTimeFormatters(),
+  );
   return (
     <>
       <Button leftSection={<IconFileCertificate size={16} aria-hidden />} onClick={() => dialog.open(null)}>

@@ -5,7 +5,7 @@ import { IconLink, IconLinkOff, IconLoader2 } from "@tabler/icons-react";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatDigest, formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { BrokenEntry, ChainReport } from "#core/platform/audit/contract.ts";
 import css from "./audit-head.module.css";
 
@@ -64,10 +64,10 @@ export function ChainFacts({ report }: { report: ChainReport }) {
       verified <Time at={report.checkedAt} />
       {durationMs >= 1_000 && ` in ${formatNumber(Math.round(durationMs / 1_000))} s`}
       {anchors.checked > 0 &&
-        `, matches ${pluralize(anchors.checked, "hash", "hashes")} saved outside the database`}
+        `, matches ${formatCountWithNoun(anchors.checked, "hash", "hashes")} saved outside the database`}
       {archivedThrough !== null && `, archived up to entry ${formatNumber(archivedThrough)}`}
       {archivesElsewhere > 0 &&
-        `, ${pluralize(archivesElsewhere, "archive file")} on other hosts not verified`}
+        `, ${formatCountWithNoun(archivesElsewhere, "archive file")} on other hosts not verified`}
     </span>
   );
 }
@@ -83,7 +83,7 @@ export function BrokenChainNote({ broken, readError, onOpen }: BrokenProps) {
       icon={IconLinkOff}
       className={css.broken ?? ""}
       title={`Hash chain broken at entry ${formatNumber(broken.entry)}.`}
-      {...(isGone(broken)
+      {...(isEntryMissing(broken)
         ? {}
         : {
             action: (
@@ -100,6 +100,6 @@ export function BrokenChainNote({ broken, readError, onOpen }: BrokenProps) {
 }
 
 /** A removed or archived entry can't be opened. */
-function isGone({ kind }: BrokenEntry): boolean {
+function isEntryMissing({ kind }: BrokenEntry): boolean {
   return kind === "missing" || kind === "tail-cut" || kind === "archive";
 }

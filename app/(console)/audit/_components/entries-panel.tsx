@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { type RefObject, useEffect, useRef } from "react";
-import { isTyping } from "#app/_client/browser/is-typing.ts";
+import { shouldIgnoreShortcut } from "#app/_client/browser/is-typing.ts";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
@@ -24,11 +24,11 @@ type Props = {
 /** The rows with their page links. */
 export function EntriesPanel({ page, stale, url, onClear }: Props) {
   const area = useRef<HTMLElement>(null);
-  useEntryKeys(area, url.open);
+  useEntryRowShortcuts(area, url.open);
   if (page === undefined) return <EntriesSkeleton />;
   if (page.rows.length === 0) return <NoRows url={url} onClear={onClear} />;
   const rows = {
-    rows: url.showsBeginnings ? page.rows : page.rows.filter(isFinalEntry),
+    rows: url.showsBeginnings ? page.rows : page.rows.filter(hasNoLaterResultEntry),
     stale,
     chosen: url.entry,
     onOpen: url.open,
@@ -42,7 +42,7 @@ export function EntriesPanel({ page, stale, url, onClear }: Props) {
 }
 
 /** An action has an entry before and one after it. By default, only the later one is shown, which has both times. */
-const isFinalEntry = ({ endedBy }: AuditRow): boolean => endedBy === null;
+const hasNoLaterResultEntry = ({ endedBy }: AuditRow): boolean => endedBy === null;
 
 function NoRows({ url, onClear }: { url: AuditUrl; onClear: () => void }) {
   if (!url.filtered) {
@@ -80,10 +80,17 @@ function EntriesSkeleton() {
 }
 
 /** `j` and `k` move the focus between rows, and Enter opens one. Rows have `data-row-id`. */
-function useEntryKeys(area: RefObject<HTMLElement | null>, onOpen: (entry: number) => void): void {
+function useEntryRowShortcuts(area: RefObject<HTMLElement | null>, onOpen: (entry: number) => void): void {
   useEffect(() => {
     function onKey(event: KeyboardEvent) {
-      if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isTyping(event)) return;
+      if (
+        event.defaultPrevented ||
+        event.ctrlKey ||
+        event.metaKey ||
+        event.altKey ||
+        shouldIgnoreShortcut(event)
+      )
+        return;
       const active = document.activeElement;
       const current = active?.closest<HTMLElement>("[data-row-id]") ?? null;
       if (event.key === "j" || event.key === "k") {

@@ -5,7 +5,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import { Time, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { AuditRow } from "#core/platform/audit/contract.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
@@ -25,7 +25,7 @@ type Props = {
 
 /** Grouped by day, so that the cells only need the time. */
 export function EntriesTable({ rows, stale, chosen, onOpen }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const columns = useMemo(() => buildColumns(onOpen, times), [onOpen, times]);
   return (
     <DataTable
@@ -95,7 +95,7 @@ const buildColumns = (onOpen: Props["onOpen"], times: Times): TableColumn<AuditR
 /** The actor, the action and the reason wrap. Only the details are truncated. */
 function ActionCell({ row }: { row: AuditRow }) {
   const { edits, detail, reason, mentions } = row;
-  const times = useTimes();
+  const times = useTimeFormatters();
   const formatSnapshotTimeOrId = (id: string): string => {
     const snapshot = mentions.snapshots.find((mentioned) => mentioned.id === id);
     return snapshot === undefined ? id : times.exact(snapshot.takenAt);

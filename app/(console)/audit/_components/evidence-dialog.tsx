@@ -3,9 +3,9 @@
 import { SegmentedControl, Textarea, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
-import { saveFile } from "#app/_ui/controls/save-file.ts";
+import { downloadAsFile } from "#app/_ui/controls/save-file.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { makeEvidence } from "../actions.ts";
 
@@ -20,8 +20,8 @@ export function EvidenceDialog({ period: atStart, ...common }: Props) {
   const [reviewer, setReviewer] = useState("");
   const [note, setNote] = useState("");
   const [format, setFormat] = useState<"html" | "json">("html");
-  const report = useAction(makeEvidence, ({ content, fileName }) => {
-    saveFile(content, fileName);
+  const report = useActionAndRefresh(makeEvidence, ({ content, fileName }) => {
+    downloadAsFile(content, fileName);
     common.onClose();
   });
   const errors = pickFieldErrors(report.error, fields);

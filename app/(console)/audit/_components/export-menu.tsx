@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useId, useRef } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { startDownload } from "#app/_client/server-actions/start-download.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { Popup } from "#app/_ui/popups/popup.tsx";
@@ -22,7 +22,7 @@ const formats: readonly { format: ExportFormat; label: string; hint: string }[] 
 export function ExportMenu({ url }: { url: AuditUrl }) {
   const id = useId();
   const anchor = useRef<HTMLButtonElement>(null);
-  const download = useExport(url);
+  const download = useDownloadAuditExport(url);
   return (
     <>
       <Button
@@ -65,10 +65,10 @@ export function ExportMenu({ url }: { url: AuditUrl }) {
 }
 
 /** Requests a ticket and then starts a normal browser download. */
-function useExport(url: AuditUrl) {
+function useDownloadAuditExport(url: AuditUrl) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (format: ExportFormat) => unwrapAsync(exportEntries({ ...url.exportInput(), format })),
+    mutationFn: (format: ExportFormat) => awaitActionData(exportEntries({ ...url.exportInput(), format })),
     onSuccess: (ticket) => {
       startDownload(ticket);
       void client.invalidateQueries({ queryKey: ["audit"] });

@@ -2,7 +2,7 @@ import { Fragment } from "react";
 import { withQuery } from "#app/_client/url/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
-import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import { Time, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { AuditRow, AuditToken, Mentions } from "#core/platform/audit/contract.ts";
 import { secretActions } from "#core/platform/audit/names.ts";
 
@@ -43,7 +43,7 @@ type NamedProps = { text: string; className: string; snapshots: Mentions["snapsh
 
 /** Replaces the IDs of snapshots by their times, with links. A deleted snapshot keeps its ID. */
 function TextWithSnapshotLinks({ text, className, snapshots, hasNoun }: NamedProps) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const pieces = text.split(/(s-\w+)/).map((piece, index) => {
     const snapshot = snapshots.find(({ id }) => id === piece);
     if (snapshot === undefined) return piece;

@@ -17,7 +17,7 @@ import { timeStepMs } from "../_lib/time-range.ts";
 export type PageCursor = { before: string } | { newer: string } | null;
 
 const typingPauseMs = 250;
-const toPage = (cursor: PageCursor) => ({ before: null, newer: null, ...cursor });
+const toCursorParams = (cursor: PageCursor) => ({ before: null, newer: null, ...cursor });
 
 /** The state of the page in the URL. */
 export function useAuditUrl() {
@@ -30,7 +30,7 @@ export function useAuditUrl() {
   const open = useCallback(
     (entry: number | null, cursor?: PageCursor) =>
       setState(
-        { entry, ...(cursor === undefined ? {} : toPage(cursor)) },
+        { entry, ...(cursor === undefined ? {} : toCursorParams(cursor)) },
         hasNoOpenEntry ? "push" : "replace",
       ),
     [setState, hasNoOpenEntry],
@@ -49,9 +49,9 @@ export function useAuditUrl() {
     /** A cursor is only valid for its filter. Typing in the search adds no history entries. */
     change(next: Partial<AuditFilters & { entry: null }>) {
       const typing = Object.keys(next).length === 1 && "q" in next;
-      setState({ ...toPage(null), ...next }, typing ? "replace" : "push");
+      setState({ ...toCursorParams(null), ...next }, typing ? "replace" : "push");
     },
-    page: (cursor: PageCursor) => setState(toPage(cursor), "push"),
+    page: (cursor: PageCursor) => setState(toCursorParams(cursor), "push"),
     open,
   };
 }

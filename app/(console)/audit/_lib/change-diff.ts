@@ -20,7 +20,7 @@ export function diffAuditFields(before: Fields | null, after: Fields | null): Ch
   let run: Run = { removed: [], added: [] };
   let changed = 0;
 
-  function endRun() {
+  function flushChangedLines() {
     changed += Math.max(run.removed.filter(isField).length, run.added.filter(isField).length);
     lines.push(...pairChangedLines(run, at));
     run = { removed: [], added: [] };
@@ -31,7 +31,7 @@ export function diffAuditFields(before: Fields | null, after: Fields | null): Ch
     if (change.removed) run.removed.push(...change.value);
     else if (change.added) run.added.push(...change.value);
     else {
-      endRun();
+      flushChangedLines();
       for (const { text } of change.value) {
         lines.push({
           kind: "same",
@@ -44,7 +44,7 @@ export function diffAuditFields(before: Fields | null, after: Fields | null): Ch
       }
     }
   }
-  endRun();
+  flushChangedLines();
   return { hunks: lines.length === 0 ? [] : [{ lines }], changed };
 }
 
@@ -72,8 +72,8 @@ function markChangedText(
   before: string | undefined,
   after: string | undefined,
 ): { before: Parts; after: Parts } {
-  const name = getLinePrefix(before);
-  if (before === undefined || after === undefined || name !== getLinePrefix(after)) {
+  const name = getFieldNamePrefix(before);
+  if (before === undefined || after === undefined || name !== getFieldNamePrefix(after)) {
     return { before: toUnmarkedParts(before ?? ""), after: toUnmarkedParts(after ?? "") };
   }
   const words = diffWordsWithSpace(before.slice(name.length), after.slice(name.length));
@@ -92,4 +92,5 @@ function markChangedText(
 const isField = (line: FieldLine) => !line.heading;
 const toUnmarkedParts = (text: string): Parts => [{ text, marked: false }];
 /** The indentation, the name and the colon; of an item of a list, up to its dash. */
-const getLinePrefix = (line: string | undefined): string => /^ *(?:- |[^:]*: ?)/.exec(line ?? "")?.[0] ?? "";
+const getFieldNamePrefix = (line: string | undefined): string =>
+  /^ *(?:- |[^:]*: ?)/.exec(line ?? "")?.[0] ?? "";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { createTimes } from "#app/_ui/text/times.ts";
+import { createTimeFormatters } from "#app/_ui/text/times.ts";
 import { toReportDayRange } from "./filtered-days.ts";
 import { parseAuditTimeRange } from "./time-range.ts";
 
@@ -17,7 +17,7 @@ it.each([
     toReportDayRange(
       parseAuditTimeRange(filter, nowMs),
       "2026-02-10T09:00:00Z",
-      createTimes("Europe/Berlin", nowMs),
+      createTimeFormatters("Europe/Berlin", nowMs),
     ),
   ).toEqual(days);
 });

@@ -1,5 +1,5 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { auditRowsPerPage } from "./filters.ts";
 
@@ -45,12 +45,12 @@ export function findAdjacentEntry(
 /** Counts the rows that the user sees, and explains the numbers that they skip. */
 export function describeAuditPage(page: AuditPage, shownRows: number): string {
   if (shownRows === page.rows.length) return describePageRange(page);
-  return `${describePageRange(page)}, shown in ${pluralize(shownRows, "row")}. An action and its result share a row.`;
+  return `${describePageRange(page)}, shown in ${formatCountWithNoun(shownRows, "row")}. An action and its result share a row.`;
 }
 
 /** Counting has a limit. After it, the position of an entry is unknown, too. */
 function describePageRange({ offset, rows, total, totalIsExact }: AuditPage): string {
-  const entries = pluralize(rows.length, "entry", "entries");
+  const entries = formatCountWithNoun(rows.length, "entry", "entries");
   if (totalIsExact && rows.length === total) return entries;
   if (!totalIsExact && offset >= total) return `${entries} after the first ${formatNumber(total)}`;
   const span = `${formatNumber(offset + 1)} to ${formatNumber(offset + rows.length)}`;

@@ -2,7 +2,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { alertsQuery } from "#app/_client/shared-data/alert-queries.ts";
 import { clustersQuery, datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -49,7 +49,7 @@ export function AddressNotes() {
 }
 
 function DismissButton({ dc }: { dc: Datacenter }) {
-  const dismiss = useAction(dismissMove);
+  const dismiss = useActionAndRefresh(dismissMove);
   const { clusterId, datacenter } = dc;
   return (
     <GuardedButton

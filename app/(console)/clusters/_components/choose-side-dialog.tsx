@@ -1,5 +1,5 @@
 "use client";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import {
@@ -17,7 +17,7 @@ type Props = { cluster: ClusterView; side: AddressSide; opened: boolean; onClose
 /** Saves a cluster with only the addresses of one side, and keeps its other settings. */
 export function ChooseSideDialog({ cluster, side, ...common }: Props) {
   const { addresses } = side;
-  const save = useAction(
+  const save = useActionAndRefresh(
     async () =>
       updateCluster({
         ...draftToClusterInput(toClusterDraft(await fetchCluster(cluster))),

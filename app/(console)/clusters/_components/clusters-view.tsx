@@ -15,7 +15,7 @@ import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import { AddressNotes } from "./address-notes.tsx";
 import type { ClusterDialogRequest } from "./cluster-menu.tsx";
@@ -47,19 +47,23 @@ type Shown = { open: Open; opened: boolean; times: number };
 export function ClustersView() {
   const clusters = useQuery(clustersQuery);
   const [lastDialog, setShown] = useState<Shown | null>(null);
-  const setOpen = (open: Open) =>
+  const openClusterDialog = (open: Open) =>
     setShown((previous) => ({ open, opened: true, times: (previous?.times ?? 0) + 1 }));
   useReturnFocus(lastDialog?.opened ?? false);
   const close = () => setShown((previous) => (previous === null ? null : { ...previous, opened: false }));
-  const add = <AddButton onAdd={() => setOpen({ act: "add", cluster: null })} />;
+  const add = <AddButton onAdd={() => openClusterDialog({ act: "add", cluster: null })} />;
   const rows = clusters.data?.clusters;
-  useEditLink(rows, (cluster) => setOpen({ act: "edit", cluster }));
+  useEditClusterFromUrl(rows, (cluster) => openClusterDialog({ act: "edit", cluster }));
   return (
     <>
       <PageHead
         title="Clusters"
         sub={
-          rows === undefined ? undefined : rows.length === 0 ? "none yet" : pluralize(rows.length, "cluster")
+          rows === undefined
+            ? undefined
+            : rows.length === 0
+              ? "none yet"
+              : formatCountWithNoun(rows.length, "cluster")
         }
         actions={rows?.length === 0 ? undefined : add}
       />
@@ -84,7 +88,9 @@ export function ClustersView() {
               management token.
             </Empty>
           )}
-          {rows !== undefined && rows.length > 0 && <ClusterTable clusters={rows} onAct={setOpen} />}
+          {rows !== undefined && rows.length > 0 && (
+            <ClusterTable clusters={rows} onAct={openClusterDialog} />
+          )}
         </Panel>
       )}
       <Suspense>
@@ -134,7 +140,7 @@ function OpenDialog({ shown: { open, opened }, onClose }: { shown: Shown; onClos
 const params = { edit: textParam };
 
 /** Opens the form of the cluster in `?edit=`, and removes the parameter, so that reloading doesn't open it again. */
-function useEditLink<Cluster extends { id: string }>(
+function useEditClusterFromUrl<Cluster extends { id: string }>(
   clusters: readonly Cluster[] | undefined,
   onEdit: (cluster: Cluster) => void,
 ): void {

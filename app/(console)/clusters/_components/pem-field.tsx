@@ -20,7 +20,7 @@ export function PemField({ label, value, onChange, hint, error }: Props) {
   const [fileName, setFileName] = useState<string | null>(null);
   const [pasting, setPasting] = useState(false);
   const [emptyFile, setEmptyFile] = useState<string | null>(null);
-  const readChosenFile = async (chosen: File | undefined) => {
+  const fillFieldFromPemFile = async (chosen: File | undefined) => {
     if (chosen === undefined) return;
     const text = await chosen.text();
     // An empty file must not count as "none", which would trust the system's CAs.
@@ -84,7 +84,7 @@ export function PemField({ label, value, onChange, hint, error }: Props) {
           type="file"
           hidden
           accept=".pem,.crt,.cer,.key,application/x-pem-file"
-          onChange={(event) => void readChosenFile(event.currentTarget.files?.[0])}
+          onChange={(event) => void fillFieldFromPemFile(event.currentTarget.files?.[0])}
         />
       </fieldset>
     </Input.Wrapper>

@@ -6,7 +6,7 @@ import type { RefObject } from "react";
 import { apiQuery } from "#app/_client/requests/api-query.ts";
 import type { FolderSuggestions as SuggestedFoldersResponse } from "#core/inspect/changes/contract.ts";
 import { toWatchedPrefixes } from "#core/inspect/changes/names.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 
 type Props = {
   clusterId: string;
@@ -48,7 +48,7 @@ export function WatchedFolderSuggestions({ clusterId, watched, onChange, field }
             size="compact-sm"
             maw="100%"
             leftSection={<IconPlus size={14} aria-hidden />}
-            aria-label={`Watch ${folder}, ${pluralize(keys, "key")}`}
+            aria-label={`Watch ${folder}, ${formatCountWithNoun(keys, "key")}`}
             onClick={({ currentTarget }) => {
               // The clicked button disappears, so the focus has to move.
               const neighbor = currentTarget.nextElementSibling ?? currentTarget.previousElementSibling;

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { ApiError } from "#app/_client/requests/api.ts";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import {
   type ClusterDraft,
@@ -27,7 +27,7 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
   );
   const { saved, assertUnchanged } = useClusterConflictCheck(opened, draft, setDraft);
   const testing = useConnectionTest();
-  const save = useAction(
+  const save = useActionAndRefresh(
     (): Promise<ActionResult<ClusterView>> => {
       const input = draftToClusterInput(draft);
       return saved === null ? createCluster(input) : updateCluster({ ...input, id: saved.id });
@@ -43,7 +43,7 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
   const tested = testing.report !== undefined && !outdated;
   const test = () => testing.run(input).catch(() => null);
   /** Tests the connection first. After a failed test, a second click still saves it. */
-  const submit = async () => {
+  const testConnectionThenSave = async () => {
     if (tested || canSaveWithoutReview(await test())) save.mutate();
   };
   return {
@@ -53,7 +53,7 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
     testing,
     outdated,
     test,
-    submit,
+    submit: testConnectionThenSave,
     save: () => save.mutate(),
     saving: save.isPending,
     saveError: getErrorField(save.error) === null ? save.error : null,

@@ -1,6 +1,6 @@
 "use client";
 import { useMutation } from "@tanstack/react-query";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import type { ConnectionReport, TestConnectionInput } from "#core/platform/clusters/contract.ts";
 import { testConnection } from "../actions.ts";
 
@@ -19,7 +19,7 @@ export function serializeTestInput(input: TestConnectionInput): string {
 
 export function useConnectionTest(): ConnectionTesting {
   const test = useMutation({
-    mutationFn: (input: TestConnectionInput) => unwrapAsync(testConnection(input)),
+    mutationFn: (input: TestConnectionInput) => awaitActionData(testConnection(input)),
   });
   return {
     report: test.data,

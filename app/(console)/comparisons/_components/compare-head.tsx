@@ -11,16 +11,16 @@ import {
 } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { lazy } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { startDownload } from "#app/_client/server-actions/start-download.ts";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ActionMenu, type MenuAction } from "#app/_ui/popups/action-menu.tsx";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { countSelectedDifferences } from "../_lib/difference-choice.ts";
 import { formatComparisonTitle, formatRestoreSelectionButton } from "../_lib/difference-text.ts";
@@ -47,7 +47,7 @@ type Props = {
 
 /** @param name the title until the differences are counted. */
 export function CompareHead({ name, ...props }: Props & { name: string }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const { differences, state } = props;
   const lostWrites = differences?.focus.view === "lost" ? differences.list : undefined;
   const title = differences?.outline
@@ -71,13 +71,13 @@ function Actions({
   onChange,
   onAgain,
 }: Props & { snapshot: DisplayedSide }) {
-  const download = useExport();
+  const download = useDownloadComparison();
   const tokenDialog = useDialog<null>();
   const isLive = params.b === liveSideParam;
   const target = restore?.target ?? (isLive ? state.liveDc : null);
   const scopes = target === null ? [snapshot] : [snapshot, target];
-  const mayRestore = useCanAll("restore.run", scopes);
-  const mayTake = useCanAll("snapshot.take", state.liveDc === null ? undefined : [state.liveDc]);
+  const mayRestore = useCanInAllScopes("restore.run", scopes);
+  const mayTake = useCanInAllScopes("snapshot.take", state.liveDc === null ? undefined : [state.liveDc]);
   const unusable =
     snapshot.state === "verified" || snapshot.state === "stale" ? null : "The snapshot can't be restored";
   const whyNoRestore = mayRestore.allowed ? unusable : mayRestore.reason;
@@ -184,9 +184,9 @@ function RestoreButton({ restore, unusable }: { restore: DifferenceRestoreState;
 }
 
 /** Requests a ticket and then starts a normal browser download. */
-function useExport() {
+function useDownloadComparison() {
   return useMutation({
-    mutationFn: (id: string) => unwrapAsync(exportComparison({ id })),
+    mutationFn: (id: string) => awaitActionData(exportComparison({ id })),
     onSuccess: startDownload,
     onError: createFailureToastHandler("Could not start the export"),
   });

@@ -20,7 +20,7 @@ import css from "./compare.module.css";
 import { CompareHead } from "./compare-head.tsx";
 import { DifferencesPanel } from "./panel/differences-panel.tsx";
 import { ComparisonSidesBar } from "./sides.tsx";
-import { type ComparisonState, useComparison } from "./use-comparison.ts";
+import { type ComparisonState, useStartOrLoadComparison } from "./use-comparison.ts";
 import { type LoadedDifferences, useDifferences } from "./use-differences.ts";
 import { type DifferenceRestoreState, useDifferenceRestore } from "./use-restore.ts";
 
@@ -52,7 +52,7 @@ export function ComparisonPageView() {
     [setParams],
   );
   const setId = useCallback((id: string) => change({ id }), [change]);
-  const state = useComparison(params, setId);
+  const state = useStartOrLoadComparison(params, setId);
   const differences = useDifferences(state.comparison, params);
   const restore = useDifferenceRestore(differences);
   const pickSides = (a: string | null, b: string | null) => change(createCompareParams(a, b), "push");
@@ -117,7 +117,7 @@ export function ComparisonPageView() {
         </LazyContent>
       ) : (
         <>
-          {(restore?.hasOwnTarget || !areGoodSidesOfOneDatacenter(state)) && (
+          {(restore?.hasOwnTarget || !areVerifiedFromSameDatacenter(state)) && (
             <LazyContent>
               <SideNotes state={state} target={restore?.hasOwnTarget ? restore.target : null} />
             </LazyContent>
@@ -131,7 +131,7 @@ export function ComparisonPageView() {
 }
 
 /** Two good sides of one datacenter need no note. */
-const areGoodSidesOfOneDatacenter = ({ a: { side: a }, b: { side: b } }: ComparisonState): boolean =>
+const areVerifiedFromSameDatacenter = ({ a: { side: a }, b: { side: b } }: ComparisonState): boolean =>
   a?.state === "verified" &&
   b?.state === "verified" &&
   a.clusterId === b.clusterId &&

@@ -3,7 +3,7 @@ import strip from "#app/_ui/layout/cli-strip.module.css";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DifferenceList, ReturnedRecords } from "#core/restore/differences/contract.ts";
 import { describeLeftOutWrites } from "../_lib/left-out-writes.ts";
 import css from "./compare.module.css";
@@ -32,7 +32,7 @@ export function LostWritesNotes({ list, onShowAll }: { list: DifferenceList; onS
           {describePreselection(list)}{" "}
           {newer > 0 && list.accident === undefined && (
             <span className="t2">
-              {pluralize(newer, "newer change isn't", "newer changes aren't")} listed.{" "}
+              {formatCountWithNoun(newer, "newer change isn't", "newer changes aren't")} listed.{" "}
               <button type="button" className={`link ${css.textButton}`} onClick={onShowAll}>
                 Show all differences
               </button>
@@ -98,7 +98,7 @@ function RecordsToCheck({ tokens, others, unnamedCount }: ReturnedRecords) {
         </p>
       ))}
       {unnamedCount > 0 && (
-        <p className="t2">The list below shows {pluralize(unnamedCount, "more record")}.</p>
+        <p className="t2">The list below shows {formatCountWithNoun(unnamedCount, "more record")}.</p>
       )}
     </div>
   );

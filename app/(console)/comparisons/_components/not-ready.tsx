@@ -10,7 +10,7 @@ import { type Phase, Phases } from "#app/_ui/status/phases.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
-import { Ago, useTimes } from "#app/_ui/text/time.tsx";
+import { Ago, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
 import { type CompareParams, liveSideParam } from "../_lib/params.ts";
 import { describeSideSnapshot } from "../_lib/side-text.ts";
@@ -62,7 +62,7 @@ export function ComparisonNotReady({ params, state, onAgain, children }: NotRead
 type Props = { comparison: Comparison; isLive: boolean; onAgain: () => void };
 
 function FailedPanel({ comparison, isLive, onAgain }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const broken = [comparison.a, comparison.b].find(
     ({ state, snapshotId }) => state === "corrupt" && snapshotId !== null,
   );
@@ -113,7 +113,7 @@ function listPhases(comparison: Comparison): Phase[] {
       what: `Taking a snapshot of ${formatSnapshotDatacenter(comparison.b)}`,
       state: taking ? "run" : "done",
       icon: IconCamera,
-      ...(taking ? describeProgress(comparison, "Taking") : {}),
+      ...(taking ? renderPhaseProgress(comparison, "Taking") : {}),
     });
   }
   phases.push({
@@ -121,12 +121,12 @@ function listPhases(comparison: Comparison): Phase[] {
     what: "Comparing records",
     state: taking ? "wait" : "run",
     icon: IconGitCompare,
-    ...(taking ? {} : describeProgress(comparison, "Comparing")),
+    ...(taking ? {} : renderPhaseProgress(comparison, "Comparing")),
   });
   return phases;
 }
 
-function describeProgress(comparison: Comparison, label: string): Pick<Phase, "when" | "more"> {
+function renderPhaseProgress(comparison: Comparison, label: string): Pick<Phase, "when" | "more"> {
   const percent = comparison.progress === null ? null : Math.floor(comparison.progress * 100);
   return {
     ...(percent === null ? {} : { when: <span className="tn">{percent}%</span> }),

@@ -7,7 +7,7 @@ import { Empty } from "#app/_ui/status/empty.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { churnText } from "../_lib/kinds.ts";
 import type { UpdateCompareParams } from "../_lib/params.ts";
 import { buildEarlierSnapshotQueries } from "../_lib/result-queries.ts";
@@ -44,7 +44,7 @@ export function NothingDiffers({ comparison, hidden, onChange }: Props) {
         )}
         {formatNumber(identicalCount)} {identicalCount === 1 ? "record is" : "records are"} identical.{" "}
         {hidden > 0 &&
-          `${pluralize(hidden, "change")} ${hidden === 1 ? "is" : "are"} hidden as churn. ${churnText}`}
+          `${formatCountWithNoun(hidden, "change")} ${hidden === 1 ? "is" : "are"} hidden as churn. ${churnText}`}
       </Empty>
     </Panel>
   );

@@ -12,7 +12,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { Ago, useTimes } from "#app/_ui/text/time.tsx";
+import { Ago, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { liveSideParam } from "../_lib/params.ts";
@@ -35,7 +35,7 @@ const shownRows = 8;
 
 /** One side is selected. Suggests the latest other snapshots of its datacenter. The earlier one becomes A. */
 export function OtherSideSuggestions({ a, b, selectedSide, onPick }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const chosen = a ?? b;
   const list = useQuery({
     ...otherSideSnapshotsQuery(selectedSide),

@@ -1,7 +1,7 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { type DisplayedSide, describeSideSnapshot } from "../_lib/side-text.ts";
 import type { ComparisonState } from "./use-comparison.ts";
@@ -41,7 +41,7 @@ export function SideNotes({ state, target }: { state: ComparisonState; target: D
 }
 
 function Unsound({ side }: { side: DisplayedSide }) {
-  const name = describeSideSnapshot(side, useTimes());
+  const name = describeSideSnapshot(side, useTimeFormatters());
   if (side.state === "corrupt") {
     return (
       <Note tone="bad" title={`${name} is corrupt.`}>

@@ -12,7 +12,7 @@ import popup from "#app/_ui/popups/popup.module.css";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { getStateSpec, toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { liveSideParam as liveChoice } from "../_lib/params.ts";
@@ -53,7 +53,7 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
     }),
     placeholderData: keepPreviousData,
   });
-  const times = useTimes();
+  const times = useTimeFormatters();
   const rows = (list.data?.rows ?? []).filter(
     (row) =>
       isArchiveExpected(row) &&
@@ -109,7 +109,7 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
 type ChoiceProps = { row: SnapshotRow; checked: boolean; taken: boolean; onPick: (id: string) => void };
 
 function Choice({ row, checked, taken, onPick }: ChoiceProps) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const side = toDisplayedSide(row);
   const disabledReason = taken
     ? "already selected"

@@ -7,7 +7,7 @@ import { Popup } from "#app/_ui/popups/popup.tsx";
 import { Tip } from "#app/_ui/popups/tip.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 import { type CompareParams, liveSideParam } from "../_lib/params.ts";
 import { formatSideName } from "../_lib/side-text.ts";
@@ -107,7 +107,7 @@ function SideButton({ name, chosen, own, other, liveDc, onPick }: SideProps) {
 }
 
 function Face({ chosen, own: { side, error } }: Pick<SideProps, "chosen" | "own">) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   if (chosen === null) return <span className="med">Choose a snapshot</span>;
   if (chosen === liveSideParam) {
     return (

@@ -8,7 +8,7 @@ import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import { type CompareParams, createCompareParams, type UpdateCompareParams } from "../_lib/params.ts";
 import css from "./compare.module.css";
-import { useComparison } from "./use-comparison.ts";
+import { useStartOrLoadComparison } from "./use-comparison.ts";
 import { useDifferences } from "./use-differences.ts";
 
 const DifferencesPanel = lazy(() =>
@@ -44,7 +44,7 @@ export function SnapshotDifferences({ a, b, children }: Props) {
       })),
     [],
   );
-  const { comparison, error } = useComparison(params, ignoreId);
+  const { comparison, error } = useStartOrLoadComparison(params, ignoreId);
   const differences = useDifferences(comparison, params);
   const failure = comparison?.state === "failed" ? new Error(comparison.failureText ?? "") : error;
   if (differences === null) {

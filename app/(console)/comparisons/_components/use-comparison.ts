@@ -4,7 +4,7 @@ import { type UseQueryResult, useMutation, useQuery, useQueryClient } from "@tan
 import { useEffect, useRef } from "react";
 import { ApiError } from "#app/_client/requests/api.ts";
 import { pickPanelError } from "#app/_client/requests/staleness.ts";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { useStreamedResults } from "#app/_client/server-actions/use-streamed-results.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
@@ -36,7 +36,10 @@ export type ComparisonState = {
 };
 
 /** Starts the comparison in the URL as soon as both sides are known, and follows it until it is ready. */
-export function useComparison(params: CompareParams, setId: (id: string) => void): ComparisonState {
+export function useStartOrLoadComparison(
+  params: CompareParams,
+  setId: (id: string) => void,
+): ComparisonState {
   const client = useQueryClient();
   const detailA = useSnapshot(params.a);
   const detailB = useSnapshot(params.b);
@@ -147,7 +150,7 @@ type ComparisonRequest = { pair: string; input: StartComparisonInput };
 function useStartComparison(pair: string, input: StartComparisonInput | null) {
   const { follow, followedId } = useStreamedResults();
   const { mutate, reset, variables, data, error } = useMutation({
-    mutationFn: (startRequest: ComparisonRequest) => unwrapAsync(startComparison(startRequest.input)),
+    mutationFn: (startRequest: ComparisonRequest) => awaitActionData(startComparison(startRequest.input)),
     onSuccess: (started) => void follow(started),
   });
   const startedPair = useRef<string | null>(null);

@@ -9,7 +9,7 @@ import type {
   OutlineInput,
 } from "#core/restore/differences/contract.ts";
 import { type CompareParams, toDifferenceFocus } from "../_lib/params.ts";
-import { isForRestore, toOutlineInput } from "../_lib/result-queries.ts";
+import { shouldOfferRestore, toOutlineInput } from "../_lib/result-queries.ts";
 import { comparisonQuery, outlineQuery, restorableDifferencesQuery } from "../queries.ts";
 
 export type LoadedDifferences = {
@@ -36,7 +36,7 @@ export function useDifferences(
   const client = useQueryClient();
   const isReady = comparison?.state === "ready";
   const input = isReady ? toOutlineInput(comparison, params) : { id: "" };
-  const restores = isReady && isForRestore(comparison, params);
+  const restores = isReady && shouldOfferRestore(comparison, params);
   const focus = restores ? toDifferenceFocus(params) : {};
   const listId = JSON.stringify([input.id, restores, focus]);
   const outline = useQuery({

@@ -2,8 +2,8 @@
 
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
+import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import { createStore } from "#app/_client/store.ts";
 import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
@@ -50,12 +50,12 @@ export function useDifferenceRestore(differences: LoadedDifferences | null): Dif
   const [ownTarget, setTarget] = useState<Datacenter | null>(null);
   const [token, setToken] = useState("");
   const openPlan = ({ id }: { id: string }) => router.push(`/recoveries/${id}`);
-  const plan = useAction(planDifferences, openPlan);
-  const singlePlan = useAction(planOneDifference, openPlan);
+  const plan = useActionAndRefresh(planDifferences, openPlan);
+  const singlePlan = useActionAndRefresh(planOneDifference, openPlan);
   const comparison = differences?.comparison;
   const target = ownTarget ?? (comparison === undefined ? null : getDefaultRestoreTarget(comparison));
   const scopes = [comparison?.a, comparison?.b, target].filter((scope) => scope != null);
-  const isAllowed = useCanAll("restore.run", scopes).allowed;
+  const isAllowed = useCanInAllScopes("restore.run", scopes).allowed;
   if (!differences?.isForRestore) return null;
 
   const { listId, focus, list } = differences;

@@ -2,7 +2,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import type { Comparison } from "#core/inspect/comparisons/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type {
   DifferenceGroup,
   DifferenceList,
@@ -75,10 +75,10 @@ export function formatComparisonTitle(
     // Records that are back after an accident aren't writes that the datacenter has lost.
     const count =
       outline.total - (lostWrites.leftOut.find(({ reason }) => reason === "returned")?.count ?? 0);
-    return count === 0 ? "Lost writes" : `${pluralize(count, "write")} may be lost`;
+    return count === 0 ? "Lost writes" : `${formatCountWithNoun(count, "write")} may be lost`;
   }
   const { a, b } = comparison;
-  const differences = pluralize(outline.total, "difference");
+  const differences = formatCountWithNoun(outline.total, "difference");
   if (a.snapshotId !== null && b.snapshotId !== null)
     return `${differences} between ${formatSideTimes(comparison, times).join(" and ")}`;
   return `${differences} since the ${formatMinute((a.snapshotId === null ? b : a).takenAt, times)} snapshot`;
@@ -89,18 +89,21 @@ export function formatRestoreSelectionButton(
   choice: DifferenceChoice,
   groups: readonly DifferenceGroup[],
 ): string {
-  const describeAction = (action: DifferenceGroup["action"]) => {
+  const summarizeSelectedForAction = (action: DifferenceGroup["action"]) => {
     const acting = groups.filter((group) => group.action === action);
     const total = countSelectedDifferences(choice, acting);
     const keys = countSelectedDifferences(
       choice,
       acting.filter(({ kind }) => kind === "kv"),
     );
-    const nouns = [keys > 0 && pluralize(keys, "key"), total > keys && pluralize(total - keys, "record")];
+    const nouns = [
+      keys > 0 && formatCountWithNoun(keys, "key"),
+      total > keys && formatCountWithNoun(total - keys, "record"),
+    ];
     return { total, text: nouns.filter(Boolean).join(" and ") };
   };
-  const restored = describeAction("restore");
-  const deleted = describeAction("delete");
+  const restored = summarizeSelectedForAction("restore");
+  const deleted = summarizeSelectedForAction("delete");
   if (restored.total === 0) return deleted.total === 0 ? "Restore…" : `Delete ${deleted.text}…`;
   return `Restore ${restored.text}${deleted.total === 0 ? "" : `, delete ${formatNumber(deleted.total)}`}…`;
 }

@@ -1,5 +1,5 @@
 import type { KindDifference } from "#core/inspect/comparisons/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 
 type Counts = Pick<KindDifference, "added" | "changed" | "removed">;
 
@@ -12,5 +12,5 @@ export const churnText =
 export function describeRewrittenKeys(kinds: readonly KindDifference[]): string {
   const count = kinds.find(({ kind }) => kind === "kv")?.churn ?? 0;
   if (count === 0) return "";
-  return `${pluralize(count, "key was", "keys were")} written again with the same value. The timeline and the history count that as a change.`;
+  return `${formatCountWithNoun(count, "key was", "keys were")} written again with the same value. The timeline and the history count that as a change.`;
 }

@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DifferenceList, LeftOutReason } from "#core/restore/differences/contract.ts";
 
 const leftOutNouns: Record<LeftOutReason, readonly [one: string, many: string]> = {
@@ -19,6 +19,6 @@ export const describeLeftOutWrites = ({ leftOut }: DifferenceList): string[] =>
     .map(({ reason, lost }) =>
       lost === undefined
         ? null
-        : `${pluralize(lost.count, ...leftOutNouns[reason])}: ${[...new Set(lost.names)].join(", ")}${lost.count > lost.names.length ? ", …" : ""}`,
+        : `${formatCountWithNoun(lost.count, ...leftOutNouns[reason])}: ${[...new Set(lost.names)].join(", ")}${lost.count > lost.names.length ? ", …" : ""}`,
     )
     .filter((text) => text !== null);

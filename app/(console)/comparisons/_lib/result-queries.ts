@@ -7,7 +7,7 @@ import { sumDifferences } from "./kinds.ts";
 import { type CompareParams, listedChanges, toDifferenceFocus } from "./params.ts";
 
 /** Whether the page lists what a restore of side A can write. The comparison of a preflight has no snapshot there. */
-export const isForRestore = ({ a, b }: Comparison, { restore, view }: CompareParams): boolean =>
+export const shouldOfferRestore = ({ a, b }: Comparison, { restore, view }: CompareParams): boolean =>
   a.snapshotId !== null && (b.snapshotId === null || restore || view !== null);
 
 export function toOutlineInput(comparison: Comparison, params: CompareParams): OutlineInput {
@@ -16,7 +16,7 @@ export function toOutlineInput(comparison: Comparison, params: CompareParams): O
   const pattern = params.pattern.trim();
   return {
     id: comparison.id,
-    ...(isForRestore(comparison, params) && { by: "restore", ...toDifferenceFocus(params) }),
+    ...(shouldOfferRestore(comparison, params) && { by: "restore", ...toDifferenceFocus(params) }),
     ...(kind !== undefined && { kind }),
     ...(changes.length < listedChanges.length && { changes: changes.join(",") }),
     ...(pattern !== "" && { pattern }),
@@ -54,7 +54,7 @@ export function buildComparisonResultQueries(comparison: Comparison, params: Com
   );
   return [
     outlineQuery(toOutlineInput(comparison, params)),
-    ...(isForRestore(comparison, params) ? [restorableDifferencesQuery(comparison.id, focus)] : []),
+    ...(shouldOfferRestore(comparison, params) ? [restorableDifferencesQuery(comparison.id, focus)] : []),
     ...(focus.changedIn === undefined ? [] : [snapshotDetailQuery(focus.changedIn)]),
     ...(isSame ? buildEarlierSnapshotQueries(comparison).map(({ query }) => query) : []),
   ];

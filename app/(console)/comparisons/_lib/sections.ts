@@ -5,7 +5,7 @@ export type DifferenceListSection = { title: string; hint: string; folders: read
 type GroupSection = { title: string; hint: string; groups: readonly DifferenceGroup[] };
 
 /** A change can reach further than the folders that its row names, and restoring half of it must not look complete. */
-function describeUnnamedKeys(unselected: readonly DifferenceGroup[], within: string): string {
+function explainUnselectedKeys(unselected: readonly DifferenceGroup[], within: string): string {
   if (!unselected.some(({ kind }) => kind === "kv")) return "";
   return /(?:^|,)(?:prefix|key):/.test(within)
     ? "Keys outside this change's folders aren't preselected. Check below whether you need any of them too."
@@ -23,7 +23,7 @@ function describePreselection(
     return hasPreselection ? "What you searched for is preselected." : "Nothing here matches your search.";
   }
   const unselected = groups.filter(({ isPreselected }) => !isPreselected);
-  const keysHint = describeUnnamedKeys(unselected, within ?? "");
+  const keysHint = explainUnselectedKeys(unselected, within ?? "");
   if (hasPreselection) return keysHint || "Preselected, but may include other teams' writes.";
   return !within && keysHint !== ""
     ? keysHint
@@ -45,7 +45,7 @@ const lostSections = {
   added: { title: "Not in the snapshot, and may have been created since", hint: "Check before you delete." },
 };
 
-function findLostSection({
+function chooseLostWritesSection({
   action,
   fate = "unsure",
   isPreselected,
@@ -66,30 +66,30 @@ export function toGroupSections(
   if (focus.view === "lost")
     return Object.entries(lostSections).map(([name, texts]) => ({
       ...texts,
-      groups: groups.filter((group) => findLostSection(group) === name),
+      groups: groups.filter((group) => chooseLostWritesSection(group) === name),
     }));
-  const select = (action: DifferenceGroup["action"], fate?: DifferenceGroup["fate"]) =>
+  const filterGroupsByAction = (action: DifferenceGroup["action"], fate?: DifferenceGroup["fate"]) =>
     groups.filter((group) => group.action === action && group.fate === fate);
   return [
     {
       title: "Deleted or changed",
-      hint: describePreselection(select("restore"), focus),
-      groups: select("restore"),
+      hint: describePreselection(filterGroupsByAction("restore"), focus),
+      groups: filterGroupsByAction("restore"),
     },
     {
       title: `Written again since ${changeName}`,
       hint: "May be a hotfix. Restoring overwrites the newer value.",
-      groups: select("restore", "rewritten"),
+      groups: filterGroupsByAction("restore", "rewritten"),
     },
     {
       title: "Added since the snapshot",
       hint: "The restore deletes what you select here.",
-      groups: select("delete"),
+      groups: filterGroupsByAction("delete"),
     },
     {
       title: "Added, and written again since",
       hint: "Deleting removes the newer value.",
-      groups: select("delete", "rewritten"),
+      groups: filterGroupsByAction("delete", "rewritten"),
     },
   ];
 }
@@ -108,13 +108,17 @@ export function toDifferenceSections(
   groupSections: readonly GroupSection[],
 ): DifferenceListSection[] {
   const offered = groupSections.map(({ title, hint, groups }) => {
-    const selectFolders = (isPreselected: boolean) => {
+    const filterFoldersByPreselection = (isPreselected: boolean) => {
       const ids = new Set(
         groups.filter((group) => group.isPreselected === isPreselected).map(({ id }) => id),
       );
       return folders.filter(({ groupId }) => groupId !== undefined && ids.has(groupId));
     };
-    return { title, hint, folders: [...selectFolders(true), ...selectFolders(false)] };
+    return {
+      title,
+      hint,
+      folders: [...filterFoldersByPreselection(true), ...filterFoldersByPreselection(false)],
+    };
   });
   const others = Object.entries(plainTitles).map(([name, title]) => ({
     title,

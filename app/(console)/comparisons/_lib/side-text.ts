@@ -3,7 +3,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { isTakenForLoss, lossCheckLabel } from "#core/backup/snapshots/names.ts";
+import { isTakenByLossCheck, lossCheckLabel } from "#core/backup/snapshots/names.ts";
 import type { Comparison, ComparisonSide } from "#core/inspect/comparisons/contract.ts";
 import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 
@@ -49,7 +49,7 @@ export function describeSideDetails(side: DisplayedSide): string {
   const facts = [
     side.byName === "schedule" && side.source === "schedule"
       ? "Scheduled"
-      : `${sourceVerbs.get(side.source) ?? "Taken"} by ${isTakenForLoss(side) ? lossCheckLabel : side.byName}`,
+      : `${sourceVerbs.get(side.source) ?? "Taken"} by ${isTakenByLossCheck(side) ? lossCheckLabel : side.byName}`,
   ];
   const restore = parseRestoreNote(side.note);
   if (restore !== null) facts.push(`${restore.when} a restore`);

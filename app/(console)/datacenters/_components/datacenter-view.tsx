@@ -1,7 +1,7 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { isGoneError } from "#app/_client/requests/api.ts";
+import { isNotFoundError } from "#app/_client/requests/api.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { datacenterPageQuery } from "#app/_client/shared-data/status-queries.ts";
 import { datacenterParams } from "#app/_client/url/datacenter-url.ts";
@@ -29,7 +29,7 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
   const { data: page, error, dataUpdatedAt, refetch } = useQuery(datacenterPageQuery(dc));
   const [url] = useUrlState(datacenterParams);
   useFrequentDeletionChecks(dc, page !== undefined);
-  if (page === undefined || isGoneError(error))
+  if (page === undefined || isNotFoundError(error))
     return <DatacenterPagePlaceholder title={dc.datacenter} error={error} onRetry={() => void refetch()} />;
   const { verdict } = page;
   return (

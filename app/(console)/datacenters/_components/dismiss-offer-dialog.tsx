@@ -1,6 +1,6 @@
 "use client";
 
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
@@ -10,7 +10,7 @@ type Props = { snapshotId: string; isKept: boolean; dc: Datacenter; opened: bool
 
 /** Ends the offer of a snapshot with lost writes. */
 export function DismissOfferDialog({ snapshotId, isKept, dc, ...common }: Props) {
-  const dismiss = useAction(dismissOffer, common.onClose);
+  const dismiss = useActionAndRefresh(dismissOffer, common.onClose);
   return (
     <ActionDialog
       {...common}

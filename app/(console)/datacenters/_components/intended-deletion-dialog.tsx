@@ -1,7 +1,7 @@
 "use client";
 
 import { useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField, validateReason } from "#app/_ui/restores/reason-field.tsx";
@@ -20,7 +20,7 @@ type Props = {
 /** Ends the warning about records that were removed on purpose. */
 export function IntendedDeletionDialog({ action: { id, count, what }, dc, ...common }: Props) {
   const [reason, setReason] = useState("");
-  const mark = useAction(markIntended, ({ waiting }) => {
+  const mark = useActionAndRefresh(markIntended, ({ waiting }) => {
     common.onClose();
     if (waiting) showToast({ tone: "warn", title: "Someone else must approve this first." });
   });

@@ -12,7 +12,7 @@ import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
-import { usePlanPartialRestore } from "../_lib/use-plan-partial-restore.ts";
+import { usePlanAndOpenPartialRestore } from "../_lib/use-plan-partial-restore.ts";
 import css from "./picked-snapshot-panel.module.css";
 import split from "./split.module.css";
 
@@ -38,9 +38,9 @@ export function MissingRecordsForm({
   const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
   const { accessorIds: leftOutTokens, toggle: toggleLeftOut } = useLeftOutTokens();
   const [token, setToken] = useState("");
-  const plan = usePlanPartialRestore();
+  const plan = usePlanAndOpenPartialRestore();
   const isChosen = ({ id, isPreselected }: PickGroup) => choices.get(id) ?? (preselects && isPreselected);
-  const toggle = (group: PickGroup) => {
+  const toggleGroupSelection = (group: PickGroup) => {
     setChoices(new Map(choices).set(group.id, !isChosen(group)));
     onChoose();
   };
@@ -62,7 +62,7 @@ export function MissingRecordsForm({
             label="Would come back"
             groups={comesBack}
             isChosen={isChosen}
-            onToggle={toggle}
+            onToggle={toggleGroupSelection}
             onToggleToken={toggleToken}
           />
         </LazyContent>

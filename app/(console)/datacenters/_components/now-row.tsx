@@ -6,10 +6,10 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import { markUtcInPhrase } from "#app/_ui/text/server-times.ts";
+import { appendUtcToPhraseTimes } from "#app/_ui/text/server-times.ts";
 import { Ago } from "#app/_ui/text/time.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { ServerState, TimelineLiveState, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import css from "./timeline.module.css";
 
@@ -42,7 +42,7 @@ export function TimelineNowRow({ now, href, isOnlyLosses }: NowProps) {
           </span>
         )}
       </span>
-      <span className={css.end}>{keys !== null && pluralize(keys, "key")}</span>
+      <span className={css.end}>{keys !== null && formatCountWithNoun(keys, "key")}</span>
       {(detail !== "" || hasLink) && (
         <span className={css.below}>
           {detail}{" "}
@@ -101,7 +101,7 @@ export function KeyNowRow({ searchedKey: { textParts, similar }, onFind }: KeyPr
   return (
     <Row>
       <b className={`med ${css.text}`} role="status">
-        <LocalTimes text={markUtcInPhrase(textParts)} />
+        <LocalTimes text={appendUtcToPhraseTimes(textParts)} />
       </b>
       {similar.length > 0 && (
         <ul className={css.below} aria-label="Similar names">

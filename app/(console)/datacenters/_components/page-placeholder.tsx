@@ -1,5 +1,5 @@
 import { Button } from "@mantine/core";
-import { isGoneError } from "#app/_client/requests/api.ts";
+import { isNotFoundError } from "#app/_client/requests/api.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
@@ -33,13 +33,13 @@ export function DatacenterPagePlaceholder({ title, error, onRetry }: Props) {
       <PageHead title={title} />
       <ErrorPanel
         title={
-          isGoneError(error)
+          isNotFoundError(error)
             ? `Datacenter ${title} was not found in this cluster`
             : "Could not load this page"
         }
         error={error}
         actions={snapshots}
-        {...(isGoneError(error) ? {} : { onRetry })}
+        {...(isNotFoundError(error) ? {} : { onRetry })}
       >
         This doesn't affect stored archives or running jobs.
       </ErrorPanel>

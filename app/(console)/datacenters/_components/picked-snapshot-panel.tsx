@@ -10,11 +10,11 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatBytes, formatDuration } from "#app/_ui/text/format.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
-import { pickQuery } from "../queries.ts";
+import { pickedSnapshotQuery } from "../queries.ts";
 import { actionButtonLooks } from "./action-button.tsx";
 import css from "./picked-snapshot-panel.module.css";
 import { RestoreChoices } from "./restore-choices.tsx";
@@ -33,8 +33,8 @@ type Props = {
 
 /** What a restore of the picked snapshot would do. */
 export function PickedSnapshotPanel({ dc, id, url, focus, onKeep, onSteps }: Props) {
-  const times = useTimes();
-  const { data, error, isPlaceholderData } = useQuery(pickQuery(dc, id, url));
+  const times = useTimeFormatters();
+  const { data, error, isPlaceholderData } = useQuery(pickedSnapshotQuery(dc, id, url));
   const row = data?.snapshot;
   return (
     // While another snapshot loads, the buttons would still restore the previous one.

@@ -1,7 +1,7 @@
 "use client";
 
 import { useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import type { DatacenterStatusRow, Safeguard } from "#core/monitoring/datacenters/contract.ts";
@@ -12,7 +12,7 @@ type Props = { fact: Safeguard; row: DatacenterStatusRow; opened: boolean; onClo
 
 export function SafeguardNotNeededDialog({ fact, row: { clusterId, clusterName }, ...common }: Props) {
   const [reason, setReason] = useState("");
-  const mark = useAction(markNotNeeded, common.onClose);
+  const mark = useActionAndRefresh(markNotNeeded, common.onClose);
   return (
     <ActionDialog
       {...common}

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -41,8 +41,8 @@ export function SafeguardsPanel({ row, isFolded }: { row: DatacenterStatusRow; i
   const mayMark = useCan("cluster.manage", { clusterId, datacenter: null }).allowed;
   const dialog = useDialog<Safeguard>();
   const forms = useDialog<SafeguardFormRequest>();
-  const test = useAction(testDestination);
-  const unmark = useAction(markNeeded);
+  const test = useActionAndRefresh(testDestination);
+  const unmark = useActionAndRefresh(markNeeded);
   const gaps = row.facts.filter(({ state }) => state === "gap").map(({ title }) => title);
   const list = (
     <ul className={css.facts}>
@@ -147,7 +147,7 @@ type GapProps = { action: NonNullable<Safeguard["action"]>; dc: Datacenter; onOp
 
 /** A drill starts without confirmation, because it touches no cluster. The timeline shows how it ends. */
 function FixSafeguardButton({ action, dc, onOpen }: GapProps) {
-  const start = useAction(runDrill);
+  const start = useActionAndRefresh(runDrill);
   const drill = useQuery({ ...drillQuery(start.data?.id ?? ""), enabled: start.isSuccess });
   const common = {
     ...actionButtonLooks.link,
@@ -156,10 +156,10 @@ function FixSafeguardButton({ action, dc, onOpen }: GapProps) {
     children: action.label,
   };
   if (action.kind === "drill") {
-    const run = () =>
+    const startRestoreDrill = () =>
       start.mutate({ snapshotId: action.snapshotId }, withFailureToast("Could not start the drill"));
     const isRunning = start.isPending || drill.isLoading || drill.data?.state === "running";
-    return <GuardedButton {...common} loading={isRunning} onClick={run} />;
+    return <GuardedButton {...common} loading={isRunning} onClick={startRestoreDrill} />;
   }
   const { form, href } = action;
   if (form === undefined) return <GuardedButton {...common} href={href} />;

@@ -14,7 +14,7 @@ import { useDatacenterActions } from "./use-datacenter-actions.tsx";
 const StatusMenu = lazy(() => import("./status-menu.tsx").then((module) => ({ default: module.StatusMenu })));
 
 /** Whether the main action is optional: nothing is wrong, or the steps no longer ask for it. */
-const isOptional = ({ verdict: { kind, actions }, steps }: DatacenterPage): boolean =>
+const areStatusActionsOptional = ({ verdict: { kind, actions }, steps }: DatacenterPage): boolean =>
   kind === "protected" ||
   kind === "gap" ||
   (actions[0]?.kind === "take" && steps.some(({ name, action }) => name === "stale" && action === null));
@@ -27,7 +27,12 @@ export function StatusActions({ page, dc }: { page: DatacenterPage; dc: Datacent
   return (
     <>
       {main !== undefined && (
-        <ActionButton key={main.kind} action={main} dc={dc} look={isOptional(page) ? "default" : "primary"} />
+        <ActionButton
+          key={main.kind}
+          action={main}
+          dc={dc}
+          look={areStatusActionsOptional(page) ? "default" : "primary"}
+        />
       )}
       <MenuButton
         label="More actions"

@@ -15,7 +15,7 @@ type Props = {
 /** The status's actions after the main one, and the items for its alerts. */
 export function StatusMenu({ page, resolveEffect, onSilence, close }: Props) {
   const decide = useAccessDecider();
-  const toItem = (label: string, { permission, run }: DatacenterActionBehavior): MenuAction => {
+  const toMenuAction = (label: string, { permission, run }: DatacenterActionBehavior): MenuAction => {
     const decision = decide(permission, page);
     return {
       label,
@@ -28,9 +28,9 @@ export function StatusMenu({ page, resolveEffect, onSilence, close }: Props) {
     .slice(1)
     .filter((action) => action.kind !== "restorePart" || action.snapshotId !== page.offer?.snapshotId);
   const items = [
-    ...others.map((action) => toItem(action.label, resolveEffect(action))),
+    ...others.map((action) => toMenuAction(action.label, resolveEffect(action))),
     { label: "Show alerts", href: "/alerts", rule: others.length > 0 },
-    toItem("Silence…", { permission: "alert.silence", run: { onClick: onSilence } }),
+    toMenuAction("Silence…", { permission: "alert.silence", run: { onClick: onSilence } }),
   ];
   return <ActionItems actions={items} close={close} />;
 }

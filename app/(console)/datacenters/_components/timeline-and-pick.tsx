@@ -7,7 +7,7 @@ import { buildTimelineHref, datacenterParams } from "#app/_client/url/datacenter
 import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import input from "#app/_ui/theme/input.module.css";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
@@ -35,7 +35,7 @@ const BothSnapshots = lazy(() =>
  */
 export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datacenter }) {
   const [url, setUrl] = useUrlState(datacenterParams);
-  const list = useInfiniteQuery(timelineQuery(dc, url, useTimes().timeZone));
+  const list = useInfiniteQuery(timelineQuery(dc, url, useTimeFormatters().timeZone));
   const side = useRef<HTMLDivElement>(null);
   const [hasSearched, setSearched] = useState(false);
   const keyMatch = url.key === "" ? null : list.data?.pages[0]?.key;
@@ -75,7 +75,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
   const hasSteps = page.steps.length > 0;
   const { toRestore } = page;
   const mustChoose = toRestore?.pick === "none" && url.key === "";
-  const pick = (snapshot: string, isPointer: boolean, row: string | null = null) => {
+  const selectSnapshotAndScroll = (snapshot: string, isPointer: boolean, row: string | null = null) => {
     setUrl({ snapshot, row });
     // On a phone, the picked snapshot isn't beside the timeline. With the keyboard, the focus has to stay visible.
     if (isPointer) side.current?.scrollIntoView({ block: "nearest" });
@@ -85,7 +85,7 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
       <TimelinePanel
         page={page}
         list={list}
-        view={{ dc, url, pickedId, offeredId: page.offer?.snapshotId, onPick: pick }}
+        view={{ dc, url, pickedId, offeredId: page.offer?.snapshotId, onPick: selectSnapshotAndScroll }}
         search={search}
         onFind={searchKey}
         onUrl={setUrl}

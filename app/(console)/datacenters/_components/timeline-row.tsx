@@ -20,11 +20,11 @@ import type { DatacenterUrl } from "#app/_client/url/datacenter-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import { markUtc, markUtcInPhrase } from "#app/_ui/text/server-times.ts";
-import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import { appendUtcToPhraseTimes, appendUtcToTimes } from "#app/_ui/text/server-times.ts";
+import { Time, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { formatStalenessBadge } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";
 import { PhraseText } from "./phrase-text.tsx";
@@ -56,7 +56,7 @@ const icons: Partial<Record<TimelineRow["kind"], Icon>> = {
 };
 
 export function TimelineListRow({ row, view }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const { snapshot, snapshotId } = row;
   if (snapshot === null || snapshotId === null) return <EventRow row={row} view={view} />;
   const isPicked = snapshotId === view.pickedId;
@@ -84,7 +84,7 @@ export function TimelineListRow({ row, view }: Props) {
           )}{" "}
           <span className={css.detail}>{row.detail}</span>
         </span>
-        <span className={css.end}>{snapshot.keys !== null && pluralize(snapshot.keys, "key")}</span>
+        <span className={css.end}>{snapshot.keys !== null && formatCountWithNoun(snapshot.keys, "key")}</span>
       </label>
     </li>
   );
@@ -96,7 +96,7 @@ function EventRow({ row, view }: Props) {
   // A loss of the offered snapshot is part of the lost writes, and the status has the buttons for those.
   const action = row.kind === "loss" && snapshotId === view.offeredId ? null : row.action;
   const Picture = icons[row.kind] ?? IconX;
-  const phrase = markUtcInPhrase(row.title);
+  const phrase = appendUtcToPhraseTimes(row.title);
   const title = <PhraseText phrase={phrase} />;
   // The other details have notes and reasons, which users wrote.
   const hasServerTimes = row.kind === "alert" || row.kind === "failed";
@@ -104,7 +104,8 @@ function EventRow({ row, view }: Props) {
   // The history of a key has no rows of snapshots, so its oldest row stands for one.
   const isPicked =
     snapshotId === view.pickedId && rowId === view.url.row && (rowId !== null || view.url.key !== "");
-  const pick = (event: MouseEvent) => snapshotId !== null && view.onPick(snapshotId, event.detail > 0, rowId);
+  const selectRowSnapshot = (event: MouseEvent) =>
+    snapshotId !== null && view.onPick(snapshotId, event.detail > 0, rowId);
   return (
     <li className={css.row} data-tone={row.tone} data-picked={isPicked || undefined}>
       {row.hasTime ? <Time at={row.at} as="minute" /> : <span />}
@@ -115,12 +116,12 @@ function EventRow({ row, view }: Props) {
         {snapshotId === null ? (
           title
         ) : (
-          <button type="button" className={css.plain} onClick={pick}>
+          <button type="button" className={css.plain} onClick={selectRowSnapshot}>
             {title}
           </button>
         )}{" "}
         <span className={css.detail}>
-          {hasServerTimes ? <LocalTimes text={markUtc(row.detail)} /> : row.detail}
+          {hasServerTimes ? <LocalTimes text={appendUtcToTimes(row.detail)} /> : row.detail}
         </span>
       </span>
       <span className={css.end} data-wide={action !== null || undefined}>

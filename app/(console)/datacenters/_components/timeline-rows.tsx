@@ -4,7 +4,7 @@ import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { Fragment, useState } from "react";
 import { getErrorMessage } from "#app/_ui/status/error-panel.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { timelineQuery } from "../queries.ts";
 import { PhraseText } from "./phrase-text.tsx";
@@ -20,7 +20,7 @@ type Props = {
 
 /** Rows with a heading before each earlier day. */
 export function TimelineRows({ rows, view, after }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   return rows.map((row, index) => (
     <Fragment key={row.id}>
       {times.dayKey(row.at) !== times.dayKey(rows[index - 1]?.at ?? after ?? times.now) && (
@@ -37,7 +37,7 @@ export function TimelineRows({ rows, view, after }: Props) {
 
 /** Uneventful snapshots, folded into one row. They are requested when the user opens it. */
 function FoldedSnapshotsRow({ row, cursor, view }: { row: TimelineRow; cursor: string; view: TimelineView }) {
-  const { timeZone } = useTimes();
+  const { timeZone } = useTimeFormatters();
   const [isOpen, setOpen] = useState(false);
   const list = useInfiniteQuery({ ...timelineQuery(view.dc, view.url, timeZone, cursor), enabled: isOpen });
   const Chevron = isOpen ? IconChevronUp : IconChevronDown;

@@ -10,8 +10,8 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DatacenterPage, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import { actionButtonLooks } from "./action-button.tsx";
 import { KeyNowRow, TimelineNowRow } from "./now-row.tsx";
@@ -36,14 +36,14 @@ function describeTimelineCount(
   { key, rows, snapshots }: TimelinePage,
   { only, since }: DatacenterUrl,
 ): string {
-  if (key !== null) return `${pluralize(snapshots, "snapshot")} searched`;
-  if (only === "losses") return pluralize(rows.length, "open loss", "open losses");
-  return `${pluralize(snapshots, "snapshot")} in the last ${formatPeriod(since ?? timelinePeriods[0])}`;
+  if (key !== null) return `${formatCountWithNoun(snapshots, "snapshot")} searched`;
+  if (only === "losses") return formatCountWithNoun(rows.length, "open loss", "open losses");
+  return `${formatCountWithNoun(snapshots, "snapshot")} in the last ${formatPeriod(since ?? timelinePeriods[0])}`;
 }
 
 /** What happened in a datacenter, or to one of its keys, newest first. */
 export function TimelinePanel({ page, list, view, search, onFind, onUrl }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const { dc, url } = view;
   const since = url.since ?? timelinePeriods[0];
   const pages = list.data?.pages ?? [];

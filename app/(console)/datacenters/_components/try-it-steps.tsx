@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import type { ReactNode } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { buildTimelineHref } from "#app/_client/url/datacenter-url.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -119,7 +119,9 @@ function RestoreButton({
   action: Loss["action"];
 }) {
   const router = useRouter();
-  const plan = useAction(planPart, ({ id }) => router.push(`/recoveries/${id}?reason=Trying+the+demo`));
+  const plan = useActionAndRefresh(planPart, ({ id }) =>
+    router.push(`/recoveries/${id}?reason=Trying+the+demo`),
+  );
   const onError = createFailureToastHandler("Could not create the plan");
   return (
     <GuardedButton

@@ -14,7 +14,7 @@ import { findRestorableLoss, renderDemoSteps } from "./try-it-steps.tsx";
 type Position = number | "closed";
 
 /** The next demo has other servers, so it starts at the first step again. */
-function usePosition(servers: string): [Position | null, (position: Position) => void] {
+function useStoredDemoStep(servers: string): [Position | null, (position: Position) => void] {
   const [position, store] = useLocalStorageValue<[string, Position] | null>("snapkeep.try-it", (stored) =>
     Array.isArray(stored) && stored[0] === servers
       ? [servers, typeof stored[1] === "number" ? stored[1] : "closed"]
@@ -35,7 +35,7 @@ type Props = {
 export function TryIt({ demo, dc, isAfterRestore }: Props) {
   const may = usePermissionCheck();
   const [remove = "", save = "", pause = "", resume = ""] = demo.split("\n");
-  const [chosen, choose] = usePosition(pause);
+  const [chosen, choose] = useStoredDemoStep(pause);
   const { data: page } = useQuery(datacenterPageQuery(dc));
   if (chosen === "closed") return null;
   const loss = page === undefined || isAfterRestore ? null : findRestorableLoss(page.verdict);

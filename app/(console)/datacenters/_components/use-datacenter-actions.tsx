@@ -11,7 +11,7 @@ import type { Permission } from "#core/kernel/operations/permission.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
-import { usePlanPartialRestore } from "../_lib/use-plan-partial-restore.ts";
+import { usePlanAndOpenPartialRestore } from "../_lib/use-plan-partial-restore.ts";
 
 const IntendedDeletionDialog = lazy(() =>
   import("./intended-deletion-dialog.tsx").then((module) => ({ default: module.IntendedDeletionDialog })),
@@ -31,12 +31,12 @@ export const withFailureToast = (title: string) => ({ onError: createFailureToas
 
 /** Runs the actions that the server offers. The caller renders `dialogs`, and its page needs a `TakeHost`. */
 export function useDatacenterActions(dc: Datacenter) {
-  const plan = usePlanPartialRestore();
+  const plan = usePlanAndOpenPartialRestore();
   const leftOutTokens = useLeftOutTokens().accessorIds;
   // The dialog keeps the losses or the snapshot that the user saw, even if the next check finds others.
   const dialog = useDialog<Extract<DatacenterAction, { kind: "intended" | "dismiss" }>>();
 
-  function resolveEffect(action: DatacenterAction): DatacenterActionBehavior {
+  function toActionBehavior(action: DatacenterAction): DatacenterActionBehavior {
     switch (action.kind) {
       case "link":
         return { permission: "snapshot.read", run: { href: action.href } };
@@ -82,5 +82,5 @@ export function useDatacenterActions(dc: Datacenter) {
       }
     </DialogSlot>
   );
-  return { resolveEffect, isPlanning: plan.isPending, dialogs };
+  return { resolveEffect: toActionBehavior, isPlanning: plan.isPending, dialogs };
 }

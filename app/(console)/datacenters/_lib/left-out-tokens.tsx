@@ -9,11 +9,11 @@ const Context = createContext<LeftOutTokens>({ accessorIds: [], toggle: () => un
 /** A token that the user has deselected stays out of the plan of every button on the page. */
 export function LeftOutTokensProvider({ children }: { children: ReactNode }) {
   const [accessorIds, setAccessorIds] = useState<readonly string[]>([]);
-  const toggle = (accessorId: string) =>
+  const toggleLeftOutToken = (accessorId: string) =>
     setAccessorIds((ids) =>
       ids.includes(accessorId) ? ids.filter((id) => id !== accessorId) : [...ids, accessorId],
     );
-  return <Context value={{ accessorIds, toggle }}>{children}</Context>;
+  return <Context value={{ accessorIds, toggle: toggleLeftOutToken }}>{children}</Context>;
 }
 
 export const useLeftOutTokens = (): LeftOutTokens => useContext(Context);

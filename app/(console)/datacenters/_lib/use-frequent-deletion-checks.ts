@@ -18,7 +18,7 @@ export function useFrequentDeletionChecks({ clusterId, datacenter }: Datacenter,
   useEffect(() => {
     if (!isWanted) return;
     const { queryKey } = datacenterPageQuery({ clusterId, datacenter });
-    const requestCheck = async () => {
+    const runDeletionCheckAndUpdatePage = async () => {
       const response = await fetch(`/api/v1${queryKey[1]}/check`, {
         method: "POST",
         headers: { "content-type": "application/json", [backgroundHeader]: "1" },
@@ -29,7 +29,8 @@ export function useFrequentDeletionChecks({ clusterId, datacenter }: Datacenter,
     };
     // After a failure, the page's own query finds the reason and shows it.
     const checkIfVisible = () =>
-      document.hidden || void requestCheck().catch(() => client.invalidateQueries({ queryKey }));
+      document.hidden ||
+      void runDeletionCheckAndUpdatePage().catch(() => client.invalidateQueries({ queryKey }));
     checkIfVisible();
     const timer = setInterval(checkIfVisible, everyMs);
     document.addEventListener("visibilitychange", checkIfVisible);

@@ -1,6 +1,6 @@
 "use client";
 import { useState } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { copyOlder } from "../actions.ts";
@@ -21,9 +21,9 @@ export function AddDestination({ suggestion, onAdded, ...common }: Props) {
     destination: Destination;
     enable: EnableDestinationAction;
   } | null>(null);
-  const finish = ({ id }: Destination) => {
+  const closeAndCopyLatestSnapshot = ({ id }: Destination) => {
     common.onClose();
-    unwrapAsync(copyOlder({ id, onlyLatest: true })).catch(
+    awaitActionData(copyOlder({ id, onlyLatest: true })).catch(
       createFailureToastHandler("Could not copy the latest snapshot"),
     );
     onAdded(id);
@@ -34,7 +34,7 @@ export function AddDestination({ suggestion, onAdded, ...common }: Props) {
       <EncryptDialog
         {...common}
         destination={destination}
-        first={{ enable, onDone: () => finish(destination) }}
+        first={{ enable, onDone: () => closeAndCopyLatestSnapshot(destination) }}
       />
     );
   }
@@ -44,7 +44,7 @@ export function AddDestination({ suggestion, onAdded, ...common }: Props) {
       saved={null}
       suggestion={suggestion}
       onAdded={(destination, enable) =>
-        enable === null ? finish(destination) : setUnencrypted({ destination, enable })
+        enable === null ? closeAndCopyLatestSnapshot(destination) : setUnencrypted({ destination, enable })
       }
     />
   );

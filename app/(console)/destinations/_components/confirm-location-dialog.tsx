@@ -1,5 +1,5 @@
 "use client";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { confirmDestination } from "../actions.ts";
@@ -22,7 +22,7 @@ const checks = {
 /** Asks the user to confirm the location of a destination on hold. */
 export function ConfirmLocationDialog({ destination, ...common }: Props) {
   const { id, hold, name, place: location } = destination;
-  const confirmation = useAction(confirmDestination, common.onClose);
+  const confirmation = useActionAndRefresh(confirmDestination, common.onClose);
   return (
     <ActionDialog
       {...common}

@@ -1,7 +1,7 @@
 "use client";
 import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { createStateColumn, datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
@@ -22,7 +22,7 @@ type Props = { page: CopyPage; cursor: string | null; onCursor: (cursor: string 
 export function CopiesPanel(props: Props) {
   const router = useRouter();
   const bringBackMutation = useMutation({
-    mutationFn: (id: string) => unwrapAsync(bringBack({ id })),
+    mutationFn: (id: string) => awaitActionData(bringBack({ id })),
     onSuccess: ({ snapshotId }) => router.push(`/snapshots/${snapshotId}`),
   });
   const details: TableColumn<Copy> = {
@@ -33,7 +33,7 @@ export function CopiesPanel(props: Props) {
     cell: (copy) => (
       <>
         {copy.text} <CopyLockText copy={copy} />
-        {canBringBack(copy) && (
+        {isGoodCopyOfRemovedSnapshot(copy) && (
           <BringBack
             copy={copy}
             busy={bringBackMutation.isPending && bringBackMutation.variables === copy.id}
@@ -82,7 +82,7 @@ function Taken({ copy: { leftAt, snapshotId, takenAt } }: { copy: Copy }) {
   );
 }
 
-const canBringBack = ({ leftAt, state }: Copy): boolean => leftAt !== null && state === "good";
+const isGoodCopyOfRemovedSnapshot = ({ leftAt, state }: Copy): boolean => leftAt !== null && state === "good";
 
 function BringBack({ copy, busy, onBack }: { copy: Copy; busy: boolean; onBack: (id: string) => void }) {
   return (

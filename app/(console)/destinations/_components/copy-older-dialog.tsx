@@ -1,22 +1,22 @@
 "use client";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { copyOlder } from "../actions.ts";
 
 type Props = { destination: Destination; opened: boolean; onClose: () => void };
 
 /** A new destination gets the latest snapshot and all new ones. This dialog offers to copy the older ones, too. */
 export function CopyOlderDialog({ destination: { id, name, older, rules }, ...common }: Props) {
-  const copying = useAction(() => copyOlder({ id }), common.onClose);
+  const copying = useActionAndRefresh(() => copyOlder({ id }), common.onClose);
   return (
     <ActionDialog
       {...common}
-      title={`Copy the ${pluralize(older, "existing snapshot")}?`}
+      title={`Copy the ${formatCountWithNoun(older, "existing snapshot")}?`}
       act={copying}
       onAct={copying.mutate}
-      verb={`Copy ${pluralize(older, "snapshot")}`}
+      verb={`Copy ${formatCountWithNoun(older, "snapshot")}`}
       failed="Could not copy the snapshots."
     >
       <p>

@@ -8,7 +8,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { CopyCoverage } from "#core/backup/destinations/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
 import css from "./destinations.module.css";
 import { useRetryCopies } from "./off-host-summary.tsx";
@@ -41,7 +41,7 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
             <StateText state={toCopyBadge(problem.state).name} word={toCopyBadge(problem.state).word} />
             <div className="grow">
               <b className="med">{formatDatacenterOrUploads({ ...problem, clusterId: null })}</b>{" "}
-              {problem.copies > 1 && `${pluralize(problem.copies, "snapshot")}, latest `}
+              {problem.copies > 1 && `${formatCountWithNoun(problem.copies, "snapshot")}, latest `}
               <Time at={problem.takenAt} as="short" />{" "}
               <span className="t3">
                 in {destinations.find(({ id }) => id === problem.destinationId)?.name},{" "}

@@ -7,7 +7,7 @@ import { RuleFields } from "#app/_ui/retention/rule-fields.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
 import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
-import { keepPreviewQuery } from "../queries.ts";
+import { copyRetentionPreviewQuery } from "../queries.ts";
 
 /** `rules`: null for as long as the snapshots, and `outliveDays` more. */
 export type CopyRetentionDraft = { outliveDays: number; rules: KeepRules | null };
@@ -68,7 +68,7 @@ export function CopyRetentionFields({ id, value, onChange, isChanged }: Props) {
 
 function Preview({ id, value: { outliveDays, rules }, isChanged }: Omit<Props, "onChange"> & { id: string }) {
   const [debouncedRulesJson] = useDebouncedValue(JSON.stringify(rules ?? { outliveDays }), 300);
-  const { data } = useQuery(keepPreviewQuery(id, JSON.parse(debouncedRulesJson)));
+  const { data } = useQuery(copyRetentionPreviewQuery(id, JSON.parse(debouncedRulesJson)));
   if (data === undefined) return null;
   return <RetentionEffectNote effect={data} isChanged={isChanged} words={["copy", "copies"]} />;
 }

@@ -39,7 +39,9 @@ export function DatabaseBackupsPanel({ dialog }: { dialog: DialogController<Open
       </Panel>
     );
   const visibleDestinations =
-    data?.destinations.filter((destination) => destination.enabled || isUndecided(destination)) ?? [];
+    data?.destinations.filter(
+      (destination) => destination.enabled || isDatabaseBackupUndecided(destination),
+    ) ?? [];
   if (visibleDestinations.length === 0) return null;
   return (
     <Panel>
@@ -104,7 +106,7 @@ function CaFileNote({ destination: { name, kind, placeFields } }: { destination:
   );
 }
 
-const isUndecided = ({ databaseUse }: Destination): boolean =>
+const isDatabaseBackupUndecided = ({ databaseUse }: Destination): boolean =>
   databaseUse === "inherited" || databaseUse === "left";
 
 const reasons: Readonly<Record<Destination["databaseUse"], string | null>> = {
@@ -143,7 +145,7 @@ function renderDecisionPrompt(destination: Destination, dialog: DialogController
   if (reason === null) return null;
   return (
     <div className={css.more}>
-      <span className={isUndecided(destination) ? "c-warn" : "t2"}>{reason}</span>
+      <span className={isDatabaseBackupUndecided(destination) ? "c-warn" : "t2"}>{reason}</span>
       <Button
         size="xs"
         aria-label={`Decide whether ${destination.name} gets the database`}

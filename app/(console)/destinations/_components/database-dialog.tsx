@@ -2,7 +2,7 @@
 import { Radio } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -17,7 +17,7 @@ type Props = { destination: Destination; opened: boolean; onClose: () => void };
 export function DatabaseDialog({ destination, ...common }: Props) {
   const { id, name, isSealed, databaseUse } = destination;
   const [answer, setAnswer] = useState<string | null>(null);
-  const choice = useAction(
+  const choice = useActionAndRefresh(
     () => chooseDatabase({ id, getsDatabase: answer === "yes" }),
     (output) => {
       toastIfAwaitingApproval(output);
@@ -25,7 +25,8 @@ export function DatabaseDialog({ destination, ...common }: Props) {
     },
   );
   const { data } = useQuery(destinationsQuery);
-  const loss = databaseUse === "none" ? null : describeBackupLoss(destination, data?.destinations ?? []);
+  const loss =
+    databaseUse === "none" ? null : describeRiskOfLosingBackups(destination, data?.destinations ?? []);
   const isDeleting = answer === "no" && databaseUse !== "none";
   return (
     <ActionDialog
@@ -73,7 +74,7 @@ export function DatabaseDialog({ destination, ...common }: Props) {
 }
 
 /** What only this destination has outside the host, or null. */
-function describeBackupLoss(
+function describeRiskOfLosingBackups(
   { id, isSealed }: Destination,
   destinations: readonly Destination[],
 ): string | null {

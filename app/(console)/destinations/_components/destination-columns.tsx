@@ -8,7 +8,7 @@ import { formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts"
 import { Time, useNow } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { describeHoldReason } from "#core/backup/destinations/names.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { notOffHostLabels } from "../_lib/copy-text.ts";
 import css from "./destinations.module.css";
@@ -45,7 +45,7 @@ export const destinationColumns: readonly TableColumn<Destination | SnapkeepHost
     rowHead: true,
   },
   createColumn("Copies of", Scope, () => "all datacenters"),
-  createColumn("Good copies", GoodCopies, ({ count }) => pluralize(count, "archive")),
+  createColumn("Good copies", GoodCopies, ({ count }) => formatCountWithNoun(count, "archive")),
   createColumn("Size", Size, ({ bytes, freeBytes }) => (
     <>
       {formatBytes(bytes)}
@@ -139,7 +139,7 @@ function Protection({ destination }: Props) {
   return (
     <>
       {isSealed ? "encrypted" : "not encrypted"}
-      {readable > 0 && <small className="c-warn">except for {pluralize(readable, "file")}</small>}
+      {readable > 0 && <small className="c-warn">except for {formatCountWithNoun(readable, "file")}</small>}
       {lockBy === "rules" && (
         <small>
           {lockedUntil === null ? (
@@ -152,7 +152,7 @@ function Protection({ destination }: Props) {
         </small>
       )}
       {lockBy !== "rules" && Number(lockDays) > 0 && (
-        <small>locked for {pluralize(Number(lockDays), "day")}</small>
+        <small>locked for {formatCountWithNoun(Number(lockDays), "day")}</small>
       )}
     </>
   );
@@ -163,6 +163,6 @@ function LastVerified({ destination: { checkedAt, checkDays, hold } }: Props) {
   if (hold !== null) return <span className="t3">{unknownText}</span>;
   if (checkedAt === null) return <span className="t3">not verified yet</span>;
   const days = Math.floor((now - Date.parse(checkedAt)) / dayMs);
-  if (days <= checkDays) return <>within {pluralize(checkDays, "day")}</>;
+  if (days <= checkDays) return <>within {formatCountWithNoun(checkDays, "day")}</>;
   return <span className="c-warn">up to {days} days ago</span>;
 }

@@ -5,8 +5,8 @@ import { useState } from "react";
 import type { EveryField } from "#app/_client/forms/every-field.ts";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { ApiError } from "#app/_client/requests/api.ts";
-import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { fetchFreshBeforeSave } from "#app/_client/requests/fetch-saved.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { DatacenterSelect, toDatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
@@ -63,7 +63,7 @@ const toSettings = ({ config: _, scope, ...settings }: ReturnType<typeof toDesti
 });
 
 const fetchDestination = async ({ id }: { id: string }): Promise<Destination | undefined> =>
-  (await fetchSaved(destinationsQuery)).destinations.find((destination) => destination.id === id);
+  (await fetchFreshBeforeSave(destinationsQuery)).destinations.find((destination) => destination.id === id);
 
 /** The changed fields of a saved destination. Its secret isn't shown, and stays unless the user types another. */
 function toLocationChanges({ placeFields }: Destination, typed: Record<string, string>) {
@@ -72,7 +72,7 @@ function toLocationChanges({ placeFields }: Destination, typed: Record<string, s
 }
 
 /** False if the server couldn't read the saved location: the user has to type it again. */
-const isLocationReadable = (saved: Destination | null): saved is Destination =>
+const hasSavedLocationFields = (saved: Destination | null): saved is Destination =>
   saved !== null && Object.keys(saved.placeFields).length > 0;
 
 /** Fields of the location arrive as `config.caFile`. A certificate that isn't trusted needs the CA file, too. */
@@ -102,7 +102,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
   const { name, config: typed, scope: dc, giveUpDays, adopts, enabled } = draft;
   const keeping: CopyRetentionDraft = { outliveDays: draft.outliveDays, rules: draft.rules };
   const updateDraft = (fields: Partial<typeof draft>) => setDraft((before) => ({ ...before, ...fields }));
-  const setTyped = (config: Record<string, string>) => updateDraft({ config });
+  const setLocationFields = (config: Record<string, string>) => updateDraft({ config });
   const [kind, setKind] = useState<DestinationKind>((saved ?? suggestion)?.kind ?? "folder");
   // Only an encrypted destination gets the instance key. An alert is open until one has it.
   const [encrypts, setEncrypts] = useState(saved === null);
@@ -124,7 +124,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
     }
     return saveDestination(input);
   }
-  const save = useAction(
+  const save = useActionAndRefresh(
     testAndSave,
     async (output) => {
       const { id } = output;
@@ -143,13 +143,13 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
   const onSave = () =>
     save.mutate({
       ...(saved === null ? {} : { id: saved.id }),
-      ...(isLocationReadable(saved)
+      ...(hasSavedLocationFields(saved)
         ? toLocationChanges(saved, typed)
         : { config: { kind, ...filledFields } as Config }),
       ...toSettings(draft),
       enabled: enabled && !encrypts,
     });
-  const location = { kind, typed, onChange: setTyped, isSaved: isLocationReadable(saved) };
+  const location = { kind, typed, onChange: setLocationFields, isSaved: hasSavedLocationFields(saved) };
   const isUnusual =
     adopts ||
     !enabled ||
@@ -188,7 +188,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
         disabled={saved !== null}
         onChange={(next) => {
           setKind(next);
-          setTyped({});
+          setLocationFields({});
           setTest("due");
           save.reset();
         }}
@@ -200,7 +200,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
       />
       <LocationFields {...location} isRare={false} />
       {kind === "s3" && typed.bucket && <KeyPolicy typed={typed} />}
-      {kind === "azure" && <AzureSignIn typed={typed} onChange={setTyped} />}
+      {kind === "azure" && <AzureSignIn typed={typed} onChange={setLocationFields} />}
       <Fold
         title="Advanced"
         look="section"
@@ -210,7 +210,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
         {kind !== "folder" && (
           <PrefixField
             value={typed.prefix ?? ""}
-            onChange={(prefix) => setTyped({ ...typed, prefix })}
+            onChange={(prefix) => setLocationFields({ ...typed, prefix })}
             saved={saved?.placeFields.prefix}
             isNew={saved === null}
           />
@@ -219,11 +219,15 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
         {kind === "s3" && Boolean(typed.endpoint) && (
           <AddressingField
             value={typed.addressingStyle ?? "auto"}
-            onChange={(addressingStyle) => setTyped({ ...typed, addressingStyle })}
+            onChange={(addressingStyle) => setLocationFields({ ...typed, addressingStyle })}
           />
         )}
         {kind === "s3" && (
-          <LockFields typed={typed} onChange={setTyped} until={<LockDate rules={keeping.rules} dc={dc} />} />
+          <LockFields
+            typed={typed}
+            onChange={setLocationFields}
+            until={<LockDate rules={keeping.rules} dc={dc} />}
+          />
         )}
         <DatacenterSelect
           label="Datacenter"

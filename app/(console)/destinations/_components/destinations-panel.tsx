@@ -13,7 +13,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { destinationsQuery } from "../queries.ts";
 import { destinationColumns, isSnapkeepHostRow, type SnapkeepHostRow } from "./destination-columns.tsx";
 import type { DestinationDialogName, OpenDestinationDialog } from "./destination-dialogs.tsx";
@@ -64,7 +64,7 @@ export function DestinationsPanel({
           columns={destinationColumns}
           rows={[toHostRow(query.data.archivesFolder), ...query.data.destinations]}
           rowKey={({ id }) => id}
-          below={(row) => (isSnapkeepHostRow(row) ? null : listProblems(row, createDialogOpener(row)))}
+          below={(row) => (isSnapkeepHostRow(row) ? null : renderProblemLines(row, createDialogOpener(row)))}
           actions={(row) =>
             !isSnapkeepHostRow(row) && (
               <Menu destination={row} onTest={() => test.mutate(row.id)} onAsk={createDialogOpener(row)} />
@@ -78,7 +78,7 @@ export function DestinationsPanel({
 }
 
 /** Why copies are missing, and what waits for a decision. */
-function listProblems(destination: Destination, onAsk: (dialogName: DestinationDialogName) => void) {
+function renderProblemLines(destination: Destination, onAsk: (dialogName: DestinationDialogName) => void) {
   const { hold, fault, searchText, skippedFolders, older, unaccepted, enabled } = destination;
   const problem = hold?.text ?? fault ?? searchText;
   const lines: { text: string; act?: DestinationDialogName; href?: string; label?: string }[] = [];
@@ -87,12 +87,12 @@ function listProblems(destination: Destination, onAsk: (dialogName: DestinationD
   else if (problem !== null) lines.push({ text: problem });
   else if (older > 0 && enabled)
     lines.push({
-      text: `${pluralize(older, "existing snapshot hasn't", "existing snapshots haven't")} been copied.`,
+      text: `${formatCountWithNoun(older, "existing snapshot hasn't", "existing snapshots haven't")} been copied.`,
       act: "older",
       label: "Copy…",
     });
   if (unaccepted > 0) {
-    const text = `${pluralize(unaccepted, "unknown snapshot")} found here. Retention won't delete unknown snapshots until you release them.`;
+    const text = `${formatCountWithNoun(unaccepted, "unknown snapshot")} found here. Retention won't delete unknown snapshots until you release them.`;
     lines.push({ text, href: "/schedules#kept", label: "Show list" });
   }
   if (skippedFolders.length > 0) lines.push({ text: describeSkippedFolders(skippedFolders) });
@@ -123,7 +123,7 @@ const namedMost = 5;
 function describeSkippedFolders(folders: readonly string[]): string {
   const moreText = folders.length > namedMost ? ` and ${folders.length - namedMost} more` : "";
   const names = `${folders.slice(0, namedMost).join(", ")}${moreText}`;
-  return `Snapkeep skips ${pluralize(folders.length, "folder")} that it has no permission to read: ${names}. This doesn't affect any known copy.`;
+  return `Snapkeep skips ${formatCountWithNoun(folders.length, "folder")} that it has no permission to read: ${names}. This doesn't affect any known copy.`;
 }
 
 type MenuProps = {

@@ -3,9 +3,9 @@ import { Button, TextInput } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
-import { type ActionResult, unwrapAsync } from "#app/_client/server-actions/action-result.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
-import { saveFile } from "#app/_ui/controls/save-file.ts";
+import { type ActionResult, awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
+import { downloadAsFile } from "#app/_ui/controls/save-file.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -25,18 +25,18 @@ type Props = {
 export function EncryptDialog({ destination, first, ...common }: Props) {
   const [typed, setTyped] = useState("");
   const { id, name } = destination;
-  const kit = useMutation({ mutationFn: () => unwrapAsync(makeRecoveryKit({ id })) });
+  const kit = useMutation({ mutationFn: () => awaitActionData(makeRecoveryKit({ id })) });
   // For a new destination, the user has just asked for the kit.
   const isNew = first !== undefined;
   useEffect(() => {
     if (isNew) kit.mutate();
   }, [isNew, kit.mutate]);
   const isEncrypted = useRef(false);
-  const confirm = useAction(
+  const confirm = useActionAndRefresh(
     async () => {
       if (first === undefined) return encryptCopies({ id, recoveryKey: typed });
       // A kit is confirmed only once, so a second attempt only enables the destination.
-      if (!isEncrypted.current) await unwrapAsync(encryptCopies({ id, recoveryKey: typed }));
+      if (!isEncrypted.current) await awaitActionData(encryptCopies({ id, recoveryKey: typed }));
       isEncrypted.current = true;
       return first.enable();
     },
@@ -76,7 +76,7 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
           </pre>
           <Button
             leftSection={<IconDownload aria-hidden />}
-            onClick={() => saveFile(formatRecoveryKit(destination, key), "snapkeep-recovery-kit.txt")}
+            onClick={() => downloadAsFile(formatRecoveryKit(destination, key), "snapkeep-recovery-kit.txt")}
           >
             Download recovery kit
           </Button>

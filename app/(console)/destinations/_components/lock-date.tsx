@@ -2,7 +2,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { computeInitialLockEnd } from "#core/backup/destinations/names.ts";
 import type { KeepRules, RetentionList } from "#core/backup/retention/contract.ts";
 import { retentionsQuery } from "../../schedules/index.ts";
@@ -15,7 +15,7 @@ type Props = {
 
 /** Until when a copy would be locked that was made now. */
 export function LockDate({ rules, dc }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const { now } = times;
   const { data } = useQuery({ ...retentionsQuery, enabled: rules === null });
   if (rules === null && data === undefined) return null;

@@ -24,7 +24,7 @@ export const hasObjectLockSetting = ({ lockBy, lockDays }: Typed): boolean =>
 export function LockFields({ typed, onChange, until }: Props) {
   const { lockDays = "0", lockMode = "GOVERNANCE" } = typed;
   const lockBy = hasObjectLockSetting(typed) ? (typed.lockBy ?? "days") : "none";
-  const choose = (next: string) =>
+  const setObjectLockMode = (next: string) =>
     onChange({
       ...typed,
       lockBy: next === "rules" ? "rules" : "days",
@@ -41,7 +41,7 @@ export function LockFields({ typed, onChange, until }: Props) {
           aria-label="Object Lock"
           fullWidth
           value={lockBy}
-          onChange={choose}
+          onChange={setObjectLockMode}
           data={choices}
         />
       </Input.Wrapper>

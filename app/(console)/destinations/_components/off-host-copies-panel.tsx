@@ -8,7 +8,7 @@ import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { CopyCoverage } from "#core/backup/destinations/contract.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
 
 type Datacenter = CopyCoverage["datacenters"][number];
@@ -88,7 +88,7 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
           state="overdue"
           word={
             <>
-              {time}, {pluralize(behind, "snapshot")} behind
+              {time}, {formatCountWithNoun(behind, "snapshot")} behind
             </>
           }
         />
@@ -107,6 +107,6 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
 function Lost({ datacenter: { onlyHere, latestAt, latestAwayAt: offHostAt } }: { datacenter: Datacenter }) {
   if (onlyHere === 0) return <span className="t2">None</span>;
   const isSafe = offHostAt !== null && (latestAt === null || offHostAt >= latestAt);
-  if (isSafe) return <span className="t2">{pluralize(onlyHere, "older snapshot")}</span>;
-  return <StateBadge state="atRisk" word={pluralize(onlyHere, "snapshot")} />;
+  if (isSafe) return <span className="t2">{formatCountWithNoun(onlyHere, "older snapshot")}</span>;
+  return <StateBadge state="atRisk" word={formatCountWithNoun(onlyHere, "snapshot")} />;
 }

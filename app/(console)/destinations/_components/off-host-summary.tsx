@@ -1,7 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import { AnswerPanel } from "#app/_ui/status/answer-panel.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
@@ -43,4 +43,4 @@ function HelpButton({ help, dialog }: { help: Help; dialog: DialogController<Ope
 }
 
 /** Retries a destination's waiting copies now, instead of at their next attempt. */
-export const useRetryCopies = () => useAction((id: string) => retryCopies({ id }));
+export const useRetryCopies = () => useActionAndRefresh((id: string) => retryCopies({ id }));

@@ -1,13 +1,13 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { DrillAbility } from "#core/restore/drills/contract.ts";
 import { startDrill } from "../actions.ts";
@@ -17,9 +17,9 @@ type Props = { row: SnapshotDetail; opened: boolean; onClose: () => void };
 
 /** Explains a drill and whether it can run here. It starts without confirmation, because it touches no cluster. */
 export function DrillDialog({ row, ...common }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const ability = useQuery(drillAbilityQuery);
-  const start = useAction(() => startDrill({ snapshotId: row.id }), common.onClose);
+  const start = useActionAndRefresh(() => startDrill({ snapshotId: row.id }), common.onClose);
   return (
     <ActionDialog
       {...common}

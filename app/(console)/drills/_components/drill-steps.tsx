@@ -1,7 +1,7 @@
 "use client";
 
 import { IconPlayerStop } from "@tabler/icons-react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
@@ -12,7 +12,7 @@ import { cancelDrill } from "../actions.ts";
 
 /** The progress of a drill, the same for every user. */
 export function DrillSteps({ row }: { row: DrillRow }) {
-  const cancel = useAction(() => cancelDrill({ id: row.id }));
+  const cancel = useActionAndRefresh(() => cancelDrill({ id: row.id }));
   return (
     <div className="stack" style={{ gap: 12 }}>
       <Phases phases={listDrillPhases(row.phase)} />

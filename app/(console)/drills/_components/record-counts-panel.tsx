@@ -6,7 +6,7 @@ import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DrillReport } from "#core/restore/drills/contract.ts";
 import classes from "./drills.module.css";
 
@@ -20,7 +20,7 @@ export function DrillRecordCountsPanel({ report }: { report: DrillReport }) {
   const kinds = report.kinds.filter(({ wanted, found }) => wanted + found > 0);
   return (
     <Panel>
-      <PanelHeader title="Records by type" sub={`${pluralize(report.wanted, "record")} compared`} />
+      <PanelHeader title="Records by type" sub={`${formatCountWithNoun(report.wanted, "record")} compared`} />
       <DataTable
         label="Records by type"
         density="compact"

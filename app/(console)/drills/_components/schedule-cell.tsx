@@ -4,7 +4,7 @@ import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label
 import { buildScheduleSettingsHref } from "#app/_client/url/settings-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { Ago, Until } from "#app/_ui/text/time.tsx";
-import { describeDays, describeScheduleWithZone } from "#app/_ui/timetable/repeats.ts";
+import { describeCronDays, describeScheduleWithZone } from "#app/_ui/timetable/repeats.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { toDrillBadge } from "../_lib/drill-text.ts";
 
@@ -36,7 +36,7 @@ export function DrillScheduleCell({ dc, schedule }: Props) {
         title={describeScheduleWithZone(schedule)}
         href={buildScheduleSettingsHref("edit", "drill", dc)}
       >
-        {schedule.nextAt === null ? "Disabled" : describeDays(schedule.cron)}
+        {schedule.nextAt === null ? "Disabled" : describeCronDays(schedule.cron)}
       </Link>
       <LastDrill schedule={schedule} />
     </>

@@ -2,7 +2,7 @@ import type { Phase } from "#app/_ui/status/phases.tsx";
 import type { BadgeSpec } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DrillPhase, DrillReport, DrillRow, DrillState } from "#core/restore/drills/contract.ts";
 
 const stateNames = {
@@ -54,11 +54,13 @@ export function explainDrillResult(row: Pick<DrillRow, "state" | "report">): str
 
 /** `All 227,163 records match.`, or which of them Consul changed on purpose. */
 function describeMatchingRecords({ equal, wanted, migrated, lost }: DrillReport): string {
-  if (equal === wanted) return `All ${pluralize(wanted, "record")} match.`;
+  if (equal === wanted) return `All ${formatCountWithNoun(wanted, "record")} match.`;
   return [
-    `${formatNumber(equal)} of ${pluralize(wanted, "record")} match.`,
-    ...(migrated > 0 ? [`This Consul version migrated ${pluralize(migrated, "record")}.`] : []),
-    ...(lost > 0 ? [`${pluralize(lost, "record")} lost data that Consul drops in every restore.`] : []),
+    `${formatNumber(equal)} of ${formatCountWithNoun(wanted, "record")} match.`,
+    ...(migrated > 0 ? [`This Consul version migrated ${formatCountWithNoun(migrated, "record")}.`] : []),
+    ...(lost > 0
+      ? [`${formatCountWithNoun(lost, "record")} lost data that Consul drops in every restore.`]
+      : []),
     "Consul manages the others itself.",
   ].join(" ");
 }

@@ -2,8 +2,8 @@
 
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
+import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { DrillRow } from "#core/restore/drills/contract.ts";
 import { startDrill } from "../actions.ts";
@@ -19,7 +19,8 @@ export type DrillOfferState = {
   error: Error | null;
 };
 
-const isUnproven = ({ drill, restored }: SnapshotDetail): boolean => drill === null && restored === null;
+const isNeverDrilledOrRestored = ({ drill, restored }: SnapshotDetail): boolean =>
+  drill === null && restored === null;
 
 /**
  * Offers a drill during a restore, because it finds problems that the preflight doesn't check.
@@ -33,12 +34,12 @@ export function useDrillOffer(
 ): DrillOfferState {
   const client = useQueryClient();
   const id = snapshot?.id ?? "";
-  const can = useCanAll("drill.run", snapshot === undefined ? undefined : [snapshot]);
+  const can = useCanInAllScopes("drill.run", snapshot === undefined ? undefined : [snapshot]);
   const isOpen = snapshot !== undefined && can.allowed;
   const { data } = useQuery({ ...drillListQuery({ snapshotId: id, limit: 1 }), enabled: isOpen });
   const newest = data?.rows.find((row) => row.snapshotId === id) ?? null;
   const running = newest?.state === "running" ? newest : null;
-  const start = useAction(() => startDrill({ snapshotId: id }));
+  const start = useActionAndRefresh(() => startDrill({ snapshotId: id }));
   // A cancelled drill has no result.
   const endedAt = newest?.state === "cancelled" ? null : (newest?.finishedAt ?? null);
   const reported = useRef<string | null>(null);
@@ -49,7 +50,7 @@ export function useDrillOffer(
     onProven();
   }, [endedAt, since, client, onProven]);
   return {
-    isOffered: isOpen && isUnproven(snapshot) && data?.able === true,
+    isOffered: isOpen && isNeverDrilledOrRestored(snapshot) && data?.able === true,
     running,
     start: () => start.mutate(),
     isStarting: start.isPending,

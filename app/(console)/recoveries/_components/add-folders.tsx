@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -14,7 +14,7 @@ import classes from "./partial-restores.module.css";
 export function AddFolders({ row }: { row: PartialRestore }) {
   const router = useRouter();
   const [token, setToken] = useState("");
-  const plan = useAction(planWithFolders, ({ id }) => router.push(`/recoveries/${id}`));
+  const plan = useActionAndRefresh(planWithFolders, ({ id }) => router.push(`/recoveries/${id}`));
   return (
     <div className={classes.offer}>
       <GuardedButton

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -40,7 +40,9 @@ export function PlanItemValueView({ plan, item }: { plan: PartialRestore; item: 
             layout="split"
             headings={headings}
             scopes={[plan]}
-            onReveal={(reason) => unwrapAsync(revealPlannedValue({ id: plan.id, item: item.key, reason }))}
+            onReveal={(reason) =>
+              awaitActionData(revealPlannedValue({ id: plan.id, item: item.key, reason }))
+            }
           />
         ) : (
           <>

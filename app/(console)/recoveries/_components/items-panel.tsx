@@ -46,7 +46,7 @@ export function PlanItemList({ row, isApprover }: Props) {
     : total === 1 && row.state === "planned" && row.request === null;
   const filter = show ?? findDefaultFilter(row);
   // Open values have the headings of the earlier state, so the rows start again with each state.
-  const toRow = (item: PartialRestoreItem) => (
+  const renderItemRow = (item: PartialRestoreItem) => (
     <ItemRow
       key={`${row.state} ${isApprover} ${item.key}`}
       plan={row}
@@ -63,7 +63,7 @@ export function PlanItemList({ row, isApprover }: Props) {
           onChoose={(next) => setParams({ show: next })}
         />
       )}
-      <PlanItemRows id={row.id} show={filter} hasItems={total > 0} toRow={toRow} />
+      <PlanItemRows id={row.id} show={filter} hasItems={total > 0} toRow={renderItemRow} />
       {show === null && filter !== null && (
         <ul className={classes.unchanged}>
           <ChangeRow
@@ -71,7 +71,13 @@ export function PlanItemList({ row, isApprover }: Props) {
             name={<span className="t2">{formatNumber(row.counts.unchanged)} unchanged</span>}
             outcome={null}
           >
-            <PlanItemRows id={row.id} show="unchanged" label="Unchanged items" hasItems toRow={toRow} />
+            <PlanItemRows
+              id={row.id}
+              show="unchanged"
+              label="Unchanged items"
+              hasItems
+              toRow={renderItemRow}
+            />
           </ChangeRow>
         </ul>
       )}
@@ -125,7 +131,13 @@ type ItemsProps = {
   toRow: (item: PartialRestoreItem) => ReactNode;
 };
 
-export function PlanItemRows({ id, show, label = "Planned changes", hasItems, toRow }: ItemsProps) {
+export function PlanItemRows({
+  id,
+  show,
+  label = "Planned changes",
+  hasItems,
+  toRow: renderItemRow,
+}: ItemsProps) {
   const query = useInfiniteQuery({
     ...partialRestoreItemsQuery(id, show ?? ""),
     // A page that was opened during the planning came with an empty list.
@@ -154,7 +166,7 @@ export function PlanItemRows({ id, show, label = "Planned changes", hasItems, to
   }
   return (
     <>
-      <LongList label={label}>{rows.map(toRow)}</LongList>
+      <LongList label={label}>{rows.map(renderItemRow)}</LongList>
       {query.hasNextPage && (
         <div className={classes.more}>
           {query.isFetchNextPageError && <ErrorNote title="Could not load more." error={query.error} />}

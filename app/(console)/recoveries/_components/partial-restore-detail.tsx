@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { lazy, useEffect, useRef, useState } from "react";
-import { isGoneError } from "#app/_client/requests/api.ts";
+import { isNotFoundError } from "#app/_client/requests/api.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -23,7 +23,7 @@ import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
-import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import { Time, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type {
   PartialRestore,
@@ -56,7 +56,7 @@ const ResultRail = lazy(() => import("./result-rail.tsx").then((module) => ({ de
 /** A partial restore: the plan, its result, and how to undo it. */
 export function PartialRestoreDetailView({ id, demo }: { id: string; demo: string | null }) {
   const query = useQuery(partialRestoreQuery(id));
-  const row = isGoneError(query.error) ? undefined : query.data;
+  const row = isNotFoundError(query.error) ? undefined : query.data;
   return (
     <>
       <Crumbs
@@ -86,7 +86,7 @@ export function PartialRestoreDetailView({ id, demo }: { id: string; demo: strin
 }
 
 function Detail({ row }: { row: Row }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const badge = toPartialRestoreBadge(row.state, row.requestState);
   const viewerRole = useApprovalRole(row);
   const isApprover = viewerRole === "approver" && row.requestState === "waiting";

@@ -5,7 +5,7 @@ import { IconArrowBackUp } from "@tabler/icons-react";
 import { useSearchParams } from "next/navigation";
 import { useEffect, useRef, useState } from "react";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -27,10 +27,10 @@ export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval })
   const [reason, setReason] = useState(suggested.slice(0, restoreReasonCharsMax));
   const [token, setToken] = useState("");
   const [accepted, setAccepted] = useState<string[]>([]);
-  const toggle = (name: string) =>
+  const toggleWarningAccepted = (name: string) =>
     setAccepted(accepted.includes(name) ? accepted.filter((other) => other !== name) : [...accepted, name]);
   const needsApproval = row.approvalText !== null;
-  const apply = useAction((): Promise<ActionResult<unknown>> => {
+  const apply = useActionAndRefresh((): Promise<ActionResult<unknown>> => {
     const input = { id: row.id, reason: reason.trim(), accepted, strict: true };
     return needsApproval
       ? requestPartialRestore(input)
@@ -49,7 +49,11 @@ export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval })
       <PanelHeader title="Confirm" />
       <div className={layout.confirm}>
         {row.warnings.map(({ name, accept }) => (
-          <PlainCheckbox key={name} checked={accepted.includes(name)} onToggle={() => toggle(name)}>
+          <PlainCheckbox
+            key={name}
+            checked={accepted.includes(name)}
+            onToggle={() => toggleWarningAccepted(name)}
+          >
             {accept}
           </PlainCheckbox>
         ))}

@@ -10,12 +10,12 @@ import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { PartialRestore, PartialRestoreDetail } from "#core/restore/partial/contract.ts";
 import {
   explainPartialRestore,
-  findMissingSelection,
+  findUnrestoredItems,
   formatPartialRestoreTitle,
   isPartialRestoreInProgress,
   toPartialRestoreBadge,
 } from "../_lib/partial-restore-text.ts";
-import { findWarningDocs } from "../_lib/warning-docs.ts";
+import { buildWarningDocsHref } from "../_lib/warning-docs.ts";
 import { AddFolders } from "./add-folders.tsx";
 import { EventText } from "./event-text.tsx";
 import classes from "./partial-restores.module.css";
@@ -23,7 +23,7 @@ import { TokensPanel } from "./tokens-panel.tsx";
 
 /** Says first what the plan does or did, and what it skips. */
 export function PartialRestoreResultPanel({ row, list }: { row: PartialRestoreDetail; list?: ReactNode }) {
-  const isLacking = row.state === "planned" && findMissingSelection(row) !== null;
+  const isLacking = row.state === "planned" && findUnrestoredItems(row) !== null;
   const badge = toPartialRestoreBadge(isLacking ? "partial" : row.state);
   const percent = row.progress === null ? null : row.progress * 100;
   const undo = row.state === "undone" ? row.undos.at(-1) : undefined;
@@ -53,7 +53,7 @@ export function PartialRestoreResultPanel({ row, list }: { row: PartialRestoreDe
           {row.warnings.map(({ name, title, detail, todo, folders = [] }) => (
             <li key={name}>
               <Note tone="warn" title={`${row.state === "planned" ? "" : "Before the restore: "}${title}.`}>
-                {detail} {todo} <ManualLink href={findWarningDocs(name)} about={title} />
+                {detail} {todo} <ManualLink href={buildWarningDocsHref(name)} about={title} />
                 {row.canApply && folders.length > 0 && <AddFolders row={row} />}
               </Note>
             </li>

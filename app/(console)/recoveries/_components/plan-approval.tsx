@@ -3,7 +3,7 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ApprovalRail, type ApprovalRole } from "#app/_ui/restores/approval-rail.tsx";
 import type { ApprovalRequest, PartialRestoreDetail } from "#core/restore/partial/contract.ts";
-import { describeApproval, describeDeletions } from "../_lib/partial-restore-text.ts";
+import { describeDeletions, formatApproveButton } from "../_lib/partial-restore-text.ts";
 import { approvePartialRestore, declinePartialRestore } from "../actions.ts";
 
 type Props = { row: PartialRestoreDetail; request: ApprovalRequest; id: string; viewerRole: ApprovalRole };
@@ -20,7 +20,7 @@ export function PlanApproval({ row, request, id, viewerRole }: Props) {
       expiresAt={row.valuesKeptUntil}
       isExpired={isExpired}
       facts={isExpired ? [] : [{ label: "ACL token", value: "The cluster's saved token" }]}
-      approveText={describeApproval(row)}
+      approveText={formatApproveButton(row)}
       consequences={`Approving writes to ${name} at once. ${describeDeletions(row)} You can undo the restore afterwards.`}
       onApprove={() => approvePartialRestore({ id })}
       onDecline={(reason) => declinePartialRestore({ id, reason })}

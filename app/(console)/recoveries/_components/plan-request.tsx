@@ -4,8 +4,8 @@ import { describeAcceptance, takeFirstSentence, WarningLine } from "#app/_ui/res
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import type { PartialRestoreDetail, PlanWarning } from "#core/restore/partial/contract.ts";
-import { describeApplying } from "../_lib/partial-restore-text.ts";
-import { findWarningDocs } from "../_lib/warning-docs.ts";
+import { describeWhatUserApplied } from "../_lib/partial-restore-text.ts";
+import { buildWarningDocsHref } from "../_lib/warning-docs.ts";
 import { EventText } from "./event-text.tsx";
 import classes from "./partial-restores.module.css";
 
@@ -27,7 +27,7 @@ export function PlanRequestPanel({ row }: { row: PartialRestoreDetail }) {
     return (
       <RestoreRequesterPanel
         byName={row.byName}
-        action={describeApplying(row)}
+        action={describeWhatUserApplied(row)}
         at={row.appliedAt}
         reason={row.reason}
       >
@@ -75,7 +75,7 @@ function Warning({
       startsOpen={!isAccepted || openWarnings.includes(name)}
     >
       <p>
-        {detail} {todo} <ManualLink href={findWarningDocs(name)} about={title} />
+        {detail} {todo} <ManualLink href={buildWarningDocsHref(name)} about={title} />
       </p>
       {tokens.length > 0 && (
         <ul className={classes.notes} aria-label="Tokens that become valid again">

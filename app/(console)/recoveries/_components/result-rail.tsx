@@ -17,7 +17,7 @@ import { openTakeDialog, TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { isInEffect } from "../_lib/partial-restore-text.ts";
-import { latestSnapshotQuery } from "../queries.ts";
+import { latestSnapshotCheckQuery } from "../queries.ts";
 
 /** What to check and do after a partial restore, and its undo. */
 export function ResultRail({ row }: { row: PartialRestore }) {
@@ -64,7 +64,7 @@ function ResultSteps({ row, clusterId }: { row: PartialRestore; clusterId: strin
 
 /** Only offers a snapshot. An automatic one would change `latest` under a script, and retention could delete the intact one. */
 function OutdatedSnapshot({ id, dc }: { id: string; dc: Datacenter }) {
-  const outdated = useQuery(latestSnapshotQuery(id)).data?.outdated ?? null;
+  const outdated = useQuery(latestSnapshotCheckQuery(id)).data?.outdated ?? null;
   if (outdated === null) return null;
   return (
     <li>

@@ -2,7 +2,7 @@
 
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
@@ -22,7 +22,7 @@ export function TokensPanel({ row }: { row: PartialRestore }) {
   const router = useRouter();
   const [token, setToken] = useState("");
   const selections = row.selections.flatMap((selection) => ("differences" in selection ? [] : [selection]));
-  const plan = useAction(
+  const plan = useActionAndRefresh(
     (accessorId: string) =>
       planPartialRestore({
         snapshotId: row.snapshotId,

@@ -1,7 +1,7 @@
 "use client";
 
 import { useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField, validateReason } from "#app/_ui/restores/reason-field.tsx";
@@ -14,7 +14,7 @@ type Props = { row: PartialRestore; opened: boolean; onClose: () => void };
 export function UndoDialog({ row, ...common }: Props) {
   const [reason, setReason] = useState("");
   const [token, setToken] = useState("");
-  const undo = useAction(undoPartialRestore, common.onClose);
+  const undo = useActionAndRefresh(undoPartialRestore, common.onClose);
   return (
     <ActionDialog
       {...common}

@@ -3,7 +3,7 @@ import { restorableKindLabels } from "#app/_ui/restores/restorable-kinds.ts";
 import type { BadgeSpec } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatAndList, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type {
   PartialRestore,
   PartialRestoreCounts,
@@ -67,7 +67,7 @@ type Plan = Chosen & Pick<PartialRestore, "clusterName" | "datacenter">;
 /** The count with its noun: `15 keys`. */
 export function formatSelectedItemCount({ selections }: Pick<Chosen, "selections">, count: number): string {
   const [singular, many] = chooseNouns(selections);
-  return pluralize(count, singular, many);
+  return formatCountWithNoun(count, singular, many);
 }
 
 /** `12 keys to create, 3 to change, 40 unchanged`. */
@@ -102,7 +102,7 @@ export function formatPartialRestoreButton(row: Plan): string {
 }
 
 /** The text of the approver's button: everything that it does. */
-export function describeApproval(row: Chosen): string {
+export function formatApproveButton(row: Chosen): string {
   const { create, update, delete: deleted } = row.counts;
   const restored = formatSelectedItemCount(row, create + update);
   if (deleted === 0) return `Approve and restore ${restored}`;
@@ -111,7 +111,7 @@ export function describeApproval(row: Chosen): string {
 }
 
 /** Describes a plan that a user applied without an approval: `restored 2 keys`. */
-export function describeApplying(row: Chosen & Pick<PartialRestore, "state">): string {
+export function describeWhatUserApplied(row: Chosen & Pick<PartialRestore, "state">): string {
   const { applied, undone, undoConflict, delete: deleted } = row.counts;
   const restored = applied + undone + undoConflict;
   if (row.state === "applying" || restored === 0) return "started this restore";
@@ -133,14 +133,14 @@ export function formatUndoSentence(row: Plan): string {
 type Row = Plan & Pick<PartialRestore, "state"> & Partial<Pick<PartialRestore, "missing" | "requestState">>;
 
 /** The part of the selection that the plan or its result lacks. null: none, or it is irrelevant in this state. */
-export function findMissingSelection({ state, missing }: Row): UnrestoredItems | null {
+export function findUnrestoredItems({ state, missing }: Row): UnrestoredItems | null {
   const isAboutIt = state === "planned" || state === "partial" || state === "failed";
   return isAboutIt && missing !== undefined && missing.count > 0 ? missing : null;
 }
 
 /** The sentence that the page opens with. */
 export function formatPartialRestoreTitle(row: Row): string {
-  const missing = findMissingSelection(row);
+  const missing = findUnrestoredItems(row);
   if (missing === null) return formatStateTitle(row);
   const firstNames = missing.names.slice(0, 2);
   const unnamedCount = missing.count - firstNames.length;
@@ -187,7 +187,7 @@ function formatStateTitle(row: Row): string {
 /** What the state means for the datacenter, and what to do if something is missing. Empty if the title says it all. */
 export function explainPartialRestore(row: Row): string {
   if (row.requestState === "declined" || row.requestState === "expired") return "Nothing was written.";
-  const todo = findMissingSelection(row)?.todos.join(" ");
+  const todo = findUnrestoredItems(row)?.todos.join(" ");
   if (todo === undefined) return explainState(row);
   if (row.state === "planned") return `${describePlanCounts(row)}. Nothing has been written yet. ${todo}`;
   return `${row.counts.applied + row.counts.matched === 0 ? "Nothing was written" : formatStateTitle(row)}. ${todo}`;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { toAddressChange } from "./address-change.ts";
-import { findMoveObstacle } from "./address-change-obstacle.ts";
+import { findAddressChangeObstacle } from "./address-change-obstacle.ts";
 
 const west = { clusterId: "c-1", datacenter: "west" };
 const east = { clusterId: "c-1", datacenter: "east", state: "ok" } as const;
@@ -12,7 +12,7 @@ it.each([
   ["are saved without an unreachable one", ["west"], { ...east, state: "unreachable" }, true],
   ["are saved without one of another cluster", ["west"], { ...east, clusterId: "c-2" }, true],
 ] as const)("new addresses %s", (_, listed, other, isSaved) => {
-  expect(findMoveObstacle(west, listed, [other]) === null).toBe(isSaved);
+  expect(findAddressChangeObstacle(west, listed, [other]) === null).toBe(isSaved);
 });
 
 it.each([

@@ -8,7 +8,7 @@ export type MoveObstacle = { title: string; detail: string };
  * All datacenters of a cluster share its addresses, so new ones must also lead to those that still work.
  * @param listedDatacenters the datacenters that the new servers know
  */
-export function findMoveObstacle(
+export function findAddressChangeObstacle(
   target: Pick<DatacenterHealth, "clusterId" | "datacenter">,
   listedDatacenters: readonly string[],
   datacenters: readonly Pick<DatacenterHealth, "clusterId" | "datacenter" | "state">[],

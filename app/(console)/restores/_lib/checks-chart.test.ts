@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { createTimes } from "#app/_ui/text/times.ts";
+import { createTimeFormatters } from "#app/_ui/text/times.ts";
 import type { RestoreSample } from "#core/restore/full/contract.ts";
 import { buildChecksChart } from "./checks-chart.ts";
 import { formatRestoreLog } from "./log-text.ts";
 
-const times = createTimes("Europe/Berlin", Date.parse("2026-07-23T03:20:00Z"));
+const times = createTimeFormatters("Europe/Berlin", Date.parse("2026-07-23T03:20:00Z"));
 
 const sample = (second: number, checksPassing: number | null, checksTotal: number | null = 612) =>
   ({

@@ -51,8 +51,8 @@ export function buildChecksChart(
     (lowestPoint, point) => (point.value < lowestPoint.value ? point : lowestPoint),
     first,
   );
-  const appliedX = computeAppliedX(points, x, appliedAt);
-  const appliedText = positionAppliedLabel(appliedX ?? 0);
+  const appliedX = computeRestoreMarkerX(points, x, appliedAt);
+  const appliedText = positionRestoreMarkerLabel(appliedX ?? 0);
   const lowX = x(low.atMs);
   return {
     path: buildLinePath(points, x, y),
@@ -67,7 +67,7 @@ export function buildChecksChart(
   };
 }
 
-function computeAppliedX(points: readonly Point[], x: Scale, appliedAt: string | null): number | null {
+function computeRestoreMarkerX(points: readonly Point[], x: Scale, appliedAt: string | null): number | null {
   if (appliedAt === null) return null;
   const atMs = Date.parse(appliedAt);
   const [from, to] = findMinMax(points.map((point) => point.atMs));
@@ -77,7 +77,7 @@ function computeAppliedX(points: readonly Point[], x: Scale, appliedAt: string |
 const wordWidth = 44;
 
 /** Places the label left of its line if there is room. */
-function positionAppliedLabel(x: number): ChecksChart["appliedText"] {
+function positionRestoreMarkerLabel(x: number): ChecksChart["appliedText"] {
   return x < wordWidth ? { x: x + 5, anchor: "start" } : { x: x - 5, anchor: "end" };
 }
 

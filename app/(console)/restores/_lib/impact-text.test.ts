@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import type { RestoreImpact } from "#core/restore/full/contract.ts";
 import {
-  describeHiddenLosses,
   describeImpact,
+  describeUnlistedKeyLosses,
   formatSizes,
   type ImpactKey,
-  sortKeys,
+  sortKeysByChangeType,
 } from "./impact-text.ts";
 
 function createImpact(
@@ -45,10 +45,10 @@ it.each([
 });
 
 it("lists removed keys first, and counts the losses that aren't shown", () => {
-  const keys = sortKeys((["comes_back", "reverts", "disappears"] as const).map(createKey));
+  const keys = sortKeysByChangeType((["comes_back", "reverts", "disappears"] as const).map(createKey));
   expect(keys.map(({ change }) => change)).toEqual(["disappears", "reverts", "comes_back"]);
-  expect(describeHiddenLosses(createImpact(5, 11, 10), keys, false)).toBe(" (9 removed, 10 reverted)");
-  expect(describeHiddenLosses(createImpact(5, 1, 1), keys, false)).toBe("");
+  expect(describeUnlistedKeyLosses(createImpact(5, 11, 10), keys, false)).toBe(" (9 removed, 10 reverted)");
+  expect(describeUnlistedKeyLosses(createImpact(5, 1, 1), keys, false)).toBe("");
 });
 
 it("shows the current size of a key and the restored one", () => {

@@ -1,5 +1,5 @@
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { RestoreImpact } from "#core/restore/full/contract.ts";
 
 export type ImpactKey = RestoreImpact["keys"][number];
@@ -12,7 +12,7 @@ export const keyChanges = {
   comes_back: { sign: "+", tone: "good", word: "Comes back", copyWord: "Added", className: "t3" },
 } as const satisfies Record<ImpactKey["change"], object>;
 
-export const sortKeys = (keys: readonly ImpactKey[]): ImpactKey[] =>
+export const sortKeysByChangeType = (keys: readonly ImpactKey[]): ImpactKey[] =>
   Object.keys(keyChanges).flatMap((change) => keys.filter((key) => key.change === change));
 
 export const countChanges = ({ comesBack, reverts, disappears }: Counts): number =>
@@ -39,13 +39,13 @@ export function describeImpact(impact: RestoreImpact, isCopy: boolean): string {
     .filter(({ count }) => count > 0)
     .map(
       ({ count, verb }, position) =>
-        `${position === 0 ? pluralize(count, noun) : formatNumber(count)} ${verb}`,
+        `${position === 0 ? formatCountWithNoun(count, noun) : formatNumber(count)} ${verb}`,
     )
     .join(", ");
 }
 
 /** ` (9 removed, 10 reverted)`: the losses among the keys that aren't shown. Empty if there are none. */
-export function describeHiddenLosses(
+export function describeUnlistedKeyLosses(
   { groups }: RestoreImpact,
   shownKeys: readonly ImpactKey[],
   isCopy: boolean,

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { mergePages } from "./merge-pages.ts";
+import { mergePagesNewestFirst } from "./merge-pages.ts";
 
 const pageSize = 3;
 
@@ -17,7 +17,7 @@ it("paging through two merged lists shows every row once, newest first", () => {
       const lists = [true, false].map((kind) => ids.filter((_, index) => isFull[index] === kind));
       const readFrom = (cursor: string): string[] => {
         const pages = lists.map((list) => pageOf(list, cursor));
-        const { rows, nextCursor } = mergePages(pages, ({ id }) => id.charAt(0));
+        const { rows, nextCursor } = mergePagesNewestFirst(pages, ({ id }) => id.charAt(0));
         return [...rows.map(({ id }) => id), ...(nextCursor === null ? [] : readFrom(nextCursor))];
       };
       expect(readFrom("99")).toEqual(ids);

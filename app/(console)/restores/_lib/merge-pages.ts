@@ -4,7 +4,7 @@ type Page<Row> = { rows: readonly Row[]; nextCursor: string | null };
  * Merges pages of lists that are sorted by time and ID, and were read with the same cursor. The result ends with the
  * first page that runs out, because its next rows can be newer than the rest of the others.
  */
-export function mergePages<Row extends { id: string }>(
+export function mergePagesNewestFirst<Row extends { id: string }>(
   pages: readonly Page<Row>[],
   getTime: (row: Row) => string,
 ): Page<Row> {

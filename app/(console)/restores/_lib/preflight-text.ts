@@ -1,6 +1,6 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { withQuery } from "#app/_client/url/with-query.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type {
   ImpactGroup,
   PreflightCheckView,
@@ -36,7 +36,7 @@ export const countChecksWithResult = (
 /** `2 warnings, no blockers` */
 export function formatPreflightCounts(lines: readonly PreflightCheckView[]): string {
   const blocks = countChecksWithResult(lines, "block");
-  return `${pluralize(countChecksWithResult(lines, "warning"), "warning")}, ${blocks === 0 ? "no blockers" : pluralize(blocks, "blocker")}`;
+  return `${formatCountWithNoun(countChecksWithResult(lines, "warning"), "warning")}, ${blocks === 0 ? "no blockers" : formatCountWithNoun(blocks, "blocker")}`;
 }
 
 /** The warnings about another cluster's data, about ACL tokens and about losing access. */

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { isRestoreMonitored } from "#app/_client/shared-data/restore-state.ts";
 import { describeRestoreJob, formatTimeLeft } from "#app/_ui/restores/job-text.ts";
-import { getRestoreStage, toRestoreBadge } from "#app/_ui/restores/restore-text.ts";
-import { createTimes } from "#app/_ui/text/times.ts";
+import { getRestoreStepNumber, toRestoreBadge } from "#app/_ui/restores/restore-text.ts";
+import { createTimeFormatters } from "#app/_ui/text/times.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { type RestoreSample, restorePhases, restoreStates } from "#core/restore/full/contract.ts";
 import { describeRestoreResult, type RestoreResultInput } from "./result-text.ts";
 
 const now = Date.parse("2026-07-23T03:20:00Z");
-const times = createTimes("UTC", now);
+const times = createTimeFormatters("UTC", now);
 const safety = {
   id: "s-9",
   takenAt: "2026-07-23T03:17:53Z",
@@ -278,10 +278,10 @@ describe("a restore in a row and in the top bar", () => {
     expect(describeRestoreJob({ ...row, state: "interrupted" }, now, null)).toBe("Verifying dc1");
   });
   it("is in the third stage while it sends, and in the fourth from the comparison on", () => {
-    expect(getRestoreStage({ state: "waiting", phase: "waiting" })).toBe(1);
-    expect(getRestoreStage({ state: "running", phase: "sending" })).toBe(2);
-    expect(getRestoreStage({ state: "running", phase: "comparing" })).toBe(3);
-    expect(getRestoreStage({ state: "unknown", phase: "done" })).toBe(3);
+    expect(getRestoreStepNumber({ state: "waiting", phase: "waiting" })).toBe(1);
+    expect(getRestoreStepNumber({ state: "running", phase: "sending" })).toBe(2);
+    expect(getRestoreStepNumber({ state: "running", phase: "comparing" })).toBe(3);
+    expect(getRestoreStepNumber({ state: "unknown", phase: "done" })).toBe(3);
     expect(isRestoreMonitored({ state: "running", phase: "watching" })).toBe(false);
   });
 });

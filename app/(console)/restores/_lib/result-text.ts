@@ -6,10 +6,10 @@ import { formatRestorePoint, rolledBackBadge, toRestoreBadge } from "#app/_ui/re
 import type { StateName, UiTone } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { findLeadingNodeProblem } from "#core/restore/new-servers/names.ts";
+import { findNodeProblemToShowFirst } from "#core/restore/new-servers/names.ts";
 
 export type RestoreResultInput = Pick<
   RestoreDetail,
@@ -70,7 +70,7 @@ export function describeRestoreResult(
 }
 
 function describeRolledBack(row: RestoreResultInput, times: Times): ResultText {
-  const { noun } = chooseTerms(row);
+  const { noun } = chooseRestoreOrRollbackWords(row);
   return {
     name: rolledBackBadge.name,
     tone: rolledBackBadge.tone,
@@ -88,18 +88,19 @@ const describeCopySource = (row: RestoreResultInput, times: Times): string =>
 /** What is still wrong although the data is right, or null. */
 function describeRemainingProblems({ openRepairs: open }: RestoreResultInput): string | null {
   if (open?.hasOtherServers) return "other servers answer now";
-  return open && (findLeadingNodeProblem(open)?.title ?? "snapshots fail");
+  return open && (findNodeProblemToShowFirst(open)?.title ?? "snapshots fail");
 }
 
 const restoreTerms = { noun: "restore", doing: "Restoring", done: "restored" };
 const rollbackTerms = { noun: "rollback", doing: "Rolling back", done: "rolled back" };
-const chooseTerms = ({ returnOf }: RestoreResultInput) => (returnOf === null ? restoreTerms : rollbackTerms);
+const chooseRestoreOrRollbackWords = ({ returnOf }: RestoreResultInput) =>
+  returnOf === null ? restoreTerms : rollbackTerms;
 
 type Sentences = { title: string; meaning: string };
 
 function describeState(row: RestoreResultInput, times: Times): Sentences {
   const dc = formatDatacenterLabel(row);
-  const { noun, done } = chooseTerms(row);
+  const { noun, done } = chooseRestoreOrRollbackWords(row);
   switch (row.state) {
     case "waiting":
       return { title: `The restore of ${dc} is waiting for approval`, meaning: explainWaiting(row, times) };
@@ -147,7 +148,7 @@ function explainWaiting(row: RestoreResultInput, times: Times): string {
 /** While the restore runs, mentions only completed steps. */
 function describeRunning(row: RestoreResultInput, times: Times): Sentences {
   const dc = formatDatacenterLabel(row);
-  const { noun, doing } = chooseTerms(row);
+  const { noun, doing } = chooseRestoreOrRollbackWords(row);
   const title = row.isCopy
     ? `Replacing ${dc} with ${describeCopySource(row, times)}`
     : `${doing} ${dc} to ${describeRestorePoint(row, times)}`;
@@ -189,14 +190,15 @@ function describeInterrupted(row: RestoreResultInput): Sentences {
   const others =
     row.safetySnapshot === null ? "the restored snapshot" : "the restored snapshot and the safety snapshot";
   return {
-    title: `The ${chooseTerms(row).noun} of ${dc} was interrupted`,
+    title: `The ${chooseRestoreOrRollbackWords(row).noun} of ${dc} was interrupted`,
     meaning: `Part of the archive had already been sent to Consul. Snapkeep is comparing ${dc} with ${others} to find out which data it has. Don't change anything in ${dc} until this page shows the result.`,
   };
 }
 
 function explainSuccess(row: RestoreResultInput, times: Times): string {
   const parts = [describeDataMatch(row)];
-  if (row.verdict === "both") parts.push(`The data was the same before the ${chooseTerms(row).noun}.`);
+  if (row.verdict === "both")
+    parts.push(`The data was the same before the ${chooseRestoreOrRollbackWords(row).noun}.`);
   if (row.outages.length > 0) parts.push(describeOutage(row, times));
   else if (row.watch === "unsettled") parts.push("The leader or the servers aren't stable yet.");
   parts.push(...describeFailingChecks(row));
@@ -212,7 +214,7 @@ function describeFailingChecks(row: RestoreResultInput): string[] {
   const { checksPassing = null, checksTotal = null } = row.samples.at(-1) ?? {};
   if (checksPassing === null || checksTotal === null || checksPassing >= checksTotal) return [];
   const failing = checksTotal - checksPassing;
-  const checks = `${formatNumber(failing)} of ${pluralize(checksTotal, "service check")}`;
+  const checks = `${formatNumber(failing)} of ${formatCountWithNoun(checksTotal, "service check")}`;
   return [
     isRestoreMonitored(row)
       ? `${checks} ${failing === 1 ? "isn't" : "aren't"} passing.`
@@ -228,7 +230,7 @@ function describeChecksBeforeRestore(row: RestoreResultInput, failingNow: number
   const { checksPassing, checksTotal } = first;
   if (checksPassing === null || !checksTotal || row.samples.length === 1) return [];
   const failing = checksTotal - checksPassing;
-  const { noun } = chooseTerms(row);
+  const { noun } = chooseRestoreOrRollbackWords(row);
   if (failing === failingNow) return [`That is the same number as before the ${noun}.`];
   const before = `Before the ${noun}`;
   if (failing === 0) return [`${before}, all checks were passing.`];
@@ -254,18 +256,18 @@ function describeOutage(row: RestoreResultInput, times: Times): string {
 function describeDataMatch({ againstSnapshot: comparison }: RestoreResultInput): string {
   if (comparison === null || comparison.isExact) return "The data matches the snapshot.";
   const since = [
-    comparison.migrated > 0 ? `${pluralize(comparison.migrated, "record")} migrated by Consul` : "",
+    comparison.migrated > 0 ? `${formatCountWithNoun(comparison.migrated, "record")} migrated by Consul` : "",
     comparison.replicated > 0
-      ? `${pluralize(comparison.replicated, "record")} replicated from the primary`
+      ? `${formatCountWithNoun(comparison.replicated, "record")} replicated from the primary`
       : "",
     comparison.writtenSince > 0
-      ? `${pluralize(comparison.writtenSince, "record")} written since the restore`
+      ? `${formatCountWithNoun(comparison.writtenSince, "record")} written since the restore`
       : "",
-    comparison.moved > 0 ? `${pluralize(comparison.moved, "record")} updated by agents` : "",
+    comparison.moved > 0 ? `${formatCountWithNoun(comparison.moved, "record")} updated by agents` : "",
   ].filter((part) => part !== "");
   const lostText =
     comparison.lost > 0
-      ? ` ${pluralize(comparison.lost, "record")} lost data that this Consul version drops in every restore.`
+      ? ` ${formatCountWithNoun(comparison.lost, "record")} lost data that this Consul version drops in every restore.`
       : "";
   return `The data matches the snapshot${since.length === 0 ? "" : `, except for ${since.join(" and ")}`}.${lostText}`;
 }
@@ -287,7 +289,7 @@ function describeUnknownOutcome(row: RestoreResultInput, times: Times): Sentence
   const afterRestore =
     row.safetySnapshot === null ? "restore again" : "roll back to the safety snapshot or restore again";
   const remedyText = row.returnOf === null ? afterRestore : "roll back again";
-  const unknownTitle = `It is unknown whether ${dc} was ${chooseTerms(row).done}`;
+  const unknownTitle = `It is unknown whether ${dc} was ${chooseRestoreOrRollbackWords(row).done}`;
   if (row.hasMetOtherServers)
     return {
       title: unknownTitle,
@@ -317,7 +319,7 @@ function describeUnknownOutcome(row: RestoreResultInput, times: Times): Sentence
     case "snapshot":
       return {
         title: unknownTitle,
-        meaning: `A comparison found all data from the snapshot. Consul didn't confirm the ${chooseTerms(row).noun}${row.safetySnapshot === null ? " and there is no safety snapshot" : ""}, so the current data may have been there before.`,
+        meaning: `A comparison found all data from the snapshot. Consul didn't confirm the ${chooseRestoreOrRollbackWords(row).noun}${row.safetySnapshot === null ? " and there is no safety snapshot" : ""}, so the current data may have been there before.`,
       };
     case "safety":
       return {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { createTimes } from "#app/_ui/text/times.ts";
+import { createTimeFormatters } from "#app/_ui/text/times.ts";
 import type { RestoreDetail, RestoreStepView } from "#core/restore/full/contract.ts";
 import { findAppliedTime, listRestorePhases } from "./step-phases.tsx";
 
 const now = Date.parse("2026-07-23T03:20:00Z");
-const times = createTimes("UTC", now);
+const times = createTimeFormatters("UTC", now);
 const step = (
   name: RestoreStepView["step"],
   state: RestoreStepView["state"],

@@ -5,9 +5,9 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import { Time, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { RecentRuns } from "#core/backup/schedules/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { toRunBadge } from "../_lib/run-text.ts";
 import { recentRunsQuery } from "../queries.ts";
 import css from "./watch.module.css";
@@ -25,7 +25,7 @@ export function BadRunsPanel() {
     <Panel aria-label="Runs with problems">
       <PanelHeader
         title="Runs with problems"
-        sub={`${formatNumber(badCount)} of ${pluralize(count, "run")} in the last 30 days`}
+        sub={`${formatNumber(badCount)} of ${formatCountWithNoun(count, "run")} in the last 30 days`}
       />
       <ul className={`lines ${css.list}`} aria-label="Runs without a good snapshot">
         {bad.slice(0, shownMost).map((run) => (
@@ -37,14 +37,14 @@ export function BadRunsPanel() {
 }
 
 function Line({ run }: { run: RecentRuns["bad"][number] }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const { clusterId, datacenter, snapshotId, dueAt, text, runs, state } = run;
   const { name, word } = toRunBadge(state);
   const href =
     snapshotId === null
       ? `/schedules/runs?${new URLSearchParams({ clusterId, datacenter })}`
       : `/snapshots/${snapshotId}`;
-  const often = runs === 1 ? "" : `This affected ${pluralize(runs, "run")}.`;
+  const often = runs === 1 ? "" : `This affected ${formatCountWithNoun(runs, "run")}.`;
   return (
     <li>
       <StateText state={name} word={word} className={css.state ?? ""} />

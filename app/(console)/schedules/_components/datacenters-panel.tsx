@@ -21,7 +21,7 @@ import type {
   ScheduleList,
 } from "#core/backup/schedules/contract.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { summarizeRetention } from "../_lib/retention-summary.ts";
@@ -174,7 +174,7 @@ function Strip({ dc, recent }: RowProps) {
   return (
     <OutcomeStrip
       cells={cells}
-      label={`${formatDatacenterLabel(dc)}, last ${pluralize(cells.length, "run")}`}
+      label={`${formatDatacenterLabel(dc)}, last ${formatCountWithNoun(cells.length, "run")}`}
     />
   );
 }

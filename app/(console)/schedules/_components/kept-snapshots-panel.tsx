@@ -13,7 +13,7 @@ import { formatBytes } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { KeptList } from "#core/backup/retention/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { keptSnapshotsQuery } from "../queries.ts";
 
 const ReleaseDialog = lazy(() =>
@@ -56,7 +56,7 @@ export function KeptSnapshotsPanel() {
         <Panel id="kept">
           <PanelHeader
             title={title}
-            sub={`${pluralize(data.count, "snapshot")}, ${formatBytes(data.bytes)}`}
+            sub={`${formatCountWithNoun(data.count, "snapshot")}, ${formatBytes(data.bytes)}`}
             actions={
               <GuardedButton permission="destination.manage" size="xs" onClick={() => dialog.open(data)}>
                 Release…

@@ -10,10 +10,10 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { Time, Until, useTimes } from "#app/_ui/text/time.tsx";
-import { usePin } from "#app/(console)/snapshots/index.ts";
+import { Time, Until, useTimeFormatters } from "#app/_ui/text/time.tsx";
+import { usePinSnapshot } from "#app/(console)/snapshots/index.ts";
 import type { RetentionOutlookView } from "#core/backup/retention/contract.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { retentionOutlookQuery } from "../queries.ts";
 import css from "./watch.module.css";
 
@@ -48,7 +48,7 @@ export function NextDeletionsPanel({ isInView }: { isInView: boolean }) {
     <Panel aria-label="Expires next">
       <PanelHeader
         title="Expires next"
-        sub={`${pluralize(count, "snapshot")} in the next 24 hours`}
+        sub={`${formatCountWithNoun(count, "snapshot")} in the next 24 hours`}
         actions={
           (isAll || rows.length < count) && (
             <Button size="xs" variant="ghost" onClick={() => setAll(!isAll)}>
@@ -67,9 +67,9 @@ export function NextDeletionsPanel({ isInView }: { isInView: boolean }) {
 }
 
 function Line({ row }: { row: Going }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const { snapshotId: id, takenAt, archiveBytes, at, why, held, clusterName, datacenter } = row;
-  const pin = usePin();
+  const pin = usePinSnapshot();
   return (
     <li>
       <div className={css.when}>

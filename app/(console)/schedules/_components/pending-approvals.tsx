@@ -1,7 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { usePermissionCheck } from "#app/_client/session/viewer.tsx";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -67,7 +67,7 @@ function PendingPlan({ request }: { request: Waiting }) {
 function PendingChange({ change }: { change: Waiting }) {
   const { id, text, byName, at, expiresAt, isOwn, permission, places: scopes, recoveryId } = change;
   const isExpired = Date.parse(expiresAt) <= useNow(10_000);
-  const end = useAction((isApproved: boolean) =>
+  const end = useActionAndRefresh((isApproved: boolean) =>
     isApproved ? approveChange({ id }) : declineChange({ id }),
   );
   const common = { permission, scopes, size: "xs" } as const;

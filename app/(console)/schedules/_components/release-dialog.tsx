@@ -1,19 +1,19 @@
 "use client";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { releaseSnapshots } from "../actions.ts";
 
 type Props = { count: number; opened: boolean; onClose: () => void };
 
 /** Asks whether retention may delete the snapshots that are kept although no rule keeps them. */
 export function ReleaseDialog({ count, ...common }: Props) {
-  const releasing = useAction(() => releaseSnapshots({}), common.onClose);
+  const releasing = useActionAndRefresh(() => releaseSnapshots({}), common.onClose);
   return (
     <ActionDialog
       {...common}
       danger
-      title={`Release ${pluralize(count, "snapshot")}?`}
+      title={`Release ${formatCountWithNoun(count, "snapshot")}?`}
       act={releasing}
       onAct={releasing.mutate}
       verb="Release"

@@ -2,12 +2,12 @@
 import { Radio } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
 import { describeScheduleScope } from "../_lib/run-text.ts";
-import { findEffectiveEntry } from "../_lib/settings-draft.ts";
+import { findEffectiveSetting } from "../_lib/settings-draft.ts";
 import { removeSchedule } from "../actions.ts";
 import { retentionsQuery } from "../queries.ts";
 
@@ -18,10 +18,12 @@ type Choice = "keep" | "remove";
 export function RemoveScheduleDialog({ schedule, ...common }: Props) {
   const { id, clusterId, clusterName, datacenter } = schedule;
   const { data } = useQuery(retentionsQuery);
-  const rules = findEffectiveEntry(data?.retentions ?? [], schedule);
+  const rules = findEffectiveSetting(data?.retentions ?? [], schedule);
   const hasRules = rules !== null && rules.datacenter === datacenter;
   const ofCluster =
-    datacenter === null ? null : findEffectiveEntry(data?.retentions ?? [], { clusterId, datacenter: null });
+    datacenter === null
+      ? null
+      : findEffectiveSetting(data?.retentions ?? [], { clusterId, datacenter: null });
   const { data: list } = useQuery(schedulesQuery);
   const goesOn =
     datacenter !== null &&
@@ -29,7 +31,7 @@ export function RemoveScheduleDialog({ schedule, ...common }: Props) {
       (candidate) => candidate.clusterId === clusterId && candidate.datacenter === null && candidate.enabled,
     );
   const [choice, setChoice] = useState<Choice | null>(null);
-  const remove = useAction(removeSchedule, common.onClose);
+  const remove = useActionAndRefresh(removeSchedule, common.onClose);
   const sentence = `Remove schedule for ${describeScheduleScope(schedule)}`;
   return (
     <ActionDialog

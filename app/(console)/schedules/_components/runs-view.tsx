@@ -16,7 +16,7 @@ import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { RetentionList } from "#core/backup/retention/contract.ts";
 import type { ScheduleRun, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { toRunBadge } from "../_lib/run-text.ts";
 import { runsParams, toRunsInput } from "../_lib/runs-params.ts";
 import { retentionsQuery, scheduleRunsQuery } from "../queries.ts";
@@ -78,7 +78,7 @@ function RunsPanel(props: Props) {
 
 /** Details of a run besides its state. */
 function describeRunDetails({ attempts, times, text }: ScheduleRun): string {
-  const tried = attempts === 0 ? "" : `${pluralize(attempts + 1, "attempt")}.`;
+  const tried = attempts === 0 ? "" : `${formatCountWithNoun(attempts + 1, "attempt")}.`;
   const missed = times === 1 ? "" : `${times} times in a row.`;
   return [tried, missed, text ?? ""].filter((part) => part !== "").join(" ");
 }
@@ -142,9 +142,9 @@ function Last({ run: { at, deleted, freedBytes, kept, text } }: { run: Run }) {
       <span>
         {deleted === 0
           ? "Nothing was deleted."
-          : `Deleted ${pluralize(deleted, "snapshot")} (${formatBytes(freedBytes)}).`}
+          : `Deleted ${formatCountWithNoun(deleted, "snapshot")} (${formatBytes(freedBytes)}).`}
       </span>
-      <span className="t3">Kept {pluralize(kept, "snapshot")}.</span>
+      <span className="t3">Kept {formatCountWithNoun(kept, "snapshot")}.</span>
       {text !== null && <span className="t2">{text}</span>}
     </>
   );

@@ -23,7 +23,7 @@ type Props = { name: string; dc: Datacenter | null; schedule: Schedule | null; d
 export function ScheduleActions({ name, dc, schedule, drill }: Props) {
   const may = useCan("schedule.manage", schedule ?? undefined);
   const removing = useDialog<Schedule>();
-  const remove = (saved: Schedule) => ({
+  const createRemoveScheduleItem = (saved: Schedule) => ({
     label: "Remove schedule…",
     danger: true,
     disabledReason: may.allowed ? saved.fixed : may.reason,
@@ -31,7 +31,7 @@ export function ScheduleActions({ name, dc, schedule, drill }: Props) {
   });
   const mayRemoveDrill = useCan("drill.run", drill ?? undefined);
   const removingDrill = useDialog<DrillSchedule>();
-  const removeDrill = (saved: DrillSchedule) => ({
+  const createRemoveDrillItem = (saved: DrillSchedule) => ({
     label: "Remove drill schedule…",
     danger: true,
     disabledReason: mayRemoveDrill.allowed ? null : mayRemoveDrill.reason,
@@ -52,8 +52,8 @@ export function ScheduleActions({ name, dc, schedule, drill }: Props) {
         label={`Actions for ${name}`}
         actions={[
           ...(dc === null ? [] : buildMenuLinks(dc, schedule)),
-          ...(schedule === null ? [] : [remove(schedule)]),
-          ...(drill === null ? [] : [removeDrill(drill)]),
+          ...(schedule === null ? [] : [createRemoveScheduleItem(schedule)]),
+          ...(drill === null ? [] : [createRemoveDrillItem(drill)]),
         ]}
       />
       <DialogSlot dialog={removing}>

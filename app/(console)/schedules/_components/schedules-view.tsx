@@ -13,7 +13,7 @@ import { Empty } from "#app/_ui/status/empty.tsx";
 import { UnmetRpoNotes } from "#app/(console)/_cluster-settings/index.ts";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 
-import { isForecastInView } from "../queries.ts";
+import { hasFewDatacenters } from "../queries.ts";
 import { BadRunsPanel } from "./bad-runs-panel.tsx";
 import { DatacentersPanel } from "./datacenters-panel.tsx";
 import { KeptSnapshotsPanel } from "./kept-snapshots-panel.tsx";
@@ -69,7 +69,7 @@ export function SchedulesView() {
       </ListFrame>
       <KeptSnapshotsPanel />
       <div className={css.pair}>
-        {!schedules.isPending && <NextDeletionsPanel isInView={isForecastInView(schedules.data)} />}
+        {!schedules.isPending && <NextDeletionsPanel isInView={hasFewDatacenters(schedules.data)} />}
         <BadRunsPanel />
       </div>
       <TakeHost />

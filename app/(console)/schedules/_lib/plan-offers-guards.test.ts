@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { buildPlanOffers, findChosenRpoMinutes, type PlanFacts } from "./plan-offers.ts";
+import { buildBackupPlanOffers, findChosenRpoMinutes, type PlanFacts } from "./plan-offers.ts";
 
 const isSaved = { schedule: false, retention: false, drill: false };
 const effect = { kept: 0, deleted: 0, freedBytes: 0 };
@@ -15,12 +15,12 @@ it.each<[string, Partial<PlanFacts>, string[]]>([
   ["drills are scheduled", { isSaved: { ...isSaved, drill: true } }, ["schedule", "retention"]],
   ["consul is missing", { drillProblem: "consul is not on the PATH." }, ["schedule", "retention"]],
 ])("the plan preselects only what does no harm if %s", (_, facts, parts) => {
-  const offers = Object.entries(buildPlanOffers({ ...fresh, ...facts }));
+  const offers = Object.entries(buildBackupPlanOffers({ ...fresh, ...facts }));
   expect(offers.filter(([, { state }]) => state === "preselected").map(([part]) => part)).toEqual(parts);
 });
 
 it("the plan says what retention would delete", () => {
-  expect(buildPlanOffers({ ...fresh, ...deleting }).retention.text).toContain(
+  expect(buildBackupPlanOffers({ ...fresh, ...deleting }).retention.text).toContain(
     "delete 2 of the 32 existing snapshots",
   );
 });

@@ -2,7 +2,7 @@ import type { SettingsPart } from "#app/_client/url/settings-url.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import type { RetentionEffect } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatRpo } from "#core/kernel/text/time-text.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { clusterDefaults } from "#core/platform/clusters/names.ts";
@@ -34,7 +34,7 @@ const saved: PlanOffer = {
 };
 
 /** The plan replaces no settings, and preselects nothing that would delete an existing snapshot. */
-export function buildPlanOffers(facts: PlanFacts): Record<SettingsPart, PlanOffer> {
+export function buildBackupPlanOffers(facts: PlanFacts): Record<SettingsPart, PlanOffer> {
   const { isSaved, effect, drillProblem, objectiveMinutes } = facts;
   const text =
     objectiveMinutes === null
@@ -51,7 +51,7 @@ function buildRetentionOffer({ deleted, kept, freedBytes }: RetentionEffect): Pl
   const { last, hourly, daily, weekly, monthly } = usualRules;
   const rules = `Snapkeep keeps the latest ${last} snapshots, plus ${hourly} hourly, ${daily} daily, ${weekly} weekly and ${monthly} monthly snapshots.`;
   if (deleted + kept === 0) return { state: "preselected", text: rules };
-  const existing = pluralize(deleted + kept, "existing snapshot");
+  const existing = formatCountWithNoun(deleted + kept, "existing snapshot");
   if (deleted === 0)
     return {
       state: "preselected",

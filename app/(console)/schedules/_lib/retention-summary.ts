@@ -1,6 +1,6 @@
 import type { Retention } from "#core/backup/retention/contract.ts";
 import { describeKeepRules, type RuleName } from "#core/backup/retention/names.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 
 type Summary = {
   /** The rule with the longest period: `Keeps 12 monthly`. */
@@ -12,11 +12,11 @@ type Summary = {
 
 /** Retention rules in one short line, and in full. */
 export function summarizeRetention(rules: Pick<Retention, RuleName | "leastDays">): Summary {
-  const byAge = rules.leastDays > 0 ? [`all for ${pluralize(rules.leastDays, "day")}`] : [];
+  const byAge = rules.leastDays > 0 ? [`all for ${formatCountWithNoun(rules.leastDays, "day")}`] : [];
   const parts = [...byAge, ...describeKeepRules(rules)];
   return {
     longestRule: `Keeps ${parts.at(-1) ?? "the latest"}`,
-    otherRules: parts.length > 1 ? `+${pluralize(parts.length - 1, "rule")}` : null,
+    otherRules: parts.length > 1 ? `+${formatCountWithNoun(parts.length - 1, "rule")}` : null,
     allRules: `Keeps ${parts.join(", ") || "the latest"}`,
   };
 }

@@ -1,4 +1,4 @@
-import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
+import { fetchFreshBeforeSave } from "#app/_client/requests/fetch-saved.ts";
 import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import { drillSchedulesQuery } from "#app/(console)/drills/index.ts";
 import type { Retention } from "#core/backup/retention/contract.ts";
@@ -9,11 +9,11 @@ import { retentionsQuery } from "../queries.ts";
 /** The saved settings of all datacenters. */
 export type SavedLists = { schedules: Schedule[]; retentions: Retention[]; drills: DrillSchedule[] };
 
-export async function fetchSavedLists(): Promise<SavedLists> {
+export async function fetchSchedulesAndRetentions(): Promise<SavedLists> {
   const [{ schedules }, { retentions }, drills] = await Promise.all([
-    fetchSaved(schedulesQuery),
-    fetchSaved(retentionsQuery),
-    fetchSaved(drillSchedulesQuery),
+    fetchFreshBeforeSave(schedulesQuery),
+    fetchFreshBeforeSave(retentionsQuery),
+    fetchFreshBeforeSave(drillSchedulesQuery),
   ]);
   return { schedules, retentions, drills: drills.schedules };
 }

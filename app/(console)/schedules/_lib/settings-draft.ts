@@ -19,7 +19,7 @@ export type SettingsDraft = { schedule: ScheduleDraft; retention: RetentionDraft
 type SavedSettings = { schedule: Schedule | null; retention: Retention | null; drill: DrillSchedule | null };
 
 /** The entry of a datacenter, or else that of its cluster. */
-export const findEffectiveEntry = <Entry extends ScheduleSettingsTarget>(
+export const findEffectiveSetting = <Entry extends ScheduleSettingsTarget>(
   entries: readonly Entry[],
   target: ScheduleSettingsTarget,
 ): Entry | null =>

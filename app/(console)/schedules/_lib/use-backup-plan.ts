@@ -1,6 +1,6 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import type { SettingsPart } from "#app/_client/url/settings-url.ts";
@@ -12,8 +12,8 @@ import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { retentionPreviewQuery, retentionsQuery } from "../queries.ts";
 import { defaultBackupPlan } from "./default-schedules.ts";
-import { buildPlanOffers, findChosenRpoMinutes } from "./plan-offers.ts";
-import { saveSettings } from "./save-settings.ts";
+import { buildBackupPlanOffers, findChosenRpoMinutes } from "./plan-offers.ts";
+import { saveScheduleRetentionAndDrills } from "./save-settings.ts";
 
 export type BackupPlanState = ReturnType<typeof useBackupPlan>;
 
@@ -27,7 +27,7 @@ export function useBackupPlan(cluster: ClusterView, onApplied: (first: Datacente
   const isChosen = (part: SettingsPart) =>
     offers?.[part].state !== "unavailable" && (switched[part] ?? offers?.[part].state === "preselected");
   const finish = useMutation({
-    mutationFn: () => applyPlan(cluster, names, isChosen),
+    mutationFn: () => savePlanAndTakeSnapshots(cluster, names, isChosen),
     onSuccess: () => onApplied(datacenters[0]),
   });
   const choose = (part: SettingsPart, isOn: boolean) => setSwitched({ ...switched, [part]: isOn });
@@ -36,21 +36,21 @@ export function useBackupPlan(cluster: ClusterView, onApplied: (first: Datacente
 }
 
 /** Saves the chosen parts, and starts the first snapshot of each datacenter. It can be repeated after an error. */
-async function applyPlan(
+async function savePlanAndTakeSnapshots(
   cluster: ClusterView,
   datacenters: readonly string[],
   isChosen: (part: SettingsPart) => boolean,
 ): Promise<void> {
   const clusterId = cluster.id;
   if (isChosen("schedule") && !cluster.objectiveFollows && findChosenRpoMinutes(cluster) === null)
-    await unwrapAsync(saveRpoFollowsSchedule(cluster));
+    await awaitActionData(saveRpoFollowsSchedule(cluster));
   const parts = {
     ...(isChosen("schedule") && { schedule: defaultBackupPlan.schedule }),
     ...(isChosen("retention") && { retention: defaultBackupPlan.retention }),
     ...(isChosen("drill") && { drill: defaultBackupPlan.drill }),
   };
-  await saveSettings({ clusterId, datacenter: null }, parts, datacenters);
-  for (const datacenter of datacenters) await unwrapAsync(takeSnapshot({ clusterId, datacenter }));
+  await saveScheduleRetentionAndDrills({ clusterId, datacenter: null }, parts, datacenters);
+  for (const datacenter of datacenters) await awaitActionData(takeSnapshot({ clusterId, datacenter }));
 }
 
 /** The minimum age would hide what the rules delete tomorrow, such as most snapshots that were imported today. */
@@ -68,12 +68,12 @@ function usePlanOffers(cluster: ClusterView, datacenters: readonly string[]) {
   const error = schedules.error ?? rules.error ?? drills.error ?? ability.error ?? preview.error;
   if (!(schedules.data && rules.data && drills.data && ability.data && preview.data))
     return { offers: null, error };
-  const isOwn = ({ clusterId }: { clusterId: string }) => clusterId === cluster.id;
-  const offers = buildPlanOffers({
+  const belongsToCluster = ({ clusterId }: { clusterId: string }) => clusterId === cluster.id;
+  const offers = buildBackupPlanOffers({
     isSaved: {
-      schedule: schedules.data.schedules.some(isOwn),
-      retention: rules.data.retentions.some(isOwn),
-      drill: drills.data.schedules.some(isOwn),
+      schedule: schedules.data.schedules.some(belongsToCluster),
+      retention: rules.data.retentions.some(belongsToCluster),
+      drill: drills.data.schedules.some(belongsToCluster),
     },
     effect: preview.data.now,
     drillProblem: datacenters.length === 0 ? "Drills need a datacenter." : ability.data.problem,

@@ -1,7 +1,7 @@
 "use client";
 
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { isArchiveExpected } from "#app/_client/shared-data/snapshot-state.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
@@ -11,10 +11,10 @@ import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
 import { formatSnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatAndList, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { sumSelectionBytes } from "../_lib/selection-text.ts";
 import { type SnapshotCopiesState, useSnapshotCopies } from "../_lib/use-copies.ts";
 import { useNeededSnapshots } from "../_lib/use-needed-snapshots.ts";
@@ -38,7 +38,7 @@ type Props = { rows: readonly Row[]; onClose: () => void; onDeleted: () => void 
 
 /** Lists the snapshots to delete and says which are still needed, and what stays. */
 export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const unpinned = rows.filter((row) => !row.pinned);
   const staying = rows.length - unpinned.length;
   const needs = useNeededSnapshots(unpinned.map(({ id }) => id));
@@ -48,9 +48,9 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
   const names = new Map(rows.map((row) => [row.id, formatExactSnapshotName(row, times)]));
   const copies = useSnapshotCopies(rowsToDelete.map(({ id }) => id));
   const isFinal = copies.isComplete && copies.rows.length === 0;
-  const remove = useAction(async () => {
+  const remove = useActionAndRefresh(async () => {
     // One after another, so that the first error stops the rest.
-    for (const { id } of rowsToDelete) await unwrapAsync(deleteSnapshot({ id }));
+    for (const { id } of rowsToDelete) await awaitActionData(deleteSnapshot({ id }));
     return { ok: true, data: null };
   }, onDeleted);
   const sentence = `Delete ${describeSnapshots(rowsToDelete, times)}`;
@@ -117,7 +117,10 @@ function CopiesNote({ copies: { rows, isLoading, isComplete } }: { copies: Snaps
   if (rows.length === 0) return null;
   const destinations = formatAndList([...new Set(rows.map(({ destinationName }) => destinationName))]);
   return (
-    <Note tone="warn" title={`${pluralize(rows.length, "copy stays", "copies stay")} in ${destinations}.`}>
+    <Note
+      tone="warn"
+      title={`${formatCountWithNoun(rows.length, "copy stays", "copies stay")} in ${destinations}.`}
+    >
       A copy has all secrets of its snapshot, and stays until the destination's retention deletes it.
       {rows.some(({ state }) => state === "good") && " Until then, it can bring the snapshot back."}
     </Note>
@@ -125,7 +128,7 @@ function CopiesNote({ copies: { rows, isLoading, isComplete } }: { copies: Snaps
 }
 
 function Item({ row, stays, copyCount }: { row: Row; stays: boolean; copyCount: number }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const size = row.archiveBytes === null ? "no archive" : formatBytes(row.archiveBytes);
   return (
     <li data-stays={stays || undefined}>
@@ -136,7 +139,7 @@ function Item({ row, stays, copyCount }: { row: Row; stays: boolean; copyCount: 
       </span>
       {copyCount > 0 && (
         <Link className="link fs12 nowrap" href={`/destinations/copies?snapshot=${row.id}`}>
-          {pluralize(copyCount, "copy", "copies")}
+          {formatCountWithNoun(copyCount, "copy", "copies")}
         </Link>
       )}
       <span className="t3 fs12 tn nowrap">{stays ? `${row.pinned ? "pinned" : "needed"}, kept` : size}</span>
@@ -149,11 +152,11 @@ function describeSnapshots(rowsToDelete: readonly Row[], times: Times): string {
   const [only] = rowsToDelete;
   return only && rowsToDelete.length === 1
     ? formatExactSnapshotName(only, times)
-    : pluralize(rowsToDelete.length, "snapshot");
+    : formatCountWithNoun(rowsToDelete.length, "snapshot");
 }
 
 function describeDeletedArchives(rowsToDelete: readonly Row[], isFinal: boolean): string {
   const rowsWithArchive = rowsToDelete.filter(isArchiveExpected);
   if (rowsWithArchive.length === 0) return "There is no archive. Only the record of the attempt is deleted.";
-  return `${pluralize(rowsWithArchive.length, "archive")} (${formatBytes(sumSelectionBytes(rowsWithArchive))}) will be ${isFinal ? "permanently deleted" : "deleted from Snapkeep"}.`;
+  return `${formatCountWithNoun(rowsWithArchive.length, "archive")} (${formatBytes(sumSelectionBytes(rowsWithArchive))}) will be ${isFinal ? "permanently deleted" : "deleted from Snapkeep"}.`;
 }

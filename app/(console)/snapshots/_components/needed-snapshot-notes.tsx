@@ -1,5 +1,5 @@
 import { Note } from "#app/_ui/status/note.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { NeededSnapshotsState } from "../_lib/use-needed-snapshots.ts";
 
 type Props = { needs: NeededSnapshotsState; formatSnapshotName: (snapshotId: string) => string };
@@ -24,7 +24,7 @@ export function NeededSnapshotNotes({ needs: { rows, hasFailed }, formatSnapshot
       {deletableRows.length > 0 && (
         <Note
           tone="bad"
-          title={`You are deleting ${pluralize(deletableRows.length, "snapshot that is", "snapshots that are")} still needed.`}
+          title={`You are deleting ${formatCountWithNoun(deletableRows.length, "snapshot that is", "snapshots that are")} still needed.`}
         >
           {renderReasons(deletableRows)}
           Restore the data first, unless you no longer need it.
@@ -33,7 +33,7 @@ export function NeededSnapshotNotes({ needs: { rows, hasFailed }, formatSnapshot
       {blockedRows.length > 0 && (
         <Note
           tone="warn"
-          title={`${pluralize(blockedRows.length, "snapshot")} will be kept for a critical loss.`}
+          title={`${formatCountWithNoun(blockedRows.length, "snapshot")} will be kept for a critical loss.`}
         >
           {renderReasons(blockedRows)}
         </Note>

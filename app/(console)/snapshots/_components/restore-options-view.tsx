@@ -12,7 +12,7 @@ import { AlternativeItem, AlternativeList } from "#app/_ui/restores/alternatives
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreSkeleton } from "#app/_ui/restores/restore-skeleton.tsx";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { buildNewCopyHref, buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { formatSnapshotTitle } from "../_lib/snapshot-title.ts";
@@ -37,7 +37,7 @@ export function RestoreOptionsView({ id }: { id: string }) {
 }
 
 function Choices({ row }: { row: SnapshotDetail }) {
-  const title = formatSnapshotTitle(row, useTimes());
+  const title = formatSnapshotTitle(row, useTimeFormatters());
   const href = `/snapshots/${row.id}`;
   const button = {
     permission: "restore.run",

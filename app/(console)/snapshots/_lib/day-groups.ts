@@ -30,7 +30,7 @@ export function groupSnapshotsByDay(
       groups.push(group);
     }
     group.rows.push(row);
-    count(group, row);
+    addRowToDayCounts(group, row);
   }
   const first = groups[0];
   const last = groups.at(-1);
@@ -39,7 +39,7 @@ export function groupSnapshotsByDay(
   return groups;
 }
 
-function count(group: DayGroup, row: SnapshotRow): void {
+function addRowToDayCounts(group: DayGroup, row: SnapshotRow): void {
   switch (row.state) {
     case "verified":
       group.taken += 1;

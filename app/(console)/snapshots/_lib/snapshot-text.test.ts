@@ -3,7 +3,7 @@ import {
   computeProgressFraction,
   shouldHighlightStaleness,
 } from "#app/_client/shared-data/snapshot-state.ts";
-import { createTimes } from "#app/_ui/text/times.ts";
+import { createTimeFormatters } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { describeDayGroup, groupSnapshotsByDay } from "./day-groups.ts";
 import { describeSelectedSnapshots } from "./selection-text.ts";
@@ -11,7 +11,7 @@ import { describeTransferredBytes, describeTransferTimeLeft } from "./snapshot-t
 import { formatStalenessBadge } from "./staleness-badge.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
-const times = createTimes("UTC", now);
+const times = createTimeFormatters("UTC", now);
 
 function row(takenAt: string, change: Partial<SnapshotRow> = {}): SnapshotRow {
   return {

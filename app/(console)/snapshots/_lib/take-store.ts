@@ -5,9 +5,7 @@ import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 export type TakeDialogDefaults = { clusterId?: string; datacenter?: string; mode?: "consistent" | "stale" };
 
 export type TakeDialogState =
-  | { kind: "closed" }
-  | { kind: "form"; seed: TakeDialogDefaults }
-  | { kind: "progress"; id: string };
+  { kind: "closed" } | { kind: "form"; seed: TakeDialogDefaults } | { kind: "progress"; id: string };
 
 /** The state of the dialog is outside React, so that it stays open when the page changes. */
 const dialog = createStore<TakeDialogState>({ kind: "closed" });

@@ -50,7 +50,7 @@ export function sendFile({
       isSent = true;
       onSent();
     };
-    request.onload = () => resolve(readAnswer(request));
+    request.onload = () => resolve(parseUploadResponse(request));
     request.onerror = () =>
       resolve({ kind: "refused", message: describeLostConnection(isSent), requestId: null });
     request.onabort = () => resolve({ kind: "cancelled" });
@@ -60,8 +60,8 @@ export function sendFile({
   });
 }
 
-async function readAnswer(request: XMLHttpRequest): Promise<FileUploadResult> {
-  const answer = await parseObject(request.responseText);
+async function parseUploadResponse(request: XMLHttpRequest): Promise<FileUploadResult> {
+  const answer = await parseJsonObjectOrEmpty(request.responseText);
   const getText = (key: string): string | null => {
     const value = answer[key];
     return typeof value === "string" && value !== "" ? value : null;
@@ -90,7 +90,7 @@ function describeProxyError(status: number): string {
 }
 
 /** Returns an empty object for other content, such as a proxy's HTML page. */
-async function parseObject(text: string): Promise<Record<string, unknown>> {
+async function parseJsonObjectOrEmpty(text: string): Promise<Record<string, unknown>> {
   const value: unknown = await new Response(text).json().catch(() => null);
   return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
 }

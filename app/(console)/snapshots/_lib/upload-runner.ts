@@ -1,14 +1,14 @@
-import { ApiError, checkSession } from "#app/_client/requests/api.ts";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
-import { reportActivity } from "#app/_client/session/activity.ts";
-import { keepPageOpenWhile, sessionEnded } from "#app/_client/session/session-end.ts";
+import { ApiError, fetchSessionError } from "#app/_client/requests/api.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { keepSessionAlive } from "#app/_client/session/activity.ts";
+import { deferSignInRedirectWhile, sessionEnded } from "#app/_client/session/session-end.ts";
 import { showToast } from "#app/_ui/status/toast.ts";
 import { beginUpload } from "../actions.ts";
 import { type FileUploadResult, sendFile, withNothingStored } from "./transfer.ts";
 import {
   getCurrentUploads,
   isReadyToUpload,
-  isUploadOpen,
+  isUploadDialogOpen,
   patchUpload,
   removeUpload,
   type UploadItem,
@@ -21,10 +21,10 @@ let running = false;
 const aborts = new Map<string, AbortController>();
 
 // Redirecting to the sign-in page would silently cancel an upload, or hide the result of one that outlasted the session.
-keepPageOpenWhile(() => running || (sessionEnded.get() && getCurrentUploads().length > 0));
+deferSignInRedirectWhile(() => running || (sessionEnded.get() && getCurrentUploads().length > 0));
 
 /** Removes a file from the list, or cancels its upload. Nothing of it is stored then. */
-export function dropUpload(key: string): void {
+export function cancelOrRemoveUpload(key: string): void {
   aborts.get(key)?.abort();
   const item = getCurrentUploads().find((candidate) => candidate.key === key);
   if (item?.phase === "chosen") removeUpload(key);
@@ -57,8 +57,11 @@ async function sendUpload(item: UploadItem, facts: UploadFacts): Promise<void> {
   const abort = new AbortController();
   aborts.set(key, abort);
   patchUpload(key, { phase: "asking" });
-  const ticket = unwrapAsync(beginUpload({ fileName: file.name, bytes: file.size, ...facts }));
-  const result = await ticket.then(({ url }) => send(item, url, abort.signal), toRejectedResult);
+  const ticket = awaitActionData(beginUpload({ fileName: file.name, bytes: file.size, ...facts }));
+  const result = await ticket.then(
+    ({ url }) => sendFileAndTrackProgress(item, url, abort.signal),
+    toRejectedResult,
+  );
   aborts.delete(key);
   switch (result.kind) {
     case "stored":
@@ -77,14 +80,18 @@ async function reportRefusedUpload(
   refused: Extract<FileUploadResult, { kind: "refused" }>,
 ): Promise<void> {
   // A browser that is still sending may report a rejection as a lost connection.
-  const isSignedOut = (await checkSession())?.status === 401;
+  const isSignedOut = (await fetchSessionError())?.status === 401;
   const message = isSignedOut ? `Your session has expired. ${refused.message}` : refused.message;
   patchUpload(key, { phase: "refused", message, requestId: refused.requestId });
-  if (!isUploadOpen())
+  if (!isUploadDialogOpen())
     showToast({ tone: "bad", title: `Could not upload ${file.name}.`, message, autoClose: false });
 }
 
-function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Promise<FileUploadResult> {
+function sendFileAndTrackProgress(
+  { key, file }: UploadItem,
+  url: string,
+  signal: AbortSignal,
+): Promise<FileUploadResult> {
   patchUpload(key, { phase: "sending" });
   return sendFile({
     url,
@@ -92,7 +99,7 @@ function send({ key, file }: UploadItem, url: string, signal: AbortSignal): Prom
     signal,
     onProgress: ({ sentBytes, bytesPerSecond }) => {
       // The end of an idle session would stop the files that wait.
-      reportActivity();
+      keepSessionAlive();
       patchUpload(key, { sentBytes, bytesPerSecond });
     },
     onSent: () => patchUpload(key, { phase: "checking", sentBytes: file.size }),

@@ -1,14 +1,7 @@
 import { createStore } from "#app/_client/store.ts";
 
 export type UploadPhase =
-  | "chosen"
-  | "queued"
-  | "asking"
-  | "sending"
-  | "checking"
-  | "stored"
-  | "refused"
-  | "cancelled";
+  "chosen" | "queued" | "asking" | "sending" | "checking" | "stored" | "refused" | "cancelled";
 
 export type UploadItem = {
   key: string;
@@ -70,7 +63,7 @@ function explainUnsendableFile(file: File, folderNames: readonly string[]): stri
 }
 
 /** @param folderNames a browser lists a dropped folder as a file that can't be read */
-export function addFiles(files: readonly File[], folderNames: readonly string[] = []): void {
+export function addFilesAndOpenDialog(files: readonly File[], folderNames: readonly string[] = []): void {
   const added = files.map(
     (file): UploadItem => ({
       key: `${file.name}-${file.size}-${Math.random().toString(36).slice(2)}`,
@@ -91,7 +84,7 @@ export function getCurrentUploads(): readonly UploadItem[] {
   return uploads.get().items;
 }
 
-export const isUploadOpen = (): boolean => uploads.get().opened;
+export const isUploadDialogOpen = (): boolean => uploads.get().opened;
 
 /** Removes a file that hasn't been sent yet. */
 export function removeUpload(key: string): void {

@@ -1,21 +1,21 @@
 "use client";
 
 import { useMutation, useQueryClient } from "@tanstack/react-query";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { startDownload } from "#app/_client/server-actions/start-download.ts";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import { showToast } from "#app/_ui/status/toast.ts";
 import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { createDownloadTicket, pinSnapshot } from "../actions.ts";
 
 type Target = Pick<SnapshotRow, "id" | "clusterName" | "datacenter" | "takenAt">;
 
 /** Requests a ticket and then starts a normal browser download. */
-export function useDownload() {
+export function useDownloadSnapshot() {
   return useMutation({
-    mutationFn: (row: Target) => unwrapAsync(createDownloadTicket({ id: row.id })),
+    mutationFn: (row: Target) => awaitActionData(createDownloadTicket({ id: row.id })),
     onSuccess: startDownload,
     onError: createFailureToastHandler("Could not start the download"),
   });
@@ -24,11 +24,11 @@ export function useDownload() {
 type PinInput = { row: Target; pinned: boolean; undo?: boolean };
 
 /** Works without a confirmation, because the message offers to undo it. */
-export function usePin() {
-  const times = useTimes();
+export function usePinSnapshot() {
+  const times = useTimeFormatters();
   const client = useQueryClient();
   const mutation = useMutation({
-    mutationFn: ({ row, pinned }: PinInput) => unwrapAsync(pinSnapshot({ id: row.id, pinned })),
+    mutationFn: ({ row, pinned }: PinInput) => awaitActionData(pinSnapshot({ id: row.id, pinned })),
     onSuccess: (_done, { row, pinned, undo }) => {
       void client.invalidateQueries({ queryKey: ["snapshots"] });
       const title = `${pinned ? "Pinned" : "Unpinned"} ${formatExactSnapshotName(row, times)}`;

@@ -1,8 +1,8 @@
-import { createJsonResponse, handleApiRequest } from "#app/_server/route.ts";
+import { createJsonResponse, runWithProblemResponse } from "#app/_server/route.ts";
 import { recordSessionActivity, requireCaller } from "#app/_server/session.ts";
 
 export const GET = () =>
-  handleApiRequest(async (context) => {
+  runWithProblemResponse(async (context) => {
     const caller = await requireCaller();
     await recordSessionActivity(caller);
     const { userId, name, role } = caller;

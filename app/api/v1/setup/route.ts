@@ -1,11 +1,11 @@
 import { headers } from "next/headers";
-import { handleApiRequest, readBody } from "#app/_server/route.ts";
+import { readJsonObjectBody, runWithProblemResponse } from "#app/_server/route.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { createSignInResponse } from "#app/_server/session.ts";
 
 export const POST = (request: Request) =>
-  handleApiRequest(async (context) => {
-    const body = await readBody(request);
+  runWithProblemResponse(async (context) => {
+    const body = await readJsonObjectBody(request);
     const input = {
       setupToken: String(body.setupToken ?? ""),
       username: String(body.username ?? ""),

@@ -185,13 +185,13 @@ describe("a round of a destination", () => {
 });
 
 describe("after this instance gave way to another one", () => {
-  const release: Step<Fixture> = (r) => r.oldDatabase.release(r.db.prisma);
+  const release: Step<Fixture> = (r) => r.oldDatabase.releaseKeptSnapshots(r.db.prisma);
   const takeBack = inTurn(wait(hourMs), round, wait(claimMs), round);
 
   it("the earlier snapshots can't be released while the other one needs their copies", async () => {
     const fixture = await openFixture();
     await giveWay(fixture);
-    expect(await refusal(fixture.oldDatabase.release(fixture.db.prisma))).toMatch(
+    expect(await refusal(fixture.oldDatabase.releaseKeptSnapshots(fixture.db.prisma))).toMatch(
       /Another instance is using a,/,
     );
   });

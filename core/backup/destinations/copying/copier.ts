@@ -44,7 +44,7 @@ export type CopierDeps = ListingDeps &
     clock: SeenClock;
   };
 
-/** Keeps all destinations complete. Each one runs one operation at a time, in the order of `processDestination`. */
+/** Keeps all destinations complete. Each one runs one operation at a time, in the order of `writeVerifyAndExpireCopies`. */
 export function createCopier(deps: CopierDeps) {
   const { audit, clock, log } = deps;
   const { contents, deletion, drivers, hasSeveralHosts, listingTimes } = deps;
@@ -112,24 +112,27 @@ export function createCopier(deps: CopierDeps) {
     };
   snapshots.setCopyReader(fromCopies);
 
-  async function processDestination(destination: DestinationRecord): Promise<void> {
+  async function writeVerifyAndExpireCopies(destination: DestinationRecord): Promise<void> {
     // No copy exists yet that could show this failure, so it is recorded on the destination.
     const driver = await queueCopies(deps, destination)
       .then(() => drivers.open(destination, stopping.signal))
       .catch(async (error: unknown) => {
-        throw await noteUnreachable(destination, toAppError(error));
+        throw await noteFailingOrPutOnHold(destination, toAppError(error));
       });
     try {
       const wasUnreachable = destination.failingSince !== null && !ownership.isRightLocation(destination);
-      const canWrite = await checkUsable(destination, driver);
+      const canWrite = await checkUsableAndNoteFailure(destination, driver);
       // After a long outage, the next attempt of a copy can be half a day away.
       if (wasUnreachable && canWrite) await store.retryWaitingCopies(destination.id, getNow());
       const writeCopiesIfUsable = async () => canWrite && writeWaitingCopies(destination, driver);
       if (!ownership.isRightLocation(destination)) return;
-      await listing.run(destination, driver, () => queueCopies(deps, destination).then(writeCopiesIfUsable));
+      await listing.reconcileIfDue(destination, driver, () =>
+        queueCopies(deps, destination).then(writeCopiesIfUsable),
+      );
       await writeCopiesIfUsable();
       // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
-      const isStillUsable = canWrite && !stopping.signal.aborted && (await checkUsable(destination, driver));
+      const isStillUsable =
+        canWrite && !stopping.signal.aborted && (await checkUsableAndNoteFailure(destination, driver));
       if (stopping.signal.aborted || !ownership.isRightLocation(destination)) return;
       const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
       const copyToVerify = await store.findNextCopyToVerify(destination.id, before, getNow());
@@ -155,16 +158,16 @@ export function createCopier(deps: CopierDeps) {
   }
 
   /** If the location can't be used, the next copy shows the reason. */
-  async function checkUsable(destination: DestinationRecord, driver: Driver): Promise<boolean> {
+  async function checkUsableAndNoteFailure(destination: DestinationRecord, driver: Driver): Promise<boolean> {
     const nextCopy = await store.findNextWaitingCopy(destination.id, getNow());
     // A disk can be unmounted at any time, and checking it is fast.
     const atOnce = destination.kind === "folder" || nextCopy !== null;
     try {
-      const text = await ownership.checkHoldReason(destination, driver, { atOnce });
+      const text = await ownership.refreshHoldReason(destination, driver, { atOnce });
       if (text !== null && nextCopy !== null) await store.update(nextCopy.id, { text });
       return text === null;
     } catch (error) {
-      const failure = await noteUnreachable(destination, toAppError(error));
+      const failure = await noteFailingOrPutOnHold(destination, toAppError(error));
       if (nextCopy === null) createFailureLogger(destination)(failure);
       else await writer.noteFailure(destination, driver, nextCopy, failure);
       return false;
@@ -172,7 +175,10 @@ export function createCopier(deps: CopierDeps) {
   }
 
   /** After a day in which a destination can't be read, its copies stop counting. */
-  async function noteUnreachable(destination: DestinationRecord, failure: AppError): Promise<AppError> {
+  async function noteFailingOrPutOnHold(
+    destination: DestinationRecord,
+    failure: AppError,
+  ): Promise<AppError> {
     const { id, heldFor, failingSince } = destination;
     if (stopping.signal.aborted || heldFor !== null) return failure;
     if (failingSince === null) await store.noteFailing(id, getNow());
@@ -188,7 +194,7 @@ export function createCopier(deps: CopierDeps) {
 
   /** Checks a copy that could not be read when an archive was opened, unless the whole location is wrong. */
   async function checkUnreadableCopy(destination: DestinationRecord, driver: Driver, copy: CopyRecord) {
-    if ((await ownership.checkHoldReason(destination, driver, { atOnce: true })) === null)
+    if ((await ownership.refreshHoldReason(destination, driver, { atOnce: true })) === null)
       await checks.check(destination, driver, copy);
   }
 
@@ -197,13 +203,13 @@ export function createCopier(deps: CopierDeps) {
     // Another instance that claims the location only waits for minutes.
     if (!ownership.wasRecentlyChecked(destination))
       await withDriver(destination, (driver) =>
-        ownership.checkHoldReason(destination, driver, { atOnce: false }),
+        ownership.refreshHoldReason(destination, driver, { atOnce: false }),
       );
     // Only a second request shows whether the folder hangs or is just flushing a large copy.
     else if (destination.kind === "folder") await withDriver(destination, readMarker);
   }
 
-  async function startDestinationJobs(): Promise<void> {
+  async function requeueCopiesAndStartJobs(): Promise<void> {
     const orphanedCopies = await store.listCopiesOfDeletedSnapshots();
     for (const { id } of orphanedCopies)
       await store.update(id, { leftAt: getNow(), leftSeenAt: new Date(clock.seenMs()) });
@@ -217,18 +223,20 @@ export function createCopier(deps: CopierDeps) {
     await listing.dropLost();
     for (const destination of await store.listDestinations()) {
       // A crash or a failed write can leave a copy in progress that nothing works on.
-      if (!destinationJobs.isBusy(destination.id)) await store.resumeInterrupted(destination.id);
+      if (!destinationJobs.isBusy(destination.id)) await store.requeueInterruptedCopies(destination.id);
       if (!destination.enabled) await store.holdIfChecksOverdue(destination, getNow());
       if (!destination.enabled || stopping.signal.aborted) continue;
       const warn = createFailureLogger(destination);
       if (destinationJobs.isBusy(destination.id)) checkBusyDestination(destination).catch(warn);
-      void destinationJobs.startUnlessBusy(destination.id, () => processDestination(destination).catch(warn));
+      void destinationJobs.startUnlessBusy(destination.id, () =>
+        writeVerifyAndExpireCopies(destination).catch(warn),
+      );
     }
   }
 
   /** One round at a time, because two would plan the same copy twice. */
   function runRound(): Promise<void> {
-    return roundTurns.inTurn(startDestinationJobs);
+    return roundTurns.inTurn(requeueCopiesAndStartJobs);
   }
 
   const rounds = createRounds(runRound, {

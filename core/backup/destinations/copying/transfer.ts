@@ -46,15 +46,15 @@ export async function assertReadsBack(
 
 /** Removes the objects that a new copy replaces. */
 export async function removeReplacedObjects(
-  { removeReplaced }: Pick<DeletionService, "removeReplaced">,
+  { removeReplacedObject }: Pick<DeletionService, "removeReplacedObject">,
   driver: Driver,
   { id, objectName, version }: Pick<CopyRecord, "id" | "objectName" | "version">,
   stored: StoredObject,
 ): Promise<void> {
   // The unencrypted copy from before encryption was enabled.
   if (objectName.endsWith(encryptedSuffix))
-    await removeReplaced(driver, id, { objectName: objectName.slice(0, -encryptedSuffix.length) });
+    await removeReplacedObject(driver, id, { objectName: objectName.slice(0, -encryptedSuffix.length) });
   // A damaged or hidden version, which a bucket with versions keeps. If it is locked, it stays without causing problems.
   if (version !== null && version !== stored.version)
-    await removeReplaced(driver, id, { objectName, version }).catch(() => undefined);
+    await removeReplacedObject(driver, id, { objectName, version }).catch(() => undefined);
 }

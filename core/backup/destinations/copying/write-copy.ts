@@ -24,8 +24,8 @@ const failedReadsMax = 3;
 export type CopyWriterDeps = {
   store: CopyStore;
   drivers: Pick<Drivers, "isEncrypted">;
-  ownership: Pick<DestinationOwnership, "checkHoldReason">;
-  deletion: Pick<DeletionService, "readCopy" | "removeReplaced">;
+  ownership: Pick<DestinationOwnership, "refreshHoldReason">;
+  deletion: Pick<DeletionService, "readCopy" | "removeReplacedObject">;
   snapshots: Pick<SnapshotService, "addChangeGuard" | "get" | "openArchive">;
   clock: Clock;
   log: Logger;
@@ -61,7 +61,7 @@ export function createCopyWriter(
       throw error;
     });
 
-  async function noteFailure(
+  async function noteFailureAndScheduleRetry(
     { id, name }: DestinationRecord,
     driver: Driver,
     copy: CopyRecord,
@@ -115,11 +115,12 @@ export function createCopyWriter(
     // The file of another program or installation is only read.
     const canWrite = snapshot !== null && snapshot.state !== "corrupt" && !copy.isFound;
     const isLocal = canWrite && !isRemoteOnly(snapshot);
-    const fromArchive: ArchiveSource = async (put) =>
+    const streamFromArchiveOrCopy: ArchiveSource = async (put) =>
       isLocal
         ? put(await (await snapshots.openArchive(copy.snapshotId)).open())
         : deps.fromCopies(copy.snapshotId, put, copy.id);
-    if (isLocal && copy.copiedAt === null) return writeCopy(destination, driver, copy, fromArchive);
+    if (isLocal && copy.copiedAt === null)
+      return writeCopy(destination, driver, copy, streamFromArchiveOrCopy);
     const { condition, version } = await verifyExistingFile(driver, copy);
     if (condition === "good") {
       const lock = await locks.read(driver, { ...copy, version });
@@ -138,7 +139,7 @@ export function createCopyWriter(
     // A read error doesn't prove that the file is bad, so it is no reason to overwrite it.
     const isKnownBad = typeof condition === "string";
     if (isKnownBad && canWrite && (isLocal || (await checks.mayHaveOtherCopy(copy))))
-      return writeCopy(destination, driver, copy, fromArchive);
+      return writeCopy(destination, driver, copy, streamFromArchiveOrCopy);
     if (snapshot === null && copy.copiedAt === null) await store.remove(copy.id);
     else await checks.noteBad({ ...copy, state: "copying" }, condition);
     return null;
@@ -154,17 +155,17 @@ export function createCopyWriter(
     const copy = mustEncrypt ? { ...row, objectName: `${row.objectName}${encryptedSuffix}` } : row;
     const options = await locks.planInitialLock(destination, copy);
     let stored: StoredObject = { version: null, lockedUntil: null };
-    const put = async (source: Readable): Promise<void> => {
+    const writeAndVerify = async (source: Readable): Promise<void> => {
       stored = await writeAndVerifyCopy(deletion, driver, copy, source, options);
     };
-    await from(put);
+    await from(writeAndVerify);
     await removeReplacedObjects(deletion, driver, copy, stored);
     const lock = stored.lockedUntil === null ? {} : await locks.read(driver, { ...copy, ...stored });
     return { ...stored, ...lock, objectName: copy.objectName, copiedAt: getNow() };
   }
 
   return {
-    noteFailure,
+    noteFailure: noteFailureAndScheduleRetry,
     /** @returns whether the destination worked. */
     async processWaitingCopy(
       destination: DestinationRecord,
@@ -180,7 +181,7 @@ export function createCopyWriter(
         // If the disk was unmounted since the last check, this copy went into the empty mount point.
         const isFolder = destination.kind === "folder";
         const holdReason = isFolder
-          ? await ownership.checkHoldReason(destination, driver, { atOnce: true })
+          ? await ownership.refreshHoldReason(destination, driver, { atOnce: true })
           : null;
         if (holdReason !== null) {
           const wasJustWritten = verified.objectName !== undefined;
@@ -203,7 +204,7 @@ export function createCopyWriter(
         log.info({ snapshotId, destination: destination.name }, "copy stored and verified");
         return true;
       } catch (error) {
-        await noteFailure(destination, driver, copy, toAppError(error));
+        await noteFailureAndScheduleRetry(destination, driver, copy, toAppError(error));
         return false;
       } finally {
         destinationBySnapshot.delete(snapshotId);

@@ -48,7 +48,7 @@ async function openFixture() {
       },
     }),
   );
-  await ownership.checkHoldReason(await fixture.destination("a"), driver, { atOnce: true });
+  await ownership.refreshHoldReason(await fixture.destination("a"), driver, { atOnce: true });
   const write = async () =>
     writer.processWaitingCopy(await fixture.destination("a"), driver, await fixture.copy("s@a"));
   return { ...fixture, hooks, write };

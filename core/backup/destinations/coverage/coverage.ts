@@ -23,8 +23,11 @@ const isEnabledForScope = (destination: DestinationRecord, { clusterId, datacent
   (destination.clusterId === null || destination.clusterId === clusterId) &&
   (destination.datacenter === null || destination.datacenter === datacenter);
 /** A datacenter lists the destinations that have a copy of it, or should get one. */
-const isShown = (destination: DestinationRecord, dc: CopyScope, latestAt: StoredTime | null): boolean =>
-  latestAt !== null || isEnabledForScope(destination, dc);
+const hasCopyOrIsEnabled = (
+  destination: DestinationRecord,
+  dc: CopyScope,
+  latestAt: StoredTime | null,
+): boolean => latestAt !== null || isEnabledForScope(destination, dc);
 const toIso = (stored: StoredTime | null): string | null =>
   stored === null ? null : new Date(stored).toISOString();
 
@@ -78,7 +81,7 @@ export function createCoverage(deps: {
         .map((record) => {
           const latestCopyTime = findLatestCopyTime({ clusterId, datacenter }, record.id);
           const isUpToDate = latestAt === null || (latestCopyTime !== null && latestCopyTime >= latestAt);
-          return isUpToDate || !isShown(record, { clusterId, datacenter }, latestCopyTime)
+          return isUpToDate || !hasCopyOrIsEnabled(record, { clusterId, datacenter }, latestCopyTime)
             ? null
             : { clusterId, datacenter, destinationId: record.id, latestAt: latestCopyTime };
         })
@@ -90,7 +93,7 @@ export function createCoverage(deps: {
       records
         .map((record) => {
           const latestAt = findLatestCopyTime(dc, record.id);
-          if (!isShown(record, dc, latestAt)) return null;
+          if (!hasCopyOrIsEnabled(record, dc, latestAt)) return null;
           const at = gaps.findIndex((gap) => gap.destinationId === record.id && isSameScope(gap, dc));
           const gap = gapCounts.find((row) => Number(row.position) === at) ?? null;
           const state = isOnHold(record) ? "held" : computeCoverageState(latestAt, gap);

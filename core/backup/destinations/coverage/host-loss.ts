@@ -1,5 +1,5 @@
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
-import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatAndList, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import type { CopyCoverage, HostLoss } from "../contract.ts";
 
@@ -14,7 +14,9 @@ function createNameFormatters(datacenters: readonly Datacenter[]) {
   const formatName = ({ datacenter, ...cluster }: Datacenter): string =>
     datacenter === null ? "Uploaded archives" : formatDatacenter({ ...cluster, datacenter });
   const formatNames = (group: readonly Datacenter[]): string =>
-    group.length > namesMax ? pluralize(group.length, "datacenter") : formatAndList(group.map(formatName));
+    group.length > namesMax
+      ? formatCountWithNoun(group.length, "datacenter")
+      : formatAndList(group.map(formatName));
   // "Uploaded archives" is a plural, too.
   const formatNamesWithVerb = (group: readonly Datacenter[]): string =>
     `${formatNames(group)} ${group.length === 1 && group[0]?.datacenter !== null ? "has" : "have"}`;
@@ -28,13 +30,13 @@ export function assessHostLoss(coverage: CopyCoverage, now: number): HostLoss {
   const offHost = destinations.filter(({ lostWith }) => lostWith === null);
   const withoutOffHostCopy = datacenters.filter((dc) => !hasCopyOffHost(dc));
   const withOffHostCopy = datacenters.filter(hasCopyOffHost);
-  const lateDatacenters = withOffHostCopy.filter((dc) => isLate(dc, offHost));
+  const lateDatacenters = withOffHostCopy.filter((dc) => isOffHostCopyBehind(dc, offHost));
   const [first] = withoutOffHostCopy;
   if (datacenters.length === 0)
     return { tone: "idle", title: "No snapshots yet", detail: "There is nothing to copy.", help: null };
   if (first !== undefined) {
     const snapshots = withoutOffHostCopy.reduce((sum, dc) => sum + dc.snapshots, 0);
-    const exist = `${pluralize(snapshots, "snapshot")} ${snapshots === 1 ? "exists" : "exist"}`;
+    const exist = `${formatCountWithNoun(snapshots, "snapshot")} ${snapshots === 1 ? "exists" : "exist"}`;
     const rest =
       withOffHostCopy.length === 0 ? "" : ` ${formatNamesWithVerb(withOffHostCopy)} an off-host copy.`;
     return {
@@ -50,7 +52,7 @@ export function assessHostLoss(coverage: CopyCoverage, now: number): HostLoss {
       .map((dc) => `${formatName(dc)} to ${formatUtcShort(dc.latestAwayAt, now)} UTC`);
     const more =
       lateDatacenters.length > namesMax
-        ? ` Off-host copies are also behind for ${pluralize(lateDatacenters.length - namesMax, "more datacenter")}.`
+        ? ` Off-host copies are also behind for ${formatCountWithNoun(lateDatacenters.length - namesMax, "more datacenter")}.`
         : "";
     return {
       tone: "warn",
@@ -71,7 +73,7 @@ export function assessHostLoss(coverage: CopyCoverage, now: number): HostLoss {
 }
 
 /** A snapshot that is being copied isn't late. */
-function isLate(
+function isOffHostCopyBehind(
   { latestAt, latestAwayAt: offHostAt, copies }: Datacenter,
   offHost: CopyCoverage["destinations"],
 ): boolean {

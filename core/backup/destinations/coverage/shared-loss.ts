@@ -57,7 +57,7 @@ export function createMountFinder() {
 }
 
 /** Finds out whether copies would be lost together with the archives. An unknown disk counts as a part of this host. */
-export function createSharedLossDetector(archivesFolder: string, findMount = createMountFinder()) {
+export function createSameDiskOrHostDetector(archivesFolder: string, findMount = createMountFinder()) {
   return async (kind: DestinationKind, config: DriverConfig | null): Promise<SharedLoss | null> => {
     if (kind !== "folder") return null;
     if (config?.kind !== "folder") return "host";

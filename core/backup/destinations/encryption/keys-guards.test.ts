@@ -5,7 +5,7 @@ import {
   type DestinationKeys,
   generatePendingKeys,
   lostKeys,
-  toDriverKeys,
+  toDriverKeysOrThrowIfLost,
   withNewIdentity,
 } from "./keys.ts";
 
@@ -22,12 +22,12 @@ it.each<[string, RegExp, () => Promise<unknown>]>([
   ],
   ["new keys with an empty text", /not the key/, () => activatePendingKeys(second.keys, "")],
   ["keys without a kit", /kit first/, () => activatePendingKeys(inUse, first.recoveryIdentity)],
-  ["lost keys, which must not turn encryption off,", /is lost/, () => toDriverKeys(lostKeys)],
-  ["lost keys after a rotation", /is lost/, () => withNewIdentity(lostKeys).then(toDriverKeys)],
+  ["lost keys, which must not turn encryption off,", /is lost/, () => toDriverKeysOrThrowIfLost(lostKeys)],
+  ["lost keys after a rotation", /is lost/, () => withNewIdentity(lostKeys).then(toDriverKeysOrThrowIfLost)],
   [
     "lost keys beside unconfirmed ones",
     /is lost/,
-    () => generatePendingKeys(lostKeys).then(({ keys }) => toDriverKeys(keys)),
+    () => generatePendingKeys(lostKeys).then(({ keys }) => toDriverKeysOrThrowIfLost(keys)),
   ],
 ])("using %s gets %s", async (_, outcome, use) => {
   expect(await refusal(use())).toMatch(outcome);
@@ -37,7 +37,7 @@ it.each<[string, () => Promise<DestinationKeys>]>([
   ["a new kit", () => activatePendingKeys(second.keys, second.recoveryIdentity)],
   ["a rotation", () => withNewIdentity(inUse)],
 ])("after %s, the key of earlier copies is still there", async (_, change) => {
-  expect((await toDriverKeys(await change()))?.identities).toEqual([
+  expect((await toDriverKeysOrThrowIfLost(await change()))?.identities).toEqual([
     expect.any(String),
     inUse.used[0]?.identity,
   ]);

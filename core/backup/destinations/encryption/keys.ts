@@ -69,20 +69,23 @@ export async function activatePendingKeys(
  * stays valid.
  */
 export async function withNewIdentity({ used, begun, areLost }: DestinationKeys): Promise<DestinationKeys> {
-  const renew = async ({ recovery }: z.infer<typeof keyPair>) => ({
+  const replaceIdentity = async ({ recovery }: z.infer<typeof keyPair>) => ({
     identity: await generateX25519Identity(),
     recovery,
   });
   const [current] = used;
   return {
-    used: current === undefined ? [] : [await renew(current), ...used],
-    begun: begun === null ? null : await renew(begun),
+    used: current === undefined ? [] : [await replaceIdentity(current), ...used],
+    begun: begun === null ? null : await replaceIdentity(begun),
     areLost,
   };
 }
 
 /** null if copies aren't encrypted. @throws AppError if the keys are lost. */
-export async function toDriverKeys({ used, areLost }: DestinationKeys): Promise<DriverKeys | null> {
+export async function toDriverKeysOrThrowIfLost({
+  used,
+  areLost,
+}: DestinationKeys): Promise<DriverKeys | null> {
   if (areLost) throw createConflictError(lostKeysText);
   const [current] = used;
   if (current === undefined) return null;

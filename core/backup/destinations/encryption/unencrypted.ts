@@ -15,7 +15,7 @@ export const unencryptedFiles = z.object({
 export type UnencryptedFiles = z.infer<typeof unencryptedFiles>;
 
 /** Whether a file is an unencrypted copy or backup, or the start of one. Files of other programs don't count. */
-export function isUnencrypted(name: string): boolean {
+export function isUnencryptedCopyOrBackup(name: string): boolean {
   const finalName = name.replace(/\.partial$/, "");
   return (
     !finalName.endsWith(encryptedSuffix) && (finalName.startsWith(backupPrefix) || isCopyName(finalName))

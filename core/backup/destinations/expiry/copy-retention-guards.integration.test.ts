@@ -105,7 +105,10 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
     ["the destination is new", inTurn(edit(0), (r) => r.setDestination("a", { createdAt: ago(0) }))],
     ["many records of another datacenter are gone", (r) => r.addLoss({ datacenter: "dc2" })],
     ["it was taken after many records were removed", (r) => r.addLoss({ startedAt: ago(30 * dayMs + 1) })],
-    ["an outdated database was released", inTurn(outdate, (r) => r.oldDatabase.release(r.db.prisma))],
+    [
+      "an outdated database was released",
+      inTurn(outdate, (r) => r.oldDatabase.releaseKeptSnapshots(r.db.prisma)),
+    ],
     ["it can't be read, and the destination's own rules wouldn't keep it", inTurn(ownRules, unreadable)],
     ["its datacenter has no snapshots left", (r) => r.db.prisma.snapshot.deleteMany()],
     ["the last check was ten minutes ago", lookBefore(10 * minuteMs)],

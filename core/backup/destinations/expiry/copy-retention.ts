@@ -26,7 +26,7 @@ export type CopyRetentionDeps = SharedHoldDeps & {
   locks: Locks;
   drivers: Pick<Drivers, "isEncrypted">;
   snapshots: Pick<SnapshotService, "findLatestAttempt">;
-  deletion: Pick<DeletionService, "claimCopy" | "removeCopy">;
+  deletion: Pick<DeletionService, "claimCopyIfSafeToDelete" | "removeCopy">;
   /** Reads a copy in another destination, to prove that it can replace a deleted one. */
   verifyOtherCopy: (copy: CopyRecord) => Promise<void>;
   clock: SeenClock;
@@ -40,7 +40,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   /** The destinations that were checked since a snapshot was last deleted. */
   const upToDate = new Set<string>();
   /** A check reads all copies. If they outlive their snapshots, a deleted snapshot is no reason for one. */
-  const isDue = ({ id, rulesJson, outliveDays }: DestinationRecord): boolean =>
+  const isRetentionCheckDue = ({ id, rulesJson, outliveDays }: DestinationRecord): boolean =>
     Math.abs(clock.nowMs() - (lastCheckMsById.get(id) ?? Number.NEGATIVE_INFINITY)) >= checkEveryMs ||
     (!upToDate.has(id) && (rulesJson !== null || outliveDays === 0));
   const isDeletableNow = ({ lockedUntil, nextTryAt }: RetainedCopy): boolean =>
@@ -50,15 +50,16 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
    * Before copying: skips copies that the destination's rules would delete immediately, and plans those that they want
    * again.
    */
-  async function planCopies(destination: DestinationRecord): Promise<void> {
+  async function requeueOrSkipCopiesByRules(destination: DestinationRecord): Promise<void> {
     const { id } = destination;
     const now = new Date(clock.nowMs());
-    if (isDue(destination) && drivers.isEncrypted(destination)) {
+    if (isRetentionCheckDue(destination) && drivers.isEncrypted(destination)) {
       const seenAfter = new Date((await deps.oldDatabase.read())?.seenMs ?? 0);
       await store.queueEncryptedCopies(id, { now, seenAfter });
     }
     const rules = parseDestinationRules(destination);
-    if (rules === null || !(isDue(destination) || (await store.findNextWaitingCopy(id, now)))) return;
+    if (rules === null || !(isRetentionCheckDue(destination) || (await store.findNextWaitingCopy(id, now))))
+      return;
     for await (const { copies, ...datacenter } of store.readRetainedCopiesByDatacenter(id, clock)) {
       const findLossHold = await deps.loadLossHoldFinder(datacenter);
       const withHolds = copies.map((copy) =>
@@ -67,15 +68,15 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
           : { ...copy, isNeeded: true },
       );
       const { spared, wanted } = planMissingCopies(withHolds, rules, clock.nowMs());
-      await store.setStates(toIds(spared), "waiting", "expired");
-      await store.setStates(toIds(wanted), "expired", "waiting");
+      await store.changeStatesAndResetRetries(toIds(spared), "waiting", "expired");
+      await store.changeStatesAndResetRetries(toIds(wanted), "expired", "waiting");
     }
   }
 
   /** After copying: deletes expired copies and extends locks. */
-  async function deleteExpired(destination: DestinationRecord, driver: Driver): Promise<void> {
+  async function deleteExpiredAndExtendLocks(destination: DestinationRecord, driver: Driver): Promise<void> {
     const { id, updatedAt, createdAt, seenAt, outliveDays } = destination;
-    if (!isDue(destination) || hasUnreadableRules(destination)) return;
+    if (!isRetentionCheckDue(destination) || hasUnreadableRules(destination)) return;
     const nowMs = clock.nowMs();
     lastCheckMsById.set(id, nowMs);
     upToDate.add(id);
@@ -147,7 +148,8 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
       seenAt: copy.seenAt?.getTime() ?? takenAt,
     };
     return (
-      (await loadHoldFinder(copy))(snapshotTimes).length === 0 && deletion.claimCopy(copy, verifyOtherCopy)
+      (await loadHoldFinder(copy))(snapshotTimes).length === 0 &&
+      deletion.claimCopyIfSafeToDelete(copy, verifyOtherCopy)
     );
   }
 
@@ -196,8 +198,8 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   }
 
   return {
-    planCopies,
-    deleteExpired,
+    planCopies: requeueOrSkipCopiesByRules,
+    deleteExpired: deleteExpiredAndExtendLocks,
     /** Call it after snapshots were deleted. */
     scheduleCheck: () => upToDate.clear(),
   };

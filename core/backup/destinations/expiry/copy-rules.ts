@@ -22,9 +22,10 @@ export function selectCopiesToDelete(
   const goodCopies = copies.filter(({ state }) => state === "good");
   // Without rules, the plan still keeps the latest good copy and those that are needed.
   const getKeepReasons = createKeepReasonLookup(goodCopies, rules ?? noRules, now);
-  const hasOutlived = ({ leftAt }: RetainedCopy) => leftAt !== null && leftAt + outliveDays * dayMs <= now;
+  const isPastDaysAfterDeletion = ({ leftAt }: RetainedCopy) =>
+    leftAt !== null && leftAt + outliveDays * dayMs <= now;
   const expiredCopies = goodCopies.filter(
-    (copy) => getKeepReasons(copy).length === 0 && (rules !== null || hasOutlived(copy)),
+    (copy) => getKeepReasons(copy).length === 0 && (rules !== null || isPastDaysAfterDeletion(copy)),
   );
   // A bad copy that won't be written again displaces none, but stays as long as a good one would. It may come back.
   const badCopies = copies.filter(

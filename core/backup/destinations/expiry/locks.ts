@@ -43,7 +43,10 @@ export function createLocks(deps: {
   const { store, drivers, retention, clock, log } = deps;
 
   /** The destination's lock, as columns of the copy's row. */
-  async function read(driver: Driver, { objectName, version }: Pick<CopyRecord, "objectName" | "version">) {
+  async function readLockColumns(
+    driver: Driver,
+    { objectName, version }: Pick<CopyRecord, "objectName" | "version">,
+  ) {
     if (driver.readLock === undefined) return {};
     const lock = await driver.readLock(objectName, version);
     return { lockedUntil: lock?.until ?? null, isLockFinal: lock?.isFinal ?? false };
@@ -71,8 +74,8 @@ export function createLocks(deps: {
   }
 
   /** Extends the locks of copies that stay after their period has ended. */
-  async function extend(destination: DestinationRecord, driver: Driver): Promise<void> {
-    if (!drivers.usesRuleBasedLocks(destination)) return void (await store.forgetLocks(destination.id));
+  async function extendDestinationLocks(destination: DestinationRecord, driver: Driver): Promise<void> {
+    if (!drivers.usesRuleBasedLocks(destination)) return void (await store.clearLockFailures(destination.id));
     const now = clock.nowMs();
     const rules = parseDestinationRules(destination);
     let failures = 0;
@@ -82,7 +85,7 @@ export function createLocks(deps: {
     )) {
       const guaranteedUntil =
         rules === null
-          ? await readSnapshotKeepTimes(datacenter, copies)
+          ? await readKeepTimesByCopyId(datacenter, copies)
           : computeGuaranteedKeepTimes(copies, rules, now);
       for (const { id, state, hasFailed, lockedUntil, nextTryAt } of copies) {
         const until = computeExtendedLockEnd(guaranteedUntil.get(id) ?? 0, lockedUntil, now);
@@ -101,7 +104,7 @@ export function createLocks(deps: {
   }
 
   /** Until when the snapshots of these copies will certainly stay, by copy ID. */
-  async function readSnapshotKeepTimes(
+  async function readKeepTimesByCopyId(
     datacenter: Datacenter,
     copies: readonly RetainedCopy[],
   ): Promise<ReadonlyMap<string, number>> {
@@ -123,7 +126,12 @@ export function createLocks(deps: {
           code: "storage_failed",
           userMessage: "The destination didn't extend the lock.",
         });
-      await store.update(id, { lockedUntil, ...(await read(driver, copy)), attempts: 0, text: null });
+      await store.update(id, {
+        lockedUntil,
+        ...(await readLockColumns(driver, copy)),
+        attempts: 0,
+        text: null,
+      });
       return true;
     } catch (error) {
       if (driver.signal.aborted) return false;
@@ -135,5 +143,5 @@ export function createLocks(deps: {
     }
   }
 
-  return { read, planInitialLock, extend };
+  return { read: readLockColumns, planInitialLock, extend: extendDestinationLocks };
 }

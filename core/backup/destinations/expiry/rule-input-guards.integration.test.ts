@@ -233,6 +233,6 @@ it.each([
   ["good", "good"],
 ] as const)("skipping a copy whose state is %s by then leaves it %s", async (before, after) => {
   const fixture = await fixtureAfter(copyIn("a", { state: before }));
-  await storeOf(fixture).setStates(["s@a"], "waiting", "expired");
+  await storeOf(fixture).changeStatesAndResetRetries(["s@a"], "waiting", "expired");
   expect((await fixture.copy("s@a")).state).toBe(after);
 });

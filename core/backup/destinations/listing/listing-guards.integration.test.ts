@@ -41,7 +41,7 @@ async function openFixture() {
     drivers: { isEncrypted: () => false },
   };
   const ownership = createOwnership({ ...deps, home: "here", isRehearsal: false, onSurprise: () => {} });
-  await ownership.checkHoldReason(await fixture.destination("a"), driver, { atOnce: true });
+  await ownership.refreshHoldReason(await fixture.destination("a"), driver, { atOnce: true });
   const list = async () =>
     reconcileDestination({ ...deps, ownership }, await fixture.destination("a"), driver);
   return { ...fixture, root, driver, ownership, put, list };
@@ -95,12 +95,12 @@ it.each<[string, Step<Fixture>]>([
   const fixture = await openFixture();
   const destination = await fixture.destination("a");
   expect(fixture.ownership.mayDelete(destination)).toBe(true);
-  expect(fixture.ownership.mayHaveOriginal(destination)).toBe(false);
+  expect(fixture.ownership.mayBelongToOriginalInstance(destination)).toBe(false);
   await change(fixture);
   expect(await fixture.list()).toBeNull();
   expect(await fixture.copy(copyId)).toMatchObject({ state: "good" });
   expect(fixture.ownership.mayDelete(destination)).toBe(false);
-  expect(fixture.ownership.mayHaveOriginal(destination)).toBe(true);
+  expect(fixture.ownership.mayBelongToOriginalInstance(destination)).toBe(true);
 });
 
 it.each<[string, boolean, Step<Fixture>]>([

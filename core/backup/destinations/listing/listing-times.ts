@@ -51,7 +51,7 @@ export function createListingTimes(clock: Clock) {
     hasSucceeded: (destination: DestinationRecord): boolean =>
       findLastListing(destination)?.hasSucceeded ?? false,
     /** Call it before the listing, so that a `markOutdated` during the listing isn't lost. */
-    begin(destination: DestinationRecord): void {
+    noteListingStarted(destination: DestinationRecord): void {
       const { failure = null, skipped = [] } = findLastListing(destination) ?? {};
       const settings = toSettingsKey(destination);
       const atMs = clock.monotonicMs();
@@ -67,7 +67,7 @@ export function createListingTimes(clock: Clock) {
       });
     },
     /** @param text why the listing failed, or null. */
-    end({ id }: DestinationRecord, text: string | null): void {
+    noteListingEnded({ id }: DestinationRecord, text: string | null): void {
       const last = lastListings.get(id);
       if (last === undefined) return;
       last.failure = text === null ? null : { text, sinceMs: last.failure?.sinceMs ?? clock.monotonicMs() };

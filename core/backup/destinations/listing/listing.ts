@@ -32,7 +32,7 @@ export function createListing(deps: ListingDeps) {
   const unknownFiles = createUnknownFiles(deps);
 
   /** @returns the first error, or null. */
-  async function readUnknownFiles(
+  async function importUnknownFiles(
     destination: DestinationRecord,
     driver: Driver,
     { unknown, removed }: DestinationListing,
@@ -46,7 +46,7 @@ export function createListing(deps: ListingDeps) {
         await runBetweenFiles();
         dueMs = clock.monotonicMs() + betweenEveryMs;
       }
-      await unknownFiles.read(destination, driver, file).catch((error: unknown) => {
+      await unknownFiles.importFileInTurn(destination, driver, file).catch((error: unknown) => {
         driver.signal.throwIfAborted();
         if (isNoResponse(error)) {
           listingTimes.scheduleEarlier(destination.id, retryMs);
@@ -56,7 +56,7 @@ export function createListing(deps: ListingDeps) {
       });
     }
     await foundStore.removeRows(removed);
-    await unknownFiles.removeLostSnapshots();
+    await unknownFiles.removeOrMarkLostSnapshots();
     const archivedFile = unknown.find(({ isArchived }) => isArchived);
     return (
       faults[0] ??
@@ -64,7 +64,7 @@ export function createListing(deps: ListingDeps) {
     );
   }
 
-  async function removeLeftovers({ name }: DestinationRecord, driver: Driver): Promise<void> {
+  async function removeUnfinishedUploads({ name }: DestinationRecord, driver: Driver): Promise<void> {
     try {
       const before = new Date(clock.nowMs() - leftoverMs);
       const count = await deletion.removeLeftovers(driver, { isOwn: isCopyName, before });
@@ -89,22 +89,22 @@ export function createListing(deps: ListingDeps) {
   }
 
   return {
-    dropLost: unknownFiles.removeLostSnapshots,
+    dropLost: unknownFiles.removeOrMarkLostSnapshots,
     /** @param runBetweenFiles runs again and again while unknown files are read, so that new copies don't wait for a long import. */
-    async run(
+    async reconcileIfDue(
       destination: DestinationRecord,
       driver: Driver,
       runBetweenFiles: () => Promise<unknown>,
     ): Promise<void> {
       if (!listingTimes.isDue(destination)) return;
-      listingTimes.begin(destination);
+      listingTimes.noteListingStarted(destination);
       const listing = await reconcileDestination(deps, destination, driver).catch((error: unknown) => {
         driver.signal.throwIfAborted();
         return toAppError(error);
       });
       if (listing === null) return listingTimes.markOutdated(destination.id);
       const hasFailed = listing instanceof Error;
-      listingTimes.end(destination, hasFailed ? listing.userMessage : null);
+      listingTimes.noteListingEnded(destination, hasFailed ? listing.userMessage : null);
       // The destination shows that itself, and only while it is true.
       if (isNoResponse(listing)) throw listing;
       if (!hasFailed) {
@@ -113,11 +113,11 @@ export function createListing(deps: ListingDeps) {
       }
       const text = hasFailed
         ? formatFullMessage(listing)
-        : await readUnknownFiles(destination, driver, listing, runBetweenFiles);
+        : await importUnknownFiles(destination, driver, listing, runBetweenFiles);
       if (text !== null)
         log.warn({ destination: destination.name, text }, "destination could not be scanned");
       await foundStore.noteSearch(destination, new Date(clock.nowMs()), text);
-      if (!hasFailed) await removeLeftovers(destination, driver);
+      if (!hasFailed) await removeUnfinishedUploads(destination, driver);
     },
   };
 }

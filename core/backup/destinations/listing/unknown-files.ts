@@ -48,7 +48,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     };
   }
 
-  async function read(
+  async function importUnknownFile(
     destination: DestinationRecord,
     driver: Driver,
     file: ListedObject,
@@ -113,7 +113,9 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       const leftAt = copyName && (await deps.deletion.findDeletionTime(copyName.snapshotId));
       if (copyName !== null && leftAt !== null) {
         // It stays out of the history, but is listed among the copies, from where a user can bring it back.
-        const { report } = await inspectArchive(turn.receive(source)).finally(() => source.destroy());
+        const { report } = await inspectArchive(turn.streamYieldingTurnOnStall(source)).finally(() =>
+          source.destroy(),
+        );
         if (!report.ok) return await recordSkippedFile(report.findings[0]?.text ?? "The archive is invalid.");
         const { snapshotId: id, datacenter, takenAt } = copyName;
         const deletedSnapshot = {
@@ -133,7 +135,7 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
       const adoption = await snapshots
         .adopt({
           ...cluster,
-          source: turn.receive(source),
+          source: turn.streamYieldingTurnOnStall(source),
           name,
           changedAt,
           own: copyName,
@@ -154,13 +156,17 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
   }
 
   return {
-    async read(destination: DestinationRecord, driver: Driver, file: ListedObject): Promise<void> {
+    async importFileInTurn(
+      destination: DestinationRecord,
+      driver: Driver,
+      file: ListedObject,
+    ): Promise<void> {
       const job = { system: destination.id, signal: driver.signal };
-      await turns.run(job, (turn) => read(destination, driver, file, turn));
+      await turns.run(job, (turn) => importUnknownFile(destination, driver, file, turn));
     },
 
     /** Handles snapshots whose only archive is gone, because it was deleted there or the destination was removed. */
-    async removeLostSnapshots(): Promise<void> {
+    async removeOrMarkLostSnapshots(): Promise<void> {
       for (const { id, foundIn } of await foundStore.listSnapshotsWithoutArchive()) {
         if (foundIn === null) {
           const text = "The archive was stored only at a destination, and no copy of it is known.";

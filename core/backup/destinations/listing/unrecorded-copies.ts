@@ -11,7 +11,7 @@ import { readObjectStart } from "./read-object-start.ts";
 const searchTimeoutMs = 10_000;
 
 type Deps = QueueDeps & {
-  store: Pick<CopyStore, "listDestinations" | "listUnwrittenCopies" | "updateIf">;
+  store: Pick<CopyStore, "listDestinations" | "listUnwrittenCopies" | "updateIfStateUnchanged">;
   drivers: Pick<Drivers, "open">;
   clock: Clock;
   log: Logger;
@@ -21,12 +21,12 @@ type Deps = QueueDeps & {
  * A restored database doesn't know the copies that were written after its backup. This finds their files before the
  * start calls their archives missing. They can be downloaded at once, and count as good when the copier has read them.
  */
-export async function findUnrecordedCopies(deps: Deps): Promise<void> {
+export async function recordExistingCopies(deps: Deps): Promise<void> {
   const signal = AbortSignal.timeout(searchTimeoutMs);
   const searches = (await deps.store.listDestinations())
     .filter(({ enabled }) => enabled)
     .map((destination) =>
-      searchDestination(deps, destination, signal).catch((error: unknown) =>
+      recordCopiesFoundIn(deps, destination, signal).catch((error: unknown) =>
         deps.log.warn(
           { destination: destination.name, reason: formatFullMessage(toAppError(error)) },
           "destination unavailable",
@@ -36,7 +36,7 @@ export async function findUnrecordedCopies(deps: Deps): Promise<void> {
   await Promise.all(searches);
 }
 
-async function searchDestination(
+async function recordCopiesFoundIn(
   deps: Deps,
   destination: DestinationRecord,
   signal: AbortSignal,
@@ -50,7 +50,7 @@ async function searchDestination(
       const version = isVisible ? null : await findHiddenVersion(driver, copy.objectName);
       signal.throwIfAborted();
       if (isVisible || version !== null)
-        await store.updateIf(copy, {
+        await store.updateIfStateUnchanged(copy, {
           version,
           copiedAt: new Date(clock.nowMs()),
           attempts: 0,

@@ -46,7 +46,8 @@ export function decideOwnershipAction(situation: OwnershipFacts): OwnershipActio
   const { marker, numbers, written, hasYielded, isCopy } = situation;
   const rival = findRivalMarker(situation);
   if (hasYielded && isCopy) return "stay";
-  if (written === null) return rival === null && !hasYielded && isAlone(situation) ? "own" : "claim";
+  if (written === null)
+    return rival === null && !hasYielded && canOwnWithoutClaim(situation) ? "own" : "claim";
   if (rival !== null) {
     if (hasYielded) return written.ageMs >= claimAgainMs ? "claim" : "stay";
     // An original wins against a copy. Otherwise, the instance that was there first wins.
@@ -58,7 +59,7 @@ export function decideOwnershipAction(situation: OwnershipFacts): OwnershipActio
 }
 
 /** Whether a starting instance can be sure that no other one is running. */
-function isAlone({ marker, numbers, home, nowMs }: OwnershipFacts): boolean {
+function canOwnWithoutClaim({ marker, numbers, home, nowMs }: OwnershipFacts): boolean {
   if (marker === null) return numbers.length === 0;
   // An unanswered claim of an earlier process counts. Otherwise, a host that only runs for minutes would never delete.
   return isClaim(marker) ? nowMs - marker.atMs >= claimMs : marker.home === home;

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { readBackCopy } from "#core/backup/deletion/index.ts";
+import { verifyStoredCopy } from "#core/backup/deletion/index.ts";
 import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import type { DestinationHoldReason } from "../names.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
@@ -33,7 +33,7 @@ export async function checkForWrongLocation(
   if (marker === null && destination.kind !== "folder") return null;
   const samples = await store.listSampleCopies(destination.id);
   for (const copy of samples) {
-    const sample = await readBackCopy(driver, copy).catch((error: unknown) => {
+    const sample = await verifyStoredCopy(driver, copy).catch((error: unknown) => {
       if (isNoResponse(error)) throw error;
       return null;
     });

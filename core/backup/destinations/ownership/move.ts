@@ -25,8 +25,9 @@ export async function assertNothingLeftBehind(
     const driver: Driver = await drivers.open(destination, AbortSignal.timeout(listMs));
     const missingNames = new Set(names);
     try {
-      const hasNone = (folder: string) => !names.some((name) => `${name}/`.startsWith(`${folder}/`));
-      for await (const { name } of driver.list("", hasNone)) missingNames.delete(name);
+      const hasNoWantedObject = (folder: string) =>
+        !names.some((name) => `${name}/`.startsWith(`${folder}/`));
+      for await (const { name } of driver.list("", hasNoWantedObject)) missingNames.delete(name);
       return missingNames;
     } finally {
       driver.close();

@@ -26,7 +26,7 @@ export type DestinationOwnership = ReturnType<typeof createOwnership>;
  */
 export function createOwnership(deps: {
   store: CopyStore;
-  oldDatabase: Pick<OldDatabase, "ruleOutMove" | "note" | "noteOriginal" | "read">;
+  oldDatabase: Pick<OldDatabase, "ruleOutMove" | "note" | "markDatabaseAsOriginal" | "read">;
   /** Called if a location may not contain what the database says. */
   onSurprise: (destinationId: string) => void;
   /** Identifies this instance, see `fingerprintDataFolder`. */
@@ -89,7 +89,10 @@ export function createOwnership(deps: {
   }
 
   /** @returns why the destination can't be used, or null. */
-  async function checkOwnership(destination: DestinationRecord, driver: Driver): Promise<string | null> {
+  async function claimLocationOrPutOnHold(
+    destination: DestinationRecord,
+    driver: Driver,
+  ): Promise<string | null> {
     const { id, heldFor, sealedConfig } = destination;
     const forgetReadAndRethrow = (error: unknown): never => {
       lastRead.delete(id);
@@ -112,7 +115,7 @@ export function createOwnership(deps: {
     if (heldFor !== inUseProblem.reason) lastRead.set(id, read);
     if (deps.isRehearsal) log.debug({ destination: destination.name }, "marker left to production");
     else if (heldFor === "confirmed") {
-      if (marker?.destination === id) await oldDatabase.noteOriginal();
+      if (marker?.destination === id) await oldDatabase.markDatabaseAsOriginal();
       await writeOwnMarker(destination, driver, false, marker);
     } else if ((await claimOrYield(destination, driver, marker)) !== null)
       return putOnHold(destination, inUseProblem);
@@ -166,7 +169,7 @@ export function createOwnership(deps: {
     return inTurn(async () => {
       const now = await store.findDestination(id);
       return now?.sealedConfig === sealedConfig
-        ? checkOwnership(now, driver)
+        ? claimLocationOrPutOnHold(now, driver)
         : "The destination has just been changed.";
     }, id);
   }
@@ -185,7 +188,7 @@ export function createOwnership(deps: {
   return {
     wasRecentlyChecked,
     /** @returns why the destination can't be used; null: copies can be written and count. */
-    async checkHoldReason(destination: DestinationRecord, driver: Driver, { atOnce }: { atOnce: boolean }) {
+    async refreshHoldReason(destination: DestinationRecord, driver: Driver, { atOnce }: { atOnce: boolean }) {
       return !atOnce && wasRecentlyChecked(destination) ? null : queueOwnershipCheck(destination, driver);
     },
     /** Whether the last check found the right location. It can then be listed and read, even if it can't be written. */
@@ -194,7 +197,7 @@ export function createOwnership(deps: {
     /** Whether copies there, or local archives that have a copy there, can be deleted. */
     mayDelete: ({ id }: DestinationRecord): boolean => lastWrites.get(id)?.isClaim === false,
     /** Whether the original of this database may still be running. Its backups must stay the latest ones. */
-    mayHaveOriginal({ id }: DestinationRecord): boolean {
+    mayBelongToOriginalInstance({ id }: DestinationRecord): boolean {
       const lastWrite = lastWrites.get(id);
       return lastWrite === undefined || (lastWrite.isClaim && lastWrite.isCopy);
     },

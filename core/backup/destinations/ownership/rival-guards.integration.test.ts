@@ -23,7 +23,7 @@ async function openFixture() {
     createOwnership({ ...fixture, store: fixture.copies, home, isRehearsal, onSurprise });
   const running = { ownership: start("here") };
   const look = async (faults: Partial<typeof driver> = {}) =>
-    running.ownership.checkHoldReason(
+    running.ownership.refreshHoldReason(
       await fixture.destination("a"),
       { ...driver, ...faults },
       { atOnce: true },
@@ -109,7 +109,9 @@ it.each<[string, isCopy: boolean, witnesses: string[], Step<Fixture>[]]>([
     expect(await fixture.oldDatabase.read()).toMatchObject({ isCopy, witnesses });
     expect(await fixture.marker()).toMatchObject({ isCopy, home: "clone" });
     expect(fixture.surprises).toEqual(steps.length === 0 ? [] : ["a"]);
-    const mayHaveOriginal = fixture.running.ownership.mayHaveOriginal(await fixture.destination("a"));
+    const mayHaveOriginal = fixture.running.ownership.mayBelongToOriginalInstance(
+      await fixture.destination("a"),
+    );
     expect(mayHaveOriginal).toBe(!steps.includes(confirm));
   },
 );
@@ -145,7 +147,7 @@ it.each([
     const [destination, marker] = [await fixture.destination("a"), await fixture.marker()];
     await fixture.setDestination("a", { sealedConfig });
     const ownership = fixture.start("here", isRehearsal);
-    await ownership.checkHoldReason(destination, fixture.driver, { atOnce: true });
+    await ownership.refreshHoldReason(destination, fixture.driver, { atOnce: true });
     expect(await fixture.marker()).toEqual(marker);
     expect(ownership.mayDelete(destination)).toBe(false);
   },

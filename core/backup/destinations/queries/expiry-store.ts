@@ -60,7 +60,11 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
         now,
         now,
       ),
-    async setStates(ids: readonly string[], from: CopyState, state: CopyState): Promise<void> {
+    async changeStatesAndResetRetries(
+      ids: readonly string[],
+      from: CopyState,
+      state: CopyState,
+    ): Promise<void> {
       for (let at = 0; at < ids.length; at += copyBatchSize) {
         const where = { id: { in: ids.slice(at, at + copyBatchSize) }, state: from };
         await prisma.copy.updateMany({ where, data: { state, attempts: 0, nextTryAt: null } });

@@ -16,7 +16,7 @@ export type KnownObject = Pick<CopyRecord, (typeof comparedColumns)[number]> & {
 /** The queries for comparing a destination with the database, and the rows of files that Snapkeep found there. */
 export function createFoundFileStore({ prisma, dialect }: Database) {
   /** As one JSON text, which is many times faster than Prisma's objects. */
-  async function readObjects(ids: readonly string[]): Promise<KnownObject[]> {
+  async function readKnownObjectsByCopyIds(ids: readonly string[]): Promise<KnownObject[]> {
     const row = dialect.jsonObject({
       ...Object.fromEntries(comparedColumns.map((name) => [name, `"${name}"`])),
       bytes: '"bytes"',
@@ -31,7 +31,7 @@ export function createFoundFileStore({ prisma, dialect }: Database) {
   }
 
   return {
-    readObjects: readObjects,
+    readObjects: readKnownObjectsByCopyIds,
     /** The known objects in a destination, except for some IDs. */
     async *listKnownObjects(destinationId: string, except: ReadonlySet<string>): AsyncGenerator<KnownObject> {
       for (let after = ""; ; ) {
@@ -44,7 +44,7 @@ export function createFoundFileStore({ prisma, dialect }: Database) {
           take: batchSize,
         });
         const ids = rows.map((row) => row.id).filter((copyId) => !except.has(copyId));
-        if (ids.length > 0) yield* await readObjects(ids);
+        if (ids.length > 0) yield* await readKnownObjectsByCopyIds(ids);
         if (rows.length < batchSize) return;
         after = rows.at(-1)?.id ?? "";
       }

@@ -70,7 +70,7 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
         take: copyBatchSize,
       }),
     /** Lets copies in progress start again. It reads first, because every write makes open pages reload. */
-    async resumeInterrupted(destinationId: string): Promise<void> {
+    async requeueInterruptedCopies(destinationId: string): Promise<void> {
       const where = { destinationId, state: "copying" } as const;
       if ((await prisma.copy.count({ where })) > 0)
         await prisma.copy.updateMany({ where, data: { state: "waiting" } });

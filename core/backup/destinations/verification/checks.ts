@@ -27,7 +27,7 @@ export type CopyChecks = ReturnType<typeof createCopyChecks>;
  * Downloads and other destinations check copies, too, so a result is dropped if the copy was deleted meanwhile.
  */
 export function createCopyChecks(deps: {
-  store: Pick<CopyStore, "listBySnapshot" | "removeIfSnapshotDeleted" | "updateIf">;
+  store: Pick<CopyStore, "listBySnapshot" | "removeIfSnapshotDeleted" | "updateIfStateUnchanged">;
   audit: Pick<AuditService, "findSnapshotDeletion">;
   deletion: Pick<DeletionService, "wasRecentlyVerified" | "readCopy">;
   snapshots: Pick<SnapshotService, "markUnavailable">;
@@ -51,7 +51,7 @@ export function createCopyChecks(deps: {
    * To erase a secret, a user deletes a snapshot and then its copies. Retention has no such intention: a destination can
    * keep copies longer on purpose. @returns whether the missing copy is forgotten.
    */
-  async function forgetIfErased(copy: CopyRecord): Promise<boolean> {
+  async function forgetIfDeletedManually(copy: CopyRecord): Promise<boolean> {
     const actorKind = (await audit.findSnapshotDeletion(copy.snapshotId))?.actorKind;
     if ((actorKind !== "person" && actorKind !== "token") || !(await store.removeIfSnapshotDeleted(copy)))
       return false;
@@ -60,8 +60,11 @@ export function createCopyChecks(deps: {
   }
 
   /** Marks a copy as unusable. If it was the only one, the history marks the snapshot as lost. */
-  async function noteBad(copy: CopyRecord, problem: keyof typeof findings | AppError): Promise<void> {
-    if (problem === "gone" && (await forgetIfErased(copy))) return;
+  async function markCopyBadAndSnapshotIfLast(
+    copy: CopyRecord,
+    problem: keyof typeof findings | AppError,
+  ): Promise<void> {
+    if (problem === "gone" && (await forgetIfDeletedManually(copy))) return;
     const { state, text, noCopy } =
       typeof problem === "string"
         ? findings[problem]
@@ -69,7 +72,15 @@ export function createCopyChecks(deps: {
     const said = typeof problem === "string" ? null : problem.said;
     // An administrator may put it back. `attempts` counts the days for which it has been bad.
     const attempts = copy.state === state ? copy.attempts + 1 : 0;
-    if (!(await store.updateIf(copy, { state, text, said, attempts, nextTryAt: getTimeFromNow(dayMs) })))
+    if (
+      !(await store.updateIfStateUnchanged(copy, {
+        state,
+        text,
+        said,
+        attempts,
+        nextTryAt: getTimeFromNow(dayMs),
+      }))
+    )
       return;
     if (copy.state !== state) log.error({ copy: copy.id, text }, "copy is missing or damaged");
     if (await mayHaveOtherCopy(copy)) return;
@@ -85,8 +96,9 @@ export function createCopyChecks(deps: {
     const { state, checkedAt, nextTryAt } = copy;
     const isLate = checkedAt !== null && checkedAt < getTimeFromNow(-(checkDays + 1) * dayMs);
     const hasFailed = copy.text !== null && nextTryAt !== null && nextTryAt <= getTimeFromNow(0);
-    if (state === "unreadable" || (state === "good" && (isLate || hasFailed))) return noteBad(copy, failure);
-    await store.updateIf(copy, {
+    if (state === "unreadable" || (state === "good" && (isLate || hasFailed)))
+      return markCopyBadAndSnapshotIfLast(copy, failure);
+    await store.updateIfStateUnchanged(copy, {
       text: failure.userMessage,
       said: failure.said,
       nextTryAt: getTimeFromNow(hourMs),
@@ -94,7 +106,11 @@ export function createCopyChecks(deps: {
   }
 
   /** Reads a whole copy and saves the result. @returns whether it is good. */
-  async function check(destination: DestinationRecord, driver: Driver, copy: CopyRecord): Promise<boolean> {
+  async function verifyCopyAndSaveResult(
+    destination: DestinationRecord,
+    driver: Driver,
+    copy: CopyRecord,
+  ): Promise<boolean> {
     let condition: CopyCondition;
     let lock = {};
     try {
@@ -112,17 +128,21 @@ export function createCopyChecks(deps: {
       nextTryAt: null,
     } as const;
     if (condition === "good")
-      return store.updateIf(copy, { ...good, ...lock, ...(copy.state !== "good" && { attempts: 0 }) });
+      return store.updateIfStateUnchanged(copy, {
+        ...good,
+        ...lock,
+        ...(copy.state !== "good" && { attempts: 0 }),
+      });
     if (condition === "hidden")
-      await store.updateIf(copy, { state: "waiting", attempts: 0, nextTryAt: null });
-    else await noteBad(copy, condition);
+      await store.updateIfStateUnchanged(copy, { state: "waiting", attempts: 0, nextTryAt: null });
+    else await markCopyBadAndSnapshotIfLast(copy, condition);
     return false;
   }
 
   return {
     mayHaveOtherCopy,
-    noteBad,
-    check,
+    noteBad: markCopyBadAndSnapshotIfLast,
+    check: verifyCopyAndSaveResult,
     /**
      * Verifies a copy before something else is deleted because of it. If it was read within the last day, it only has to
      * exist.
@@ -134,7 +154,7 @@ export function createCopyChecks(deps: {
     ): Promise<boolean> {
       const isProven =
         deletion.wasRecentlyVerified(copy.id) && (await hasReadableFile(driver, copy).catch(() => false));
-      return isProven || check(destination, driver, copy);
+      return isProven || verifyCopyAndSaveResult(destination, driver, copy);
     },
   };
 }

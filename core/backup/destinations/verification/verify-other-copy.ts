@@ -8,7 +8,7 @@ import type { createCopyChecks } from "./checks.ts";
 
 type Deps = {
   store: Pick<CopyStore, "findDestination">;
-  ownership: Pick<DestinationOwnership, "checkHoldReason">;
+  ownership: Pick<DestinationOwnership, "refreshHoldReason">;
   checks: Pick<ReturnType<typeof createCopyChecks>, "verifyBeforeDeletion">;
   withDriver: <T>(destination: DestinationRecord, use: (driver: Driver) => Promise<T>) => Promise<T>;
 };
@@ -29,7 +29,7 @@ export function createOtherCopyVerifier({ store, ownership, checks, withDriver }
     if (unresponsiveIds.has(destination.id)) throw createNoResponseError(destination);
     // The marker is read in any case: if two destinations have come to share a location, both rows name one file.
     const holdCheck = withDriver(destination, (driver) =>
-      ownership.checkHoldReason(destination, driver, { atOnce: true }),
+      ownership.refreshHoldReason(destination, driver, { atOnce: true }),
     );
     if (!(await waitAtMost(holdCheck, destinationPatienceMs))) {
       unresponsiveIds.add(destination.id);

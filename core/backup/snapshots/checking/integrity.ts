@@ -10,10 +10,10 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
-import { isMissing, isRemoteOnly, missingArchiveCode, statesWithArchive } from "../names.ts";
+import { isArchiveMissing, isRemoteOnly, missingArchiveCode, statesWithArchive } from "../names.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import { classifyStaleness } from "../storing/outcomes.ts";
-import { toSnapshotTarget } from "../targets.ts";
+import { toSnapshotAuditTarget } from "../targets.ts";
 import type { MountCheck } from "./mount-check.ts";
 import { verifyArchiveAndIndex } from "./verify-stored.ts";
 
@@ -60,7 +60,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
   const damagedFiles = new Map<string, ArchiveFacts>();
   const outsideTransaction = new AsyncResource("integrity");
   /** The work of the next round. The first one compares the sizes, and later ones only if that has failed. */
-  let steps = new Set([compareSizes]);
+  let steps = new Set([checkAllArchiveSizes]);
   let pendingSaves = Promise.resolve();
 
   function saveLater(end: JobEnd): void {
@@ -79,7 +79,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
     const savedCode = row.state === "corrupt" ? row.failureCode : null;
     const hasChanged = savedCode !== (fault?.code ?? null);
     if (!hasChanged) {
-      if (readAt !== undefined) await store.updateIf(row.id, [...statesWithArchive], checkedAt);
+      if (readAt !== undefined) await store.updateIfInState(row.id, [...statesWithArchive], checkedAt);
       return row;
     }
     const columns =
@@ -87,7 +87,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
         ? { state: classifyStaleness(row), failureCode: null, failureText: null }
         : { state: "corrupt" as const, failureCode: fault.code, failureText: fault.text };
     const { id } = row;
-    const target = toSnapshotTarget(row);
+    const target = toSnapshotAuditTarget(row);
     const text = fault?.text ?? "The archive is intact again.";
     if (fault === null) log.warn({ snapshotId: id }, "archive is intact again");
     else log.error({ snapshotId: id, text }, "archive is missing or damaged");
@@ -95,7 +95,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
       subject: createSystemSubject({ action: "snapshot.check", by: "snapkeep", target }),
       outcome: fault === null ? "ok" : "failed",
       text,
-      row: (tx) => store.updateIf(id, [...statesWithArchive], { ...columns, ...checkedAt }, tx),
+      row: (tx) => store.updateIfInState(id, [...statesWithArchive], { ...columns, ...checkedAt }, tx),
     };
     if (!deps.isInTransaction()) await saveEnd(end);
     // Written separately after the caller's transaction, which may be rolled back because of this result.
@@ -104,7 +104,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
   }
 
   /** Compares the size with the saved one. @returns the updated row. */
-  async function checkSize(row: SnapshotRecord, facts: ArchiveFacts): Promise<SnapshotRecord> {
+  async function checkSizeAndSaveState(row: SnapshotRecord, facts: ArchiveFacts): Promise<SnapshotRecord> {
     if (facts === null) {
       // A missing archive folder says nothing about a single archive.
       return (await mountCheck.isMounted()) ? saveResult(row, createMissingFault(missingText)) : row;
@@ -114,17 +114,17 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
     if (bytes !== expectedBytes)
       return saveResult(row, createDamagedFault(describeSizeMismatch(bytes, expectedBytes)));
     if (row.state !== "corrupt") return row;
-    if (!isMissing(row) && changedAtMs <= (row.checkedAt?.getTime() ?? 0)) return row;
+    if (!isArchiveMissing(row) && changedAtMs <= (row.checkedAt?.getTime() ?? 0)) return row;
     // The file is back, or was replaced by one with the right size. Reading it takes too long for a transaction.
     if (deps.isInTransaction()) return row;
-    await check(row.id);
+    await verifyUnlessRunning(row.id);
     return (await store.find(row.id)) ?? row;
   }
 
   async function verifyArchive(id: string): Promise<void> {
     const row = await store.find(id);
     if (row === null || !statesWithArchive.includes(row.state)) return;
-    if ((await archives.stat(id)) === null) return void (await checkSize(row, null));
+    if ((await archives.stat(id)) === null) return void (await checkSizeAndSaveState(row, null));
     // The check is dated at its start, so that a damaged file that is replaced during the check is verified again.
     const readAt = new Date(clock.nowMs());
     const archive = { id, store: archives, stateSha256: row.stateSha256 ?? "" };
@@ -155,11 +155,11 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
   }
 
   /** Verifies a whole archive and saves the result. Parallel calls share one check. */
-  function check(id: string): Promise<void> {
+  function verifyUnlessRunning(id: string): Promise<void> {
     return runningChecks.startUnlessBusy(id, () => verifyArchive(id));
   }
 
-  async function compareSizes(): Promise<void> {
+  async function checkAllArchiveSizes(): Promise<void> {
     const idsToVerify: string[] = [];
     for await (const rows of store.readLocalArchivePages(sizesAtOnce)) {
       if (rounds.signal.aborted) return;
@@ -172,12 +172,12 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
           if (hasRightSize && state === "corrupt") idsToVerify.push(id);
           if (hasRightSize) return;
           const row = await store.find(id);
-          if (row !== null && statesWithArchive.includes(row.state)) await checkSize(row, facts);
+          if (row !== null && statesWithArchive.includes(row.state)) await checkSizeAndSaveState(row, facts);
         }),
       );
     }
     // One at a time: after the archive folder returns, there can be thousands, and each check needs a thread.
-    for (const id of idsToVerify) if (!rounds.signal.aborted) await check(id);
+    for (const id of idsToVerify) if (!rounds.signal.aborted) await verifyUnlessRunning(id);
   }
 
   /**
@@ -189,9 +189,9 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
       for (const row of rows) {
         if (rounds.signal.aborted) return;
         const facts = await archives.stat(row.id);
-        if (facts === null || (!isMissing(row) && isDeepStrictEqual(damagedFiles.get(row.id), facts)))
+        if (facts === null || (!isArchiveMissing(row) && isDeepStrictEqual(damagedFiles.get(row.id), facts)))
           continue;
-        const { state } = await checkSize(row, facts);
+        const { state } = await checkSizeAndSaveState(row, facts);
         if (state === "corrupt") damagedFiles.set(row.id, facts);
         else damagedFiles.delete(row.id);
       }
@@ -209,7 +209,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
         (await store.sumBytesReadSince(new Date(nowMs - 24 * 3_600_000), new Date(nowMs))) >= deps.bytesPerDay
       )
         return;
-      await check(next.id);
+      await verifyUnlessRunning(next.id);
       bytesLeft -= Math.max(1, Number(next.archiveBytes ?? 1n));
     }
   }
@@ -227,14 +227,14 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
   const rounds = createRounds(runRound, { name: "archive checks", firstAfterMs: 0, everyMs, log, failure });
 
   return {
-    check,
+    check: verifyUnlessRunning,
     /** For an archive that only exists as copies. `isDamaged`: there are copies, but none is intact. */
     async markUnavailable(id: string, text: string, { isDamaged = false } = {}): Promise<void> {
       const row = await store.find(id);
       if (row === null || !isRemoteOnly(row) || row.state === "corrupt") return;
       await saveResult(row, isDamaged ? createDamagedFault(text) : createMissingFault(text));
     },
-    checkSize,
+    checkSize: checkSizeAndSaveState,
     start: rounds.start,
     async stop(): Promise<void> {
       await rounds.stop();

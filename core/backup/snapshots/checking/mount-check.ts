@@ -39,7 +39,7 @@ export function createMountCheck(deps: {
     return isEmpty;
   }
 
-  async function checkFolder(): Promise<boolean> {
+  async function recognizeAndMarkFolder(): Promise<boolean> {
     const mark = await archives.readMark();
     const savedMark = await store.readSetting(settingKey);
     if (mark !== null && mark === savedMark) return true;
@@ -57,11 +57,11 @@ export function createMountCheck(deps: {
     return true;
   }
 
-  async function checkIfOlderThan(maxAgeMs: number): Promise<boolean> {
+  async function isMountedCached(maxAgeMs: number): Promise<boolean> {
     const nowMs = clock.monotonicMs();
     if (lastResult !== null && nowMs - lastCheckMs < maxAgeMs) return lastResult;
     // No shared check: a transaction that waited for a check from outside could deadlock with it.
-    const isMounted = await checkFolder();
+    const isMounted = await recognizeAndMarkFolder();
     if (isMounted !== lastResult && !isMounted) log.error({ store: archives.label }, missingStoreText);
     if (isMounted && lastResult === false) log.warn({ store: archives.label }, "archive folder is back");
     lastResult = isMounted;
@@ -70,13 +70,13 @@ export function createMountCheck(deps: {
   }
 
   return {
-    isMounted: () => checkIfOlderThan(checkEveryMs),
+    isMounted: () => isMountedCached(checkEveryMs),
     /**
      * Checks again, because the volume may have gone or returned since the last check.
      * @throws AppError `storage_failed`: the volume isn't mounted, so it would later hide a new archive.
      */
     async assertMounted(): Promise<void> {
-      if (!(await checkIfOlderThan(0)))
+      if (!(await isMountedCached(0)))
         throw new AppError({ code: "storage_failed", userMessage: missingStoreText });
     },
   };

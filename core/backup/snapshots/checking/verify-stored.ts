@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { VerifyReport } from "#core/engine/archive/contract.ts";
-import { readInThread } from "#core/engine/archive/thread/index.ts";
+import { runArchiveJobInThread } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 
 /** A stored archive, with the digest that its index must have. */
@@ -25,7 +25,7 @@ export async function verifyArchiveAndIndex(
   const { signal, fingerprintKey } = options;
   const indexHash = createHash("sha256");
   const index = fingerprintKey === undefined ? {} : { index: { fingerprintKey } };
-  const { report } = await readInThread(
+  const { report } = await runArchiveJobInThread(
     { kind: "verify", ...index },
     [() => archive.store.open(archive.id)],
     {

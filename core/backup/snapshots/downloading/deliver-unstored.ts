@@ -39,7 +39,7 @@ export async function deliverUnstored(options: {
     const { report } = await thread.result;
     if (!report.ok) throw createBadArchiveError(report, "consul");
     await options.assertWanted(report);
-    delivery.release();
+    delivery.releaseFinalBytes();
     await delivery.waitUntilReceived();
   } catch (error) {
     thread.abort();

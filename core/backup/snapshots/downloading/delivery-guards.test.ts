@@ -4,19 +4,19 @@ import { expect, it, onTestFinished } from "vitest";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createDelivery } from "./delivery.ts";
+import { createClientDelivery } from "./delivery.ts";
 
 const archive = Buffer.from("an archive");
 
-it.each<[string, string, ("release" | "fail" | "close")[]]>([
+it.each<[string, string, ("release" | "fail" | "endDelivery")[]]>([
   ["the archive is verified", "ok", ["release"]],
   ["it can't be stored after its verification", "ok", ["release", "fail"]],
   ["it isn't verified yet", "cancelled", []],
   ["the snapshot has failed", "conflict", ["fail"]],
   ["the snapshot failed before its verification", "conflict", ["fail", "release"]],
-  ["the client has left", "cancelled", ["release", "close"]],
+  ["the client has left", "cancelled", ["release", "endDelivery"]],
 ])("if %s, the delivery of the last bytes ends with %s", async (_, outcome, steps) => {
-  const delivery = createDelivery();
+  const delivery = createClientDelivery();
   await delivery.sendUnstored(archive);
   for (const step of steps) await delivery[step](createConflictError("The snapshot has failed."));
   const received: Buffer[] = [];
@@ -25,24 +25,24 @@ it.each<[string, string, ("release" | "fail" | "close")[]]>([
   };
   const receiving = refusal(receive());
   await setImmediate();
-  await delivery.close();
+  await delivery.endDelivery();
   expect(await receiving).toMatch(outcome);
   expect(received).toEqual(outcome === "ok" ? [archive] : []);
   expect(await refusal(delivery.waitUntilReceived())).toMatch(outcome === "ok" ? "ok" : "cancelled");
 });
 
 it("a client that has left gets no more data", async () => {
-  const delivery = createDelivery();
-  await delivery.close();
+  const delivery = createClientDelivery();
+  await delivery.endDelivery();
   expect(await refusal(delivery.sendUnstored(archive))).toMatch("cancelled");
 });
 
 it("a file that has lost bytes isn't filled up, and its delivery fails", async () => {
-  const delivery = createDelivery();
-  onTestFinished(delivery.close);
-  await delivery.follow(path.join(folderWith({ archive }), "archive"));
+  const delivery = createClientDelivery();
+  onTestFinished(delivery.endDelivery);
+  await delivery.openGrowingFile(path.join(folderWith({ archive }), "archive"));
   delivery.setFileBytes(archive.length + 1);
-  delivery.release();
+  delivery.releaseFinalBytes();
   const pieces = delivery.readPieces();
   expect((await pieces.next()).value).toEqual(archive);
   expect(await refusal(pieces.next())).toContain("fewer bytes");

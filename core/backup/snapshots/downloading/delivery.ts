@@ -11,14 +11,14 @@ const pieceBytes = 1024 * 1024;
 /** The memory limit for data that waits for the client if there is no file. */
 const waitingBytesMax = 2 * 1024 * 1024;
 
-export type Delivery = ReturnType<typeof createDelivery>;
+export type Delivery = ReturnType<typeof createClientDelivery>;
 
 /**
  * Sends an archive to the client that requested it while it is being stored. The client's data comes from the file, so
  * a slow or lost client doesn't affect the snapshot. Data that can't be stored goes directly to the client, which then
  * determines the speed.
  */
-export function createDelivery() {
+export function createClientDelivery() {
   let headers: HeaderPair[] = [];
   let file: FileHandle | null = null;
   let fileBytes = 0;
@@ -80,7 +80,7 @@ export function createDelivery() {
     },
     isClosed: () => isClosed,
     /** The client has received everything or is gone. */
-    async close(): Promise<void> {
+    async endDelivery(): Promise<void> {
       isClosed = true;
       wakeWaiters();
       await file?.close();
@@ -91,7 +91,7 @@ export function createDelivery() {
       headers = sent;
     },
     /** Opens the growing file. Call it before the commit renames the file: the handle stays valid afterwards. */
-    async follow(path: string): Promise<void> {
+    async openGrowingFile(path: string): Promise<void> {
       const opened = await open(path, "r");
       if (isClosed) await opened.close();
       else file = opened;
@@ -122,7 +122,7 @@ export function createDelivery() {
       if (isClosed) throw createClientGoneError();
     },
     /** Releases the last bytes, because the archive is verified. A later failure to store it doesn't affect the client. */
-    release(): void {
+    releaseFinalBytes(): void {
       isVerified = failure === null;
       wakeWaiters();
     },

@@ -4,7 +4,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { createIntegrityChecks } from "../checking/integrity.ts";
 import { type MountCheck, missingStoreText } from "../checking/mount-check.ts";
 import type { StoredArchive } from "../checking/verify-stored.ts";
-import { isMissing, statesWithArchive } from "../contract.ts";
+import { isArchiveMissing, statesWithArchive } from "../contract.ts";
 import { isRemoteOnly } from "../names.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 
@@ -26,7 +26,7 @@ export function createArchiveOpener({
   requireRow: (id: string) => Promise<SnapshotRecord>;
 }) {
   /** A row whose archive is there. @throws AppError `not_found`. */
-  async function findStored(
+  async function checkAndRequireArchive(
     id: string,
   ): Promise<{ found: SnapshotRecord; bytes: number; changedAtMs: number }> {
     const savedRow = await requireRow(id);
@@ -45,7 +45,7 @@ export function createArchiveOpener({
 
   /** The archive's data, with the facts for the headers of a download. @throws AppError `not_found`. */
   async function openArchive(id: string) {
-    const { found: snapshot, bytes, changedAtMs } = await findStored(id);
+    const { found: snapshot, bytes, changedAtMs } = await checkAndRequireArchive(id);
     return {
       bytes,
       changedAtMs,
@@ -74,7 +74,7 @@ export function createArchiveOpener({
     async openIntact(id: string, purpose: "restored" | "exported" | "used for a drill") {
       const archive = await openArchive(id);
       if (archive.state !== "corrupt") return archive;
-      if (isMissing(archive))
+      if (isArchiveMissing(archive))
         throw new AppError({
           code: "not_found",
           userMessage: `This archive is missing and can't be ${purpose}. ${archive.failureText}`,
@@ -87,7 +87,7 @@ export function createArchiveOpener({
 
     /** For reading an archive's contents. @throws AppError `not_found`. */
     async findStoredArchive(id: string): Promise<StoredArchive> {
-      const { found: snapshot } = await findStored(id);
+      const { found: snapshot } = await checkAndRequireArchive(id);
       return { id, store: archives, stateSha256: snapshot.stateSha256 ?? "" };
     },
 
@@ -113,8 +113,8 @@ export function createArchiveOpener({
      * Updates the snapshot's state if its archive is missing, truncated or back, so that the next operation sees it.
      * Call it before that operation's transaction, in which a returned archive can't be verified.
      */
-    async checkArchive(id: string): Promise<void> {
-      await findStored(id).catch((error: unknown) => {
+    async refreshArchiveState(id: string): Promise<void> {
+      await checkAndRequireArchive(id).catch((error: unknown) => {
         // The operation itself reports a missing snapshot or archive.
         if (!isAppError(error) || error.code !== "not_found")
           log.warn({ err: error, snapshotId: id }, "archive could not be checked");

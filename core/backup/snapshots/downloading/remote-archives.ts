@@ -36,7 +36,11 @@ export function createRemoteArchives(deps: {
   };
 
   /** Writes an archive again. @throws AppError if the data differs. The existing file then stays. */
-  async function write(id: string, source: Readable, onBytes: (bytes: number) => void): Promise<void> {
+  async function storeIfChecksumMatches(
+    id: string,
+    source: Readable,
+    onBytes: (bytes: number) => void,
+  ): Promise<void> {
     const expectedSha256 = (await store.find(id))?.archiveSha256;
     const writer = await archives.create(id);
     const hash = createHash("sha256");
@@ -57,18 +61,18 @@ export function createRemoteArchives(deps: {
     }
   }
 
-  async function fetchNow(id: string, bytes: number): Promise<void> {
+  async function downloadFromCopies(id: string, bytes: number): Promise<void> {
     await readFromCopies(id, async (source, from) => {
       const progress = { from, bytesDone: 0, bytes };
       const running = fetches.get(id);
       if (running !== undefined) running.progress = progress;
-      await write(id, source, (newBytes) => {
+      await storeIfChecksumMatches(id, source, (newBytes) => {
         progress.bytesDone += newBytes;
       });
     });
     const fetched = { ...asLocal, fetchedAt: new Date(clock.nowMs()) };
     // The snapshot was deleted meanwhile, and its secrets must not stay.
-    if (!(await store.updateIf(id, [...statesWithArchive], fetched)))
+    if (!(await store.updateIfInState(id, [...statesWithArchive], fetched)))
       await deps.deletion.removeUnlistedArchive(id);
   }
 
@@ -81,15 +85,15 @@ export function createRemoteArchives(deps: {
     }
     const row = await store.find(id);
     if (row === null || !isRemoteOnly(row)) return false;
-    const begin = (): Promise<void> => {
+    const startDownload = (): Promise<void> => {
       faults.delete(id);
-      const done = fetchNow(id, Number(row.archiveBytes ?? 0n)).finally(() => fetches.delete(id));
+      const done = downloadFromCopies(id, Number(row.archiveBytes ?? 0n)).finally(() => fetches.delete(id));
       done.catch((error: unknown) => faults.set(id, toAppError(error).userMessage));
       fetches.set(id, { done, progress: null });
       return done;
     };
     // The end of the download is saved after the caller's transaction, which therefore can't wait for it.
-    const done = outsideTransaction.runInAsyncScope(begin);
+    const done = outsideTransaction.runInAsyncScope(startDownload);
     if (deps.isInTransaction())
       throw new AppError({
         code: "conflict",
@@ -123,7 +127,7 @@ export function createRemoteArchives(deps: {
   return {
     /** The archive store for all other code. */
     archives: archivesWithRemote,
-    write,
+    write: storeIfChecksumMatches,
     setCopyReader(reader: CopyReader): void {
       readFromCopies = reader;
     },
@@ -141,7 +145,7 @@ export function createRemoteArchives(deps: {
       const remoteOnly = await store.listRemoteOnlyIds();
       for (const id of await archives.list())
         if (remoteOnly.has(id))
-          await store.updateIf(id, [...statesWithArchive], { ...asLocal, checkedAt: null });
+          await store.updateIfInState(id, [...statesWithArchive], { ...asLocal, checkedAt: null });
     },
   };
 }

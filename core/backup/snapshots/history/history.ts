@@ -38,11 +38,11 @@ export function createSnapshotHistory(deps: {
     async listPage(input: z.output<typeof snapshotListInput>, reach: Reach = null): Promise<SnapshotPage> {
       const page = await store.listPage(input, reach);
       const rows = page.rows.map((snapshot) => toSnapshotRow(snapshot, getLiveProgress(snapshot.id)));
-      return { ...page, rows: rows.map(await readNotedRestores(store, rows)) };
+      return { ...page, rows: rows.map(await loadRestoreTimeAnnotator(store, rows)) };
     },
     async get(id: string, reach?: Reach): Promise<SnapshotDetail> {
       const detail = await loadSnapshotDetail(await requireRow(id), reach);
-      return (await readNotedRestores(store, [detail]))(detail);
+      return (await loadRestoreTimeAnnotator(store, [detail]))(detail);
     },
     /** The datacenter of a snapshot. @throws AppError `not_found`. */
     async readScope(id: string): Promise<Scope> {
@@ -98,7 +98,7 @@ export function createSnapshotHistory(deps: {
       return attempt === undefined ? null : { ...attempt, takenAt: new Date(attempt.takenAt) };
     },
     findLatestUploadTime: store.findLatestUploadTime,
-    findLatestProofs: store.findLatestProofs,
+    findLatestProofs: store.findLatestDrillsOrRestores,
     countAllRunning: store.countAllRunning,
     listExpiredPins: () => store.listExpiredPins(new Date(clock.nowMs()), new Date(clock.seenMs())),
 
@@ -120,7 +120,7 @@ export function createSnapshotHistory(deps: {
 }
 
 /** @returns a function that adds `noteRestoredTo` to each of these rows. */
-async function readNotedRestores(
+async function loadRestoreTimeAnnotator(
   store: Pick<SnapshotStore, "listRestoresByIds">,
   rows: readonly Pick<SnapshotRow, "note">[],
 ) {

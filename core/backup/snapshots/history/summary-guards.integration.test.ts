@@ -80,7 +80,7 @@ it.each<[string, number, SnapshotChange]>([
   await addSnapshots({ s: change });
   const store = createSnapshotStore(db);
   const period = [daysAgo(40), daysAgo(0)] as const;
-  expect((await store.countStatesByPart(dc1, period, 1)).map(([good]) => good)).toEqual([count]);
+  expect((await store.countStatesPerInterval(dc1, period, 1)).map(([good]) => good)).toEqual([count]);
   expect(await store.listSizes(dc1, period, 5)).toHaveLength(count);
   expect((await store.findLatestSnapshots(dc1, daysAgo(0))).lastGood !== null).toBe(count === 1);
 });

@@ -111,7 +111,7 @@ async function loadDailyHistory(
   dc: Datacenter,
   span: HistorySpan,
 ): Promise<Pick<DatacenterSummary, "days" | "sizes">> {
-  const counts = await store.countStatesByPart(dc, span, days);
+  const counts = await store.countStatesPerInterval(dc, span, days);
   return {
     days: counts.map(([good, [stale, staleAt], [failed, failedAt]], day) => {
       const date = new Date(span[0].getTime() + day * dayMs).toISOString().slice(0, 10);

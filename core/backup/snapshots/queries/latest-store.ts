@@ -3,7 +3,7 @@ import type { ErrorCode } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { isFoundCopySql } from "../found-copy.ts";
 import type { SnapshotSource, SnapshotState } from "../names.ts";
-import { buildNotReplacedSql } from "./row-filters.ts";
+import { buildNotReplacedByRestoreSql } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 import type { HistorySpan } from "./summary-sql.ts";
 
@@ -41,9 +41,9 @@ const columns = [
 ];
 const inDatacenter = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1`;
 const isTaken = `"mode" <> 'file'`;
-const isGood = `"state" = 'verified' AND "takenAt" <= ? AND ${buildNotReplacedSql('"id"')}`;
+const isGood = `"state" = 'verified' AND "takenAt" <= ? AND ${buildNotReplacedByRestoreSql('"id"')}`;
 const newestFirst = 'ORDER BY "takenAt" DESC, "id" DESC';
-const toPairs = (datacenters: readonly Datacenter[]): string =>
+const toDatacenterPairsJson = (datacenters: readonly Datacenter[]): string =>
   JSON.stringify(datacenters.map(({ clusterId, datacenter }) => [clusterId, datacenter]));
 const toIso = (stored: string): string => new Date(stored).toISOString();
 
@@ -66,7 +66,7 @@ export function createLatestStore({ prisma, dialect }: Database) {
         text: `SELECT ${dialect.jsonText(row)} AS "json" FROM "Snapshot" WHERE "id" IN (
           SELECT (SELECT "id" FROM "Snapshot" ${indexed} WHERE ${inDatacenter} AND ${origin} AND ${condition} ${newestFirst} LIMIT 1)
           FROM ${dialect.elements("?", "dc")})`,
-        params: [time, toPairs(datacenters)],
+        params: [time, toDatacenterPairsJson(datacenters)],
       });
       return new Map(
         rows.map(({ clusterId, datacenter, takenAt, seenAt, verifiedAt, ...rest }) => [
@@ -96,18 +96,18 @@ export function createLatestStore({ prisma, dialect }: Database) {
     /** The latest snapshots that a wrong clock has dated after a time. */
     findLatestDatedAhead: createLatestQuery('"takenAt" > ?', index),
     /** When a drill or a restore last proved a snapshot of each datacenter, and how long the drill took. */
-    async findLatestProofs(): Promise<Map<string, Proof>> {
+    async findLatestDrillsOrRestores(): Promise<Map<string, Proof>> {
       type Time = Date | string | null;
       type Row = Datacenter & { drilledAt: Time; drillMs: number | bigint | null; restoredAt: Time };
       const proven = new Map<string, Proof>();
       for (const row of await prisma.$queryRawUnsafe<Row[]>(provenSql)) {
-        const note = (time: Time, ms: Row["drillMs"]): void => {
+        const keepProofIfLater = (time: Time, ms: Row["drillMs"]): void => {
           const at = time === null ? "" : new Date(time).toISOString();
           if (at > (proven.get(toScopeKey(row))?.at ?? ""))
             proven.set(toScopeKey(row), { at, ms: ms === null ? null : Number(ms) });
         };
-        note(row.drilledAt, row.drillMs);
-        note(row.restoredAt, null);
+        keepProofIfLater(row.drilledAt, row.drillMs);
+        keepProofIfLater(row.restoredAt, null);
       }
       return proven;
     },
@@ -122,7 +122,7 @@ export function createLatestStore({ prisma, dialect }: Database) {
       const entry = dialect.jsonArray(dialect.json('"dc"."value"'), dialect.json(sizes));
       const rows = await queryJson<[[string, string], number[]]>({
         text: `SELECT ${dialect.jsonText(entry)} AS "json" FROM ${dialect.elements("?", "dc")}`,
-        params: [...period, toPairs(datacenters)],
+        params: [...period, toDatacenterPairsJson(datacenters)],
       });
       return new Map(
         rows.map(([[clusterId, datacenter], archiveSizes]) => [

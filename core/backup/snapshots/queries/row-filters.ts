@@ -9,6 +9,6 @@ export const newestSnapshotsFirst = [{ takenAt: "desc" as const }, { id: "desc" 
  * so they never count as the latest good snapshot.
  * @param column has the ID of a snapshot.
  */
-export const buildNotReplacedSql = (column: string): string =>
+export const buildNotReplacedByRestoreSql = (column: string): string =>
   `${column} NOT IN (SELECT "safetySnapshotId" FROM "Restore" WHERE "safetySnapshotId" IS NOT NULL
     AND "firstByteSentAt" IS NOT NULL AND "Restore"."state" IN ('running', 'interrupted', 'succeeded', 'unknown'))`;

@@ -57,12 +57,12 @@ export function splitSpanToJson([from, to]: HistorySpan, parts: number): string 
 }
 
 /** Selects from a datacenter's snapshots in a period. Ignores uploads, which say nothing about its state. */
-const buildPartSubquery = (dialect: SqlDialect, selection: string, condition: string): string =>
+const buildIntervalSubquery = (dialect: SqlDialect, selection: string, condition: string): string =>
   `(SELECT ${selection} FROM "Snapshot" WHERE "clusterId" = "dc"."clusterId" AND "datacenter" = "dc"."datacenter" AND "mode" <> 'file'
       AND "takenAt" >= ${dialect.toTime(`"part"."value" ->> 0`)} AND "takenAt" < ${dialect.toTime(`"part"."value" ->> 1`)} AND ${condition})`;
 
 /** A JSON array with one selected value per part. */
-const buildPerPartSql = (
+const buildPerIntervalSql = (
   dialect: SqlDialect,
   selection: string,
   { clusterId, datacenter }: Datacenter,
@@ -84,11 +84,11 @@ export type StateCounts = [good: number, stale: CountAndLatest, failed: CountAnd
 export function buildStateCountsSql(dialect: SqlDialect, dc: Datacenter, parts: string): SnapshotSql {
   const countAndLatest = dialect.jsonArray("count(*)", dialect.jsonTime('max("takenAt")'));
   const selection = dialect.jsonArray(
-    buildPartSubquery(dialect, "count(*)", `"state" = 'verified'`),
-    dialect.json(buildPartSubquery(dialect, countAndLatest, `"state" = 'stale'`)),
-    dialect.json(buildPartSubquery(dialect, countAndLatest, `"state" IN ('failed', 'corrupt')`)),
+    buildIntervalSubquery(dialect, "count(*)", `"state" = 'verified'`),
+    dialect.json(buildIntervalSubquery(dialect, countAndLatest, `"state" = 'stale'`)),
+    dialect.json(buildIntervalSubquery(dialect, countAndLatest, `"state" IN ('failed', 'corrupt')`)),
   );
-  return buildPerPartSql(dialect, selection, dc, parts);
+  return buildPerIntervalSql(dialect, selection, dc, parts);
 }
 
 export type SizePoint = [takenAt: string, archiveBytes: number, raftIndex: number | null];
@@ -111,10 +111,10 @@ export const buildSizesSql = (
 
 /** The latest snapshot with a size in each part, or null. */
 export function buildLatestSizesSql(dialect: SqlDialect, dc: Datacenter, parts: string): SnapshotSql {
-  const newest = buildPartSubquery(
+  const newest = buildIntervalSubquery(
     dialect,
     buildSizePointSql(dialect),
     `${hasSize} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
   );
-  return buildPerPartSql(dialect, dialect.json(newest), dc, parts);
+  return buildPerIntervalSql(dialect, dialect.json(newest), dc, parts);
 }

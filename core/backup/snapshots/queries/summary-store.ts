@@ -86,7 +86,7 @@ export function createSummaryStore(db: Database) {
       return { ahead, lastAttempt, lastGood };
     },
     /** The number of good, stale and failed snapshots in each part of a period. */
-    async countStatesByPart(dc: Datacenter, period: HistorySpan, parts: number): Promise<StateCounts[]> {
+    async countStatesPerInterval(dc: Datacenter, period: HistorySpan, parts: number): Promise<StateCounts[]> {
       const [counts = []] = await queryJson<StateCounts[]>(
         buildStateCountsSql(dialect, dc, splitSpanToJson(period, parts)),
       );

@@ -11,7 +11,7 @@ import { type AuditService, type AuditSubject, createSystemSubject } from "#core
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { MountCheck } from "../checking/mount-check.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
-import { toSnapshotTarget } from "../targets.ts";
+import { toSnapshotAuditTarget } from "../targets.ts";
 import { toLoadProblemColumn } from "./load-problem.ts";
 import type { SnapshotOutcomes } from "./outcomes.ts";
 
@@ -49,13 +49,13 @@ export function createSnapshotCleanup(deps: Deps) {
    */
   let abandonedIds = new Set<string>();
 
-  async function finishAll(rows: readonly SnapshotRecord[]): Promise<CleanupReport> {
+  async function cleanUpUnfinishedRows(rows: readonly SnapshotRecord[]): Promise<CleanupReport> {
     const report = { kept: 0, failed: 0, removed: 0, partials: 0, left: rows.length };
     // Without the archive folder, nothing can be marked as failed, missing or deleted.
     if (rows.length === 0 || !(await mountCheck.isMounted())) return report;
     for (const row of rows) {
       try {
-        report[await finishRow(deps, row)] += 1;
+        report[await keepFailOrRemoveRow(deps, row)] += 1;
         report.left -= 1;
       } catch (error) {
         // One unreadable archive must not block all others.
@@ -72,7 +72,7 @@ export function createSnapshotCleanup(deps: Deps) {
     abandonedIds = new Set(
       [...dueRows, ...rows.filter(({ state }) => state === "deleting")].map(({ id }) => id),
     );
-    await finishAll(dueRows);
+    await cleanUpUnfinishedRows(dueRows);
   }
 
   return {
@@ -82,24 +82,24 @@ export function createSnapshotCleanup(deps: Deps) {
     async cleanUpAfterCrash(): Promise<CleanupReport> {
       const rows = await store.listUnfinished();
       abandonedIds = new Set(rows.map(({ id }) => id));
-      const report = await finishAll(rows);
+      const report = await cleanUpUnfinishedRows(rows);
       if (!(await mountCheck.isMounted())) return report;
       return { ...report, partials: await deps.archives.removePartials(await store.listRemoteOnlyIds()) };
     },
   };
 }
 
-async function finishRow(deps: Deps, row: SnapshotRecord): Promise<"kept" | "failed" | "removed"> {
+async function keepFailOrRemoveRow(deps: Deps, row: SnapshotRecord): Promise<"kept" | "failed" | "removed"> {
   if (row.state === "deleting") {
     await finishDelete(deps, row);
     return "removed";
   }
-  if (await keepIfComplete(deps, row)) return "kept";
+  if (await keepIfValidElseRemoveArchive(deps, row)) return "kept";
   await markInterrupted(deps, row);
   return "failed";
 }
 
-async function keepIfComplete(deps: Deps, row: SnapshotRecord): Promise<boolean> {
+async function keepIfValidElseRemoveArchive(deps: Deps, row: SnapshotRecord): Promise<boolean> {
   if ((await deps.archives.stat(row.id)) === null) return false;
   const { report, inspection } = await inspectArchive(await deps.archives.open(row.id));
   if (!report.ok) {
@@ -108,7 +108,7 @@ async function keepIfComplete(deps: Deps, row: SnapshotRecord): Promise<boolean>
   }
   const { leader, consulVersion, durationMs } = row;
   const facts = { leader, consulVersion, durationMs, ...toLoadProblemColumn(inspection, consulVersion) };
-  await deps.saveEnd(deps.outcomes.endAsStored(row, { report, facts, subject: toAuditSubject(row) }));
+  await deps.saveEnd(deps.outcomes.buildStoredEnd(row, { report, facts, subject: toAuditSubject(row) }));
   return true;
 }
 
@@ -123,7 +123,7 @@ async function markInterrupted(deps: Deps, row: SnapshotRecord): Promise<void> {
   await deps.saveEnd(
     row.state === "uploading"
       ? outcomes.endAsRejected(row, failure, subject)
-      : outcomes.endAsFailed(row, { failure, durationMs: row.durationMs, subject }),
+      : outcomes.buildFailedEnd(row, { failure, durationMs: row.durationMs, subject }),
   );
 }
 
@@ -140,7 +140,7 @@ async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
   for (const act of openIntents) await writeOutcome(act, "finished after a restart");
   if (openIntents.length > 0) return;
   // So far, the audit log only says that the deletion has failed.
-  const target = toSnapshotTarget(row);
+  const target = toSnapshotAuditTarget(row);
   const subject = createSystemSubject({ action: "snapshot.delete", by: "snapkeep", target });
   await writeOutcome(subject, "finished after a failed attempt");
 }
@@ -148,6 +148,6 @@ async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
 function toAuditSubject(row: SnapshotRecord): AuditSubject {
   const { state, correlationId } = row;
   const action = state === "uploading" ? "snapshot.upload" : "snapshot.take";
-  const target = toSnapshotTarget(row);
+  const target = toSnapshotAuditTarget(row);
   return createSystemSubject({ action, by: "restart", target, correlationId });
 }

@@ -7,7 +7,7 @@ import type { TransferJob } from "./transfer-progress.ts";
  * Saves new progress once a second, for other pages and for a restart.
  * @returns a function that ends it.
  */
-export function startHeartbeat(
+export function startSavingProgress(
   deps: { store: SnapshotStore; clock: Clock; log: Logger },
   { id, progress }: TransferJob,
 ): () => Promise<void> {
@@ -20,7 +20,7 @@ export function startHeartbeat(
     saved = { phase, bytesDone };
     const data = { phase, bytesDone: BigInt(bytesDone), heartbeatAt: new Date(deps.clock.nowMs()) };
     lastWrite = deps.store
-      .updateIf(id, ["taking", "uploading"], data)
+      .updateIfInState(id, ["taking", "uploading"], data)
       .catch((error: unknown) => deps.log.warn({ err: error, snapshotId: id }, "heartbeat failed"));
   };
   const timer = setInterval(saveProgress, 1_000);

@@ -1,5 +1,5 @@
 import type { Inspection } from "#core/engine/archive/index.ts";
-import { describeOwnLoad } from "#core/engine/archive/loadable/index.ts";
+import { describeSameVersionLoadProblem } from "#core/engine/archive/loadable/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { loadProblem, type SnapshotRow } from "../contract.ts";
 
@@ -13,7 +13,7 @@ export function toLoadProblemColumn(
   inspection: Inspection | null,
   consulVersion: string | null,
 ): { loadProblemJson: string | null } {
-  const problem = describeOwnLoad(inspection?.loadFaults ?? [], consulVersion);
+  const problem = describeSameVersionLoadProblem(inspection?.loadFaults ?? [], consulVersion);
   return { loadProblemJson: problem === null ? null : JSON.stringify(problem) };
 }
 

@@ -56,7 +56,7 @@ export function createSnapshotOutcomes({ store, clock }: { store: SnapshotStore;
     return previous?.archiveBytes === null || previous === null ? null : bytes - previous.archiveBytes;
   }
 
-  async function makeAvailable(
+  async function saveVerifiedSnapshot(
     row: SnapshotRecord,
     { report, facts }: VerifiedArchive,
     tx: Tx,
@@ -100,14 +100,14 @@ export function createSnapshotOutcomes({ store, clock }: { store: SnapshotStore;
   }
 
   return {
-    endAsStored(row: SnapshotRecord, archive: VerifiedArchive): JobEnd {
+    buildStoredEnd(row: SnapshotRecord, archive: VerifiedArchive): JobEnd {
       const { report } = archive;
       const size = formatByteSize(report.archiveBytes);
       return {
         subject: addDatacenterToSubject(row, archive),
         outcome: "ok",
         text: classifyStaleness(row) === "stale" ? `stale, ${size}` : size,
-        row: (tx) => makeAvailable(row, archive, tx),
+        row: (tx) => saveVerifiedSnapshot(row, archive, tx),
       };
     },
 
@@ -116,11 +116,11 @@ export function createSnapshotOutcomes({ store, clock }: { store: SnapshotStore;
       subject: addDatacenterToSubject(row, archive),
       outcome: "ok",
       text: formatByteSize(archive.report.archiveBytes),
-      row: async (tx) => makeAvailable(await store.create(row, tx), archive, tx),
+      row: async (tx) => saveVerifiedSnapshot(await store.create(row, tx), archive, tx),
     }),
 
     /** A failed or cancelled snapshot stays in the history with its reason. */
-    endAsFailed(
+    buildFailedEnd(
       row: SnapshotRecord,
       {
         failure,

@@ -68,7 +68,7 @@ export async function storeArchive(options: {
   const archive = await store.create(id).catch(async (error: unknown) => {
     throw await deliverIfPossible(error, []);
   });
-  const contents = createContentsPart(store, id);
+  const contents = createBestEffortIndexWriter(store, id);
   const thread = openArchiveThread(
     options.onOutline === undefined
       ? { kind: "verify", index: { fingerprintKey } }
@@ -77,7 +77,7 @@ export async function storeArchive(options: {
   );
   const verifierFeed = createVerifierFeed(thread, archive.growing, delivery);
   try {
-    if (archive.growing !== undefined) await delivery?.follow(archive.growing.path);
+    if (archive.growing !== undefined) await delivery?.openGrowingFile(archive.growing.path);
     for await (const chunk of withoutClosing(source)) {
       signal.throwIfAborted();
       onBytes(chunk.length);
@@ -91,11 +91,11 @@ export async function storeArchive(options: {
     ]);
     if (report.ok) {
       await options.assertWanted?.({ report, inspection });
-      delivery?.release();
+      delivery?.releaseFinalBytes();
     }
     if (outline !== undefined) options.onOutline?.(outline);
     if (!isIndexed) await contents.abort();
-    return { report, inspection, writer: withContents(archive, contents) };
+    return { report, inspection, writer: combineArchiveAndIndexWriters(archive, contents) };
   } catch (error) {
     thread.abort();
     await contents.abort();
@@ -160,9 +160,9 @@ function createVerifierFeed(
 }
 
 /** Commits the index first, so that a visible archive has one, unless the index could not be written. */
-function withContents(
+function combineArchiveAndIndexWriters(
   archive: ArchiveWriter,
-  contents: ReturnType<typeof createContentsPart>,
+  contents: ReturnType<typeof createBestEffortIndexWriter>,
 ): ArchiveWriter {
   return {
     write: (chunk) => archive.write(chunk),
@@ -196,7 +196,7 @@ export async function commitOrRemove(
  * Writes the index of an archive's contents. The index can always be created again, so a failure here doesn't fail the
  * archive. The index is then created on its first use.
  */
-function createContentsPart(store: ArchiveStore, id: string) {
+function createBestEffortIndexWriter(store: ArchiveStore, id: string) {
   let writer: ArchiveWriter | null = null;
   let isGivenUp = false;
 

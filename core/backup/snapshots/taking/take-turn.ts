@@ -30,7 +30,7 @@ export async function takeInTurn<T>(
   };
   if (turns.isFree(job.system)) return turns.run(job, (turn) => work(row, turn));
   progress.setPhase("waiting");
-  await store.updateIf(row.id, ["taking"], { phase: "waiting" });
+  await store.updateIfInState(row.id, ["taking"], { phase: "waiting" });
   return turns.run(job, async (turn) => {
     progress.setPhase("asking");
     // The snapshot is dated when it leaves the queue, because Consul returns the state of that moment.

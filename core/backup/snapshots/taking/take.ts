@@ -8,7 +8,7 @@ import type { JobEnd, Turn } from "#core/platform/jobs/index.ts";
 import type { TakeInput } from "../contract.ts";
 import type { Delivery } from "../downloading/delivery.ts";
 import type { SnapshotRecord } from "../store.ts";
-import { startHeartbeat } from "../storing/heartbeat.ts";
+import { startSavingProgress } from "../storing/heartbeat.ts";
 import type { SnapshotOutcomes } from "../storing/outcomes.ts";
 import { commitOrRemove, type OnOutline } from "../storing/store-archive.ts";
 import type { TransferJob } from "../storing/transfer-progress.ts";
@@ -17,7 +17,7 @@ import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
 import { markIfBehind } from "./lagging-follower.ts";
 import { nameEarlierLeaders } from "./leader-names.ts";
 import { type TurnDeps, takeInTurn } from "./take-turn.ts";
-import { copyTemporary, type TemporaryToKeep } from "./temporary.ts";
+import { linkOrCopyTemporarySnapshot, type TemporaryToKeep } from "./temporary.ts";
 
 export type TakeDeps = FetchDeps &
   TurnDeps & {
@@ -46,7 +46,7 @@ export type Take = {
  * Takes a snapshot: requests it from Consul, verifies and stores it. Always saves the result in the row and the audit
  * log.
  */
-export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Promise<void> {
+export async function runSnapshotJob(deps: TakeDeps, take: Take, job: TransferJob): Promise<void> {
   const { row, subject } = take;
   let startedMs = deps.clock.monotonicMs();
   const measureElapsedMs = () => Math.round(deps.clock.monotonicMs() - startedMs);
@@ -55,7 +55,7 @@ export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Pro
     return takeInTurn(deps, take, job, (startedRow, turn) => {
       // The duration without the waiting time, because it is the estimate for the next snapshot.
       startedMs = deps.clock.monotonicMs();
-      const stopHeartbeat = startHeartbeat(deps, job);
+      const stopHeartbeat = startSavingProgress(deps, job);
       return fetchAndStore(deps, { ...take, row: startedRow, turn }, job, measureElapsedMs).finally(
         stopHeartbeat,
       );
@@ -63,10 +63,10 @@ export async function runTake(deps: TakeDeps, take: Take, job: TransferJob): Pro
   };
   const logFields = { snapshotId: row.id, cluster: row.clusterName, datacenter: row.datacenter };
   const end = await takeAndStore().catch((error: unknown) => {
-    const failure = toTakeFailure(error, row.clusterName);
+    const failure = toSnapshotFailure(error, row.clusterName);
     deps.log.warn({ ...logFields, code: failure.code, reason: failure.message }, "snapshot failed");
     take.delivery?.fail(failure);
-    return deps.outcomes.endAsFailed(row, { failure, durationMs: measureElapsedMs(), subject });
+    return deps.outcomes.buildFailedEnd(row, { failure, durationMs: measureElapsedMs(), subject });
   });
   await job.end(end);
   if (end.outcome === "ok")
@@ -131,7 +131,7 @@ async function fetchAndStore(
     await nameEarlierLeaders(deps.store, row, inspection?.servers ?? []).catch((error: unknown) =>
       deps.log.warn({ err: error }, "leaders of earlier snapshots could not be named"),
     );
-  return deps.outcomes.endAsStored(rowWithHeaders, { report, facts, subject });
+  return deps.outcomes.buildStoredEnd(rowWithHeaders, { report, facts, subject });
 }
 
 async function storeTemporary(
@@ -151,11 +151,15 @@ async function storeTemporary(
   );
   const tokenAccessorId = clusterFacts.tokenAccessorId ?? temporary.previousAccessorId;
   const facts = toAnswerFacts({ ...clusterFacts, tokenAccessorId }, temporary, durationMs);
-  await commitOrRemove(deps.deletion, row.id, await copyTemporary(temporary, deps.archives, row.id, signal));
-  return deps.outcomes.endAsStored(rowWithHeaders, { report, facts, subject });
+  await commitOrRemove(
+    deps.deletion,
+    row.id,
+    await linkOrCopyTemporarySnapshot(temporary, deps.archives, row.id, signal),
+  );
+  return deps.outcomes.buildStoredEnd(rowWithHeaders, { report, facts, subject });
 }
 
-function toTakeFailure(error: unknown, clusterName: string): AppError {
+function toSnapshotFailure(error: unknown, clusterName: string): AppError {
   const failure = toAppError(error);
   if (failure.code !== "internal") return failure;
   return new AppError({

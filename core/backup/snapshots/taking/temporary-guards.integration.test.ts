@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { content, prepareDeletionFixtures, sha256 } from "#testing/fixtures/deletion-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { copyTemporary, type TemporaryToKeep } from "./temporary.ts";
+import { linkOrCopyTemporarySnapshot, type TemporaryToKeep } from "./temporary.ts";
 
 const newFixture = prepareDeletionFixtures();
 
@@ -26,7 +26,12 @@ it.each([
     } as TemporaryToKeep;
     const history = path.join(folder, "history");
 
-    const copied = copyTemporary(temporary, createLocalStore(history), "s", new AbortController().signal);
+    const copied = linkOrCopyTemporarySnapshot(
+      temporary,
+      createLocalStore(history),
+      "s",
+      new AbortController().signal,
+    );
     expect(await refusal(copied.then((writer) => writer.commit()))).toMatch(outcome);
     expect(readdirSync(history)).toEqual(files);
   },

@@ -59,7 +59,7 @@ export type TemporaryToKeep = TemporarySnapshot & {
  * only gets a second name. It becomes visible with `commit`.
  * @throws AppError if it can't be stored. Nothing is left then.
  */
-export async function copyTemporary(
+export async function linkOrCopyTemporarySnapshot(
   from: TemporaryToKeep,
   into: ArchiveStore,
   id: string,

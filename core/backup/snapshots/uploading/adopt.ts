@@ -47,7 +47,7 @@ export type Adoption =
  * Adds an archive to the history without moving it. It is read once, and only its row and the index of its contents are
  * stored here.
  */
-export function createAdopter(deps: {
+export function createFoundArchiveImporter(deps: {
   store: SnapshotStore;
   archives: ArchiveStore;
   outcomes: SnapshotOutcomes;

@@ -24,7 +24,7 @@ type Archive = Pick<SnapshotRecord, "id" | "datacenter" | "takenAt" | "metaJson"
  * Decides which cluster an imported archive belongs to. Retention applies as soon as it has one, and the pin of a file
  * in the archive folder may have been lost with its previous row. So the hold always comes first.
  */
-export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: AssignDeps) {
+export function createClusterAssigner(store: SnapshotStore, { clusters, holdEarlier }: AssignDeps) {
   const findDatacenter = createDatacenterFinder(store, clusters);
 
   /** Finds the datacenter of a file from the archive folder, if that is certain. */
@@ -60,7 +60,10 @@ export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: 
 
   return {
     /** The changes to the row of an archive that is new to the history. */
-    async assignNewArchive(archive: Archive, options: AssignOptions): Promise<ClusterAssignment | null> {
+    async chooseClusterForNewArchive(
+      archive: Archive,
+      options: AssignOptions,
+    ): Promise<ClusterAssignment | null> {
       if (!options.isInStore) return null;
       return holdEarlierIfAssigned(
         options.cluster === null
@@ -69,7 +72,7 @@ export function createAssigner(store: SnapshotStore, { clusters, holdEarlier }: 
       );
     },
     /** The same for a snapshot in the history. Its archive is in the archive folder, wherever the imported file is. */
-    async assignKnownSnapshot(
+    async chooseClusterForKnownSnapshot(
       row: SnapshotRecord,
       options: AssignOptions,
     ): Promise<ClusterAssignment | null> {

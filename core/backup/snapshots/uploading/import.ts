@@ -10,14 +10,14 @@ import { deriveSnapshotId, newSnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
-import { createSaveEnd } from "#core/platform/jobs/index.ts";
+import { createJobOutcomeWriter } from "#core/platform/jobs/index.ts";
 import { createMountCheck } from "../checking/mount-check.ts";
 import { isRemoteOnly } from "../names.ts";
 import { createSnapshotStore, type SnapshotRecord } from "../store.ts";
 import { toLoadProblemColumn } from "../storing/load-problem.ts";
 import { createSnapshotOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
-import { type AssignDeps, type AssignOptions, createAssigner } from "./assign.ts";
+import { type AssignDeps, type AssignOptions, createClusterAssigner } from "./assign.ts";
 import { findArchiveDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";
 
@@ -79,8 +79,8 @@ export function createImporter(deps: Deps) {
   const store = createSnapshotStore(db);
   const outcomes = createSnapshotOutcomes({ store, clock });
   const mountCheck = createMountCheck({ archives, clock, log, store, mayBeNew: false });
-  const saveEnd = createSaveEnd({ db, audit });
-  const assigner = createAssigner(store, deps);
+  const saveEnd = createJobOutcomeWriter({ db, audit });
+  const assigner = createClusterAssigner(store, deps);
 
   /** A found copy only counts if this very file is its local archive, because another program may delete the copy. */
   async function findDuplicate({ name, isInStore }: ImportOptions, sha256: string) {
@@ -116,13 +116,13 @@ export function createImporter(deps: Deps) {
   }
 
   /** A snapshot has no cluster if it was imported before its cluster was connected. */
-  async function importKnown(
+  async function assignClusterToDuplicate(
     row: SnapshotRecord,
     options: ImportOptions,
     subject: Omit<AuditSubject, "target">,
   ): Promise<ImportResult> {
     const { id } = row;
-    const assignment = await assigner.assignKnownSnapshot(row, options);
+    const assignment = await assigner.chooseClusterForKnownSnapshot(row, options);
     if (assignment === null) return { kind: "known", id, hasCluster: row.clusterId !== null };
     const { clusterId, clusterName, datacenter } = assignment;
     const assignedTo = datacenter === null ? clusterName : `${clusterName}/${datacenter}`;
@@ -130,7 +130,7 @@ export function createImporter(deps: Deps) {
       subject: { ...subject, target: { id, label: options.name, scopes: [{ clusterId, datacenter }] } },
       outcome: "ok",
       text: `assigned to ${assignedTo}`,
-      row: (tx) => store.assign(id, assignment, tx),
+      row: (tx) => store.assignToCluster(id, assignment, tx),
     });
     return { kind: "known", id, hasCluster: true, assignedTo };
   }
@@ -151,7 +151,7 @@ export function createImporter(deps: Deps) {
           code: "conflict",
           userMessage: `It is in the history as ${duplicate.id}, but the archive folder doesn't have it. Set SNAPKEEP_ARCHIVES as for the server, or copy the file there as ${duplicate.id}.snap.`,
         });
-      if (duplicate !== null) return importKnown(duplicate, options, subject);
+      if (duplicate !== null) return assignClusterToDuplicate(duplicate, options, subject);
       // A server that uses another folder would never find the archive.
       if (!options.isInStore && !deps.mayBeNew) await mountCheck.assertMounted();
       const { id, isInPlace } = await chooseId(options, sha256);
@@ -178,7 +178,10 @@ export function createImporter(deps: Deps) {
       }
       await writer.commit();
       const plainRow = toImportedRow(options, id, clock, findArchiveDatacenter(inspection?.datacenters));
-      const assignment = await assigner.assignNewArchive({ ...plainRow, metaJson: report.metaJson }, options);
+      const assignment = await assigner.chooseClusterForNewArchive(
+        { ...plainRow, metaJson: report.metaJson },
+        options,
+      );
       const row = { ...plainRow, ...assignment };
       const consulVersion = inspection?.serverVersions.names[0] ?? null;
       const facts = {

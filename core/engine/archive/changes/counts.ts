@@ -5,7 +5,7 @@ import type { LastingRecordCounts } from "./contract.ts";
 import { getIndexFacts } from "./index-facts.ts";
 import { isLastingToken, readIndexRecords } from "./records.ts";
 
-/** The name of a folder's key count in the result of `countRecords`. */
+/** The name of a folder's key count in the result of `countLastingRecords`. */
 export const toFolderCountName = (folder: string): string => `folder:${folder}`;
 
 /**
@@ -13,7 +13,7 @@ export const toFolderCountName = (folder: string): string => `folder:${folder}`;
  * tokens that a login creates or that expire.
  * @param folders key folders to count separately, too
  */
-export async function countRecords(
+export async function countLastingRecords(
   index: ContentsIndex,
   folders: readonly string[] = [],
 ): Promise<LastingRecordCounts> {
@@ -21,14 +21,20 @@ export async function countRecords(
   const counter = createLastingRecordCounter();
   for (const kind of ["acl-token", "intention"] as const)
     for await (const record of readIndexRecords(index, kind)) counter.add(record);
-  const counts = counter.result(kinds, getIndexFacts(index).keysWithoutLock ?? (await countKeys(index.kv)));
+  const counts = counter.result(
+    kinds,
+    getIndexFacts(index).keysWithoutLock ?? (await countKeysWithoutLock(index.kv)),
+  );
   for (const folder of folders)
-    counts[toFolderCountName(folder)] = await countKeys(index.kv, toPrefixRange(Buffer.from(folder)));
+    counts[toFolderCountName(folder)] = await countKeysWithoutLock(
+      index.kv,
+      toPrefixRange(Buffer.from(folder)),
+    );
   return counts;
 }
 
 /** Keys that neither hold nor held a lock. */
-async function countKeys(kv: IndexKvReader, range = allKeys): Promise<number> {
+async function countKeysWithoutLock(kv: IndexKvReader, range = allKeys): Promise<number> {
   let keys = 0;
   for await (const { block, start, end } of kv.slices(range)) {
     const { locks } = block.marks();
@@ -37,7 +43,7 @@ async function countKeys(kv: IndexKvReader, range = allKeys): Promise<number> {
   return keys;
 }
 
-/** The rules of `countRecords`. It needs to see tokens and intentions, and only the number of all other records. */
+/** The rules of `countLastingRecords`. It needs to see tokens and intentions, and only the number of all other records. */
 export function createLastingRecordCounter() {
   let lastingTokens = 0;
   // Consul 1.9 merges all intentions with the same destination into one config entry. That must not look like a removal.

@@ -22,7 +22,7 @@ const judgedTables: readonly string[] = ["acl-tokens", "acl-policies", configTab
 
 /** Records without a name share one identity. That of a config entry ends with its name. */
 const hasName = (identity: string): boolean => identity !== "" && !identity.endsWith("/");
-const hasIndex = ({ modified }: RecordVersion): boolean => modified > 0;
+const hasModifyIndex = ({ modified }: RecordVersion): boolean => modified > 0;
 
 /**
  * Compares the indexes of two snapshots of a datacenter. The later one must not be stale.
@@ -34,18 +34,19 @@ export async function compareHistories(
 ): Promise<HistoryComparison> {
   let contradictions = 0;
   let highestFork = Math.min(earlier.raftIndex, later.raftIndex);
-  const isRuledOut = (index: number, before: number | undefined): boolean =>
+  const contradictsEarlierSnapshot = (index: number, before: number | undefined): boolean =>
     index > 0 && index <= earlier.raftIndex && index !== before;
 
-  function judge(
+  function checkRecordForFork(
     kind: RecordKind,
     laterVersion: RecordVersion,
     earlierVersion: RecordVersion | undefined,
   ): void {
-    if (!hasIndex(laterVersion) || (earlierVersion !== undefined && !hasIndex(earlierVersion))) return;
+    if (!hasModifyIndex(laterVersion) || (earlierVersion !== undefined && !hasModifyIndex(earlierVersion)))
+      return;
     if (
-      isRuledOut(laterVersion.created, earlierVersion?.created) ||
-      isRuledOut(laterVersion.modified, earlierVersion?.modified)
+      contradictsEarlierSnapshot(laterVersion.created, earlierVersion?.created) ||
+      contradictsEarlierSnapshot(laterVersion.modified, earlierVersion?.modified)
     )
       contradictions += 1;
     if (earlierVersion === undefined || kind === "index") return;
@@ -58,10 +59,13 @@ export async function compareHistories(
    * A restarted server can drop config entries that the others keep. Its snapshot then lacks entries, or has them from
    * an earlier write. Once a user has written them again, their CreateIndex differs between the servers.
    */
-  function judgeConfig(laterVersion: RecordVersion, earlierVersion: RecordVersion | undefined): void {
+  function countConfigContradiction(
+    laterVersion: RecordVersion,
+    earlierVersion: RecordVersion | undefined,
+  ): void {
     if (
       earlierVersion !== undefined &&
-      hasIndex(laterVersion) &&
+      hasModifyIndex(laterVersion) &&
       laterVersion.modified < earlierVersion.modified
     )
       contradictions += 1;
@@ -71,7 +75,7 @@ export async function compareHistories(
     // The index of an earlier version lists a long key under another name.
     if (change === "removed" || (change === "added" && getLongKeyStart(key.block.key(key.at)) !== null))
       return;
-    judge("kv", toKeyVersion(key), earlierVersion && toKeyVersion(earlierVersion));
+    checkRecordForFork("kv", toKeyVersion(key), earlierVersion && toKeyVersion(earlierVersion));
   });
   for (const kind of judgedKinds) {
     const before = new Map<string, RecordVersion>();
@@ -81,9 +85,10 @@ export async function compareHistories(
       if (hasName(name)) before.set(name, version);
       else createdWithoutName.add(version.created);
     for await (const [name, version] of readRecordVersions(later.index, kind))
-      if (kind === "config-entry" || name === configTable) judgeConfig(version, before.get(name));
+      if (kind === "config-entry" || name === configTable)
+        countConfigContradiction(version, before.get(name));
       else if (hasName(name) && !createdWithoutName.has(version.created))
-        judge(kind, version, before.get(name));
+        checkRecordForFork(kind, version, before.get(name));
   }
   return { contradictions, highestFork };
 }

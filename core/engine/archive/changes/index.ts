@@ -1,6 +1,6 @@
 export { type ChangedKeys, type ChangedPath, findChangedKeys } from "./changed-keys.ts";
 export * from "./contract.ts";
-export { countRecords, toFolderCountName } from "./counts.ts";
+export { countLastingRecords, toFolderCountName } from "./counts.ts";
 export { compareHistories, type SnapshotHistory } from "./histories.ts";
 export { getIndexFacts, listAgentNodes } from "./index-facts.ts";
 export {
@@ -11,7 +11,7 @@ export {
 export {
   addKey,
   countKeyGrowth,
-  countNewerKeys,
+  countNamesMissingFromIndex,
   hasKey,
   isKeyInNameSet,
   type ListedKey,
@@ -19,12 +19,12 @@ export {
   readIndexKeyNames,
   rootFolder,
 } from "./listed-keys.ts";
-export { readManagementLinks } from "./management-tokens.ts";
-export { findMissingKeys, type KeyTest, type MissingKeyFinder } from "./missing-keys.ts";
+export { buildManagementTokenTest } from "./management-tokens.ts";
+export { createMissingKeyFinder, type KeyTest, type MissingKeyFinder } from "./missing-keys.ts";
 export { createNameSet, hashBytes, type NameSet } from "./name-set.ts";
 export { type ArchiveOutline, loadIndexOutline, readOutlineWithoutWorkloads } from "./outline.ts";
 export { readArchiveOutline } from "./outline-archive.ts";
-export { compareRecords } from "./record-changes.ts";
+export { countRecordChanges } from "./record-changes.ts";
 export { isLastingRecord, readIndexRecords, toRecordVersion } from "./records.ts";
 export { summarizeChanges } from "./summarize.ts";
 export { findVaultPaths, isOverlappingVault } from "./vault-paths.ts";

@@ -49,7 +49,8 @@ export async function walkKeyChanges(
       (earlierKey === null || earlierKey.at < earlierKey.end) &&
       (laterKey === null || laterKey.at < laterKey.end)
     ) {
-      const order = earlierKey === null ? 1 : laterKey === null ? -1 : compareSides(earlierKey, laterKey);
+      const order =
+        earlierKey === null ? 1 : laterKey === null ? -1 : compareKeysAtPositions(earlierKey, laterKey);
       if (earlierKey !== null && order < 0) {
         if (!hasLongKey(earlierKey) || !(await hasShortenedKey(after, earlierKey)))
           onKeyChange("removed", earlierKey);
@@ -97,7 +98,7 @@ const getValueSize = ({ block, at }: KeyReadPosition): number =>
   block.valueBytesBefore(at + 1) - block.valueBytesBefore(at);
 
 /** A loop, as most neighbours are equal or differ in their last bytes: a call of Buffer.compare costs more. */
-function compareSides(earlierKey: KeyReadPosition, laterKey: KeyReadPosition): number {
+function compareKeysAtPositions(earlierKey: KeyReadPosition, laterKey: KeyReadPosition): number {
   const a = earlierKey.block.keys;
   const b = laterKey.block.keys;
   let from = earlierKey.block.ends[earlierKey.at] ?? 0;

@@ -1,8 +1,8 @@
-import { decodeKeyId, findSharedFolder, hasKeyPrefix, toKeyName } from "../contents-index/key-bytes.ts";
+import { decodeKvKeyId, findSharedFolder, hasKeyPrefix, toKeyName } from "../contents-index/key-bytes.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import type { KeyPath, MissingKeyGroup } from "./contract.ts";
 import { isKeyInNameSet, readIndexKeyNames } from "./listed-keys.ts";
-import { findMissingKeys } from "./missing-keys.ts";
+import { createMissingKeyFinder } from "./missing-keys.ts";
 import { createNameSet } from "./name-set.ts";
 
 /** An earlier snapshot, and the folders or keys that were removed after it. */
@@ -43,11 +43,11 @@ export async function findLastSnapshotsWithKeys<Source>(
     }
     const stepLosses: Writable<MissingKeyGroup<Source>>[] = [];
     for (const keyPath of groupIntoFolders(keyPaths)) {
-      const bytes = decodeKeyId(keyPath.keyId);
+      const bytes = decodeKvKeyId(keyPath.keyId);
       const of = keyPath.isFolder ? (await before.kv.readTotals(bytes)).keys : 1;
       const { lastIndex } = before.facts;
       const present = await readIndexKeyNames(latest, [keyPath], "exact");
-      const missing = findMissingKeys(before, (key) => !isKeyInNameSet(present, key), "exact");
+      const missing = createMissingKeyFinder(before, (key) => !isKeyInNameSet(present, key), "exact");
       const { count, modifyIndex } = await missing.count(keyPath, counted);
       compared += of + present.size();
       if (count > 0) stepLosses.push({ ...keyPath, keys: count, of, modifyIndex, source, lastIndex });
@@ -61,14 +61,14 @@ export async function findLastSnapshotsWithKeys<Source>(
 function groupIntoFolders(keyPaths: readonly KeyPath[]): KeyPath[] {
   const folders = new Map<string, KeyPath[]>();
   for (const keyPath of keyPaths) {
-    const bytes = decodeKeyId(keyPath.keyId);
+    const bytes = decodeKvKeyId(keyPath.keyId);
     const folder = keyPath.isFolder ? bytes : bytes.subarray(0, bytes.lastIndexOf("/") + 1);
     const id = folder.toString("base64url");
     folders.set(id, [...(folders.get(id) ?? []), keyPath]);
   }
   return [...folders]
     .flatMap(([id, inside]) =>
-      inside.length === 1 || id === "" ? inside : [{ ...toKeyName(decodeKeyId(id)), isFolder: true }],
+      inside.length === 1 || id === "" ? inside : [{ ...toKeyName(decodeKvKeyId(id)), isFolder: true }],
     )
     .sort((a, b) => b.keyId.length - a.keyId.length);
 }
@@ -78,7 +78,7 @@ async function mergeEmptiedFolders<Source>(
   stepLosses: readonly Writable<MissingKeyGroup<Source>>[],
   before: ContentsIndex,
 ): Promise<Writable<MissingKeyGroup<Source>>[]> {
-  let losses = stepLosses.map((keyPath) => ({ keyPath, name: decodeKeyId(keyPath.keyId) }));
+  let losses = stepLosses.map((keyPath) => ({ keyPath, name: decodeKvKeyId(keyPath.keyId) }));
   for (const folder of findSharedFolders(losses.map(({ name }) => name))) {
     const inside = losses.filter(({ name }) => hasKeyPrefix(name, folder)).map(({ keyPath }) => keyPath);
     const [first] = inside;

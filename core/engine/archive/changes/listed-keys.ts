@@ -1,6 +1,6 @@
 // Reads the keys of a snapshot under the names that Consul lists, so that both can be compared.
 import { isUtf8 } from "node:buffer";
-import { decodeKeyId, toKeyName } from "../contents-index/key-bytes.ts";
+import { decodeKvKeyId, toKeyName } from "../contents-index/key-bytes.ts";
 import { toPrefixRange, toSingleKeyRange } from "../contents-index/kv-reader.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { getLongKeyStart } from "../contents-index/short-key.ts";
@@ -36,7 +36,7 @@ export async function* listIndexedKeys(
   keyPath: KeyPath,
   naming: KeyNaming = "listed",
 ): AsyncGenerator<ListedKey[]> {
-  const path = decodeKeyId(keyPath.keyId);
+  const path = decodeKvKeyId(keyPath.keyId);
   for await (const { block, start, end } of kv.slices(
     keyPath.isFolder ? toPrefixRange(path) : toSingleKeyRange(path),
   )) {
@@ -61,13 +61,13 @@ export async function* listIndexedKeys(
 }
 
 function toExactlyNamedKey(key: ListedKey, namespace: string): ListedKey {
-  if (namespace === "" && isText(key.bytes, key.start, key.end)) return key;
+  if (namespace === "" && isUtf8Range(key.bytes, key.start, key.end)) return key;
   const bytes = Buffer.from(`${namespace}\0${key.bytes.toString("hex", key.start, key.end)}`);
   return { ...key, bytes, start: 0, end: bytes.length };
 }
 
 /** Consul's JSON has U+FFFD for each byte that isn't UTF-8. Node's decoder would join some of them. */
-function toListedName(key: Uint8Array): Buffer {
+function replaceInvalidUtf8Bytes(key: Uint8Array): Buffer {
   const parts: Uint8Array[] = [];
   for (let at = 0; at < key.length; ) {
     const from = at;
@@ -78,7 +78,7 @@ function toListedName(key: Uint8Array): Buffer {
   return Buffer.concat(parts);
 }
 
-function isText(keys: Uint8Array, start: number, end: number): boolean {
+function isUtf8Range(keys: Uint8Array, start: number, end: number): boolean {
   let at = start;
   while (at < end && (keys[at] ?? 0) < 0x80) at += 1;
   return at === end || isUtf8(keys.subarray(at, end));
@@ -86,7 +86,7 @@ function isText(keys: Uint8Array, start: number, end: number): boolean {
 
 export function hasKey(names: NameSet, keys: Uint8Array, start = 0, end = keys.length): boolean {
   if (names.has(keys, start, end)) return true;
-  return !isText(keys, start, end) && names.has(toListedName(keys.subarray(start, end)));
+  return !isUtf8Range(keys, start, end) && names.has(replaceInvalidUtf8Bytes(keys.subarray(start, end)));
 }
 
 export const isKeyInNameSet = (names: NameSet, { bytes, start, end }: ListedKey): boolean =>
@@ -94,13 +94,13 @@ export const isKeyInNameSet = (names: NameSet, { bytes, start, end }: ListedKey)
 
 /** Adds a key under the name that Consul lists. @returns false if the set had it already */
 export const addKey = (names: NameSet, { bytes, start, end }: ListedKey): boolean =>
-  isText(bytes, start, end)
+  isUtf8Range(bytes, start, end)
     ? names.add(bytes, start, end)
-    : names.add(toListedName(bytes.subarray(start, end)));
+    : names.add(replaceInvalidUtf8Bytes(bytes.subarray(start, end)));
 
 /** A path from the index of an earlier version can be longer than the shortened names of its keys. */
 function toShortenedKeyPath(keyPath: KeyPath): KeyPath {
-  const start = getLongKeyStart(decodeKeyId(keyPath.keyId));
+  const start = getLongKeyStart(decodeKvKeyId(keyPath.keyId));
   return start === null ? keyPath : { ...toKeyName(Buffer.from(start)), isFolder: true };
 }
 
@@ -124,7 +124,7 @@ async function countKeys(index: ContentsIndex, shouldCount: (key: ListedKey) => 
 }
 
 /** How many of the names a snapshot lacks. Restoring it removes these keys. */
-export async function countNewerKeys(index: ContentsIndex, names: NameSet): Promise<number> {
+export async function countNamesMissingFromIndex(index: ContentsIndex, names: NameSet): Promise<number> {
   // Names that aren't UTF-8 can be listed as the same one.
   return Math.max(0, names.size() - (await countKeys(index, (key) => isKeyInNameSet(names, key))));
 }

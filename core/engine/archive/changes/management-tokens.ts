@@ -12,7 +12,7 @@ const hasLinkToAny = (ids: ReadonlySet<string>, fields: RecordFields, list: stri
  * Returns a test for whether a token's policies and roles give it acl = "write", which snapshots and restores require.
  * @param indexes a policy or role counts if it has that permission in any of them.
  */
-export async function readManagementLinks(
+export async function buildManagementTokenTest(
   ...indexes: ContentsIndex[]
 ): Promise<(token: RecordFields) => boolean> {
   const policyIds = new Set([globalManagementId]);

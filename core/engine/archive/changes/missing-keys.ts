@@ -28,7 +28,7 @@ export type MissingKeyFinder = {
 const namesShown = 20;
 
 /** Finds the keys that a snapshot has, and that another snapshot or Consul lacks. Locks are never missing. */
-export function findMissingKeys(
+export function createMissingKeyFinder(
   index: ContentsIndex,
   isMissing: KeyTest,
   naming?: KeyNaming,
@@ -40,13 +40,13 @@ export function findMissingKeys(
   }
 
   return {
-    where: (test) => findMissingKeys(index, (key) => isMissing(key) && test(key), naming),
+    where: (test) => createMissingKeyFinder(index, (key) => isMissing(key) && test(key), naming),
     list,
     async readMissingPaths() {
       const tally = createPathTally();
       for await (const keys of list([rootFolder]))
         for (const { bytes, start, end } of keys) tally.add("removed", bytes, start, end);
-      return tally.top(20, 1);
+      return tally.listMostChangedPaths(20, 1);
     },
     async readNameHashes(keyPaths) {
       const names = createNameSet();

@@ -8,11 +8,11 @@ export const hashBytes = 8;
 let high = 0;
 let low = 0;
 
-function computeKeyHash(bytes: Uint8Array, start: number, end: number): void {
+function hashKeyIntoHighAndLow(bytes: Uint8Array, start: number, end: number): void {
   // Consul lists a long key in full, and an index under its shortened name.
   if (isLongKey(end - start)) {
     const short = shortenLongKey(bytes.subarray(start, end));
-    computeKeyHash(short, 0, short.length);
+    hashKeyIntoHighAndLow(short, 0, short.length);
     return;
   }
   let a = 0x811c9dc5 | 0;
@@ -47,7 +47,7 @@ export function createNameSet() {
     return at;
   }
 
-  function put(a: number, b: number): boolean {
+  function putHashIfAbsent(a: number, b: number): boolean {
     const at = findSlot(a, b);
     if (slots[at + 1] !== 0) return false;
     slots[at] = a;
@@ -59,11 +59,11 @@ export function createNameSet() {
     const oldSlots = slots;
     slots = new Int32Array(oldSlots.length * 2);
     for (let at = 0; at < oldSlots.length; at += 2)
-      if (oldSlots[at + 1] !== 0) put(oldSlots[at] ?? 0, oldSlots[at + 1] ?? 0);
+      if (oldSlots[at + 1] !== 0) putHashIfAbsent(oldSlots[at] ?? 0, oldSlots[at + 1] ?? 0);
   }
 
   function addHash(a: number, b: number): boolean {
-    if (!put(a, b)) return false;
+    if (!putHashIfAbsent(a, b)) return false;
     size += 1;
     sum = (sum + (a >>> 0) * 2 ** 16 + (b >>> 16)) % 2 ** 48;
     if (size * 8 > slots.length * 3) grow();
@@ -73,7 +73,7 @@ export function createNameSet() {
   return {
     /** @returns false if the set had it already */
     add(bytes: Uint8Array, start = 0, end = bytes.length): boolean {
-      computeKeyHash(bytes, start, end);
+      hashKeyIntoHighAndLow(bytes, start, end);
       return addHash(high, low);
     },
     addHashes(hashes: Buffer): void {
@@ -105,7 +105,7 @@ export function createNameSet() {
       return missingHashes.subarray(0, to);
     },
     has(bytes: Uint8Array, start = 0, end = bytes.length): boolean {
-      computeKeyHash(bytes, start, end);
+      hashKeyIntoHighAndLow(bytes, start, end);
       return slots[findSlot(high, low) + 1] !== 0;
     },
     size: () => size,

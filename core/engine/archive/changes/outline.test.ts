@@ -2,7 +2,7 @@ import { createReadStream } from "node:fs";
 import { expect, it } from "vitest";
 import { createTestIndexSource } from "../contents-index/index-for-tests.ts";
 import { openContentsIndex } from "../contents-index/open.ts";
-import { readInThread } from "../thread/index.ts";
+import { runArchiveJobInThread } from "../thread/index.ts";
 import { type ArchiveOutline, loadIndexOutline, readOutlineWithoutWorkloads } from "./outline.ts";
 
 const key = { fingerprintKey: "a key for tests" };
@@ -20,11 +20,11 @@ it.each(["1.8.7", "1.21", "2.1"])(
     const output: Buffer[] = [];
     const options = { onOutput: (bytes: Buffer) => void output.push(bytes) };
 
-    const outlined = await readInThread({ kind: "verify", outline: key }, [open], options);
+    const outlined = await runArchiveJobInThread({ kind: "verify", outline: key }, [open], options);
     expect(output).toEqual([]);
     expect(outlined.outline?.instances.length).toBeGreaterThan(0);
 
-    const indexed = await readInThread({ kind: "verify", index: key }, [open], options);
+    const indexed = await runArchiveJobInThread({ kind: "verify", index: key }, [open], options);
     const index = await openContentsIndex(createTestIndexSource(Buffer.concat(output)));
     expect(sorted(outlined.outline)).toEqual(sorted(await loadIndexOutline(index)));
     expect(outlined.inspection).toEqual(indexed.inspection);

@@ -6,7 +6,7 @@ import type { KvRecord, OtherRecord, RecordFields, RecordKind } from "../records
 import { redactRecord } from "../redaction/redact-record.ts";
 import type { Fingerprinter } from "../redaction/redacted-value.ts";
 import type { LastingRecordCounts } from "./contract.ts";
-import { countRecords, createLastingRecordCounter } from "./counts.ts";
+import { countLastingRecords, createLastingRecordCounter } from "./counts.ts";
 import { findAgentNodeName, getNonSecretText, isWithoutLock, listAgentNodes } from "./index-facts.ts";
 
 type OutlinedRecord = Pick<OtherRecord, "kind" | "identity" | "fields">;
@@ -48,7 +48,7 @@ export function createOutliner(computeFingerprint: Fingerprinter) {
   const kinds = new Map<RecordKind, number>();
   const count = (kind: RecordKind) => kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
   const counter = createLastingRecordCounter();
-  const { add, ...collected } = createCollector((record) => redactRecord(record, computeFingerprint));
+  const { add, ...collected } = createOutlineCollector((record) => redactRecord(record, computeFingerprint));
   let keysWithoutLock = 0;
   return {
     kv(record: KvRecord): void {
@@ -87,7 +87,7 @@ async function readOutline(
   index: ContentsIndex,
   isWantedService?: (line: string) => boolean,
 ): Promise<ArchiveOutline> {
-  const { add, ...collected } = createCollector((record) => record);
+  const { add, ...collected } = createOutlineCollector((record) => record);
   const kinds = new Map(index.kinds().map(({ kind, count }) => [kind, count]));
   for (const kind of kinds.keys()) {
     if (kind !== "service" && outlinedFields[kind] === undefined) continue;
@@ -97,10 +97,10 @@ async function readOutline(
   }
   for (const node of await listAgentNodes(index)) collected.agentNodes.add(node.toLowerCase());
   const { loadFaults } = index.facts.inspection as unknown as Inspection;
-  return { ...collected, kinds, counts: await countRecords(index), loadFaults };
+  return { ...collected, kinds, counts: await countLastingRecords(index), loadFaults };
 }
 
-function createCollector(redact: (record: OutlinedRecord) => Omit<OutlinedRecord, "kind">) {
+function createOutlineCollector(redact: (record: OutlinedRecord) => Omit<OutlinedRecord, "kind">) {
   const agentNodes = new Set<string>();
   const instances: Instance[] = [];
   const records: OutlinedRecord[] = [];
@@ -109,7 +109,7 @@ function createCollector(redact: (record: OutlinedRecord) => Omit<OutlinedRecord
     const { kind, fields } = record;
     const agentNode = kind === "check" ? findAgentNodeName(fields) : null;
     if (agentNode !== null) agentNodes.add(agentNode.toLowerCase());
-    const instance = kind === "service" ? toInstance(fields) : null;
+    const instance = kind === "service" ? toServiceInstance(fields) : null;
     if (instance !== null) instances.push(instance);
     const names = outlinedFields[kind];
     if (names === undefined || (kind === "config-entry" && !record.identity.includes("service-intentions/")))
@@ -122,7 +122,7 @@ function createCollector(redact: (record: OutlinedRecord) => Omit<OutlinedRecord
   return { add, agentNodes, instances, records };
 }
 
-function toInstance(fields: RecordFields): Instance | null {
+function toServiceInstance(fields: RecordFields): Instance | null {
   const service = getMapField(fields, "Service");
   if (service === null || service.Kind === "connect-proxy" || getTextField(service, "PeerName") !== "")
     return null;

@@ -20,9 +20,9 @@ const foldersKept = 24;
 const keysNamed = 4;
 const slash = 47;
 
-const sum = (node: Counts): number => node.added + node.changed + node.removed;
+const sumChanges = (node: Counts): number => node.added + node.changed + node.removed;
 const sortBusiestFirst = (nodes: readonly PathNode[]): PathNode[] =>
-  [...nodes].sort((a, b) => sum(b) - sum(a));
+  [...nodes].sort((a, b) => sumChanges(b) - sumChanges(a));
 const createNode = (name: Buffer, isFolder: boolean): PathNode => ({
   name,
   isFolder,
@@ -39,7 +39,7 @@ export function createPathTally() {
   /** The folders above the last key. */
   const open: PathNode[] = [];
 
-  function close(): void {
+  function closeInnermostFolder(): void {
     const closedFolder = open.pop();
     const parent = open.at(-1) ?? root;
     if (closedFolder === undefined) return;
@@ -60,7 +60,7 @@ export function createPathTally() {
     add(change: ChangeType, keys: Buffer, start: number, end: number): void {
       let folder = open.at(-1);
       while (folder !== undefined && !containsKey(folder, keys, start, end)) {
-        close();
+        closeInnermostFolder();
         folder = open.at(-1);
       }
       let from = start + (folder?.name.length ?? 0);
@@ -84,9 +84,9 @@ export function createPathTally() {
      * Returns at most `most` folders and keys, the busiest first.
      * @param share replaces a folder by its contents if they have this share of its changes
      */
-    top(most: number, share: number): PathChanges[] {
-      while (open.length > 0) close();
-      let chosen = sum(root) > 0 ? [root] : [];
+    listMostChangedPaths(most: number, share: number): PathChanges[] {
+      while (open.length > 0) closeInnermostFolder();
+      let chosen = sumChanges(root) > 0 ? [root] : [];
       for (;;) {
         let freeSlots = most - chosen.length;
         const finer = sortBusiestFirst(chosen).flatMap((node) => {
@@ -94,8 +94,8 @@ export function createPathTally() {
             ...node.folders,
             ...(node.own <= keysNamed ? node.keys : []),
           ]).slice(0, freeSlots + 1);
-          const coveredChanges = inside.reduce((total, child) => total + sum(child), 0);
-          if (inside.length === 0 || coveredChanges < share * sum(node)) return [node];
+          const coveredChanges = inside.reduce((total, child) => total + sumChanges(child), 0);
+          if (inside.length === 0 || coveredChanges < share * sumChanges(node)) return [node];
           freeSlots -= inside.length - 1;
           return inside;
         });

@@ -13,7 +13,7 @@ type Waiting = Map<string, string[]>;
  * Compares the records of one type by the rules of the full comparison. Both indexes have nearly the same order, so few
  * records wait for their counterpart at a time.
  */
-export async function compareRecords(
+export async function countRecordChanges(
   kind: RecordKind,
   before: ContentsIndex,
   after: ContentsIndex,
@@ -22,14 +22,14 @@ export async function compareRecords(
   const onlyBefore: Waiting = new Map();
   const onlyAfter: Waiting = new Map();
   const counts = { added: 0, changed: 0, removed: 0, churn: 0 };
-  const countSingle = (identity: string, change: "added" | "removed", times = 1) => {
+  const countOneSidedRecord = (identity: string, change: "added" | "removed", times = 1) => {
     counts[isDerivedRecord(kind, identity) ? "churn" : change] += times;
   };
   const matchLine = (line: string, ownSide: Waiting, other: Waiting, hasOtherEnded = false) => {
     const identity = parseLineIdentity(line);
     const counterpart = other.get(identity);
     if (counterpart === undefined && hasOtherEnded)
-      return countSingle(identity, ownSide === onlyAfter ? "added" : "removed");
+      return countOneSidedRecord(identity, ownSide === onlyAfter ? "added" : "removed");
     if (counterpart === undefined) {
       const waiting = ownSide.get(identity);
       if (waiting === undefined) ownSide.set(identity, [line]);
@@ -51,8 +51,8 @@ export async function compareRecords(
     if (!later.done) for (const line of later.value) matchLine(line, onlyAfter, onlyBefore, earlier.done);
     [earlier, later] = [await earlierBlocks.next(), await laterBlocks.next()];
   }
-  for (const [identity, { length }] of onlyBefore) countSingle(identity, "removed", length);
-  for (const [identity, { length }] of onlyAfter) countSingle(identity, "added", length);
+  for (const [identity, { length }] of onlyBefore) countOneSidedRecord(identity, "removed", length);
+  for (const [identity, { length }] of onlyAfter) countOneSidedRecord(identity, "added", length);
   return counts;
 }
 

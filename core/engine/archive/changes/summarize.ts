@@ -4,7 +4,7 @@ import { type RecordKind, recordKinds } from "../records/visitor.ts";
 import type { ChangeCounts, ChangeSummary } from "./contract.ts";
 import { compareIndexedKeys } from "./key-changes.ts";
 import { createPathTally } from "./path-tally.ts";
-import { compareRecords } from "./record-changes.ts";
+import { countRecordChanges } from "./record-changes.ts";
 
 const noChanges: ChangeCounts = { added: 0, changed: 0, removed: 0, churn: 0 };
 
@@ -23,7 +23,7 @@ export async function summarizeChanges(
   const countKindChanges = async (kind: RecordKind): Promise<ChangeCounts> => {
     // Sessions, coordinates and similar records change all the time.
     if (before === null || classifyKindChurn(kind) !== "none") return noChanges;
-    if (kind !== "kv") return compareRecords(kind, before, after);
+    if (kind !== "kv") return countRecordChanges(kind, before, after);
     return compareIndexedKeys(before.kv, after.kv, (change, keys, start, end) => {
       changedPaths.add(change, keys, start, end);
       if (change === "removed") removed.add(change, keys, start, end);
@@ -36,5 +36,9 @@ export async function summarizeChanges(
     if (countBefore + countAfter > 0)
       kinds.push({ kind, before: countBefore, after: countAfter, ...(await countKindChanges(kind)) });
   }
-  return { kinds, mostlyIn: changedPaths.top(3, 0.8), removedFrom: removed.top(20, 1) };
+  return {
+    kinds,
+    mostlyIn: changedPaths.listMostChangedPaths(3, 0.8),
+    removedFrom: removed.listMostChangedPaths(20, 1),
+  };
 }

@@ -38,8 +38,8 @@ export function readArchiveIntoSink(
   start: StartVerifier,
   signal: AbortSignal,
 ): ArchiveReading {
-  const flow = createFlow();
-  const pace = createPace();
+  const flow = createConditionWaiter();
+  const pace = createReadThrottle();
   let report: VerifyReport | null = null;
   const verifier = start({
     kv: (record) => {
@@ -65,7 +65,7 @@ export function readArchiveIntoSink(
     addAbortSignal(signal, source);
   }
 
-  const run = async (): Promise<VerifyReport> => {
+  const feedArchiveToVerifier = async (): Promise<VerifyReport> => {
     for await (const chunk of source) {
       for (let at = 0; at < chunk.length; ) {
         await flow.until(() => !sink.full());
@@ -83,7 +83,7 @@ export function readArchiveIntoSink(
   };
 
   return {
-    done: run(),
+    done: feedArchiveToVerifier(),
     report: () => report,
     onRecordsTaken: flow.wake,
     discard: () => {
@@ -100,7 +100,7 @@ type Flow = {
   readonly wake: () => void;
 };
 
-function createFlow(): Flow {
+function createConditionWaiter(): Flow {
   let waiting: { readonly condition: () => boolean; readonly resolve: () => void }[] = [];
   return {
     until: (condition) =>
@@ -143,7 +143,7 @@ const ratioAtFirst = 16;
 /** A record can be longer than the data in transit, so waiting for a record must end. */
 const waitMs = 1;
 
-function createPace(): Pace {
+function createReadThrottle(): Pace {
   let writtenBytes = 0;
   let stateBytes = 0;
   let unseenBytes = 0;

@@ -2,7 +2,7 @@
 
 import { isRecordFields } from "../records/msgpack-reader.ts";
 import { type DecodedFieldValue, type RecordFields, zeroTime } from "../records/visitor.ts";
-import { type FieldOwner, isDerivedField, isForeignField } from "./derived-fields.ts";
+import { type FieldOwner, isDerivedField, isRepeatedNodeField } from "./derived-fields.ts";
 import { classifyNestedNames, type FieldNaming, isOptionalBlock } from "./field-naming.ts";
 
 export type CanonicalRecord = {
@@ -15,12 +15,12 @@ export type CanonicalRecord = {
 /** The position of a value: the steps from the record's fields, and who chose the names next to it. */
 export type FieldPosition = { readonly path: readonly (string | number)[]; readonly names: FieldNaming };
 
-/** The canonical text of a record's fields, without those that belong to another record (see `isForeignField`). */
+/** The canonical text of a record's fields, without those that belong to another record (see `isRepeatedNodeField`). */
 export function toCanonicalRecord(fields: RecordFields, owner: FieldOwner): CanonicalRecord {
   const writer: Writer = { owner, path: [], churn: "" };
   let content = "";
   for (const name of sortFieldNames(fields)) {
-    if (!isForeignField(owner, name, fields)) {
+    if (!isRepeatedNodeField(owner, name, fields)) {
       content += serializeField(writer, name, fields[name] ?? null, "fields");
     }
   }
@@ -118,7 +118,7 @@ function serializeObject(
   // Only maps can have keys chosen by users. A list below such a name belongs to Consul's structures.
   const below = names === "keys" ? "fields" : names;
   const items = isList(value) ? value.map((item) => serializeValue(writer, item, below)) : [];
-  return `[${(isPairs(value) ? items.sort() : items).join(",")}]`;
+  return `[${(isMapEncodedAsPairs(value) ? items.sort() : items).join(",")}]`;
 }
 
 function isList(value: DecodedFieldValue): value is readonly DecodedFieldValue[] {
@@ -126,7 +126,7 @@ function isList(value: DecodedFieldValue): value is readonly DecodedFieldValue[]
 }
 
 /** A map whose keys are structs or numbers is stored as pairs, in any order. Consul has no real lists of such pairs. */
-export function isPairs(value: DecodedFieldValue): boolean {
+export function isMapEncodedAsPairs(value: DecodedFieldValue): boolean {
   return (
     isList(value) &&
     value.length > 0 &&

@@ -1,7 +1,7 @@
 import type { ArchiveLimits } from "../contract.ts";
 import { createArchiveVerifier } from "../verify/verifier.ts";
 import type { StartVerifier } from "./archive-reading.ts";
-import { comparePass, type OnDifference } from "./compare-pass.ts";
+import { type OnDifference, runComparisonPass } from "./compare-pass.ts";
 import type { CompareResult, ReplicatingDatacenter } from "./contract.ts";
 
 /** An archive: its bytes, or a function that opens it again with each call. */
@@ -70,7 +70,7 @@ export async function compareArchivesWithVerifier(
   const { keysInMemoryMax = keysInMemoryMaxDefault } = options;
   const canReopen = typeof a === "function" && typeof b === "function";
   const pass = { ...options, start, keysInMemoryMax };
-  const result = await comparePass([open(a), open(b)], {
+  const result = await runComparisonPass([open(a), open(b)], {
     ...pass,
     keys: canReopen ? "stop-unsorted" : "merge",
   });
@@ -78,7 +78,7 @@ export async function compareArchivesWithVerifier(
     return result;
   }
   options.onRestart?.();
-  const again = await comparePass([open(a), open(b)], { ...pass, keys: "in-memory" });
+  const again = await runComparisonPass([open(a), open(b)], { ...pass, keys: "in-memory" });
   if (again === null) {
     throw new Error("A comparison in memory does not depend on the order of keys.");
   }

@@ -41,14 +41,17 @@ export type PassOptions = {
 type Sources = readonly [AsyncIterable<Uint8Array>, AsyncIterable<Uint8Array>];
 
 /** Reads both archives once. Returns null if it stopped because the keys of one aren't in order. */
-export async function comparePass(sources: Sources, options: PassOptions): Promise<CompareResult | null> {
+export async function runComparisonPass(
+  sources: Sources,
+  options: PassOptions,
+): Promise<CompareResult | null> {
   const stopper = new AbortController();
   const signals = [stopper.signal, ...(options.signal === undefined ? [] : [options.signal])];
   const signal = AbortSignal.any(signals);
   const work: Work = { tally: createDifferenceTally(), options, signal };
   try {
     signal.throwIfAborted();
-    const pair = openPair(sources, work);
+    const pair = startReadingBothArchives(sources, work);
     // An abort or a failed source must reject immediately, even if another part still waits for data.
     const failed = Promise.all(pair.sides.map(({ done }) => done)).then(() => new Promise<never>(() => {}));
     return await Promise.race([failed, rejectOnAbort(signal), comparePair(pair, work)]);
@@ -73,7 +76,7 @@ type Pair = {
   readonly merge: KeysMerge | null;
 };
 
-function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
+function startReadingBothArchives(sources: Sources, { tally, options, signal }: Work): Pair {
   const { keysInMemoryMax: max, start, withoutCatalog = false } = options;
   const events = {
     onSame: (type: number) => tally.addIdentical("kv", type, kvTypeName),
@@ -83,7 +86,7 @@ function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
     options.keys === "in-memory" ? [createMapSink(max), createMapSink(max)] : createQueueSinks(events);
   const tables = createRecordTables();
   const versions = createServerVersions();
-  const open = (at: 0 | 1): ArchiveReading => {
+  const startReadingSide = (at: 0 | 1): ArchiveReading => {
     const other: ComparisonSink["other"] = (record, raw) => {
       if (at === 1) versions.add(record);
       tables[at].add(record, raw);
@@ -92,8 +95,8 @@ function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
       (withoutCatalog && raw[0] === registerType) || tables[at].recognizes(raw);
     return readArchiveIntoSink(sources[at], { ...keys[at].sink, other, recognizes }, start, signal);
   };
-  const sides = [open(0), open(1)] as const;
-  const mergeSide = (at: 0 | 1): MergeSide => {
+  const sides = [startReadingSide(0), startReadingSide(1)] as const;
+  const toMergeSide = (at: 0 | 1): MergeSide => {
     const { head, shift, inOrder } = keys[at];
     return { head, shift, inOrder, verified: () => sides[at].report()?.ok ?? null };
   };
@@ -103,7 +106,7 @@ function openPair(sources: Sources, { tally, options, signal }: Work): Pair {
   };
   const handleKey = createKeyHandler(tally, createDifferenceReporter(tally, options));
   const merge =
-    options.keys === "in-memory" ? null : createKeysMerge(mergeSide(0), mergeSide(1), handleKey, onTaken);
+    options.keys === "in-memory" ? null : createKeysMerge(toMergeSide(0), toMergeSide(1), handleKey, onTaken);
   for (const side of sides) {
     side.done.then(merge?.advance, () => {});
   }

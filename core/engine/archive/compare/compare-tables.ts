@@ -7,8 +7,8 @@ import {
   type ReplicatingDatacenter,
 } from "./contract.ts";
 import { isDerivedRecord } from "./derived-fields.ts";
-import { createMigrationNote, explainAdded, explainChange } from "./explain.ts";
-import { pairRecords } from "./record-pairs.ts";
+import { createMigrationNote, explainAutomaticChange, explainRecordAddedByConsul } from "./explain.ts";
+import { explainMigratedRecords } from "./record-pairs.ts";
 import { decodeRecordEntry, isSameContent, type RecordEntry, type RecordsByKind } from "./record-table.ts";
 import { explainReplicated } from "./replicated.ts";
 
@@ -40,20 +40,20 @@ export function* compareTables(
   { version, primary }: { version: string | null; primary: ReplicatingDatacenter | null },
 ): Generator<RecordFinding> {
   const consul = version === null ? "Consul" : `Consul ${version}`;
-  const migrationReasons = explainPairs([a, b]);
+  const migrationReasons = findMigrationReasons([a, b]);
   const wasThere = (kind: RecordKind, identity: string) => a.get(kind)?.has(identity) === true;
   const explain = (pair: Pair): AutomaticChange | null =>
-    explainLoad(pair) ??
+    explainChangeOnRestore(pair) ??
     (primary === null
       ? null
       : explainReplicated(pair, decodeRecordEntry(pair.after ?? pair.before), primary));
-  const explainLoad = (pair: Pair): AutomaticChange | null => {
+  const explainChangeOnRestore = (pair: Pair): AutomaticChange | null => {
     const { kind, identity, before, after } = pair;
     const why = migrationReasons.get(toPairKey(pair));
     if (why !== undefined) return createMigrationNote(consul, why);
-    if (before === null) return explainAdded(kind, identity, consul, wasThere);
+    if (before === null) return explainRecordAddedByConsul(kind, identity, consul, wasThere);
     const records = [before, after].map(decodeRecordEntry);
-    return records[0] && records[1] ? explainChange(records[0], records[1], consul) : null;
+    return records[0] && records[1] ? explainAutomaticChange(records[0], records[1], consul) : null;
   };
   for (const kind of differenceOrder) {
     if (kind !== "kv") for (const pair of pairByIdentity(kind, a, b)) yield comparePair(pair, explain);
@@ -77,7 +77,7 @@ const pairedKinds = [
 ] as const satisfies readonly Kind[];
 
 /** Explains records that exist on only one side but have a counterpart on the other, by `toPairKey`. */
-function explainPairs([a, b]: readonly [RecordsByKind, RecordsByKind]): ReadonlyMap<string, string> {
+function findMigrationReasons([a, b]: readonly [RecordsByKind, RecordsByKind]): ReadonlyMap<string, string> {
   const names = new Map<OtherRecord, string>();
   const onlyBefore: OtherRecord[] = [];
   const onlyAfter: OtherRecord[] = [];
@@ -91,7 +91,10 @@ function explainPairs([a, b]: readonly [RecordsByKind, RecordsByKind]): Readonly
     }
   }
   return new Map(
-    [...pairRecords({ onlyBefore, onlyAfter })].map(([record, why]) => [names.get(record) ?? "", why]),
+    [...explainMigratedRecords({ onlyBefore, onlyAfter })].map(([record, why]) => [
+      names.get(record) ?? "",
+      why,
+    ]),
   );
 }
 

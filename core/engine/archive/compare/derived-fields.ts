@@ -70,7 +70,7 @@ const nodeFields: ReadonlySet<string> = new Set([
 ]);
 
 /** Whether a top-level field belongs to another record and is not compared here. */
-export function isForeignField(
+export function isRepeatedNodeField(
   owner: FieldOwner,
   name: string,
   fields: { readonly [name: string]: DecodedFieldValue },

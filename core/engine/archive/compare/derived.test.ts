@@ -3,8 +3,8 @@ import type { DecodedFieldValue, OtherRecord, RecordFields, RecordKind } from ".
 import { toCanonicalRecord } from "./canonical.ts";
 import { derivedFields, globalManagement, loadedFields } from "./derived.ts";
 import { isDerivedRecord } from "./derived-fields.ts";
-import { explainAdded, explainChange } from "./explain.ts";
-import { pairRecords } from "./record-pairs.ts";
+import { explainAutomaticChange, explainRecordAddedByConsul } from "./explain.ts";
+import { explainMigratedRecords } from "./record-pairs.ts";
 
 const record = (kind: RecordKind, identity: string, fields: RecordFields): OtherRecord => ({
   type: 0,
@@ -89,7 +89,7 @@ describe("changes when loading a snapshot", () => {
     "%s %s: is attributed to Consul, unless another field changed, too",
     (kind, identity, a, b, act) => {
       const explain = (more: RecordFields, others: RecordFields) =>
-        explainChange(
+        explainAutomaticChange(
           record(kind, identity, { ...a, ...more }),
           record(kind, identity, { ...b, ...others }),
           "Consul 9",
@@ -98,7 +98,7 @@ describe("changes when loading a snapshot", () => {
       expect(explain({ Description: "a" }, { Description: "b" })).toBeNull();
       // In the other direction it is a user's change, except for fields that each version writes.
       if (identity !== globalManagement && !("Name" in a))
-        expect(explainChange(record(kind, identity, b), record(kind, identity, a), "")).toBeNull();
+        expect(explainAutomaticChange(record(kind, identity, b), record(kind, identity, a), "")).toBeNull();
     },
   );
 
@@ -123,12 +123,12 @@ describe("changes when loading a snapshot", () => {
     ["a field that is empty now", "service", { Service: { Ports: [1] } }, { Service: { Ports: null } }],
     ["a field of Protocol Buffers", "peering", { ManualServerAddresses: ["a"] }, {}],
   ] as const)("%s: is a user's change", (_name, kind, before, after) => {
-    expect(explainChange(record(kind, "x", before), record(kind, "x", after), "")).toBeNull();
+    expect(explainAutomaticChange(record(kind, "x", before), record(kind, "x", after), "")).toBeNull();
   });
 
   it("adds virtual IPs only where there were none, and no other metadata or policy", () => {
     const added = (kind: RecordKind, identity: string, wasThere = false) =>
-      explainAdded(kind, identity, "Consul 9", () => wasThere)?.act ?? null;
+      explainRecordAddedByConsul(kind, identity, "Consul 9", () => wasThere)?.act ?? null;
     expect(added("service-virtual-ip", "web")).toBe("migrated");
     expect(added("service-virtual-ip", "web", true)).toBeNull();
     expect(added("system-metadata", "intention-format")).toBe("migrated");
@@ -153,7 +153,7 @@ describe("a record that Consul migrated", () => {
       Entry: { Name: "db", Sources: sources, ...more },
     });
   const paired = (before: OtherRecord, after: OtherRecord) => [
-    ...pairRecords({ onlyBefore: [before], onlyAfter: [after] }).keys(),
+    ...explainMigratedRecords({ onlyBefore: [before], onlyAfter: [after] }).keys(),
   ];
 
   it("is recognized if an intention became an equal source of a config entry", () => {

@@ -25,7 +25,7 @@ const namesMax = 5;
  * a user's change in the same record must stay visible.
  * @param consul the Consul that loaded it, "Consul 1.21.4" or only "Consul"
  */
-export function explainChange(
+export function explainAutomaticChange(
   before: OtherRecord,
   after: OtherRecord,
   consul: string,
@@ -36,7 +36,7 @@ export function explainChange(
   for (const field of fields) {
     const rule = findLoadRule(before, after, field);
     if (rule !== undefined) matchedRules.push(rule);
-    else if (!sparseKinds.has(before.kind) && isUnknownField(field))
+    else if (!sparseKinds.has(before.kind) && isDroppedStructField(field))
       unknown.push(formatFieldName(field.path));
     else return null;
   }
@@ -56,7 +56,7 @@ export function createMigrationNote(consul: string, why: string): AutomaticChang
  * Explains a record that exists only on the later side and that no user created.
  * @param wasThere whether the earlier side has a record
  */
-export function explainAdded(
+export function explainRecordAddedByConsul(
   kind: RecordKind,
   identity: string,
   consul: string,
@@ -90,7 +90,7 @@ function findLoadRule(
  * Whether the later Consul doesn't know this field. It writes all fields of its own structures, also empty ones. In a
  * map with names chosen by users, a missing entry was removed by a user.
  */
-function isUnknownField({ path, before, after }: ArchiveFieldDifference): boolean {
+function isDroppedStructField({ path, before, after }: ArchiveFieldDifference): boolean {
   if (before === undefined || after !== undefined) return false;
   let names: FieldNaming = "fields";
   for (const [at, step] of path.slice(0, -1).entries()) {

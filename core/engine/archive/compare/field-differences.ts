@@ -3,9 +3,9 @@ import { diffArrays } from "diff";
 import { isRecordFields } from "../records/msgpack-reader.ts";
 import type { DecodedFieldValue, RecordFields } from "../records/visitor.ts";
 import { isRedactedValue } from "../redaction/redacted-value.ts";
-import { type FieldPosition, isPairs, toCanonicalField } from "./canonical.ts";
+import { type FieldPosition, isMapEncodedAsPairs, toCanonicalField } from "./canonical.ts";
 import type { ArchiveFieldDifference } from "./contract.ts";
-import { type FieldOwner, isDerivedField, isForeignField } from "./derived-fields.ts";
+import { type FieldOwner, isDerivedField, isRepeatedNodeField } from "./derived-fields.ts";
 import { classifyNestedNames } from "./field-naming.ts";
 
 /** Longer lists, and lists with more changed items, are reported as a whole. */
@@ -26,7 +26,7 @@ export function diffRecordFields(
 ): ArchiveFieldDifference[] {
   const walk: Walk = { owner, found: [] };
   const omitForeignFields = (fields: RecordFields): RecordFields =>
-    Object.fromEntries(Object.entries(fields).filter(([name]) => !isForeignField(owner, name, fields)));
+    Object.fromEntries(Object.entries(fields).filter(([name]) => !isRepeatedNodeField(owner, name, fields)));
   diffMaps(walk, { path: [], names: "fields" }, omitForeignFields(before), omitForeignFields(after));
   return walk.found;
 }
@@ -112,7 +112,7 @@ function isSameValue(
 }
 
 function isPlainList(value: DecodedFieldValue | undefined): value is readonly DecodedFieldValue[] {
-  return Array.isArray(value) && !isPairs(value);
+  return Array.isArray(value) && !isMapEncodedAsPairs(value);
 }
 
 /** Finds items that were added, removed or changed in place. Finds none if there are too many. */

@@ -55,7 +55,7 @@ export function createKeysMerge(
         settle(true);
         return undefined;
       }
-      const wait = mergeOne(a, b, before, after, handleKey);
+      const wait = shiftAndReportNextKey(a, b, before, after, handleKey);
       if (wait !== undefined) {
         return wait;
       }
@@ -87,7 +87,7 @@ function cannotBeMerged(side: MergeSide): boolean {
   return side.verified() === false || !side.inOrder();
 }
 
-function mergeOne(
+function shiftAndReportNextKey(
   a: MergeSide,
   b: MergeSide,
   before: BufferedKvRecord | null,

@@ -27,7 +27,7 @@ export function createSlabs(): Slabs {
     withSpace: (bytes) => {
       if (current.used + bytes > current.buffer.length) {
         const full = current;
-        current = takeFree(free, bytes) ?? createSlab(bytes);
+        current = takeFreeSlab(free, bytes) ?? createSlab(bytes);
         full.free = free;
         recycleIfUnused(full);
       }
@@ -52,7 +52,7 @@ function createSlab(bytes: number): KvSlab {
   return { buffer: Buffer.allocUnsafeSlow(length), used: 0, live: 0, free: null };
 }
 
-function takeFree(free: KvSlab[], bytes: number): KvSlab | undefined {
+function takeFreeSlab(free: KvSlab[], bytes: number): KvSlab | undefined {
   const at = free.findIndex(({ buffer }) => buffer.length >= bytes);
   const [slab] = at < 0 ? [] : free.splice(at, 1);
   if (slab !== undefined) {

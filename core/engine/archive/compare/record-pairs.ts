@@ -14,7 +14,7 @@ export type UnpairedRecords = {
 };
 
 /** Each record with a counterpart, and what happened to it as the end of a sentence. */
-export function pairRecords(unpaired: UnpairedRecords): ReadonlyMap<OtherRecord, string> {
+export function explainMigratedRecords(unpaired: UnpairedRecords): ReadonlyMap<OtherRecord, string> {
   return new Map([
     ...pairProviderStates(unpaired),
     ...pairLegacyTokens(unpaired),
@@ -86,7 +86,8 @@ function pairLegacyIntentions({ onlyBefore, onlyAfter }: UnpairedRecords): Expla
     const migratedIntentions = sources
       .map((source) => {
         const intention = before.get(getTextField(source, "LegacyID"));
-        return intention !== undefined && isSource(intention.fields, source, getTextField(fields, "Name"))
+        return intention !== undefined &&
+          matchesIntentionSource(intention.fields, source, getTextField(fields, "Name"))
           ? intention
           : null;
       })
@@ -104,7 +105,7 @@ function pairLegacyIntentions({ onlyBefore, onlyAfter }: UnpairedRecords): Expla
   return explainedRecords;
 }
 
-function isSource(intention: RecordFields, source: RecordFields, destination: string): boolean {
+function matchesIntentionSource(intention: RecordFields, source: RecordFields, destination: string): boolean {
   const toCanonicalValue = (fields: RecordFields | null, name: string) =>
     toCanonicalRecord({ A: fields?.[name] ?? null }, {}).content;
   return (

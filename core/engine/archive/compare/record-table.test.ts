@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { encodeMsgpack, type MsgpackValue } from "#testing/data/archive-writer.ts";
-import { decodeOther } from "../records/decode-other.ts";
+import { decodeNonKvRecord } from "../records/decode-other.ts";
 import { compareTables } from "./compare-tables.ts";
 import { createRecordTables } from "./record-table.ts";
 
@@ -15,7 +15,7 @@ function compare(arrivals: readonly Arrival[], { decodesAll = false } = {}) {
   let decoded = 0;
   for (const [offset, [side, raw]] of arrivals.entries()) {
     if (!decodesAll && sides[side].recognizes(raw)) continue;
-    sides[side].add(decodeOther(raw, offset, 100), raw);
+    sides[side].add(decodeNonKvRecord(raw, offset, 100), raw);
     decoded += 1;
   }
   const findings = [...compareTables(sides[0].table, sides[1].table, { version: null, primary: null })];

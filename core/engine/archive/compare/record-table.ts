@@ -5,8 +5,8 @@ import { decodeStateRecord, isKvRecord } from "../records/record-decoder.ts";
 import type { DecodedFieldValue, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
 import { toCanonicalRecord } from "./canonical.ts";
 import { classifyKindChurn, type RecordSide } from "./contract.ts";
-import { hasSameBytes } from "./same-bytes.ts";
-import { findNodeVersion } from "./server-versions.ts";
+import { isSameMsgpackRecord } from "./same-bytes.ts";
+import { findConsulVersionInRecord } from "./server-versions.ts";
 
 /**
  * The stored data of a record: about 300 bytes with its identity and its share of the map. `raw` is the whole record
@@ -54,7 +54,7 @@ export function createRecordTables(): readonly [TableSide, TableSide] {
 
   function add(ownTable: Table, other: Table, record: OtherRecord, raw?: Uint8Array): void {
     const entry = toEntry(record, assignUniqueIdentity(ownTable, record), ownTable.inOrder.length);
-    const counterpart = insert(ownTable, other, entry);
+    const counterpart = insertAndFindCounterpart(ownTable, other, entry);
     const isKept =
       raw !== undefined &&
       classifyKindChurn(record.kind) !== "always" &&
@@ -72,8 +72,8 @@ export function createRecordTables(): readonly [TableSide, TableSide] {
   function addIfIdentical(ownTable: Table, other: Table, raw: Uint8Array): boolean {
     const expected = other.inOrder[other.expectedAt];
     if (expected === undefined || expected.raw === null || !expected.canBeShared) return false;
-    if (findEntry(ownTable, expected) !== undefined || !hasSameBytes(raw, expected.raw)) return false;
-    insert(ownTable, other, expected);
+    if (findEntry(ownTable, expected) !== undefined || !isSameMsgpackRecord(raw, expected.raw)) return false;
+    insertAndFindCounterpart(ownTable, other, expected);
     dropRaw(expected);
     return true;
   }
@@ -103,7 +103,11 @@ const findEntry = ({ entries }: Table, { kind, identity }: RecordEntry): RecordE
   entries.get(kind)?.get(identity);
 
 /** @returns the entry's counterpart, if the other table has it already */
-function insert(ownTable: Table, other: Table, entry: RecordEntry): RecordEntry | undefined {
+function insertAndFindCounterpart(
+  ownTable: Table,
+  other: Table,
+  entry: RecordEntry,
+): RecordEntry | undefined {
   const ofKind = ownTable.entries.get(entry.kind) ?? new Map<string, RecordEntry>();
   ownTable.entries.set(entry.kind, ofKind.set(entry.identity, entry));
   ownTable.inOrder.push(entry);
@@ -139,7 +143,8 @@ function toEntry(record: OtherRecord, identity: string, position: number): Recor
     kind: record.kind,
     identity,
     position,
-    canBeShared: identity === record.identity && record.kind !== "unknown" && findNodeVersion(record) === "",
+    canBeShared:
+      identity === record.identity && record.kind !== "unknown" && findConsulVersionInRecord(record) === "",
     type: record.type,
     offset: record.offset,
     bytes: record.bytes,

@@ -17,7 +17,7 @@ export function explainReplicated(
   record: Pick<OtherRecord, "fields"> | null,
   { datacenter, acls }: ReplicatingDatacenter,
 ): AutomaticChange | null {
-  const isSent = () => {
+  const isReplicatedFromPrimary = () => {
     switch (kind) {
       case "config-entry":
         return !neverSent.test(identity);
@@ -32,7 +32,7 @@ export function explainReplicated(
         return false;
     }
   };
-  return isSent() ? { act: "replicated", text: `Replicated from ${datacenter}.` } : null;
+  return isReplicatedFromPrimary() ? { act: "replicated", text: `Replicated from ${datacenter}.` } : null;
 }
 
 /** Tokens from before 1.4 that were never migrated have no AccessorID, and replication skips them. */

@@ -3,11 +3,11 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { encodeMsgpack, type MsgpackValue } from "#testing/data/archive-writer.ts";
 import { pairs } from "#testing/data/record-samples.ts";
-import { hasSameBytes } from "./same-bytes.ts";
+import { isSameMsgpackRecord } from "./same-bytes.ts";
 
 const toRecord = (value: MsgpackValue, type = 0) => Buffer.concat([Buffer.of(type), encodeMsgpack(value)]);
 const isSame = (a: MsgpackValue, b: MsgpackValue) =>
-  hasSameBytes(toRecord(a), toRecord(b).toString("latin1"));
+  isSameMsgpackRecord(toRecord(a), toRecord(b).toString("latin1"));
 
 /** Values of one length, so that they differ only in their order or content. */
 const mapOf = (values: fc.Arbitrary<MsgpackValue>, keys: string[]) =>
@@ -39,5 +39,5 @@ it.each<[string, MsgpackValue, MsgpackValue]>([
 });
 
 it("notices another type of record", () => {
-  expect(hasSameBytes(toRecord({ a: 1 }, 19), toRecord({ a: 1 }, 23).toString("latin1"))).toBe(false);
+  expect(isSameMsgpackRecord(toRecord({ a: 1 }, 19), toRecord({ a: 1 }, 23).toString("latin1"))).toBe(false);
 });

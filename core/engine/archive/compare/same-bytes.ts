@@ -21,7 +21,7 @@ type Match = { readonly bytes: Uint8Array; readonly storedBytes: string; storedA
  * @param bytes a type byte and one whole msgpack value
  * @param storedBytes a record that has been decoded, which limits the depth, with one character per byte
  */
-export function hasSameBytes(bytes: Uint8Array, storedBytes: string): boolean {
+export function isSameMsgpackRecord(bytes: Uint8Array, storedBytes: string): boolean {
   if (bytes.length !== storedBytes.length || bytes[0] !== storedBytes.charCodeAt(0)) return false;
   return matchValue({ bytes, storedBytes, storedAt: 1 }, 1) === bytes.length;
 }

@@ -11,7 +11,7 @@ export function createServerVersions() {
   const versions = new Map<string, string>();
   return {
     add(record: OtherRecord): void {
-      const version = findNodeVersion(record);
+      const version = findConsulVersionInRecord(record);
       if (version !== "" && versions.size < nodesMax) {
         versions.set(getTextField(record.fields, "ID"), version);
       }
@@ -27,7 +27,7 @@ export function createServerVersions() {
 }
 
 /** The Consul version of a record's node, or an empty string if the record doesn't name it. */
-export function findNodeVersion({ kind, fields }: OtherRecord): string {
+export function findConsulVersionInRecord({ kind, fields }: OtherRecord): string {
   if (kind === "node") return getTextField(getMapField(fields, "NodeMeta"), "consul-version");
   const service = kind === "service" ? getMapField(fields, "Service") : null;
   return getTextField(service, "Service") === "consul"

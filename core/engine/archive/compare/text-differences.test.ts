@@ -171,7 +171,7 @@ describe("toPrettyJson", () => {
   });
 });
 
-describe("describeValue", () => {
+describe("classifyValueBytes", () => {
   it.each([
     ['{"a": 1}', "json"],
     [" [1]\n", "json"],

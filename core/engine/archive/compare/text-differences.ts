@@ -136,7 +136,7 @@ function toHunks(lines: readonly DiffLine[], contextLines: number): DiffHunk[] {
   const hunks: DiffHunk[] = [];
   let from = -1;
   let lastChange = -1;
-  const close = (end: number): void => {
+  const pushCurrentHunk = (end: number): void => {
     if (from >= 0) {
       hunks.push(toHunk(lines, from, Math.min(end, lastChange + contextLines + 1)));
     }
@@ -146,18 +146,18 @@ function toHunks(lines: readonly DiffLine[], contextLines: number): DiffHunk[] {
       continue;
     }
     if (from < 0 || at - lastChange > 2 * contextLines + 1) {
-      close(lines.length);
+      pushCurrentHunk(lines.length);
       from = Math.max(0, at - contextLines);
     }
     lastChange = at;
   }
-  close(lines.length);
+  pushCurrentHunk(lines.length);
   return hunks;
 }
 
 function toHunk(allLines: readonly DiffLine[], from: number, to: number): DiffHunk {
   const lines = allLines.slice(from, to);
-  const start = (side: "before" | "after"): number => {
+  const findStartLineNumber = (side: "before" | "after"): number => {
     const first = lines.find((line) => line[side] !== null);
     if (first !== undefined) {
       return first[side] ?? 0;
@@ -166,9 +166,9 @@ function toHunk(allLines: readonly DiffLine[], from: number, to: number): DiffHu
     return (previous?.[side] ?? 0) + 1;
   };
   return {
-    beforeStart: start("before"),
+    beforeStart: findStartLineNumber("before"),
     beforeLines: lines.filter((line) => line.before !== null).length,
-    afterStart: start("after"),
+    afterStart: findStartLineNumber("after"),
     afterLines: lines.filter((line) => line.after !== null).length,
     lines,
   };

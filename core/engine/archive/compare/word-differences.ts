@@ -53,7 +53,7 @@ function markPair(lineBefore: string, lineAfter: string | undefined, budget: { e
     return unmarked;
   }
   if (Math.max(before.length, after.length) > lineCharactersMax) {
-    return markMiddle([...before], [...after]);
+    return markChangedMiddle([...before], [...after]);
   }
   if (budget.edits <= 0) {
     return unmarked;
@@ -80,7 +80,7 @@ function markPair(lineBefore: string, lineAfter: string | undefined, budget: { e
 }
 
 /** Marks all from the first to the last different character, which is quick for a line of any length. */
-function markMiddle(before: readonly string[], after: readonly string[]): MarkedPair {
+function markChangedMiddle(before: readonly string[], after: readonly string[]): MarkedPair {
   const shorter = Math.min(before.length, after.length);
   let head = 0;
   while (head < shorter && before[head] === after[head]) head += 1;

@@ -23,12 +23,12 @@ const quotedBytesMax = 200;
  *
  * @throws ArchiveFormatError GZIP_HEADER
  */
-export function parseGzipHeader(bytes: Buffer): number | null {
+export function measureGzipHeader(bytes: Buffer): number | null {
   if (!hasGzipStart(bytes)) {
     if (bytes.length < quotedBytesMax) {
       return null;
     }
-    throw createInvalidHeaderError(quoteText(bytes));
+    throw createInvalidHeaderError(describeLeadingText(bytes));
   }
   if (bytes.length < fixedBytes) {
     return null;
@@ -57,8 +57,8 @@ export function createShortHeaderError(bytes: Buffer): ArchiveFormatError {
   }
   // Go reads ten bytes before it checks them.
   return bytes.length < fixedBytes
-    ? new ArchiveFormatError("GZIP_HEADER", eofText + quoteText(bytes), { offset: 0 })
-    : createInvalidHeaderError(quoteText(bytes));
+    ? new ArchiveFormatError("GZIP_HEADER", eofText + describeLeadingText(bytes), { offset: 0 })
+    : createInvalidHeaderError(describeLeadingText(bytes));
 }
 
 function hasGzipStart(bytes: Buffer): boolean {
@@ -95,7 +95,7 @@ function findHeaderEnd(bytes: Buffer, flags: number): number | null {
 }
 
 /** Quotes the text that came instead of an archive, such as a server's response or a proxy's page. */
-function quoteText(bytes: Buffer): string {
+function describeLeadingText(bytes: Buffer): string {
   const [text = ""] = /^[\t\n\r\x20-\x7e]*/.exec(bytes.toString("latin1", 0, quotedBytesMax)) ?? [];
   return text.length < Math.min(bytes.length, 16) ? "" : ` It begins with text: "${text.trim()}"`;
 }

@@ -1,6 +1,6 @@
 import { crc32 } from "node:zlib";
 import { ArchiveFormatError } from "../format-error.ts";
-import { createShortHeaderError, parseGzipHeader } from "./gzip-header.ts";
+import { createShortHeaderError, measureGzipHeader } from "./gzip-header.ts";
 import { createGzipTail, type GzipTail } from "./gzip-tail.ts";
 import { createInflater, type Inflater } from "./inflater.ts";
 
@@ -151,7 +151,7 @@ class SingleMemberReader implements GzipReader {
   #readHeader(chunk: Uint8Array): void {
     this.#header = Buffer.concat([this.#header, chunk]);
     try {
-      const headerBytes = parseGzipHeader(this.#header);
+      const headerBytes = measureGzipHeader(this.#header);
       if (headerBytes !== null) {
         this.#headerBytes = headerBytes;
         this.#phase = "deflate";

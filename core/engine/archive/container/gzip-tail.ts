@@ -28,8 +28,8 @@ export function createGzipTail(): GzipTail {
         });
       }
       return (
-        judgeTrailer(tailBuffer, crc, outputBytes, tailOffset) ??
-        judgeRest(
+        findGzipTrailerFault(tailBuffer, crc, outputBytes, tailOffset) ??
+        findTrailingBytesFault(
           tailBuffer.subarray(trailerBytes, totalBytes),
           totalBytes - trailerBytes,
           tailOffset + trailerBytes,
@@ -39,7 +39,7 @@ export function createGzipTail(): GzipTail {
   };
 }
 
-function judgeTrailer(
+function findGzipTrailerFault(
   trailer: Buffer,
   crc: number,
   outputBytes: number,
@@ -62,7 +62,7 @@ function judgeTrailer(
   return null;
 }
 
-function judgeRest(rest: Buffer, restBytes: number, offset: number): ArchiveFormatError | null {
+function findTrailingBytesFault(rest: Buffer, restBytes: number, offset: number): ArchiveFormatError | null {
   if (restBytes === 0) {
     return null;
   }
@@ -99,7 +99,7 @@ function describeAppendedText(text: string): string {
  * Looks for readable text at the end of a truncated archive. After its status 200, Consul can only append an error to
  * the body. Returns null if there is none. Only call this for an archive that is known to be incomplete.
  */
-export function findAppendedText(lastBytes: Buffer, archiveBytes: number): ArchiveFormatError | null {
+export function findAppendedTextFault(lastBytes: Buffer, archiveBytes: number): ArchiveFormatError | null {
   const text = /[\t\n\r\x20-\x7e]*$/.exec(lastBytes.toString("latin1"))?.[0] ?? "";
   if (text.trim().length < textAfterCutBytesMin) {
     return null;

@@ -60,7 +60,7 @@ export function createInflater(events: InflaterEvents): Inflater {
 }
 
 /** Frees the buffer of an output that was used. A buffer with free space stays, because it is still being filled. */
-export function freeOutput(output: Buffer): void {
+export function freeOutputBufferIfFull(output: Buffer): void {
   const isFull = output.byteOffset + output.length === output.buffer.byteLength;
   if (isFull) freeBuffer(new Uint8Array(output.buffer));
 }

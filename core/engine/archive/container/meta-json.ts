@@ -12,7 +12,7 @@ import { ArchiveFormatError } from "../format-error.ts";
  */
 export function parseSnapshotMeta(text: string): SnapshotMeta {
   const meta = parseObject(text);
-  checkSpelling(text);
+  assertUniqueKeysAndIntegers(text);
   const version = requireInteger(meta, "Version");
   if (version !== 0 && version !== 1) {
     throw createInvalidMetaError(`Version is ${version}; raft restores versions 0 to 1.`);
@@ -62,7 +62,7 @@ const integerKeys = new Set(["Version", "Index", "Term", "ConfigurationIndex", "
 const otherKeys = ["ID", "Peers", "Configuration", "Servers", "Address"];
 const foldedKeys = new Set([...integerKeys, ...otherKeys].map((key) => key.toLowerCase()));
 
-function checkSpelling(text: string): void {
+function assertUniqueKeysAndIntegers(text: string): void {
   const { scalars, repeatedKeys } = listJsonMembers(text);
   const repeated = repeatedKeys.find((key) => foldedKeys.has(key.toLowerCase()));
   if (repeated !== undefined) {

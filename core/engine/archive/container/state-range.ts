@@ -1,6 +1,6 @@
 import { ArchiveFormatError } from "../format-error.ts";
 import { createGzipReader } from "./gzip-reader.ts";
-import { freeOutput } from "./inflater.ts";
+import { freeOutputBufferIfFull } from "./inflater.ts";
 import { createTarWalker, type MemberSink } from "./tar-walker.ts";
 
 /**
@@ -41,7 +41,7 @@ export async function readStateRange(
     } catch (error) {
       fault ??= error;
     }
-    freeOutput(output);
+    freeOutputBufferIfFull(output);
   });
   for await (const chunk of source) {
     await gzip.write(chunk);

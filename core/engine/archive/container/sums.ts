@@ -9,7 +9,7 @@ type SumLine = { readonly sha256: string; readonly name: string; readonly offset
  * Checks SHA256SUMS in both directions, as Consul does: every line has an allowed member and its checksum, and every
  * member has a line. Returns all faults.
  */
-export function checkSums(text: string, digests: MemberDigests): ArchiveFormatError[] {
+export function findChecksumFaults(text: string, digests: MemberDigests): ArchiveFormatError[] {
   const faults: ArchiveFormatError[] = [];
   const listedNames = new Set<string>();
   const mismatched = new Set<string>();

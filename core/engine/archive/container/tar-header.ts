@@ -19,7 +19,7 @@ type TarKind = "file" | "pax" | "pax-global" | "link" | "special" | "directory" 
  * @throws ArchiveFormatError TAR_HEADER
  */
 export function decodeTarHeader(block: Buffer, offset: number): TarHeader {
-  if (parseNumber(block, 148, 8) !== sumBytes(block)) {
+  if (parseNumber(block, 148, 8) !== computeTarHeaderChecksum(block)) {
     throw createInvalidHeaderError(offset, "Its checksum is wrong.");
   }
   const magic = block.toString("latin1", 257, 265);
@@ -77,7 +77,7 @@ function toTarKind(flag: number): TarKind {
   }
 }
 
-function sumBytes(block: Buffer): number {
+function computeTarHeaderChecksum(block: Buffer): number {
   let sum = 8 * 0x20;
   for (let at = 0; at < tarBlockBytes; at++) {
     if (at < 148 || at >= 156) {

@@ -83,7 +83,7 @@ class PushTarWalker implements TarWalker {
       return;
     }
     if (this.#offset === this.#blockBytes) {
-      refuseGzip(this.#block.subarray(0, this.#blockBytes));
+      assertNotGzippedTwice(this.#block.subarray(0, this.#blockBytes));
     }
     const atBoundary = this.position() === "header" && this.#blockBytes === 0;
     const text = atBoundary ? "The tar ends without its two zero blocks." : "unexpected EOF";
@@ -130,7 +130,7 @@ class PushTarWalker implements TarWalker {
       throw new ArchiveFormatError("TAR_HEADER", text, { offset });
     }
     if (offset === 0) {
-      refuseGzip(this.#block);
+      assertNotGzippedTwice(this.#block);
     }
     this.#beginMember(decodeTarHeader(this.#block, offset), offset);
   }
@@ -209,7 +209,7 @@ function isZero(bytes: Buffer): boolean {
 }
 
 /** @throws ArchiveFormatError DOUBLE_GZIP */
-function refuseGzip(firstBytes: Buffer): void {
+function assertNotGzippedTwice(firstBytes: Buffer): void {
   if (firstBytes[0] === 0x1f && firstBytes[1] === 0x8b) {
     const text = "failed reading snapshot: archive/tar: invalid tar header. The archive was gzipped twice.";
     throw new ArchiveFormatError("DOUBLE_GZIP", text, { offset: 0 });

@@ -82,14 +82,14 @@ export function inflateExactly(stored: Uint8Array, rawBytes: number, windowBits 
   }
   if (raw.length !== rawBytes)
     throw createDamagedIndexError(`${raw.length} bytes came out where ${rawBytes} were announced`);
-  return moveOutOfChunk(raw, chunkSize);
+  return copyAndFreeZlibChunk(raw, chunkSize);
 }
 
 /**
  * Copies zlib's output, and frees the chunk that it was written to. On Node 24, a finished zlib call holds on to its chunk
  * until the next full garbage collection, so all blocks of an index would pile up. The copy is collected much sooner.
  */
-function moveOutOfChunk(output: Buffer, chunkSize: number): Buffer {
+function copyAndFreeZlibChunk(output: Buffer, chunkSize: number): Buffer {
   // A small chunk is a part of Node's shared pool, and the output of several chunks is a copy already.
   if (output.buffer.byteLength !== chunkSize) return output;
   const copy = Buffer.from(output);
@@ -109,8 +109,8 @@ export function writeBlockRange(to: ByteWriter, range: BlockRange, expectedPosit
 /** @param end the end of all blocks in the index; no block can reach beyond it */
 export function readBlockRange(from: ByteReader, expectedPosition: number, end: number): BlockRange {
   const position = expectedPosition + from.signed();
-  const storedBytes = from.upTo(end, "the length of a block");
-  const rawBytes = from.upTo(blockRawBytesMax, "the inflated length of a block");
+  const storedBytes = from.readVarintUpTo(end, "the length of a block");
+  const rawBytes = from.readVarintUpTo(blockRawBytesMax, "the inflated length of a block");
   if (position < 0 || position + storedBytes > end)
     throw createDamagedIndexError("a block lies outside of the index");
   return { position, storedBytes, rawBytes, crc: from.u32() };

@@ -35,7 +35,7 @@ export class ByteReader {
   }
 
   /** Reads a varint of at most `max`. All lengths and counts must be read with it. */
-  upTo(max: number, what: string): number {
+  readVarintUpTo(max: number, what: string): number {
     const value = this.varint();
     if (value <= max) return value;
     throw createDamagedIndexError(`${what} is ${value}, and at most ${max} can be`);
@@ -58,7 +58,7 @@ export class ByteReader {
   }
 
   text(bytesMax: number): string {
-    return this.raw(this.upTo(bytesMax, "the length of a text")).toString("utf8");
+    return this.raw(this.readVarintUpTo(bytesMax, "the length of a text")).toString("utf8");
   }
 
   u32(): number {

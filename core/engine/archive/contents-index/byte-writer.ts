@@ -51,14 +51,14 @@ export class ByteWriter {
   }
 
   /** Writes `count` of its own bytes again, starting with `start`. */
-  repeat(start: number, count: number): void {
+  appendOwnRange(start: number, count: number): void {
     if (this.length + count > this.bytes.length) this.grow(count);
     this.bytes.copyWithin(this.length, start, start + count);
     this.length += count;
   }
 
   /** Writes the next bytes of a reader. */
-  take(from: ByteReader, count: number): void {
+  copyFromReader(from: ByteReader, count: number): void {
     if (this.length + count > this.bytes.length) this.grow(count);
     from.copyTo(this.bytes, this.length, count);
     this.length += count;

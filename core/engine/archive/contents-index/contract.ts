@@ -2,12 +2,7 @@
 import type { RecordFields, RecordKind } from "../records/visitor.ts";
 
 export type JsonValue =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly JsonValue[]
-  | { readonly [name: string]: JsonValue };
+  null | boolean | number | string | readonly JsonValue[] | { readonly [name: string]: JsonValue };
 
 /** Facts about the archive that are known after reading it. More can be added. */
 export type ContentsFacts = {

@@ -27,13 +27,13 @@ function computeChecksum(queryKey: string, resume: Uint8Array): number {
 }
 
 /** @throws ContentsQueryError */
-export function checkLimit(limit: number): number {
+export function requireValidPageLimit(limit: number): number {
   if (Number.isInteger(limit) && limit >= 1 && limit <= pageItemsMax) return limit;
   throw new ContentsQueryError("limit", `A page has 1 to ${pageItemsMax} items.`);
 }
 
 /** @throws ContentsQueryError */
-export function checkBudget(budgetMs: number | undefined, otherwiseMs: number): number {
+export function resolveSearchBudgetMs(budgetMs: number | undefined, otherwiseMs: number): number {
   if (budgetMs === undefined) return otherwiseMs;
   if (budgetMs >= 0 && budgetMs <= 60_000) return budgetMs;
   throw new ContentsQueryError("budgetMs", "A search may take 0 to 60,000 ms.");

@@ -69,7 +69,7 @@ describe("a forged index", () => {
       const more = { flags: BigInt(i), session: i % 9 === 0 ? "sé" : "", offset: i * 3 };
       encoder.add(createTestKvRecord(`k/${String(i).padStart(4, "0")}`, more), i % 10 === 0 ? 4 : 5);
     }
-    const raw = Buffer.from(encoder.take());
+    const raw = Buffer.from(encoder.finishBlockAndReset());
     fc.assert(
       fc.property(changes, (list) => {
         try {

@@ -14,7 +14,7 @@ export function toKeyBytes(key: KeyInput): Buffer {
 }
 
 /** The bytes of a `keyId`. @throws ContentsQueryError if it is invalid */
-export function decodeKeyId(keyId: string): Buffer {
+export function decodeKvKeyId(keyId: string): Buffer {
   const bytes = Buffer.from(keyId, "base64url");
   if (bytes.length <= keyBytesMax && bytes.toString("base64url") === keyId) return bytes;
   throw new ContentsQueryError("key", "Invalid key ID.");

@@ -1,7 +1,7 @@
 // In Enterprise, several partitions and namespaces can have the same key, with a different value in each.
 import type { IndexedKvEntry } from "./contract.ts";
 import { ContentsQueryError } from "./errors.ts";
-import { decodeKeyId } from "./key-bytes.ts";
+import { decodeKvKeyId } from "./key-bytes.ts";
 
 type Namespace = Pick<IndexedKvEntry, "partition" | "namespace">;
 
@@ -35,7 +35,7 @@ export type ParsedKeyId = { key: Buffer; ns: Namespace | null };
 /** Parses a `keyId`. @throws ContentsQueryError if it is invalid */
 export function parseKeyId(keyId: string): ParsedKeyId {
   const [id = "", namespaceId, ...more] = keyId.split(".");
-  const key = decodeKeyId(id);
+  const key = decodeKvKeyId(id);
   if (namespaceId === undefined) return { key, ns: null };
   const [partition, namespace, ...rest] = Buffer.from(namespaceId, "base64url").toString("utf8").split("/");
   if (more.length + rest.length > 0 || partition === undefined || namespace === undefined)

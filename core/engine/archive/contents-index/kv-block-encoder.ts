@@ -54,7 +54,7 @@ export class KvBlockEncoder {
   }
 
   /** The block, valid until the next call. The encoder is empty again. */
-  take(): Uint8Array {
+  finishBlockAndReset(): Uint8Array {
     this.whole.clear();
     this.whole.varint(this.count);
     this.whole.varint(this.keyBytes);

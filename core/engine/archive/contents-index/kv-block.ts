@@ -28,12 +28,12 @@ const numbersWeightBytes = 120;
 /** @throws ContentsIndexError DAMAGED; `numbers` can throw it, too */
 export function decodeKvBlock(raw: Uint8Array): KvBlock {
   const head = new ByteReader(raw);
-  const count = head.upTo(blockKeysMax, "the number of keys");
-  const keyBytes = head.upTo(blockKeyBytesFull + keyBytesMax, "the length of all keys");
-  const keyColumnBytes = head.upTo(blockRawBytesMax, "the length of the keys");
-  const valueColumnBytes = head.upTo(blockRawBytesMax, "the length of the values");
+  const count = head.readVarintUpTo(blockKeysMax, "the number of keys");
+  const keyBytes = head.readVarintUpTo(blockKeyBytesFull + keyBytesMax, "the length of all keys");
+  const keyColumnBytes = head.readVarintUpTo(blockRawBytesMax, "the length of the keys");
+  const valueColumnBytes = head.readVarintUpTo(blockRawBytesMax, "the length of the values");
   const { keys, ends } = decodeKeys(new ByteReader(head.raw(keyColumnBytes)), count, keyBytes);
-  const before = decodeValues(new ByteReader(head.raw(valueColumnBytes)), count);
+  const before = decodeValueSizeTotals(new ByteReader(head.raw(valueColumnBytes)), count);
   const numberColumn = head.raw(head.left);
   let numbers: readonly KvNumbers[] | undefined;
   return {
@@ -47,7 +47,7 @@ export function decodeKvBlock(raw: Uint8Array): KvBlock {
       if (keyNumbers === undefined) throw new RangeError(`the block has ${count} keys and no ${index}`);
       return keyNumbers;
     },
-    marks: () => decodeMarks(new ByteReader(numberColumn), count),
+    marks: () => decodeIndexesAndLocks(new ByteReader(numberColumn), count),
     rank: (soughtKey) => {
       let low = 0;
       let high = count;
@@ -70,8 +70,8 @@ function decodeKeys(from: ByteReader, count: number, keyBytes: number) {
   let start = 0;
   let at = 0;
   for (let i = 0; i < count; i += 1) {
-    const shared = from.upTo(at - start, "the shared part of a key");
-    const suffixBytes = from.upTo(from.left, "the length of a key");
+    const shared = from.readVarintUpTo(at - start, "the shared part of a key");
+    const suffixBytes = from.readVarintUpTo(from.left, "the length of a key");
     const previous = start;
     start = at;
     if (start + shared + suffixBytes > keyBytes)
@@ -88,7 +88,7 @@ function decodeKeys(from: ByteReader, count: number, keyBytes: number) {
 }
 
 /** Bytes of values before each key, and after the last. */
-function decodeValues(from: ByteReader, count: number): Float64Array {
+function decodeValueSizeTotals(from: ByteReader, count: number): Float64Array {
   const before = new Float64Array(count + 1);
   let sum = 0;
   for (let i = 1; i <= count; i += 1) {
@@ -147,7 +147,7 @@ type KvMarks = {
 };
 
 /** @throws ContentsIndexError DAMAGED */
-function decodeMarks(from: ByteReader, count: number): KvMarks {
+function decodeIndexesAndLocks(from: ByteReader, count: number): KvMarks {
   const createIndexes = new Float64Array(count);
   const modifyIndexes = new Float64Array(count);
   const locks = new Uint8Array(count);

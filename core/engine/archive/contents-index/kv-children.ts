@@ -1,5 +1,5 @@
 import type { IndexedKvEntry, KvChild, KvChildrenPage } from "./contract.ts";
-import { checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
+import { decodeCursor, encodeCursor, requireValidPageLimit } from "./cursor.ts";
 import { ContentsQueryError, createDamagedIndexError } from "./errors.ts";
 import {
   hasKeyPrefix,
@@ -34,7 +34,7 @@ export async function listIndexedChildren(
   prefixInput: KeyInput,
   query: ChildrenQuery,
 ): Promise<KvChildrenPage> {
-  const limit = checkLimit(query.limit);
+  const limit = requireValidPageLimit(query.limit);
   const prefix = toKeyBytes(prefixInput);
   const separator = Buffer.from(query.separator ?? "/", "utf8");
   if (separator.length < 1 || separator.length > 16) {

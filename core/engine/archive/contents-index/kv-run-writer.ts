@@ -40,7 +40,7 @@ class Run {
 
   add(record: KvRecord): boolean {
     const { key } = record;
-    const shared = this.sharedWithPrevious(key);
+    const shared = this.measureSharedPrefixIfSorted(key);
     if (shared < 0) return false;
     if (this.encoder.full) this.endBlock();
     if (this.encoder.count === 0 && this.previousBytes >= 0) this.separator = copyFirstBytes(key, shared + 1);
@@ -59,7 +59,7 @@ class Run {
   }
 
   /** Returns -1 if the key comes before the previous one. */
-  private sharedWithPrevious(key: Uint8Array): number {
+  private measureSharedPrefixIfSorted(key: Uint8Array): number {
     const end = Math.min(this.previousBytes, key.length);
     const previous = this.previous;
     let at = 0;
@@ -70,7 +70,7 @@ class Run {
 
   private endBlock(): void {
     const { count, valueBytes } = this.encoder;
-    const range: BlockRange = this.sink.write(this.encoder.take());
+    const range: BlockRange = this.sink.write(this.encoder.finishBlockAndReset());
     const { rows, separator, lastSeparator } = this;
     let shared = 0;
     while (shared < separator.length && separator[shared] === lastSeparator[shared]) shared += 1;

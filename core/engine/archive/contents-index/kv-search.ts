@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import type { IndexedKvEntry, KvSearchPage } from "./contract.ts";
-import { checkBudget, checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
+import { decodeCursor, encodeCursor, requireValidPageLimit, resolveSearchBudgetMs } from "./cursor.ts";
 import { type Glob, parseGlob } from "./glob.ts";
 import { hasKeyPrefix, type KeyInput, toKeyBytes, toKeySuccessor, toPrefixEnd } from "./key-bytes.ts";
 import { keepLastPerNamespace } from "./key-namespaces.ts";
@@ -31,8 +31,8 @@ const slicesPerTimeCheck = 8;
  * @throws ContentsQueryError; ContentsIndexError
  */
 export async function searchKeys(keys: KvSequence, query: SearchQuery): Promise<KvSearchPage> {
-  const limit = checkLimit(query.limit);
-  const endsAtMs = performance.now() + checkBudget(query.budgetMs, 250);
+  const limit = requireValidPageLimit(query.limit);
+  const endsAtMs = performance.now() + resolveSearchBudgetMs(query.budgetMs, 250);
   const prefix = toKeyBytes(query.prefix ?? "");
   const glob = parseGlob(query.pattern ?? "");
   const queryKey = `search ${prefix.toString("hex")} ${query.pattern ?? ""}`;
@@ -46,11 +46,11 @@ export async function searchKeys(keys: KvSequence, query: SearchQuery): Promise<
   const page = new Page(glob, limit, end.keysBefore - from.keysBefore);
   let slices = 0;
   for await (const { block, start, end: sliceEnd } of keys.slices(from)) {
-    if (page.take(block, start, sliceEnd)) break;
+    if (page.scanSliceUntilDone(block, start, sliceEnd)) break;
     slices += 1;
     if (slices % slicesPerTimeCheck !== 1) continue;
     if (performance.now() >= endsAtMs) {
-      await page.settleLast(keys);
+      await page.completeLastKeyEntries(keys);
       return page.toResult(queryKey, "budget");
     }
     // Cached blocks come without a pause, so other work needs a turn.
@@ -82,11 +82,11 @@ class Page {
   }
 
   /** True when the page is complete. */
-  take(block: KvBlock, start: number, end: number): boolean {
+  scanSliceUntilDone(block: KvBlock, start: number, end: number): boolean {
     for (let index = start; index < end; index += 1) {
       if (this.remainingKeys <= 0) return true;
-      const isSame = this.isLastKey(block, index, start);
-      if (!isSame) this.settle();
+      const isSame = this.repeatsPreviousKey(block, index, start);
+      if (!isSame) this.dedupeLastKeyEntries();
       if (!isSame && (this.items.length >= this.limit || this.nameBytes >= pageKeyBytesFull)) {
         this.isFull = true;
         this.lastKey = index > start ? block.key(index - 1) : this.lastKey;
@@ -106,7 +106,7 @@ class Page {
   }
 
   /** Whether a key repeats the previous one. Most differ in length or in their last bytes. */
-  private isLastKey(block: KvBlock, index: number, start: number): boolean {
+  private repeatsPreviousKey(block: KvBlock, index: number, start: number): boolean {
     const { keys, ends } = block;
     const from = ends[index] as number;
     const to = ends[index + 1] as number;
@@ -118,27 +118,28 @@ class Page {
   }
 
   /** Merges the records of the last key after all of them have come. */
-  private settle(): void {
+  private dedupeLastKeyEntries(): void {
     if (this.items.length - this.lastFrom > 1)
-      this.putLast(keepLastPerNamespace(this.items.slice(this.lastFrom)));
+      this.replaceLastKeyEntries(keepLastPerNamespace(this.items.slice(this.lastFrom)));
     this.lastFrom = this.items.length;
   }
 
-  private putLast(entries: readonly IndexedKvEntry[]): void {
+  private replaceLastKeyEntries(entries: readonly IndexedKvEntry[]): void {
     this.items.splice(this.lastFrom, this.items.length, ...entries);
   }
 
   /** A page that ends here must show all records of its last key. */
-  async settleLast(keys: KvSequence): Promise<void> {
+  async completeLastKeyEntries(keys: KvSequence): Promise<void> {
     if (!this.lastMatched) return;
     const from = await keys.locate(this.lastKey);
     const to = await keys.locate(toKeySuccessor(this.lastKey));
-    if (to.keysBefore - from.keysBefore > 1) this.putLast(await readEntryPerNamespace(keys, from, to));
+    if (to.keysBefore - from.keysBefore > 1)
+      this.replaceLastKeyEntries(await readEntryPerNamespace(keys, from, to));
     this.lastFrom = this.items.length;
   }
 
   toResult(queryKey: string, ended: KvSearchPage["ended"]): KvSearchPage {
-    this.settle();
+    this.dedupeLastKeyEntries();
     const { items, scanned } = this;
     const reallyEnded = this.remainingKeys <= 0 ? "end" : ended;
     const isOver = reallyEnded === "end";

@@ -7,7 +7,7 @@ import {
   makeIndex,
   testFacts,
 } from "./index-for-tests.ts";
-import { decodeKeyId } from "./key-bytes.ts";
+import { decodeKvKeyId } from "./key-bytes.ts";
 import { parseKeyId } from "./key-namespaces.ts";
 import { openContentsIndex } from "./open.ts";
 import { createContentsIndexWriter } from "./writer.ts";
@@ -90,8 +90,8 @@ describe("an index of keys", () => {
     const index = await openKeys([key]);
     const { items } = await index.kv.listChildren("", { limit: 1 });
     expect(items[0]?.path).toEqual({ keyId: "Yf8A", text: "a\ufffd\u0000", isUtf8: false });
-    expect(await index.kv.find(decodeKeyId("Yf8A"))).not.toBeNull();
-    expect(() => decodeKeyId("Yf8A=")).toThrow(ContentsQueryError);
+    expect(await index.kv.find(decodeKvKeyId("Yf8A"))).not.toBeNull();
+    expect(() => decodeKvKeyId("Yf8A=")).toThrow(ContentsQueryError);
   });
 
   it("keeps every number, those beyond 2^53 among them", async () => {

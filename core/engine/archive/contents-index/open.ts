@@ -42,7 +42,7 @@ export async function openContentsIndex(
   }
   const cacheBytes = (options.cacheBytes ?? 16 * 1024 * 1024) / 2;
   const ahead = createReadAhead(source);
-  const counts = toKinds(directory);
+  const counts = toKindCounts(directory);
   return {
     facts: directory.facts,
     kinds: () => counts,
@@ -57,7 +57,7 @@ export async function openContentsIndex(
   };
 }
 
-function toKinds(directory: IndexDirectory): readonly KindCount[] {
+function toKindCounts(directory: IndexDirectory): readonly KindCount[] {
   const others = directory.kinds.map(({ kind, count, bytes }) => ({ kind, count, bytes }));
   const keys: KindCount = { kind: "kv", count: directory.keys, bytes: directory.keyRecordBytes };
   return [...others, ...(directory.keys > 0 ? [keys] : [])].sort((a, b) => b.bytes - a.bytes);

@@ -19,13 +19,13 @@ export function isCutValue(value: unknown): value is CutValue {
 export const hasCutValue = (json: string): boolean => json.includes('{"cut":true');
 
 /** Whether an index leaves out a part of these fields. */
-export const isCutInIndex = (fields: RecordFields): boolean => hasCutValue(encodeFields(fields));
+export const isCutInIndex = (fields: RecordFields): boolean => hasCutValue(encodeFieldsWithinLimit(fields));
 
 // JSON has no bytes, no integers beyond 2^53, no NaN and no -0. Each is written as an object whose first key is "$". An
 // object with its own key "$" is written as pairs, so that nothing is ambiguous.
 
 /** Encodes fields as one line of JSON. `decodeFields` restores them exactly, except for values that are too large. */
-export function encodeFields(fields: RecordFields): string {
+export function encodeFieldsWithinLimit(fields: RecordFields): string {
   const whole = isPlainJson(fields, 0) ? JSON.stringify(fields) : encodeValue(fields, 0);
   if (whole.length <= recordCharsMax) return whole;
   const short: Record<string, DecodedFieldValue> = Object.create(null);
@@ -53,7 +53,7 @@ function encodeValue(value: DecodedFieldValue, depth: number): string {
   switch (typeof value) {
     case "string":
       return value.length * 3 > fieldBytesMax && Buffer.byteLength(value) > fieldBytesMax
-        ? encodeCut(Buffer.byteLength(value))
+        ? encodeTruncationMarker(Buffer.byteLength(value))
         : JSON.stringify(value);
     case "bigint":
       return `{"$":"int","v":"${value}"}`;
@@ -70,10 +70,10 @@ function encodeValue(value: DecodedFieldValue, depth: number): string {
 
 function encodeObject(value: Exclude<DecodedFieldValue & object, null>, depth: number): string {
   if (value instanceof Uint8Array) {
-    if (value.length > fieldBytesMax) return encodeCut(value.length);
+    if (value.length > fieldBytesMax) return encodeTruncationMarker(value.length);
     return `{"$":"bytes","v":"${Buffer.from(value).toString("base64")}"}`;
   }
-  if (depth >= depthMax) return encodeCut(0);
+  if (depth >= depthMax) return encodeTruncationMarker(0);
   if (isList(value)) {
     let list = "";
     for (const item of value) list += `${list === "" ? "" : ","}${encodeValue(item, depth + 1)}`;
@@ -96,7 +96,7 @@ function isList(value: object): value is readonly DecodedFieldValue[] {
   return Array.isArray(value);
 }
 
-function encodeCut(bytes: number): string {
+function encodeTruncationMarker(bytes: number): string {
   return `{"cut":true,"bytes":${bytes}}`;
 }
 

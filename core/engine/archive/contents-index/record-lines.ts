@@ -65,7 +65,7 @@ export function toRecordFilter(filter: string): RecordFilter {
 }
 
 /** A fast check with false positives, so that most lines need no parsing. */
-export function matchesText(line: string, needle: RecordFilter): boolean {
+export function mayLineMatchFilter(line: string, needle: RecordFilter): boolean {
   return line.toLowerCase().includes(needle.json);
 }
 

@@ -4,7 +4,7 @@ import type { Fingerprinter } from "../redaction/redacted-value.ts";
 import { type BlockSink, writeBlockRange } from "./blocks.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import { fieldBytesMax, recordBlockCharsFull, recordBlockRecordsMax } from "./limits.ts";
-import { encodeFields } from "./record-json.ts";
+import { encodeFieldsWithinLimit } from "./record-json.ts";
 
 /** Writes the records of one kind in their order into blocks of JSON lines. */
 export type KindWriter = {
@@ -36,7 +36,7 @@ export function createKindWriter(
   };
   return {
     add: (record) => {
-      const line = toLine(record, computeFingerprint);
+      const line = toRedactedRecordLine(record, computeFingerprint);
       lines.push(line);
       chars += line.length;
       count += 1;
@@ -54,10 +54,10 @@ export function createKindWriter(
   };
 }
 
-function toLine(record: OtherRecord, computeFingerprint: Fingerprinter): string {
+function toRedactedRecordLine(record: OtherRecord, computeFingerprint: Fingerprinter): string {
   const { identity, fields } = redactRecord(record, computeFingerprint);
   const shortIdentity =
     identity.length > fieldBytesMax / 4 ? `${identity.slice(0, fieldBytesMax / 4)}…` : identity;
   const head = JSON.stringify([shortIdentity, record.type, record.typeName, record.offset, record.bytes]);
-  return `${head.slice(0, -1)},${encodeFields(fields)}]`;
+  return `${head.slice(0, -1)},${encodeFieldsWithinLimit(fields)}]`;
 }

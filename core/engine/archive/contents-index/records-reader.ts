@@ -3,10 +3,10 @@ import type { RecordFields, RecordKind } from "../records/visitor.ts";
 import { createBlockCache } from "./block-cache.ts";
 import { type IndexSource, readBlock } from "./blocks.ts";
 import type { IndexedRecord, IndexedRecordsPage } from "./contract.ts";
-import { checkBudget, checkLimit, decodeCursor, encodeCursor } from "./cursor.ts";
+import { decodeCursor, encodeCursor, requireValidPageLimit, resolveSearchBudgetMs } from "./cursor.ts";
 import { ContentsQueryError, createDamagedIndexError } from "./errors.ts";
 import { pageRecordCharsFull } from "./limits.ts";
-import { decodeRecordLine, matchesText, toRecordFilter } from "./record-lines.ts";
+import { decodeRecordLine, mayLineMatchFilter, toRecordFilter } from "./record-lines.ts";
 import type { KindDirectory } from "./tail-reader.ts";
 
 export type RecordsQuery = {
@@ -41,8 +41,8 @@ export function createRecordsReader(
     return lines;
   };
   return async (kind, query) => {
-    const limit = checkLimit(query.limit);
-    const endsAtMs = performance.now() + checkBudget(query.budgetMs, 250);
+    const limit = requireValidPageLimit(query.limit);
+    const endsAtMs = performance.now() + resolveSearchBudgetMs(query.budgetMs, 250);
     const filter = toRecordFilter(query.filter ?? "");
     const queryKey = `records ${kind} ${filter.text}`;
     const first = query.after === undefined ? 0 : decodeOrdinal(decodeCursor(queryKey, query.after));
@@ -61,7 +61,7 @@ export function createRecordsReader(
       for (const line of lines.slice(at - start)) {
         if (items.length >= limit || chars >= pageRecordCharsFull) return buildPage("limit");
         at += 1;
-        if (filter.text !== "" && !matchesText(line, filter)) continue;
+        if (filter.text !== "" && !mayLineMatchFilter(line, filter)) continue;
         const stored = decodeRecordLine(kind, line);
         const record =
           query.redact === undefined ? stored : { ...stored, fields: query.redact(stored.fields) };

@@ -4,7 +4,7 @@ import type { DecodedFieldValue } from "../records/visitor.ts";
 import { ContentsQueryError } from "./errors.ts";
 import { createTestIndexSource, createTestRecord, makeIndex } from "./index-for-tests.ts";
 import { openContentsIndex } from "./open.ts";
-import { decodeFields, encodeFields } from "./record-json.ts";
+import { decodeFields, encodeFieldsWithinLimit } from "./record-json.ts";
 
 const nullObject = (fields: Record<string, DecodedFieldValue>) => Object.assign(Object.create(null), fields);
 
@@ -35,7 +35,7 @@ describe("fields in an index", () => {
   it("are read back unchanged, whatever they contain", () => {
     fc.assert(
       fc.property(fieldValue, (value) => {
-        const decoded = decodeFields(JSON.parse(encodeFields({ value })));
+        const decoded = decodeFields(JSON.parse(encodeFieldsWithinLimit({ value })));
         expect(decoded).toEqual(nullObject({ value }));
         expect(Object.is(decoded.value, value) || typeof value !== "number").toBe(true);
       }),
@@ -46,20 +46,20 @@ describe("fields in an index", () => {
   it("are replaced by their length if they are too large, and the other fields stay", () => {
     const large = "ü".repeat(40_000);
     const decoded = decodeFields(
-      JSON.parse(encodeFields({ large, bytes: new Uint8Array(70_000), small: "x" })),
+      JSON.parse(encodeFieldsWithinLimit({ large, bytes: new Uint8Array(70_000), small: "x" })),
     );
     expect(decoded).toEqual(
       nullObject({ large: { cut: true, bytes: 80_000 }, bytes: { cut: true, bytes: 70_000 }, small: "x" }),
     );
     const many = Array.from({ length: 40 }, () => "y".repeat(60_000));
-    const cut = encodeFields({ many, small: "x" });
+    const cut = encodeFieldsWithinLimit({ many, small: "x" });
     expect(cut).toBe('{"many":{"cut":true,"bytes":2400121},"small":"x"}');
   });
 
   it("are cut off if they are nested too deeply", () => {
     let deep: DecodedFieldValue = "bottom";
     for (let i = 0; i < 20_000; i += 1) deep = [deep];
-    expect(encodeFields({ deep }).length).toBeLessThan(1000);
+    expect(encodeFieldsWithinLimit({ deep }).length).toBeLessThan(1000);
   });
 });
 

@@ -40,8 +40,10 @@ export function decodeTail(tail: Tail): IndexDirectory {
   const facts = decodeFacts(from.text(tailRawBytesMax));
   const keys = from.varint();
   const keyRecordBytes = from.varint();
-  const runs = buildArray(from.upTo(from.left, "the number of runs"), () => decodeRun(from, tail.position));
-  const kinds = buildArray(from.upTo(from.left, "the number of kinds"), () =>
+  const runs = buildArray(from.readVarintUpTo(from.left, "the number of runs"), () =>
+    decodeRun(from, tail.position),
+  );
+  const kinds = buildArray(from.readVarintUpTo(from.left, "the number of kinds"), () =>
     decodeKind(from, tail.position),
   );
   const counted = runs.reduce((sum, run) => sum + (run.keysBefore.at(-1) ?? 0), 0);
@@ -56,18 +58,18 @@ function decodeRun(from: ByteReader, end: number): RunDirectory {
   const keysBefore = [0];
   const valueBytesBefore = [0];
   let expected = 0;
-  buildArray(from.upTo(from.left, "the number of blocks"), (block) => {
+  buildArray(from.readVarintUpTo(from.left, "the number of blocks"), (block) => {
     const start = separatorEnds[block - 1] ?? 0;
-    const shared = from.upTo(separators.length - start, "the shared part of a separator");
-    const suffixBytes = from.upTo(from.left, "the length of a separator");
-    separators.repeat(start, shared);
-    separators.take(from, suffixBytes);
+    const shared = from.readVarintUpTo(separators.length - start, "the shared part of a separator");
+    const suffixBytes = from.readVarintUpTo(from.left, "the length of a separator");
+    separators.appendOwnRange(start, shared);
+    separators.copyFromReader(from, suffixBytes);
     if (separators.length > separatorBytesMax) throw createDamagedIndexError("the separators are too long");
     separatorEnds.push(separators.length);
     const range = readBlockRange(from, expected, end);
     expected = range.position + range.storedBytes;
     ranges.push(range);
-    keysBefore.push((keysBefore[block] ?? 0) + from.upTo(blockKeysMax, "the keys of a block"));
+    keysBefore.push((keysBefore[block] ?? 0) + from.readVarintUpTo(blockKeysMax, "the keys of a block"));
     valueBytesBefore.push((valueBytesBefore[block] ?? 0) + from.varint());
   });
   return { ranges, separators: separators.view(), separatorEnds, keysBefore, valueBytesBefore };
@@ -81,10 +83,12 @@ function decodeKind(from: ByteReader, end: number): KindDirectory {
   const bytes = from.varint();
   const countBefore = [0];
   let expected = 0;
-  const ranges = buildArray(from.upTo(from.left, "the number of blocks"), (block) => {
+  const ranges = buildArray(from.readVarintUpTo(from.left, "the number of blocks"), (block) => {
     const range = readBlockRange(from, expected, end);
     expected = range.position + range.storedBytes;
-    countBefore.push((countBefore[block] ?? 0) + from.upTo(recordBlockRecordsMax, "the records of a block"));
+    countBefore.push(
+      (countBefore[block] ?? 0) + from.readVarintUpTo(recordBlockRecordsMax, "the records of a block"),
+    );
     return range;
   });
   if (countBefore.at(-1) !== count) throw createDamagedIndexError("the records of a kind do not add up");

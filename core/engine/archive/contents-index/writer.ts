@@ -48,7 +48,7 @@ export function createContentsIndexWriter(options: ContentsIndexWriterOptions): 
   sink.raw(Uint8Array.from(indexMagic));
   const mainRun = createKvRunWriter(sink);
   const lateRuns = new ByteWriter();
-  const late = createLateKeys(sink, lateRuns, options.lateBytesFull ?? lateBytesFull);
+  const late = createUnsortedKeyWriter(sink, lateRuns, options.lateBytesFull ?? lateBytesFull);
   const kinds = new Map<RecordKind, KindWriter>();
   const count = { keys: 0, keyRecordBytes: 0, lateKeys: 0 };
   const kv = (read: KvRecord) => {
@@ -136,7 +136,7 @@ const entryBytes = 320;
  * archive can. They are sorted and written as separate runs, which readers merge. Any order of any number of keys
  * therefore gives exact results with constant memory, but reading takes longer.
  */
-function createLateKeys(sink: BlockSink, directory: ByteWriter, bytesFull: number): LateKeys {
+function createUnsortedKeyWriter(sink: BlockSink, directory: ByteWriter, bytesFull: number): LateKeys {
   let records: KvRecord[] = [];
   let bytes = 0;
   let runs = 0;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { kvsEntry, type MsgpackValue, type TestRecord, writeArchive } from "#testing/data/archive-writer.ts";
-import { compareIdentity, type IdentityReport, toKindAndIdentityKey } from "./index.ts";
+import { compareRestoredArchive, type IdentityReport, toKindAndIdentityKey } from "./index.ts";
 
 type Fields = { readonly [name: string]: MsgpackValue };
 const at = (index: number) => ({ CreateIndex: 1, ModifyIndex: index });
@@ -31,7 +31,7 @@ function compare(
     externalNodes?: readonly string[];
   } = {},
 ): Promise<IdentityReport> {
-  return compareIdentity({
+  return compareRestoredArchive({
     wanted: async () => bytes(wanted),
     found: async () => bytes(found),
     sinceIndex: 100,
@@ -130,7 +130,7 @@ describe("a difference without a reason", () => {
       (async function* () {
         yield writeArchive({ records: wanted }).subarray(0, -9);
       })();
-    const work = compareIdentity({
+    const work = compareRestoredArchive({
       wanted: async () => bytes(wanted),
       found: cut,
       sinceIndex: 1,

@@ -10,7 +10,7 @@ import {
 } from "../compare/contract.ts";
 import type { VerifyReport } from "../contract.ts";
 import type { RecordKind } from "../records/visitor.ts";
-import { createDifferenceLines, type DifferenceLine, readInThread } from "../thread/index.ts";
+import { createDifferenceLines, type DifferenceLine, runArchiveJobInThread } from "../thread/index.ts";
 import { createAutomaticChangeGroups } from "./automatic-changes.ts";
 import type { IdentityReport, KindIdentity } from "./contract.ts";
 import { toKindAndIdentityKey, toNodeIdentity } from "./restore-facts.ts";
@@ -65,8 +65,8 @@ const examplesMax = 10;
  * @throws AppError `archive_invalid` if the wanted archive does not verify, `consul_broken_stream` if the fetched one
  * does not.
  */
-export async function compareIdentity(options: IdentityOptions): Promise<IdentityReport> {
-  const judge = createJudge(
+export async function compareRestoredArchive(options: IdentityOptions): Promise<IdentityReport> {
+  const judge = createDifferenceClassifier(
     options.sinceIndex,
     new Set(options.endsByItself),
     new Set(options.externalNodes),
@@ -87,7 +87,7 @@ async function compareInThread(options: IdentityOptions, take: OnLine): Promise<
   const { signal, wanted, found, version, primary } = options;
   const onOutput = createLineReader(take).write;
   const job = { kind: "compare", version, primary } as const;
-  return (await readInThread(job, [wanted, found], { signal, onOutput })).result;
+  return (await runArchiveJobInThread(job, [wanted, found], { signal, onOutput })).result;
 }
 
 async function compareInProcess(options: IdentityOptions, take: OnLine): Promise<CompareResult> {
@@ -116,7 +116,7 @@ type Tally = {
 
 const catalogKinds: ReadonlySet<RecordKind> = new Set(["node", "service", "check"]);
 
-function createJudge(
+function createDifferenceClassifier(
   sinceIndex: number | null,
   endsByItself: ReadonlySet<string>,
   externalNodes: ReadonlySet<string>,
@@ -125,7 +125,7 @@ function createJudge(
   const examples: string[] = [];
   const automaticChanges = createAutomaticChangeGroups();
   const removedKeys = new Set<string>();
-  const isSince = (index: number | null | undefined) =>
+  const isWrittenSinceRestore = (index: number | null | undefined) =>
     sinceIndex !== null && index !== null && index !== undefined && index > sinceIndex;
 
   function getOrCreateTally(line: Pick<DifferenceLine, "kind" | "typeName">): Tally {
@@ -150,7 +150,7 @@ function createJudge(
     if (examples.length < examplesMax) examples.push(`${changeLabels[line.change]} ${line.kind} ${label}`);
   }
 
-  function settleKey(id: string): void {
+  function noteUnexplainedKeyRemoval(id: string): void {
     noteUnexplained({ kind: "kv", typeName: "KVS", change: "removed" }, decodeKeyText(id));
   }
 
@@ -159,7 +159,11 @@ function createJudge(
       if (line.kind === "tombstone") {
         // A key that was deleted after the restore leaves a newer tombstone.
         const key = Buffer.from(line.id).toString("base64url");
-        if (line.change !== "removed" && isSince(line.after?.modifyIndex) && removedKeys.delete(key))
+        if (
+          line.change !== "removed" &&
+          isWrittenSinceRestore(line.after?.modifyIndex) &&
+          removedKeys.delete(key)
+        )
           getOrCreateTally({ kind: "kv", typeName: "KVS" }).writtenSince += 1;
         return;
       }
@@ -184,7 +188,7 @@ function createJudge(
         catalogKinds.has(line.kind) &&
         externalNodes.has(toNodeIdentity(line.kind, line.id));
       if ((movingKinds.has(line.kind) && !isExternal) || isLockOnly || hasEnded) tally.moved += 1;
-      else if (isSince(line.after?.modifyIndex)) tally.writtenSince += 1;
+      else if (isWrittenSinceRestore(line.after?.modifyIndex)) tally.writtenSince += 1;
       else if (
         line.kind === "kv" &&
         line.change === "removed" &&
@@ -200,7 +204,7 @@ function createJudge(
     },
 
     report(summary: CompareSummary, foundIndex: number | null): IdentityReport {
-      for (const id of removedKeys) settleKey(id);
+      for (const id of removedKeys) noteUnexplainedKeyRemoval(id);
       const comparedKinds = summary.kinds.filter(({ kind }) => classifyKindChurn(kind) !== "always");
       const kinds = comparedKinds
         .map((counts) => toKindIdentity(counts, tallies.get(`${counts.kind}\0${counts.typeName}`)))

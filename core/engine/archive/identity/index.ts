@@ -1,7 +1,7 @@
 export { isIssuedToken } from "../records/owners.ts";
 export { describeExpectedLosses } from "./automatic-changes.ts";
 export type * from "./contract.ts";
-export { compareIdentity } from "./identity.ts";
+export { compareRestoredArchive } from "./identity.ts";
 export { readRestoreFacts } from "./read-facts.ts";
 export {
   type ArchiveRestoreFacts,

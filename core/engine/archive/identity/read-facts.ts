@@ -1,6 +1,10 @@
-import { readInThread } from "../thread/index.ts";
+import { runArchiveJobInThread } from "../thread/index.ts";
 import { verifySnapshotArchive } from "../verify/verify-archive.ts";
-import { type ArchiveRestoreFacts, createRestoreFacts, type RestoreFactsOptions } from "./restore-facts.ts";
+import {
+  type ArchiveRestoreFacts,
+  createRestoreFactsCollector,
+  type RestoreFactsOptions,
+} from "./restore-facts.ts";
 
 type ReadFactsOptions = RestoreFactsOptions & {
   readonly open: () => Promise<AsyncIterable<Uint8Array>>;
@@ -13,10 +17,10 @@ type ReadFactsOptions = RestoreFactsOptions & {
 export async function readRestoreFacts(options: ReadFactsOptions): Promise<ArchiveRestoreFacts> {
   const { open, inThread, signal, sampleKeys, endsBeforeMs } = options;
   if (!inThread) {
-    const facts = createRestoreFacts({ sampleKeys, endsBeforeMs });
+    const facts = createRestoreFactsCollector({ sampleKeys, endsBeforeMs });
     return facts.result(
       await verifySnapshotArchive(await open(), { visitor: facts.visitor, values: true, signal }),
     );
   }
-  return readInThread({ kind: "facts", sampleKeys, endsBeforeMs }, [open], { signal });
+  return runArchiveJobInThread({ kind: "facts", sampleKeys, endsBeforeMs }, [open], { signal });
 }

@@ -62,12 +62,12 @@ export function toNodeIdentity(kind: string, identity: string): string {
 }
 
 /** Collects the facts while an archive is verified with its values. */
-export function createRestoreFacts(options: RestoreFactsOptions) {
+export function createRestoreFactsCollector(options: RestoreFactsOptions) {
   const inspector = createInspector();
   const sampler = createSampler(options.sampleKeys);
   const expiringRecords: string[] = [];
   const issuedTokens: string[] = [];
-  const nodes = createExternalNodes();
+  const nodes = createExternalNodeCollector();
   const vaults = createVaultFinder();
   const visitor: RecordVisitor = {
     kv: (record) => {
@@ -121,7 +121,7 @@ export function mayBeRemovedByConsul(
   );
 }
 
-function createExternalNodes() {
+function createExternalNodeCollector() {
   const nodes = new Set<string>();
   const withAgent = new Set<string>();
   return {
@@ -144,7 +144,7 @@ function createSampler(sampleSize: number) {
   let samples: SampledKey[] = [];
   return {
     take(record: KvRecord): void {
-      if (!isReadable(record)) return;
+      if (!canSampleKey(record)) return;
       const isNext = readableKeys % stride === 0;
       readableKeys += 1;
       if (!isNext) return;
@@ -172,7 +172,7 @@ function createSampler(sampleSize: number) {
  * A locked key can disappear with its session, a key that isn't UTF-8 can't be requested, and namespaces need
  * Enterprise.
  */
-function isReadable(record: KvRecord): boolean {
+function canSampleKey(record: KvRecord): boolean {
   if (record.session !== "" || record.namespace !== "" || record.partition !== "") return false;
   if (record.valueBytes > sampledValueBytesMax || (record.valueBytes > 0 && record.value === null))
     return false;

@@ -67,9 +67,9 @@ function buildTableRows(heading: string, lines: readonly Line[], totalBytes: num
   return [
     [heading, "Count", "Size"],
     ["----", "----", "----"],
-    ...lines.map(({ name, count, bytes }) => [name, String(count), toByteText(bytes)]),
+    ...lines.map(({ name, count, bytes }) => [name, String(count), formatBytesLikeConsul(bytes)]),
     ["----", "----", "----"],
-    ["Total", "", toByteText(totalBytes)],
+    ["Total", "", formatBytesLikeConsul(totalBytes)],
   ];
 }
 
@@ -106,7 +106,7 @@ function countCharacters(text: string): number {
 const units = ["B", "KB", "MB", "GB", "TB"];
 
 /** In steps of 1,024, with at most one decimal. */
-export function toByteText(bytes: number): string {
+export function formatBytesLikeConsul(bytes: number): string {
   if (bytes === 0) {
     return "0";
   }

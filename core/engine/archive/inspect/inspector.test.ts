@@ -10,7 +10,7 @@ import {
   toConsulInspectTable,
   type VerifyReport,
 } from "../index.ts";
-import { toByteText } from "./consul-output.ts";
+import { formatBytesLikeConsul } from "./consul-output.ts";
 
 type Options = Parameters<typeof inspectArchive>[1];
 
@@ -248,7 +248,7 @@ describe("Consul's own output", () => {
     [1024 ** 3 - 1, "1024MB"],
     [1024 ** 4 * 3_000, "3000TB"],
   ])("writes %i bytes as %s", (bytes, text) => {
-    expect(toByteText(bytes)).toBe(text);
+    expect(formatBytesLikeConsul(bytes)).toBe(text);
   });
 });
 

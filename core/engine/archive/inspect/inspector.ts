@@ -51,7 +51,7 @@ export function createInspector({ kvDepth = 2, kvFilter = "" }: InspectorOptions
       stateBytes: sumBytes(records.byType) + (firstType === null ? 0 : records.headerBytes),
       kv: keys.result(),
       counts: objects.counts(),
-      ...objects.named(),
+      ...objects.getCountsByName(),
       loadFaults: loads.result(),
     }),
   };

@@ -55,7 +55,7 @@ export class ObjectTally {
     };
   }
 
-  named(): {
+  getCountsByName(): {
     readonly checksByStatus: NamedCounts;
     readonly configEntriesByKind: NamedCounts;
     readonly servicesByName: NamedCounts;

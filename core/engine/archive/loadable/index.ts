@@ -1,7 +1,7 @@
 export { createLoadCheck } from "./load-check.ts";
-export { describeLoadFaults, describeOwnLoad } from "./load-fault-text.ts";
+export { describeLoadFaults, describeSameVersionLoadProblem } from "./load-fault-text.ts";
 export { findUnknownRecords } from "./unknown-records.ts";
-export { judgeLoad, judgeOwnLoad, needsEnterprise } from "./verdict.ts";
+export { judgeLoad, judgeLoadOnSourceVersion, needsEnterprise } from "./verdict.ts";
 export {
   downgradeMode,
   findNewestConsulVersion,
@@ -9,6 +9,6 @@ export {
   hasDowngradeMode,
   isEnterpriseKind,
   isEnterpriseType,
-  keepsOneAuthMethod,
+  mayKeepOnlyOneAuthMethod,
   oneAuthMethodText,
 } from "./versions.ts";

@@ -10,7 +10,7 @@ import {
 import { CatalogCheck } from "./catalog-check.ts";
 import type { LoadFault } from "./contract.ts";
 import { FaultList } from "./fault-list.ts";
-import { findNeededValues } from "./needed-values.ts";
+import { findRequiredFieldViolations } from "./needed-values.ts";
 import { findTemplateFault } from "./query-template.ts";
 import { isStoredUuid } from "./uuid.ts";
 
@@ -24,9 +24,9 @@ export function createLoadCheck(): LoadCheck {
   const faults = new FaultList();
   const catalog = new CatalogCheck(faults);
   return {
-    kv: (record) => checkKey(record, faults),
+    kv: (record) => collectKeyFaults(record, faults),
     other: (record) => {
-      for (const { rule, field } of findNeededValues(record)) {
+      for (const { rule, field } of findRequiredFieldViolations(record)) {
         faults.add(rule, `${describeRecord(record)}: ${field}`);
       }
       switch (record.kind) {
@@ -35,26 +35,26 @@ export function createLoadCheck(): LoadCheck {
         case "check":
           return catalog.add(record);
         case "session":
-          return checkSession(record, faults);
+          return collectSessionFaults(record, faults);
         case "acl-token":
         case "acl-role":
-          return checkToken(record, faults);
+          return collectTokenFaults(record, faults);
         case "prepared-query": {
           const fault = findTemplateFault(record.fields);
           if (fault !== null) faults.add(fault, describeRecord(record));
           return;
         }
         case "config-entry":
-          return checkEntry(record, faults);
+          return collectConfigEntryFaults(record, faults);
         case "service-virtual-ip":
-          return checkVirtualIp(record, faults);
+          return collectVirtualIpFaults(record, faults);
       }
     },
     result: () => faults.result(),
   };
 }
 
-function checkKey({ key, session, offset }: KvRecord, faults: FaultList): void {
+function collectKeyFaults({ key, session, offset }: KvRecord, faults: FaultList): void {
   if (key.length === 0) {
     faults.add("no-value", `the key at byte ${offset} of state.bin: Key`);
   }
@@ -63,7 +63,7 @@ function checkKey({ key, session, offset }: KvRecord, faults: FaultList): void {
   }
 }
 
-function checkSession(record: OtherRecord, faults: FaultList): void {
+function collectSessionFaults(record: OtherRecord, faults: FaultList): void {
   const { fields } = record;
   const id = getTextField(fields, "ID");
   if (id !== "" && !isStoredUuid(id)) {
@@ -82,7 +82,7 @@ function checkSession(record: OtherRecord, faults: FaultList): void {
 }
 
 /** Tokens, and the links that roles have, too. */
-function checkToken(record: OtherRecord, faults: FaultList): void {
+function collectTokenFaults(record: OtherRecord, faults: FaultList): void {
   const { kind, fields } = record;
   if (kind === "acl-token" && getTextField(fields, "AccessorID") === "") {
     faults.add("token-without-accessor", describeRecord(record));
@@ -97,7 +97,7 @@ function checkToken(record: OtherRecord, faults: FaultList): void {
   }
 }
 
-function checkEntry({ fields }: OtherRecord, faults: FaultList): void {
+function collectConfigEntryFaults({ fields }: OtherRecord, faults: FaultList): void {
   const kind = getTextField(fields, "Kind");
   const entry = getMapField(fields, "Entry");
   if (kind === "sameness-group") {
@@ -115,7 +115,7 @@ function isProtocolReadable(config: RecordFields | null): boolean {
   return protocol === null || typeof protocol !== "object" || protocol instanceof Uint8Array;
 }
 
-function checkVirtualIp({ fields, identity }: OtherRecord, faults: FaultList): void {
+function collectVirtualIpFaults({ fields, identity }: OtherRecord, faults: FaultList): void {
   if (getMapField(getMapField(fields, "Service"), "ServiceName") === null) {
     faults.add("old-virtual-ip", `service ${identity}`);
   }

@@ -1,5 +1,5 @@
 import type { LoadFault } from "./contract.ts";
-import { getLoadRule, judgeOwnLoad } from "./verdict.ts";
+import { getLoadRule, judgeLoadOnSourceVersion } from "./verdict.ts";
 
 export type LoadFaultTexts = {
   /** The problem with the names of the records, in complete sentences. */
@@ -27,11 +27,11 @@ export type OwnLoadProblem = {
  * @param consulVersion of the servers that wrote the snapshot, or null if unknown.
  * @returns null if that version can load it, as far as the rules know.
  */
-export function describeOwnLoad(
+export function describeSameVersionLoadProblem(
   faults: readonly LoadFault[],
   consulVersion: string | null,
 ): OwnLoadProblem | null {
-  const { stops, mayStop } = judgeOwnLoad(faults, consulVersion);
+  const { stops, mayStop } = judgeLoadOnSourceVersion(faults, consulVersion);
   const isCertain = stops.length > 0;
   const relevantFaults = isCertain ? stops : mayStop;
   if (relevantFaults.length === 0) return null;

@@ -60,11 +60,11 @@ const namedEntries = new Set([
 const entryNeeds = [needText("Entry", "Name")];
 
 /** Finds required values of a record that are missing or invalid. */
-export function findNeededValues(
+export function findRequiredFieldViolations(
   record: OtherRecord,
 ): { readonly rule: "no-value" | "no-uuid"; readonly field: string }[] {
   const violations: { rule: "no-value" | "no-uuid"; field: string }[] = [];
-  for (const { path, is } of selectNeeds(record)) {
+  for (const { path, is } of selectRequiredFields(record)) {
     const value = getNestedText(record, path);
     const field = path.join(".");
     if (value === "") {
@@ -76,7 +76,7 @@ export function findNeededValues(
   return violations;
 }
 
-function selectNeeds({ kind, fields }: OtherRecord): readonly Need[] {
+function selectRequiredFields({ kind, fields }: OtherRecord): readonly Need[] {
   if (kind === "config-entry") {
     return namedEntries.has(getTextField(fields, "Kind")) ? entryNeeds : [];
   }

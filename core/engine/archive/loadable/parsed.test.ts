@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type RecordFields, recordKinds } from "../records/visitor.ts";
 import { createLoadCheck } from "./load-check.ts";
-import { isTemplateClosed } from "./query-template.ts";
+import { hasValidInterpolations } from "./query-template.ts";
 import { isStoredUuid } from "./uuid.ts";
 
 const literal = fc.string().filter((text) => !text.includes("$"));
@@ -15,13 +15,13 @@ describe("a template of a prepared query", () => {
       known.map((code) => `\${${code}}`),
       literal.map((text) => `$\${${text}`),
     );
-    fc.assert(fc.property(fc.array(part), (parts) => isTemplateClosed(parts.join(""))));
+    fc.assert(fc.property(fc.array(part), (parts) => hasValidInterpolations(parts.join(""))));
   });
 
   it("is invalid if the last brace is missing, or a name is unknown", () => {
-    fc.assert(fc.property(literal, known, (text, code) => !isTemplateClosed(`${text}\${${code}`)));
-    expect(isTemplateClosed(`web-\${nam.full}`)).toBe(false);
-    expect(isTemplateClosed(`web-\${match(1)}-$\${x}"`)).toBe(true);
+    fc.assert(fc.property(literal, known, (text, code) => !hasValidInterpolations(`${text}\${${code}`)));
+    expect(hasValidInterpolations(`web-\${nam.full}`)).toBe(false);
+    expect(hasValidInterpolations(`web-\${match(1)}-$\${x}"`)).toBe(true);
   });
 });
 

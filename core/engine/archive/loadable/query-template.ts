@@ -28,8 +28,8 @@ export function findTemplateFault(query: RecordFields): "query-template-type" | 
     return "query-template-type";
   }
   const isGood =
-    isPlainExpression(getTextField(template, "Regexp")) &&
-    collectStrings(query.Service).every(isTemplateClosed);
+    isGoCompatibleRegexp(getTextField(template, "Regexp")) &&
+    collectStrings(query.Service).every(hasValidInterpolations);
   return isGood ? null : "query-template";
 }
 
@@ -44,7 +44,7 @@ function collectStrings(value: DecodedFieldValue | undefined): string[] {
 }
 
 /** Go's expressions have no look-around, no atomic groups and no back references. */
-function isPlainExpression(expression: string): boolean {
+function isGoCompatibleRegexp(expression: string): boolean {
   if (/\\[1-9]/.test(expression.replaceAll("\\\\", ""))) {
     return false;
   }
@@ -55,7 +55,7 @@ function isPlainExpression(expression: string): boolean {
 /**
  * Whether each `${` has its `}` with known names in between. `$${` is an escape. Quoted texts can contain both again.
  */
-export function isTemplateClosed(text: string): boolean {
+export function hasValidInterpolations(text: string): boolean {
   let depth = 0;
   let isQuoted = false;
   let code = "";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { LoadFault } from "./contract.ts";
-import { describeLoadFaults, describeOwnLoad } from "./load-fault-text.ts";
+import { describeLoadFaults, describeSameVersionLoadProblem } from "./load-fault-text.ts";
 import type { LoadRuleName } from "./rules.ts";
 import { judgeLoad } from "./verdict.ts";
 
@@ -43,7 +43,7 @@ describe("the descriptions of faults", () => {
 
 it("a sameness group loads on Enterprise servers, and may fail if the edition is unknown", () => {
   const faults = [fault("sameness-group")];
-  expect(describeOwnLoad(faults, "1.21.4")).toBeNull();
+  expect(describeSameVersionLoadProblem(faults, "1.21.4")).toBeNull();
   expect(judgeLoad(faults, "1.21.4", "1.21.4+ent")).toEqual({ stops: [], mayStop: [] });
   expect(judgeLoad(faults, "1.21.4", null)).toEqual({ stops: [], mayStop: faults });
 });

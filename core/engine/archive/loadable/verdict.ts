@@ -16,7 +16,10 @@ export const getLoadRule = ({ rule }: LoadFault): LoadRule => loadRules[rule];
 export const needsEnterprise = (fault: LoadFault): boolean => getLoadRule(fault).onlyCommunity === true;
 
 /** For the servers that wrote the records. Only Enterprise writes those that need Enterprise. */
-export const judgeOwnLoad = (faults: readonly LoadFault[], consulVersion: string | null): LoadVerdict =>
+export const judgeLoadOnSourceVersion = (
+  faults: readonly LoadFault[],
+  consulVersion: string | null,
+): LoadVerdict =>
   judgeLoad(
     faults.filter((fault) => !needsEnterprise(fault)),
     consulVersion,
@@ -34,7 +37,7 @@ export function judgeLoad(
   const version = parseConsulVersion(consulVersion);
 
   const applicableFaults = faults.filter((fault) =>
-    canStop(getLoadRule(fault), version, isEnterprise(build)),
+    canRuleStopLoad(getLoadRule(fault), version, isEnterprise(build)),
   );
   const isSure = (fault: LoadFault) => {
     if (build === null && needsEnterprise(fault)) return false;
@@ -50,7 +53,7 @@ export function judgeLoad(
 const coversAllVersions = ({ from, before }: VersionSpan): boolean =>
   from === undefined && before === undefined;
 
-function canStop(rule: LoadRule, version: ConsulVersion | null, hasEnterprise: boolean): boolean {
+function canRuleStopLoad(rule: LoadRule, version: ConsulVersion | null, hasEnterprise: boolean): boolean {
   if (rule.onlyCommunity === true && hasEnterprise) return false;
   return version === null || isVersionInSpans(version, rule.fails);
 }

@@ -5,7 +5,7 @@ import {
   canLoadRecordType,
   findNewestConsulVersion,
   hasDowngradeMode,
-  keepsOneAuthMethod,
+  mayKeepOnlyOneAuthMethod,
 } from "./versions.ts";
 
 const at = (text: string): ConsulVersion => parseConsulVersion(text) ?? [0, 0, 0];
@@ -45,8 +45,8 @@ describe("records that a version of Consul can load", () => {
     ]);
     const faulty = ["1.5.0", "1.7.13", "1.8.9", "1.9.4"];
     const fixed = ["1.7.14", "1.8.10", "1.9.5", "1.10.0", "2.1.0"];
-    expect(faulty.filter((text) => !keepsOneAuthMethod(at(text)))).toEqual([]);
-    expect(fixed.filter((text) => keepsOneAuthMethod(at(text)))).toEqual([]);
+    expect(faulty.filter((text) => !mayKeepOnlyOneAuthMethod(at(text)))).toEqual([]);
+    expect(fixed.filter((text) => mayKeepOnlyOneAuthMethod(at(text)))).toEqual([]);
   });
 
   it("depends on the server with the latest version, in any order of names", () => {

@@ -74,14 +74,14 @@ const enterpriseKinds: ReadonlyMap<string, Span> = new Map([
 export type CanLoad = boolean | null;
 
 export function canLoadRecordType(version: ConsulVersion, type: number): CanLoad {
-  return isLoaded(version, types.get(type));
+  return canLoadInVersion(version, types.get(type));
 }
 
 export function canLoadConfigKind(version: ConsulVersion, kind: string): CanLoad {
-  return isLoaded(version, configKinds.get(kind) ?? enterpriseKinds.get(kind));
+  return canLoadInVersion(version, configKinds.get(kind) ?? enterpriseKinds.get(kind));
 }
 
-function isLoaded(version: ConsulVersion, span: Span | undefined): CanLoad {
+function canLoadInVersion(version: ConsulVersion, span: Span | undefined): CanLoad {
   if (span === undefined) return null;
   return !isOlder(version, span.since) && (span.until === undefined || isOlder(version, span.until));
 }
@@ -113,7 +113,7 @@ export const oneAuthMethodText =
   "Consul versions before 1.7.14, 1.8.10 and 1.9.5 save only the first auth method in a snapshot";
 
 /** Whether snapshots of this version contain at most one auth method. An unknown version may be one of them. */
-export function keepsOneAuthMethod(version: ConsulVersion | null): boolean {
+export function mayKeepOnlyOneAuthMethod(version: ConsulVersion | null): boolean {
   if (version === null) return true;
   const [major, minor] = version;
   const whole = authMethodsWhole.find((since) => since[0] === major && since[1] === minor);

@@ -13,7 +13,7 @@ import type { DecodedFieldValue, OtherRecord, RecordFields } from "./visitor.ts"
  *
  * @throws UndecodableValueError
  */
-export function decodeOther(bytes: Buffer, offset: number, valuesMax: number): OtherRecord {
+export function decodeNonKvRecord(bytes: Buffer, offset: number, valuesMax: number): OtherRecord {
   const type = bytes[0] ?? 0;
   const form = recordForms.get(type);
   if (form === undefined) {

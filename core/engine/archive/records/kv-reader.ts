@@ -122,7 +122,7 @@ export class KvRecordParser {
     }
     const first = bytes[at + 1] ?? 0;
     const field = first < 128 ? nameByHint[nameBytes * 128 + first] : undefined;
-    if (field === undefined || !matches(bytes, at + 1, field.bytes)) {
+    if (field === undefined || !matchesFieldName(bytes, at + 1, field.bytes)) {
       return this.#skip(next, 1);
     }
     return this.#readKnownField(field.name, next);
@@ -279,7 +279,7 @@ export class KvRecordParser {
   }
 }
 
-function matches(bytes: Uint8Array, at: number, expectedName: Uint8Array): boolean {
+function matchesFieldName(bytes: Uint8Array, at: number, expectedName: Uint8Array): boolean {
   for (let index = 1; index < expectedName.length; index++) {
     if (bytes[at + index] !== expectedName[index]) {
       return false;

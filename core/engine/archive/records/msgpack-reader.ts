@@ -61,7 +61,7 @@ export class MsgpackReader {
     if ((byte >= 0xc7 && byte <= 0xc9) || (byte >= 0xd4 && byte <= 0xd8)) {
       return this.#readExtension(lengthBytes === 0 ? (payloadBytesByLead[byte] ?? 1) - 1 : length, shape);
     }
-    return fitScalar(this.#readScalar(byte), shape);
+    return requireScalarOfShape(this.#readScalar(byte), shape);
   }
 
   #take(bytes: number, what: string): number {
@@ -251,7 +251,7 @@ function toNumberIfSafe(value: bigint): number | bigint {
   return Number.isSafeInteger(number) ? number : value;
 }
 
-function fitScalar(value: boolean | number | bigint, shape: Shape): DecodedFieldValue {
+function requireScalarOfShape(value: boolean | number | bigint, shape: Shape): DecodedFieldValue {
   if (shape === "any" || (shape === "index" && Number.isSafeInteger(value) && Number(value) >= 0)) {
     return value;
   }

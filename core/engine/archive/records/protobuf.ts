@@ -46,7 +46,7 @@ export function decodeProto(
     const tag = wire.tag();
     const raw = wire.value(tag & 7);
     const [name, type] = message.get(tag >>> 3) ?? defineUnknownField(tag >>> 3, raw);
-    fields[name] = merge(fields[name], raw, type, budget, depth);
+    fields[name] = decodeAndMergeField(fields[name], raw, type, budget, depth);
   }
   return fields;
 }
@@ -57,7 +57,7 @@ function defineUnknownField(number: number, raw: Wire): readonly [string, ProtoT
   return [`Field${number}`, { list: typeof raw === "bigint" ? "integer" : "bytes" }];
 }
 
-function merge(
+function decodeAndMergeField(
   before: DecodedFieldValue | undefined,
   raw: Wire,
   type: ProtoType,

@@ -1,7 +1,7 @@
 import { type ArchiveLimits, defaultArchiveLimits } from "../contract.ts";
 import type { RecordCounter } from "../state/record-counter.ts";
 import type { WalkedRecord, WalkedRecordSink } from "../state/record-walker.ts";
-import { decodeOther } from "./decode-other.ts";
+import { decodeNonKvRecord } from "./decode-other.ts";
 import { KvRecordParser } from "./kv-reader.ts";
 import { kvsType } from "./record-forms.ts";
 import { createUndecodableRecordError, UndecodableValueError } from "./undecodable.ts";
@@ -114,7 +114,7 @@ function toRecordBuffer({ source, from, to }: WalkedRecord): Buffer {
 
 function decode(bytes: Buffer, { type, offset }: RecordRange, valuesMax: number): OtherRecord {
   try {
-    return decodeOther(bytes, offset, valuesMax);
+    return decodeNonKvRecord(bytes, offset, valuesMax);
   } catch (error) {
     throw error instanceof UndecodableValueError ? createUndecodableRecordError(type, offset, error) : error;
   }

@@ -45,11 +45,11 @@ function identifyBy(kind: RecordKind, names: readonly string[]): RecordForm["des
 }
 
 export const recordForms: ReadonlyMap<number, RecordForm> = new Map<number, RecordForm>([
-  [registerType, { content: { shape: shapes.registerShape }, describe: describeRegistration }],
+  [registerType, { content: { shape: shapes.registerShape }, describe: identifyRegistration }],
   [3, defineNamedForm("session", shapes.sessionShape, "ID")],
-  [4, { content: { shape: shapes.legacyAclShape }, describe: describeLegacyAcl }],
+  [4, { content: { shape: shapes.legacyAclShape }, describe: identifyLegacyAcl }],
   [5, defineNamedForm("tombstone", shapes.tombstoneShape, "Key")],
-  [6, { content: { shape: shapes.coordinatesShape }, describe: describeCoordinates }],
+  [6, { content: { shape: shapes.coordinatesShape }, describe: identifyCoordinates }],
   [7, defineNamedForm("prepared-query", shapes.preparedQueryShape, "ID")],
   [9, defineSingletonForm("autopilot", shapes.autopilotShape)],
   [12, defineNamedForm("intention", shapes.intentionShape, "ID")],
@@ -59,25 +59,25 @@ export const recordForms: ReadonlyMap<number, RecordForm> = new Map<number, Reco
   [16, defineNamedForm("index", shapes.indexShape, "Key")],
   [17, defineNamedForm("acl-token", shapes.tokenShape, "AccessorID")],
   [19, defineNamedForm("acl-policy", shapes.aclObjectShape, "ID")],
-  [22, { content: "config-entry", describe: describeConfigEntry }],
+  [22, { content: "config-entry", describe: identifyConfigEntry }],
   [23, defineNamedForm("acl-role", shapes.aclObjectShape, "ID")],
   [25, defineNamedForm("acl-binding-rule", shapes.aclObjectShape, "ID")],
   [27, defineNamedForm("acl-auth-method", shapes.authMethodShape, "Name")],
   [29, defineSingletonForm("chunking-state", shapes.chunkingStateShape)],
-  [30, { content: { shape: shapes.federationStateShape }, describe: describeFederationState }],
+  [30, { content: { shape: shapes.federationStateShape }, describe: identifyFederationState }],
   [31, defineNamedForm("system-metadata", shapes.systemMetadataShape, "Key")],
-  [32, { content: { shape: shapes.serviceVirtualIpShape }, describe: describeVirtualIp }],
-  [33, { content: { shape: shapes.freeVirtualIpShape }, describe: describeFreeIp }],
+  [32, { content: { shape: shapes.serviceVirtualIpShape }, describe: identifyVirtualIp }],
+  [33, { content: { shape: shapes.freeVirtualIpShape }, describe: identifyFreeIp }],
   [35, defineProtoForm("peering", messages.peeringMessage, "Name", "ID")],
-  [38, { content: { proto: messages.peeringTrustBundleMessage }, describe: describeTrustBundle }],
+  [38, { content: { proto: messages.peeringTrustBundleMessage }, describe: identifyTrustBundle }],
   [40, defineProtoForm("peering-secret", messages.peeringSecretMessage, "PeerID")],
-  [42, { content: { proto: messages.resourceMessage }, describe: describeResource }],
+  [42, { content: { proto: messages.resourceMessage }, describe: identifyResource }],
   [45, { ...defineSingletonForm("feature-gate", shapes.featureGateShape), isGuess: true }],
   [65, { ...defineProtoForm("namespace", messages.namespaceMessage, "Name"), isGuess: true }],
   [69, { ...defineProtoForm("partition", messages.partitionMessage, "Name"), isGuess: true }],
 ]);
 
-function describeRegistration(fields: RecordFields): ReturnType<RecordForm["describe"]> {
+function identifyRegistration(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const service = getMapField(fields, "Service");
   const check = getMapField(fields, "Check");
   const node = getTextField(fields, "Node");
@@ -91,12 +91,12 @@ function describeRegistration(fields: RecordFields): ReturnType<RecordForm["desc
 }
 
 /** The ID of such a token is the secret itself, and names can repeat. The create index is unique. */
-function describeLegacyAcl(fields: RecordFields): ReturnType<RecordForm["describe"]> {
+function identifyLegacyAcl(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const index = String(fields.CreateIndex ?? 0);
   return { kind: "acl-legacy", identity: toIdentity([getTextField(fields, "Name"), `index ${index}`]) };
 }
 
-function describeCoordinates(fields: RecordFields): ReturnType<RecordForm["describe"]> {
+function identifyCoordinates(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const updates = getListField(fields, "Updates").map((update) => {
     const coordinate = isRecordFields(update) ? update : null;
     const segment = getTextField(coordinate, "Segment");
@@ -108,7 +108,7 @@ function describeCoordinates(fields: RecordFields): ReturnType<RecordForm["descr
   return { kind: "coordinate", identity: updates.join(", ") };
 }
 
-function describeConfigEntry(fields: RecordFields): ReturnType<RecordForm["describe"]> {
+function identifyConfigEntry(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const entry = getMapField(fields, "Entry");
   const kind = getTextField(fields, "Kind");
   // There is only one mesh entry, and it has no name.
@@ -117,12 +117,12 @@ function describeConfigEntry(fields: RecordFields): ReturnType<RecordForm["descr
 }
 
 /** The outer request also has the datacenter, but usually leaves it empty. */
-function describeFederationState(fields: RecordFields): ReturnType<RecordForm["describe"]> {
+function identifyFederationState(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const name = getTextField(getMapField(fields, "State"), "Datacenter") || getTextField(fields, "Datacenter");
   return { kind: "federation-state", identity: toIdentity([name]) };
 }
 
-function describeTrustBundle(fields: RecordFields): ReturnType<RecordForm["describe"]> {
+function identifyTrustBundle(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const qualifiers = newFields({ Partition: getTextField(fields, "Partition") });
   return {
     kind: "peering-trust-bundle",
@@ -130,7 +130,7 @@ function describeTrustBundle(fields: RecordFields): ReturnType<RecordForm["descr
   };
 }
 
-function describeVirtualIp(fields: RecordFields): ReturnType<RecordForm["describe"]> {
+function identifyVirtualIp(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const service = getMapField(fields, "Service");
   const name = getMapField(service, "ServiceName");
   const peer = getTextField(service, "Peer");
@@ -139,13 +139,13 @@ function describeVirtualIp(fields: RecordFields): ReturnType<RecordForm["describ
   return { kind: "service-virtual-ip", identity: toIdentity(parts, name, service, qualifiers) };
 }
 
-function describeFreeIp(fields: RecordFields): ReturnType<RecordForm["describe"]> {
+function identifyFreeIp(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const suffix = fields.IsCounter === true ? ["counter"] : [];
   const address = fields.IP instanceof Uint8Array ? decodeVirtualIp(fields.IP) : null;
   return { kind: "free-virtual-ip", identity: [address ?? getTextField(fields, "IP"), ...suffix].join("/") };
 }
 
-function describeResource(fields: RecordFields): ReturnType<RecordForm["describe"]> {
+function identifyResource(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const id = getMapField(fields, "id");
   const type = getMapField(id, "type");
   const tenancy = getMapField(id, "tenancy");

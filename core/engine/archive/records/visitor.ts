@@ -46,14 +46,7 @@ export type RecordKind = (typeof recordKinds)[number];
  * prototype, so a key named `__proto__` is a normal key.
  */
 export type DecodedFieldValue =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | Uint8Array
-  | readonly DecodedFieldValue[]
-  | RecordFields;
+  null | boolean | number | bigint | string | Uint8Array | readonly DecodedFieldValue[] | RecordFields;
 export type RecordFields = { readonly [name: string]: DecodedFieldValue };
 
 /** An unset time in Go, as in Consul's API. An optional time is null instead. */

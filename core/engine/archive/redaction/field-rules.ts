@@ -9,7 +9,7 @@ import {
   listSecretFields,
   type SecretFieldRule,
 } from "./secret-fields.ts";
-import { holdsPrivateKeys } from "./secret-shapes.ts";
+import { mayHoldPrivateKeys } from "./secret-shapes.ts";
 
 /**
  * How to redact a field. `open`: visible, unless a value below it is redacted. `closed`: each value below it
@@ -57,7 +57,7 @@ function createRules(kind: RecordKind): FieldRules {
       if (hasPathSuffix(names, path)) return row.except === undefined ? "closed" : row;
     }
     if (kind === "system-metadata" && name === "Value") return classifySystemMetadata(owner);
-    if (name === "JWKS" && typeof value === "string") return holdsPrivateKeys(value) ? "closed" : "open";
+    if (name === "JWKS" && typeof value === "string") return mayHoldPrivateKeys(value) ? "closed" : "open";
     return isSecretByName(name, owner, value) ? "closed" : "open";
   };
   return { classifyField };

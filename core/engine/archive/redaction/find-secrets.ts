@@ -2,7 +2,7 @@
 import { findJsonSecrets, isJson } from "./json-secrets.ts";
 import { trimSpan } from "./label-values.ts";
 import { findLabeledSecrets } from "./labeled-secrets.ts";
-import { findShapedSecrets, type TextSpan } from "./secret-shapes.ts";
+import { findSecretsByPattern, type TextSpan } from "./secret-shapes.ts";
 
 /** JSON in a string of JSON is read as JSON down to this depth, and below that like any other text. */
 const jsonDepthMax = 4;
@@ -15,7 +15,7 @@ const jsonDepthMax = 4;
 export function findSecrets(text: string, depth = 0): TextSpan[] {
   if (depth < jsonDepthMax && isJson(text))
     return findJsonSecrets(text, (inner) => findSecrets(inner, depth + 1));
-  const shaped = findShapedSecrets(text).map((span) => trimSpan(text, span));
+  const shaped = findSecretsByPattern(text).map((span) => trimSpan(text, span));
   return mergeSpans([...shaped, ...findLabeledSecrets(text)]);
 }
 

@@ -37,19 +37,19 @@ const wordEnd = /[\s"']|<\//g;
 /** The value without its quotes, or null if it is in the lines below. */
 export function findLabelValue(text: string, label: Label): TextSpan | null {
   const start = label.valueStart;
-  if (label.separator === ">") return readElement(text, start);
+  if (label.separator === ">") return findXmlContentSpan(text, start);
   const quote = matchFromPosition(/"""|'''|\\?"|'/y, text, start)?.[0];
-  if (quote !== undefined) return readQuoted(text, start + quote.length, quote);
+  if (quote !== undefined) return findQuotedSpan(text, start + quote.length, quote);
   if (matchFromPosition(blockStart, text, start) !== null) return null;
   const marker = matchFromPosition(hereDocument, text, start);
-  if (marker !== null) return readUntil(text, start + marker[0].length, marker[1] ?? "");
+  if (marker !== null) return findSpanUntilMarker(text, start + marker[0].length, marker[1] ?? "");
   const whole = matchFromPosition(literal, text, start) ?? matchFromPosition(template, text, start);
   if (whole !== null) return [start, start + whole[0].length];
   return trimSpan(text, [start, searchFrom(chooseValueEnd(text, label), text, start)]);
 }
 
 function chooseValueEnd(text: string, label: Label): RegExp {
-  const head = readHead(text, label);
+  const head = getTextBeforeLabel(text, label);
   const [, indent, quote] = lineStart.exec(head) ?? [];
   // In `- "PASSWORD=x"`, the quote encloses the value, too.
   const isQuotedWhole = quote && text[label.start + label.name.length] !== quote;
@@ -62,20 +62,20 @@ function chooseValueEnd(text: string, label: Label): RegExp {
 }
 
 /** The text before a name. It only starts where the whole text starts if that is near. */
-function readHead(text: string, { start }: Label): string {
+function getTextBeforeLabel(text: string, { start }: Label): string {
   return start > indentCharsMax ? `…${text.slice(start - indentCharsMax, start)}` : text.slice(0, start);
 }
 
-function readElement(text: string, start: number): TextSpan {
+function findXmlContentSpan(text: string, start: number): TextSpan {
   const data = matchFromPosition(/\s{0,200}<!\[CDATA\[/y, text, start);
-  if (data !== null) return readUntil(text, start + data[0].length, "]]>");
+  if (data !== null) return findSpanUntilMarker(text, start + data[0].length, "]]>");
   const end = searchFrom(/</g, text, start);
   // Without an end tag, it is a placeholder, as in "login <token> first".
   return text[end + 1] === "/" ? trimSpan(text, [start, end]) : [start, start];
 }
 
-function readQuoted(text: string, start: number, quote: string): TextSpan {
-  if (quote.length === 3) return readUntil(text, start, quote);
+function findQuotedSpan(text: string, start: number, quote: string): TextSpan {
+  if (quote.length === 3) return findSpanUntilMarker(text, start, quote);
   let end = start;
   while (end < text.length && text[end] !== "\n" && text[end] !== "\r") {
     // YAML and SQL escape a single quote by doubling it.
@@ -86,7 +86,7 @@ function readQuoted(text: string, start: number, quote: string): TextSpan {
   return [start, Math.min(end, text.length)];
 }
 
-function readUntil(text: string, start: number, marker: string): TextSpan {
+function findSpanUntilMarker(text: string, start: number, marker: string): TextSpan {
   const end = text.indexOf(marker, start);
   return trimSpan(text, [start, end < 0 ? text.length : end]);
 }
@@ -105,8 +105,8 @@ const labeledLine = /^["']?[\w.-]{1,200}["']?(?::(?:\s|$)|[ \t]+[={]|=[^=])/;
  * The lines below a name that are indented further, or that are the items of its list.
  * @param isGroup whether lines with names of their own are part of the value. If not, they make the result null.
  */
-export function findBlock(text: string, label: Label, isGroup: boolean): Block | null {
-  const indent = lineStart.exec(readHead(text, label))?.[1]?.length;
+export function findIndentedBlock(text: string, label: Label, isGroup: boolean): Block | null {
+  const indent = lineStart.exec(getTextBeforeLabel(text, label))?.[1]?.length;
   if (indent === undefined) return null;
   let end = searchFrom(lineEnd, text, label.valueStart);
   const isText = /[|>\\]/.test(text[label.valueStart] ?? "");

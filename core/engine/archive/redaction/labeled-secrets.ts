@@ -1,6 +1,6 @@
 // Finds the values with a secret's name in YAML, properties, shell, INI, TOML, HCL, XML and addresses. It doesn't parse
 // these formats, because a value doesn't say which one it has, and can be broken or a template. Browser-safe.
-import { findBlock, findLabelValue, type Label } from "./label-values.ts";
+import { findIndentedBlock, findLabelValue, type Label } from "./label-values.ts";
 import { classifyLabel, isHarmlessValue, isSecretLabel, secretLabelCharsMax } from "./secret-labels.ts";
 import type { TextSpan } from "./secret-shapes.ts";
 
@@ -30,7 +30,7 @@ export function findLabeledSecrets(text: string): TextSpan[] {
       if (!isHarmlessValue(label.name, text.slice(...value))) spans.push(value);
       next = Math.max(next, value[1]);
     } else if (!isInGroup) {
-      const block = findBlock(text, label, kind === "group");
+      const block = findIndentedBlock(text, label, kind === "group");
       if (block === null) continue;
       for (const item of block.items) if (!isHarmlessValue(label.name, text.slice(...item))) spans.push(item);
       groupEnd = block.end;

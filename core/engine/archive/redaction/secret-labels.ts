@@ -2,7 +2,7 @@
 import { BoundedMemo } from "./bounded-memo.ts";
 import { findCredentialNameRule } from "./credential-rule.ts";
 import { harmlessEndings } from "./credential-rules.ts";
-import { splitName } from "./split-name.ts";
+import { splitIntoLowercaseWords } from "./split-name.ts";
 
 /**
  * What a name says about its value. `group`: it is secret, and so are the values below it, as in `credentials:`.
@@ -35,19 +35,19 @@ const describingEndings: ReadonlySet<string> = new Set([
 const secretSettings: readonly string[] = ["pass", "encrypt", "requirepass", "masterauth"];
 
 const labelKinds = new BoundedMemo((label: string): LabelKind => {
-  if (describingEndings.has(splitName(label).at(-1) ?? "")) return "description";
+  if (describingEndings.has(splitIntoLowercaseWords(label).at(-1) ?? "")) return "description";
   // `spring.datasource.password`, `Smtp:Password` and `SMTP__PASSWORD` are paths.
   const [name = "", parent = ""] = label.split(/[.:]|__/).reverse();
-  if (isGroup(name)) return "group";
+  if (isSecretGroupName(name)) return "group";
   if (findCredentialNameRule(name) !== null || secretSettings.includes(name.toLowerCase())) return "secret";
   if (parent === "") return "other";
   const isSplitName =
     findCredentialNameRule(parent) === null && findCredentialNameRule(`${parent}_${name}`) !== null;
-  return isSplitName || isGroup(parent) ? "secret" : "other";
+  return isSplitName || isSecretGroupName(parent) ? "secret" : "other";
 });
 
-function isGroup(name: string): boolean {
-  const lastWord = splitName(name).at(-1) ?? "";
+function isSecretGroupName(name: string): boolean {
+  const lastWord = splitIntoLowercaseWords(name).at(-1) ?? "";
   return (
     findCredentialNameRule(name) !== null &&
     (lastWord === "keys" || findCredentialNameRule(lastWord) !== null)

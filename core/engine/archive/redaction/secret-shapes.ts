@@ -58,7 +58,7 @@ export function hasSecretPattern(text: string): boolean {
 }
 
 /** The parts of a text that have a known format of secrets. They can overlap. */
-export function findShapedSecrets(text: string): TextSpan[] {
+export function findSecretsByPattern(text: string): TextSpan[] {
   const spans: TextSpan[] = [];
   for (const { mark, pattern, except } of shapes) {
     if (!text.includes(mark)) continue;
@@ -75,7 +75,7 @@ export function findShapedSecrets(text: string): TextSpan[] {
  * Whether a JSON web key set, as JSON or base64, contains more than public keys: a private part ("d") or a shared key
  * ("k"). An unreadable key set counts as private.
  */
-export function holdsPrivateKeys(keySet: string): boolean {
+export function mayHoldPrivateKeys(keySet: string): boolean {
   try {
     const text = keySet.trimStart().startsWith("{") ? keySet : atob(keySet);
     const parsed: unknown = JSON.parse(text);

@@ -157,7 +157,7 @@ function walkChunk(walk: Walk, chunk: Uint8Array): void {
       const length = readLength(chunk, at + 1, lengthBytes);
       if (length >= longValueBytes && walk.type === kvsType && isFirstKvValue(walk, chunk, at)) {
         bound += length;
-        leaveOutValue(walk, chunk, at + 1 + lengthBytes, length);
+        skipValueIfUnwantedOrLarge(walk, chunk, at + 1 + lengthBytes, length);
       }
       at += 1 + lengthBytes + countPayloadBytes(byte, length);
       valuesLeft += countContainedValues(byte, length) - 1;
@@ -174,7 +174,7 @@ function walkChunk(walk: Walk, chunk: Uint8Array): void {
     }
   }
   const isInRecord = valuesLeft > 0 || at > end;
-  keepRest(walk, chunk, end - walk.rest.length, isInRecord);
+  bufferUnfinishedRecord(walk, chunk, end - walk.rest.length, isInRecord);
   walk.valuesLeft = valuesLeft;
   walk.payloadBytesLeft = Math.max(0, at - end);
   walk.offset += end - walk.rest.length;
@@ -196,7 +196,7 @@ function isFirstKvValue(walk: Walk, chunk: Uint8Array, at: number): boolean {
   });
 }
 
-function leaveOutValue(walk: Walk, chunk: Uint8Array, payloadAt: number, bytes: number): void {
+function skipValueIfUnwantedOrLarge(walk: Walk, chunk: Uint8Array, payloadAt: number, bytes: number): void {
   if (walk.keepsValues && bytes <= walk.recordBytesMax) {
     walk.hole = { at: -1 };
     return;
@@ -206,7 +206,7 @@ function leaveOutValue(walk: Walk, chunk: Uint8Array, payloadAt: number, bytes: 
   walk.keepsFrom = payloadAt + bytes;
 }
 
-function keepRest(walk: Walk, chunk: Uint8Array, end: number, isInRecord: boolean): void {
+function bufferUnfinishedRecord(walk: Walk, chunk: Uint8Array, end: number, isInRecord: boolean): void {
   if (isInRecord && walk.keepsFrom < end) {
     walk.buffered.add(chunk.subarray(walk.keepsFrom, end));
   }

@@ -9,7 +9,7 @@ export function startCompareJob(
   { limits, version, primary, withoutCatalog }: CompareJob,
   output: ThreadOutput,
 ): RunningThreadJob {
-  const sides = [createPulledBytes(), createPulledBytes()] as const;
+  const sides = [createChunkQueue(), createChunkQueue()] as const;
   const lines = createDifferenceLines();
   const compared = compareArchives(sides[0].bytes, sides[1].bytes, {
     includeChurn: true,
@@ -40,7 +40,7 @@ type PulledBytes = {
 };
 
 /** Connects a writer and a reader. Written bytes are acknowledged when they are read. */
-function createPulledBytes(): PulledBytes {
+function createChunkQueue(): PulledBytes {
   const waiting: { readonly chunk: Uint8Array; readonly pulled: () => void }[] = [];
   let isOver = false;
   let wake: () => void = () => undefined;

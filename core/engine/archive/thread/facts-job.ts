@@ -1,11 +1,11 @@
-import { type ArchiveRestoreFacts, createRestoreFacts } from "../identity/restore-facts.ts";
+import { type ArchiveRestoreFacts, createRestoreFactsCollector } from "../identity/restore-facts.ts";
 import { createArchiveVerifier } from "../verify/verifier.ts";
 import type { RunningThreadJob } from "./job.ts";
 import type { FactsJob } from "./messages.ts";
 
 /** Verifies an archive and collects the facts that a restore needs. */
 export function startFactsJob({ sampleKeys, endsBeforeMs }: FactsJob): RunningThreadJob {
-  const facts = createRestoreFacts({ sampleKeys, endsBeforeMs });
+  const facts = createRestoreFactsCollector({ sampleKeys, endsBeforeMs });
   const verifier = createArchiveVerifier({ visitor: facts.visitor, values: true, freesOutput: true });
   let finish: (result: Promise<ArchiveRestoreFacts>) => void = () => undefined;
   const result = new Promise<ArchiveRestoreFacts>((resolve) => {

@@ -9,7 +9,7 @@ const ringBytes = unreadBytesMax;
  * Reads a file while it is being written, as the first source of a job. The data is still in the system's cache, so a
  * synchronous read costs less than an asynchronous one.
  */
-export function createFollower(job: RunningThreadJob) {
+export function createGrowingFileReader(job: RunningThreadJob) {
   const ring = Buffer.allocUnsafeSlow(ringBytes);
   let file: number | null = null;
   let at = 0;

@@ -2,5 +2,5 @@ export { createDifferenceLines, type DifferenceLine, type LineSide } from "./dif
 export { createFingerprinter } from "./fingerprint.ts";
 export { type ArchiveThread, openArchiveThread } from "./host.ts";
 export type { DifferenceSection } from "./messages.ts";
-export { readInThread } from "./read-in-thread.ts";
+export { runArchiveJobInThread } from "./read-in-thread.ts";
 export { createIndexing } from "./verify-job.ts";

@@ -47,8 +47,8 @@ function startArchiveThread(): Worker {
     // Buffers are freed whenever the young generation is full, so it is as small as possible.
     resourceLimits: { maxYoungGenerationSizeMb: 1 },
   });
-  const forget = (): void => {
+  const forgetWorkerIfIdle = (): void => {
     if (idle?.worker === worker) removeIdle();
   };
-  return worker.on("error", forget).on("exit", forget);
+  return worker.on("error", forgetWorkerIfIdle).on("exit", forgetWorkerIfIdle);
 }

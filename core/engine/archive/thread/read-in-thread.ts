@@ -1,4 +1,4 @@
-import { borrowChunks } from "#core/kernel/files/free-buffer.ts";
+import { yieldAndFreeChunks } from "#core/kernel/files/free-buffer.ts";
 import { noteProgress } from "#core/kernel/workers/round-state.ts";
 import { openArchiveThread, type ThreadOptions } from "./host.ts";
 import type { ThreadJob, ThreadResults } from "./messages.ts";
@@ -14,7 +14,7 @@ type ReadOptions = ThreadOptions & {
  * Runs a job on whole archives: two for a comparison, otherwise one.
  * @throws the error of an archive's source, of the thread or of `onOutput`, or the signal's reason.
  */
-export async function readInThread<Kind extends ThreadJob["kind"]>(
+export async function runArchiveJobInThread<Kind extends ThreadJob["kind"]>(
   job: Extract<ThreadJob, { kind: Kind }>,
   archives: readonly [Open] | readonly [Open, Open],
   { signal, onBytes, ...options }: ReadOptions = {},
@@ -25,7 +25,7 @@ export async function readInThread<Kind extends ThreadJob["kind"]>(
   const feeding = thread.sources.map(async (source, at) => {
     const open = archives[at];
     if (open === undefined) return;
-    for await (const chunk of borrowChunks(await open())) {
+    for await (const chunk of yieldAndFreeChunks(await open())) {
       noteProgress();
       onBytes?.(chunk.length);
       await source.write(chunk);

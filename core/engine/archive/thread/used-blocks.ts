@@ -6,7 +6,7 @@ import { unreadBytesMax } from "../container/gzip-reader.ts";
  * collection would free them, after 64 MB.
  * @returns a function for each block that the job has accepted, in their order.
  */
-export function createUsedBlocks(): (block: Uint8Array) => void {
+export function createDelayedBlockReleaser(): (block: Uint8Array) => void {
   const blocks: Uint8Array[] = [];
   let bytes = 0;
   return (block) => {

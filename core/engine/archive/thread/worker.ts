@@ -3,11 +3,11 @@
 import { parentPort } from "node:worker_threads";
 import { startCompareJob } from "./compare-job.ts";
 import { startFactsJob } from "./facts-job.ts";
-import { createFollower } from "./follower.ts";
+import { createGrowingFileReader } from "./follower.ts";
 import type { RunningThreadJob } from "./job.ts";
 import type { FromThread, JobOrder, ThreadJob, ThreadOrder, ToThread } from "./messages.ts";
 import { createThreadOutput, type ThreadOutput } from "./output.ts";
-import { createUsedBlocks } from "./used-blocks.ts";
+import { createDelayedBlockReleaser } from "./used-blocks.ts";
 import { startVerifyJob } from "./verify-job.ts";
 
 function startJob(job: ThreadJob, output: ThreadOutput): RunningThreadJob {
@@ -29,8 +29,8 @@ function runJob({ job: requestedJob, port }: JobOrder): void {
     sendMessage({ type: "failed", error: error instanceof Error ? error : new Error(String(error)) });
   const output = createThreadOutput(sendMessage);
   const job = startJob(requestedJob, output);
-  const blockReleasers = [createUsedBlocks(), createUsedBlocks()];
-  let follower: ReturnType<typeof createFollower> | null = null;
+  const blockReleasers = [createDelayedBlockReleaser(), createDelayedBlockReleaser()];
+  let follower: ReturnType<typeof createGrowingFileReader> | null = null;
   job.result.then((value) => sendMessage({ type: "result", value }), fail);
 
   async function handleMessage(message: ToThread): Promise<void> {
@@ -44,7 +44,7 @@ function runJob({ job: requestedJob, port }: JobOrder): void {
         job.end(message.source);
         return;
       case "fileGrew":
-        follower ??= createFollower(job);
+        follower ??= createGrowingFileReader(job);
         await follower.onFileGrew(message.file, message.bytes, message.isWhole);
         return;
       case "outputWritten":

@@ -1,7 +1,7 @@
 import { constants, gunzipSync } from "node:zlib";
 import { decodeTarHeader, tarBlockBytes } from "../container/tar-header.ts";
 import { archiveMemberNames } from "../contract.ts";
-import { isTar, isUnsupportedContainer, recognizeStart } from "./recognize.ts";
+import { diagnoseWrongFileStart, isTar, isUnsupportedContainer } from "./recognize.ts";
 
 /** How much of a file `detectFileKind` reads. */
 export const startBytes = 8 * 1024;
@@ -14,8 +14,7 @@ export const wrappersMax = 4;
  * may have been a snapshot, and a verification says what happened to it. `other`: its first bytes show no snapshot.
  */
 export type FileKind =
-  | { kind: "archive" | "wrapped" | "damaged" }
-  | { kind: "other"; text: string; inside: Inside };
+  { kind: "archive" | "wrapped" | "damaged" } | { kind: "other"; text: string; inside: Inside };
 /** Whether a snapshot can still be inside: later in a `tar` file, or in a format that is `closed` to Snapkeep. */
 type Inside = "nothing" | "tar" | "closed";
 
@@ -54,11 +53,11 @@ function detectNestedKind(bytes: Buffer, wrappers: number): FileKind {
       : innerKind;
   }
   if (isTar(start)) {
-    const isSnapshot = (member: Buffer) => detectNestedKind(member, wrappers - 1).kind !== "other";
-    if (isSnapshotTar(start) || extractTarMembers(start).some(isSnapshot)) return { kind: "wrapped" };
+    const mayBeSnapshot = (member: Buffer) => detectNestedKind(member, wrappers - 1).kind !== "other";
+    if (isSnapshotTar(start) || extractTarMembers(start).some(mayBeSnapshot)) return { kind: "wrapped" };
     return createOtherKind("This tar file isn't a Consul snapshot.", "tar");
   }
-  const recognizedFault = recognizeStart(start);
+  const recognizedFault = diagnoseWrongFileStart(start);
   if (recognizedFault?.code === "REWRITTEN") return { kind: "damaged" };
   return createOtherKind(
     recognizedFault?.message ?? unknown,

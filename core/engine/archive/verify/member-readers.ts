@@ -16,7 +16,7 @@ export type SmallMember = {
 };
 
 /** Collects a small member. If it is too large, calls `onTooLarge` and only hashes it. */
-export function collectMember(
+export function createBufferingMemberSink(
   bytesMax: number,
   onTooLarge: () => void,
   onEnd: (member: SmallMember) => void,
@@ -58,7 +58,7 @@ export function createMetaSink(
     onFault(
       new ArchiveFormatError("META_TOO_LARGE", `meta.json has more than ${bytesMax} bytes.`, { member }),
     );
-  return collectMember(bytesMax, onTooLarge, ({ content, sha256 }) => {
+  return createBufferingMemberSink(bytesMax, onTooLarge, ({ content, sha256 }) => {
     const metaJson = content === null ? null : decodeMetaText(content);
     if (content !== null && metaJson === null) {
       const text = "failed to decode snapshot metadata: meta.json is not UTF-8.";

@@ -62,7 +62,7 @@ const beginnings: Beginnings = [
 const kvExport = /^\s*\[\s*\{\s*"key"\s*:/;
 
 /** Recognizes a file that isn't gzip by its first 512 bytes. Returns null if it is unknown. */
-export function recognizeStart(start: Buffer): ArchiveFormatError | null {
+export function diagnoseWrongFileStart(start: Buffer): ArchiveFormatError | null {
   if (isTar(start)) {
     const name = start.toString("latin1", 0, start.indexOf(0));
     return archiveMemberNames.some((member) => name === member)
@@ -81,7 +81,7 @@ export function recognizeStart(start: Buffer): ArchiveFormatError | null {
  * Snapshots of Vault and Nomad have the same structure as Consul's. An additional member or the first byte of the state
  * identifies them. A tar file with none of the three members can have a whole archive inside.
  */
-export function recognizeContents(
+export function diagnoseNonConsulArchive(
   members: readonly { readonly name: string }[],
   stateFirstByte: number | null,
 ): ArchiveFormatError | null {
@@ -102,7 +102,7 @@ export function recognizeContents(
 const lineEndsMin = 3;
 
 /** Detects whether a program put a CR before each LF, as text transfers do. */
-export function createLineEndWatch() {
+export function createCrlfDamageDetector() {
   let last = 0;
   let count = 0;
   let isBinary = false;

@@ -1,4 +1,4 @@
-import { checkSums } from "../container/sums.ts";
+import { findChecksumFaults } from "../container/sums.ts";
 import { createTarWalker, type MemberSink, type TarMember, type TarWalker } from "../container/tar-walker.ts";
 import {
   type ArchiveLimits,
@@ -10,7 +10,7 @@ import {
 import { ArchiveFormatError } from "../format-error.ts";
 import type { RecordDecoderOptions } from "../records/record-decoder.ts";
 import {
-  collectMember,
+  createBufferingMemberSink,
   createMetaSink,
   createStateSink,
   type MetaResult,
@@ -150,7 +150,7 @@ class ThreeMembers implements TarContents {
         const onEnd = (result: SmallMember) => {
           this.#sums = result;
         };
-        return collectMember(this.#limits.sumsBytesMax, () => this.#onFault(fault), onEnd);
+        return createBufferingMemberSink(this.#limits.sumsBytesMax, () => this.#onFault(fault), onEnd);
       }
       default:
         return name satisfies never;
@@ -170,7 +170,7 @@ class ThreeMembers implements TarContents {
         ["meta.json", this.#meta?.sha256 ?? null],
         ["state.bin", this.#state?.sha256 ?? null],
       ]);
-      checkSums(sums.toString("utf8"), digests).forEach(this.#onFault);
+      findChecksumFaults(sums.toString("utf8"), digests).forEach(this.#onFault);
     }
     const sizeBytes = this.#meta?.meta?.sizeBytes;
     if (this.#state !== null && sizeBytes !== undefined && sizeBytes !== this.#state.bytes) {

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { createGzipReader, type GzipReader } from "../container/gzip-reader.ts";
-import { findAppendedText } from "../container/gzip-tail.ts";
-import { freeOutput } from "../container/inflater.ts";
+import { findAppendedTextFault } from "../container/gzip-tail.ts";
+import { freeOutputBufferIfFull } from "../container/inflater.ts";
 import {
   type ArchiveFindingCode,
   type ArchiveLimits,
@@ -12,7 +12,7 @@ import { ArchiveFormatError } from "../format-error.ts";
 import type { RecordDecoderOptions } from "../records/record-decoder.ts";
 import { unwrapVisitorError } from "../records/visitor-error.ts";
 import { toFindings } from "./findings.ts";
-import { createLineEndWatch, recognizeContents, recognizeStart } from "./recognize.ts";
+import { createCrlfDamageDetector, diagnoseNonConsulArchive, diagnoseWrongFileStart } from "./recognize.ts";
 import { createTarContents, type TarContents } from "./tar-contents.ts";
 
 /** Enough of the archive's start to recognize other formats. */
@@ -62,7 +62,7 @@ class PushVerifier implements ArchiveVerifier {
   #gunzippedBytes = 0;
   #firstBytes = Buffer.alloc(0);
   #lastBytes = Buffer.alloc(0);
-  readonly #lineEnds = createLineEndWatch();
+  readonly #lineEnds = createCrlfDamageDetector();
   /** Set by `abort` and by errors that aren't findings: there will be no report. */
   #broken: { readonly reason: unknown } | null = null;
 
@@ -101,8 +101,8 @@ class PushVerifier implements ArchiveVerifier {
     if (this.#faults.length > 0) {
       const recognizedFault =
         gzipFault === null
-          ? recognizeContents(contents.members, stateFirstByte)
-          : (recognizeStart(this.#firstBytes) ?? this.#lineEnds.conclude());
+          ? diagnoseNonConsulArchive(contents.members, stateFirstByte)
+          : (diagnoseWrongFileStart(this.#firstBytes) ?? this.#lineEnds.conclude());
       if (recognizedFault !== null) this.#faults.push(recognizedFault);
     }
     const findings = toFindings(this.#faults);
@@ -137,11 +137,11 @@ class PushVerifier implements ArchiveVerifier {
     } catch (error) {
       this.#break(unwrapVisitorError(error));
     }
-    if (this.#freesOutput) freeOutput(output);
+    if (this.#freesOutput) freeOutputBufferIfFull(output);
   }
 
   #addGzipFault(fault: ArchiveFormatError): void {
-    const text = mayEndInText(fault.code) ? findAppendedText(this.#lastBytes, this.#archiveBytes) : null;
+    const text = mayEndInText(fault.code) ? findAppendedTextFault(this.#lastBytes, this.#archiveBytes) : null;
     if (text !== null) {
       // The text was inflated as if it were data, so it can have caused all other findings.
       this.#faults.length = 0;

@@ -44,7 +44,7 @@ export async function readAuthMethod(
 }
 
 /** Creates an auth method, or replaces the one with its name. Consul's response has no secrets of its Config. */
-export async function sendAuthMethod(
+export async function tryCreateAuthMethod(
   route: AuthRoute,
   method: Readonly<Record<string, unknown>>,
 ): Promise<{ status: number; text: string }> {
@@ -58,8 +58,8 @@ export async function sendAuthMethod(
 }
 
 /** @throws AppError with Consul's words, without the secrets in the method's Config. */
-export async function writeAuthMethod(route: AuthRoute, method: AuthMethod): Promise<void> {
-  const answer = await sendAuthMethod(route, method);
+export async function createAuthMethodOrThrow(route: AuthRoute, method: AuthMethod): Promise<void> {
+  const answer = await tryCreateAuthMethod(route, method);
   if (answer.status !== 200) throw toConsulResponseError(answer);
 }
 

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { connectTo, prepareConsul } from "#testing/fixtures/consul-fixture.ts";
-import { createAuthRoute } from "./auth-route.ts";
+import { createAuthMethodWriteRoute } from "./auth-route.ts";
 
 const consul = prepareConsul();
 const json = (body: unknown) =>
@@ -22,7 +22,7 @@ async function openRoute(agents: readonly string[]) {
   const [first = "", ...others] = proxies.map(({ address }) => address);
   const client = connectTo(first, ...others);
   onTestFinished(() => client.close());
-  const route = createAuthRoute(client, consul.connection());
+  const route = createAuthMethodWriteRoute(client, consul.connection());
   /** @returns the positions of the agents that got the request. */
   async function send(): Promise<number[]> {
     await route.send("/v1/acl/auth-method/login", { method: "DELETE" });

@@ -12,7 +12,7 @@ type Destination =
   | { state: "safe"; address: string }
   | { state: "unknown"; address: string | undefined }
   | { state: "wrong"; reason: string };
-export type AuthRoute = ReturnType<typeof createAuthRoute>;
+export type AuthRoute = ReturnType<typeof createAuthMethodWriteRoute>;
 
 const fixedIn: readonly ConsulVersion[] = [
   [1, 9, 16],
@@ -28,7 +28,7 @@ function isDcParameterIgnored(agent: RespondingAgent): boolean | null {
 }
 
 /** Takes the first agent that is in the datacenter or forwards to it. Without one, it judges the usual agent. */
-async function findDestination(client: ConsulClient, where: DatacenterAndToken): Promise<Destination> {
+async function findAgentForAuthWrites(client: ConsulClient, where: DatacenterAndToken): Promise<Destination> {
   let firstAgent: RespondingAgent | undefined;
   for await (const agent of fetchRespondingAgents(client, where)) {
     if (agent.datacenter === where.datacenter || isDcParameterIgnored(agent) === false)
@@ -44,10 +44,10 @@ async function findDestination(client: ConsulClient, where: DatacenterAndToken):
 }
 
 /** Sends the writes of auth methods and binding rules for one datacenter. */
-export function createAuthRoute(client: ConsulClient, where: DatacenterAndToken) {
+export function createAuthMethodWriteRoute(client: ConsulClient, where: DatacenterAndToken) {
   let cachedDestination: Promise<Destination> | null = null;
   const findWriteDestination = (): Promise<Destination> =>
-    (cachedDestination ??= findDestination(client, where));
+    (cachedDestination ??= findAgentForAuthWrites(client, where));
 
   async function sendOnce(
     path: string,

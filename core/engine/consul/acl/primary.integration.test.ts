@@ -5,7 +5,7 @@ import { type Federation, type FederationOptions, startConsulFederation } from "
 import { waitFor } from "#testing/wait-for.ts";
 import { type ConsulClient, createConsulClient } from "../client.ts";
 import { readConnectionFromEnv } from "../connection/environment.ts";
-import { readPrimary } from "./primary.ts";
+import { readPrimaryIfSecondary } from "./primary.ts";
 
 let consul: Federation | undefined;
 let client: ConsulClient;
@@ -29,18 +29,22 @@ it("is known without a token, and so is whether its ACLs still arrive", async ()
   const { primary } = await open({ acl: true });
   const isReplicating = (wanted: boolean) =>
     waitFor(`the replication to ${wanted ? "work" : "fail"}`, async () => {
-      const found = await readPrimary(client, "dc2");
+      const found = await readPrimaryIfSecondary(client, "dc2");
       return found?.isReplicating === wanted ? found : null;
     });
   expect(await isReplicating(true)).toEqual({ datacenter: "dc1", acls: "tokens", isReplicating: true });
-  expect(await readPrimary(client, "dc1")).toBeNull();
+  expect(await readPrimaryIfSecondary(client, "dc1")).toBeNull();
   await primary.stop();
   await isReplicating(false);
 });
 
 it("is known without ACLs, too, since config entries come from it", async () => {
   await open({});
-  expect(await readPrimary(client, "dc2")).toEqual({ datacenter: "dc1", acls: "none", isReplicating: true });
+  expect(await readPrimaryIfSecondary(client, "dc2")).toEqual({
+    datacenter: "dc1",
+    acls: "none",
+    isReplicating: true,
+  });
   // An agent knows only its own datacenter.
-  expect(await readPrimary(client, "dc1")).toBeNull();
+  expect(await readPrimaryIfSecondary(client, "dc1")).toBeNull();
 });

@@ -33,7 +33,10 @@ export type WriteTarget = ConsulPrimary & {
  * Finds the datacenter that owns the ACLs of this one, or null if it owns them itself. Needs no token, so it also works
  * for a restored datacenter without tokens.
  */
-export async function readPrimary(client: ConsulClient, datacenter: string): Promise<ConsulPrimary | null> {
+export async function readPrimaryIfSecondary(
+  client: ConsulClient,
+  datacenter: string,
+): Promise<ConsulPrimary | null> {
   const { isOwner, ...target } = await readWriteTarget(client, datacenter);
   return isOwner && target.datacenter !== datacenter ? target : null;
 }
@@ -41,8 +44,11 @@ export async function readPrimary(client: ConsulClient, datacenter: string): Pro
 /** null: the datacenter owns its ACLs. undefined: Consul didn't say. */
 export type ReportedPrimary = ConsulPrimary | null | undefined;
 
-export const readReportedPrimary = (client: ConsulClient, datacenter: string): Promise<ReportedPrimary> =>
-  readPrimary(client, datacenter).catch((error: unknown) => nullIfExpected(error) ?? undefined);
+export const tryReadPrimaryIfSecondary = (
+  client: ConsulClient,
+  datacenter: string,
+): Promise<ReportedPrimary> =>
+  readPrimaryIfSecondary(client, datacenter).catch((error: unknown) => nullIfExpected(error) ?? undefined);
 
 export async function readWriteTarget(client: ConsulClient, datacenter: string): Promise<WriteTarget> {
   try {

@@ -206,11 +206,11 @@ export async function readHasPermission(
   const body = JSON.stringify([{ Resource: permission.resource, Access: permission.access }]);
   const { status, text } = await client.change(path, { method: "POST", body, token: permission.token });
   if (status !== 200) return null;
-  const answers = z.array(z.object({ Allow: z.boolean() })).safeParse(toJson(text));
+  const answers = z.array(z.object({ Allow: z.boolean() })).safeParse(parseJsonOrNull(text));
   return answers.success ? (answers.data[0]?.Allow ?? null) : null;
 }
 
-function toJson(text: string): unknown {
+function parseJsonOrNull(text: string): unknown {
   try {
     return JSON.parse(text) as unknown;
   } catch {

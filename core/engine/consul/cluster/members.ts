@@ -60,8 +60,14 @@ export async function readGossipMembers(
     const isMember = agent.Tags.dc === datacenter && (includesLeft || [alive, failed].includes(agent.Status));
     return isMember && (!onlyServers || agent.Tags.role === "consul") ? agent : undefined;
   };
-  const isPoor = (json: unknown): boolean => triesAllAddresses && Array.isArray(json) && json.length === 0;
-  const json = await client.getJson(path, { ...options, datacenter, keepOfItem, isPoor });
+  const shouldTryNextAddress = (json: unknown): boolean =>
+    triesAllAddresses && Array.isArray(json) && json.length === 0;
+  const json = await client.getJson(path, {
+    ...options,
+    datacenter,
+    keepOfItem,
+    isPoor: shouldTryNextAddress,
+  });
   return parseConsulResponse(z.array(member), json, path).map(({ Name, Addr, Status, Tags }) => ({
     name: Name,
     id: Tags.id,

@@ -17,7 +17,7 @@ export async function readServerBuild(where: Where): Promise<string | null> {
   const sources = [
     () => readMemberBuilds(where, "lan"),
     () => readMemberBuilds(where, "wan"),
-    () => readOwnBuild(where),
+    () => readAgentVersionIfServer(where),
   ];
   for (const read of sources) {
     const builds = ((await read().catch(nullIfExpected)) ?? []).flatMap(stripRevision);
@@ -37,7 +37,7 @@ async function readMemberBuilds(
   return servers.filter(({ isAlive }) => isAlive).map(({ build }) => build);
 }
 
-async function readOwnBuild({ client, datacenter, token }: Where): Promise<string[]> {
+async function readAgentVersionIfServer({ client, datacenter, token }: Where): Promise<string[]> {
   const agent = await readAgentSelf(client, { token, datacenter });
   return agent.server && agent.datacenter === datacenter ? [agent.version] : [];
 }

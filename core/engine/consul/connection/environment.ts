@@ -11,7 +11,7 @@ import { readCa, readPem, stripPrivateKey } from "./credential-files.ts";
  * Adds the scheme, so that the saved address means the same without the variable. As in Consul's command line,
  * CONSUL_HTTP_SSL also turns `http://` into https.
  */
-function readAddress(written: string, ssl: boolean): string {
+function normalizeConsulHttpAddr(written: string, ssl: boolean): string {
   const tidy = tidyAddress(written);
   const isPlain = !tidy.includes("://") || tidy.startsWith("http://");
   const address = isPlain ? `${ssl ? "https" : "http"}://${tidy.replace(/^http:\/\//, "")}` : tidy;
@@ -42,7 +42,7 @@ function readToken(env: Env): string | null {
 export function readConnectionFromEnv(env: Env): ConsulConnection | null {
   if (env.CONSUL_HTTP_ADDR === undefined) return null;
   return {
-    addresses: [readAddress(env.CONSUL_HTTP_ADDR, env.CONSUL_HTTP_SSL ?? false)],
+    addresses: [normalizeConsulHttpAddr(env.CONSUL_HTTP_ADDR, env.CONSUL_HTTP_SSL ?? false)],
     token: readToken(env),
     httpAuth: env.CONSUL_HTTP_AUTH ?? null,
     caPem: readCa(env),

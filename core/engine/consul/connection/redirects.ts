@@ -16,19 +16,19 @@ export function resolveRedirectUrl(
   location: string,
   request: { name: string; hasCredentials: boolean; targets: TargetPolicy },
 ): URL {
-  const fail = (why: string) =>
+  const createRedirectError = (why: string) =>
     new AppError({
       code: "consul_error",
       userMessage: `${request.name} sent a redirect that Snapkeep doesn't follow: ${why}.`,
     });
   const next = URL.canParse(location, from.href) ? new URL(location, from) : null;
   if (next === null || !["http:", "https:"].includes(next.protocol))
-    throw fail("the target isn't an HTTP URL");
+    throw createRedirectError("the target isn't an HTTP URL");
   const literal = parseIpLiteral(next.hostname);
   const refusal = literal === null ? null : request.targets.findRefusalReason(literal);
-  if (refusal !== null) throw fail(refusal);
+  if (refusal !== null) throw createRedirectError(refusal);
   if (request.hasCredentials && !mayReceiveCredentials(from, next))
-    throw fail(`the credentials aren't sent to ${next.origin}. Enter that address instead`);
+    throw createRedirectError(`the credentials aren't sent to ${next.origin}. Enter that address instead`);
   // A user name and password in the server's redirect aren't Snapkeep's.
   next.username = "";
   next.password = "";

@@ -1,6 +1,6 @@
-import { type Env, followSecret } from "#core/kernel/env.ts";
+import { createSecretFileReader, type Env } from "#core/kernel/env.ts";
 import { readSecretFile } from "#core/kernel/files/secret-file.ts";
-import { type FollowedFiles, followFiles } from "#core/kernel/settings/follow-files.ts";
+import { createFileReloader, type FollowedFiles } from "#core/kernel/settings/follow-files.ts";
 import type { ConsulConnection } from "./connection.ts";
 import { assertCompletePem, isPemText, listCredentialFiles } from "./credential-files.ts";
 import { readConnectionFromEnv } from "./environment.ts";
@@ -15,14 +15,14 @@ export type RenewedConnection = FollowedFiles<ConsulConnection>;
 export function followConnectionFromEnv(env: Env): RenewedConnection | null {
   const first = readConnectionFromEnv(env);
   if (first === null) return null;
-  const httpAuth = followSecret(env, "CONSUL_HTTP_AUTH");
+  const httpAuth = createSecretFileReader(env, "CONSUL_HTTP_AUTH");
   const read = () => readConnectionFromEnv({ ...env, CONSUL_HTTP_AUTH: httpAuth() }) ?? first;
-  return followFiles({
+  return createFileReloader({
     files: () => listWatchedFiles(env),
     first: read,
     next(before) {
       const next = read();
-      assertRenewed(env, next, before);
+      assertRenewedFilesComplete(env, next, before);
       return next;
     },
   });
@@ -40,7 +40,7 @@ export function omitValuesFromFiles(connection: ConsulConnection, env: Env): Con
   };
 }
 
-function assertRenewed(env: Env, next: ConsulConnection, before: ConsulConnection): void {
+function assertRenewedFilesComplete(env: Env, next: ConsulConnection, before: ConsulConnection): void {
   const tokenFile = env.CONSUL_HTTP_TOKEN_FILE;
   // At the start, an empty file means no token. Here, it is being written.
   if (next.token !== before.token && tokenFile !== undefined)

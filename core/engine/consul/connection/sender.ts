@@ -4,7 +4,7 @@ import { type Dispatcher, request } from "undici";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { toBasicAuthHeader } from "#core/kernel/network/basic-auth.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
-import { noteOtherCa } from "#core/kernel/network/trust.ts";
+import { markErrorAsCaMismatch } from "#core/kernel/network/trust.ts";
 import { extractUrlSecrets, type SecretsToRedact } from "#core/kernel/text/foreign-text.ts";
 import { toConsulConnectionError } from "../errors/errors.ts";
 import { findHeaderValue, toHeaderPairs } from "../responses/headers.ts";
@@ -38,7 +38,7 @@ export function createSender(getConnection: () => ConsulConnection, targets: Tar
   /** The final URL of each address after redirects. */
   const redirectedUrls = new WeakMap<ConsulAddress, string>();
 
-  function renew(): void {
+  function replaceTransportIfChanged(): void {
     const next = getConnection();
     if (isDeepStrictEqual(next, connection)) return;
     // Running requests keep their sockets until they end.
@@ -69,8 +69,8 @@ export function createSender(getConnection: () => ConsulConnection, targets: Tar
     address: ConsulAddress,
     options: ConsulRequestOptions,
   ): Promise<RawConsulResponse> {
-    await transport.assertAllowed(url, address);
-    renew();
+    await transport.assertProxiedHostsAllowed(url, address);
+    replaceTransportIfChanged();
     const { token, headers, ...rest } = options;
     return request(url, {
       ...rest,
@@ -84,7 +84,7 @@ export function createSender(getConnection: () => ConsulConnection, targets: Tar
         ...headers,
       },
     }).catch((error: unknown) => {
-      noteOtherCa(error, connection.caPem);
+      markErrorAsCaMismatch(error, connection.caPem);
       throw error;
     });
   }

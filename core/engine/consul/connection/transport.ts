@@ -81,7 +81,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
      * resolves. A name that only the proxy knows can't be checked.
      * @throws AppError if the policy refuses an address.
      */
-    async assertAllowed(url: URL, address: ConsulAddress): Promise<void> {
+    async assertProxiedHostsAllowed(url: URL, address: ConsulAddress): Promise<void> {
       const proxy = findProxy(url, address);
       if (proxy === null) return;
       for (const host of [proxy.hostname, url.hostname]) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { describeNetworkFault } from "#core/kernel/network/network-faults.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { isBareStatus, toConsulConnectionError, toConsulResponseError } from "./errors.ts";
 import type { ConsulTextResponse } from "./gateway-responses.ts";
 
@@ -214,14 +214,14 @@ describe("a gateway's error names the gateway, and shows the page's title instea
 
 describe("Consul's text on a screen", () => {
   it("is one line without control characters", () => {
-    expect(cleanText("  a\n\tb\u0000\u001b[31mc \u007f\r\n")).toBe("a b [31mc");
+    expect(toShortPrintableLine("  a\n\tb\u0000\u001b[31mc \u007f\r\n")).toBe("a b [31mc");
   });
   it("is cut when it is long", () => {
-    expect(cleanText("x".repeat(10_000))).toBe(`${"x".repeat(600)}…`);
-    expect(cleanText(`${"x".repeat(599)}😀y`)).toBe(`${"x".repeat(599)}…`);
+    expect(toShortPrintableLine("x".repeat(10_000))).toBe(`${"x".repeat(600)}…`);
+    expect(toShortPrintableLine(`${"x".repeat(599)}😀y`)).toBe(`${"x".repeat(599)}…`);
   });
   it("contains no characters that reorder or hide other text", () => {
-    expect(cleanText("a\u202eb\u200bc\u2028d\u009be")).toBe("a b c d e");
+    expect(toShortPrintableLine("a\u202eb\u200bc\u2028d\u009be")).toBe("a b c d e");
   });
 });
 

@@ -4,7 +4,7 @@ import {
   findInnermostFault,
   type NetworkFault,
 } from "#core/kernel/network/network-faults.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { isRateLimited, RateLimitError } from "../retries/rate-limit.ts";
 import { recognizeConsulRefusal } from "./consul-refusals.ts";
@@ -25,15 +25,20 @@ export const tooLargeHelp =
  */
 export function toConsulResponseError(errorResponse: ConsulTextResponse, betterHelp?: string): AppError {
   const { status, text } = errorResponse;
-  const consulText = cleanText(text);
+  const consulText = toShortPrintableLine(text);
   const response = { status, hasText: consulText !== "" };
-  const fail = (code: AppError["code"], message: string, retryable = false, reason?: ErrorReason) =>
+  const createResponseError = (
+    code: AppError["code"],
+    message: string,
+    retryable = false,
+    reason?: ErrorReason,
+  ) =>
     isRateLimited(errorResponse)
       ? new RateLimitError(message)
       : new AppError({ code, userMessage: message, retryable, response, ...(reason && { reason }) });
 
   if (hasConsulErrorText("needsHttps", consulText)) {
-    return fail("consul_tls", "This address uses HTTPS. Add https:// to it.");
+    return createResponseError("consul_tls", "This address uses HTTPS. Add https:// to it.");
   }
   const refusal =
     extractNonConsulMessage(text) === null
@@ -41,23 +46,24 @@ export function toConsulResponseError(errorResponse: ConsulTextResponse, betterH
       : null;
   if (refusal !== null) {
     const message = appendHelp(stripForwardingPrefix(consulText), betterHelp ?? refusal.help);
-    return fail(refusal.code, message, refusal.retryable, refusal.reason);
+    return createResponseError(refusal.code, message, refusal.retryable, refusal.reason);
   }
   const isBusy = status === 429 || status === 503;
   const gateway = describeGatewayResponse(errorResponse);
-  if (gateway !== null) return fail("consul_error", gateway, isBusy || status === 502 || status === 504);
+  if (gateway !== null)
+    return createResponseError("consul_error", gateway, isBusy || status === 502 || status === 504);
   const quoted = consulText === "" ? `Consul responded with ${status} and no message` : consulText;
   if (status === 403) {
     const help =
       "This doesn't look like a response from Consul. A proxy in front of it may have rejected the request.";
-    return fail("consul_error", appendHelp(quoted, help));
+    return createResponseError("consul_error", appendHelp(quoted, help));
   }
-  if (status === 413) return fail("consul_error", appendHelp(quoted, tooLargeHelp));
+  if (status === 413) return createResponseError("consul_error", appendHelp(quoted, tooLargeHelp));
   if (status === 404) {
     const help = "This Consul version doesn't have this endpoint, or the address isn't Consul.";
-    return fail("consul_error", appendHelp(quoted, help));
+    return createResponseError("consul_error", appendHelp(quoted, help));
   }
-  return fail(
+  return createResponseError(
     "consul_error",
     appendHelp(quoted, isBusy ? "Consul is rate-limiting Snapkeep, or is overloaded." : ""),
     status >= 500,

@@ -1,5 +1,5 @@
 import { STATUS_CODES } from "node:http";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { extractHtmlTitle } from "../responses/html-title.ts";
 
 /**
@@ -49,7 +49,7 @@ export function describeGatewayResponse(response: ConsulTextResponse): string | 
 function extractGatewayName({ server, text }: Pick<ConsulTextResponse, "server" | "text">): string {
   // Without the header, nginx still signs its pages.
   const signed = /<hr>\s*<center>([^<]{1,60})<\/center>/i.exec(text.slice(0, 4_096))?.[1];
-  return cleanText(server ?? signed ?? "", 60) || "a gateway";
+  return toShortPrintableLine(server ?? signed ?? "", 60) || "a gateway";
 }
 
 function extractGatewayText({ status, text }: ConsulTextResponse): string | null {
@@ -57,7 +57,7 @@ function extractGatewayText({ status, text }: ConsulTextResponse): string | null
   if (nonConsulMessage !== null) return nonConsulMessage;
   // Since 2.1, Consul can have a limit of its own, so plain text can come from either.
   if (status === 413) return null;
-  const gatewayText = cleanText(text);
+  const gatewayText = toShortPrintableLine(text);
   const isPhrase = gatewayText.toLowerCase() === (STATUS_CODES[status] ?? "").toLowerCase();
   // Consul always gives a reason for a refusal. The exception is 1.8, which says nothing when limits.rpc_rate is
   // exhausted.
@@ -79,7 +79,7 @@ function parseJsonMessage(text: string): string | null {
     const parsed: unknown = JSON.parse(text);
     const { message, error } = parsed as { message?: unknown; error?: unknown };
     const gatewayText = typeof message === "string" ? message : error;
-    return typeof gatewayText === "string" ? cleanText(gatewayText) : null;
+    return typeof gatewayText === "string" ? toShortPrintableLine(gatewayText) : null;
   } catch {
     return null;
   }

@@ -4,8 +4,8 @@ import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
-import { sendAuthMethod } from "../acl/auth-methods.ts";
-import { createAuthRoute } from "../acl/auth-route.ts";
+import { tryCreateAuthMethod } from "../acl/auth-methods.ts";
+import { createAuthMethodWriteRoute } from "../acl/auth-route.ts";
 import { type ConsulClient, createConsulClient } from "../client.ts";
 import { followConnectionFromEnv } from "../connection/renewal.ts";
 import { redactConsulResponse } from "../responses/redact-response.ts";
@@ -116,7 +116,7 @@ const ways = {
   change: async (client, token) => toConsulResponseError(await client.change("/v1/txn", { ...put, token })),
   "auth method": async (client, token) =>
     toConsulResponseError(
-      await sendAuthMethod(createAuthRoute(client, { datacenter: "dc1", token }), {
+      await tryCreateAuthMethod(createAuthMethodWriteRoute(client, { datacenter: "dc1", token }), {
         Config: { Secret: token },
       }),
     ),

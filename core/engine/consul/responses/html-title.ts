@@ -1,4 +1,4 @@
-import { cleanText, readCharsMax } from "#core/kernel/text/clean-text.ts";
+import { readCharsMax, toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 
 /**
  * The title of an HTML page.
@@ -9,7 +9,7 @@ export function extractHtmlTitle(text: string): string | null {
   if (!/^\s*<(?:!doctype|!--|\?xml|html|head|body|title|center|h1)\b/i.test(start)) return null;
   for (const tag of ["title", "h1", "h2"]) {
     const inside = new RegExp(`<${tag}\\b[^>]*>([^]*?)</${tag}\\s*>`, "i").exec(start)?.[1] ?? "";
-    const title = cleanText(stripMarkup(inside), 120);
+    const title = toShortPrintableLine(stripMarkup(inside), 120);
     if (title !== "") return title;
   }
   return "";

@@ -51,7 +51,7 @@ function createItemSplitter(itemBytesMax: number) {
     return text;
   };
   /** Inside a string: returns the position after its end, or the chunk's length. */
-  const skipText = (chunk: Buffer, from: number): number => {
+  const skipJsonString = (chunk: Buffer, from: number): number => {
     let at = from;
     if (escaped) {
       escaped = false;
@@ -78,7 +78,7 @@ function createItemSplitter(itemBytesMax: number) {
       let at = 0;
       while (at < chunk.length) {
         if (inText) {
-          at = skipText(chunk, at);
+          at = skipJsonString(chunk, at);
           continue;
         }
         const byte = chunk[at] ?? 0;

@@ -40,7 +40,7 @@ export function createRefusalReader(sender: Pick<ReturnType<typeof createSender>
     response: RawConsulResponse,
     token: string | undefined,
   ): Promise<ConsulTextResponse> =>
-    toRefusal(response, await readTextBody(openDecompressedBody(response), errorBytesMax), token);
+    toRefusal(response, await readTextBodyUpToLimit(openDecompressedBody(response), errorBytesMax), token);
 
   return { toRefusal, readRefusal };
 }
@@ -53,7 +53,7 @@ export function parseJsonBody(text: string): unknown {
   }
 }
 
-export async function readTextBody(body: Readable, bytesMax: number): Promise<string> {
+export async function readTextBodyUpToLimit(body: Readable, bytesMax: number): Promise<string> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {

@@ -81,7 +81,7 @@ type ReadAttempts<T> = {
  * Reads from the first address with a useful response. If one has no leader, asks to slow down or is unreachable, the
  * next one is tried. A refused token or request would be the same everywhere.
  */
-export async function readFromFirst<T>(
+export async function readFromFirstGoodAddress<T>(
   addresses: readonly ConsulAddress[],
   reading: ReadAttempts<T>,
 ): Promise<T> {

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { AppError, type ErrorReason } from "#core/kernel/errors.ts";
-import { borrowChunks } from "#core/kernel/files/free-buffer.ts";
+import { yieldAndFreeChunks } from "#core/kernel/files/free-buffer.ts";
 import { describeNetworkFault } from "#core/kernel/network/network-faults.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { ConsulClient } from "../client.ts";
 import { hasConsulErrorText } from "../errors/consul-texts.ts";
@@ -40,7 +40,7 @@ export type ArchiveToSend = { bytes: number; sha256: string; open: () => Promise
 export async function assertArchiveUnchanged(archive: ArchiveToSend, signal: AbortSignal): Promise<void> {
   const hash = createHash("sha256");
   let bytes = 0;
-  for await (const chunk of borrowChunks<Buffer>(await archive.open())) {
+  for await (const chunk of yieldAndFreeChunks<Buffer>(await archive.open())) {
     signal.throwIfAborted();
     bytes += chunk.length;
     hash.update(chunk);
@@ -176,7 +176,7 @@ function toResponseOutcome(response: ConsulTextResponse, attempt: Attempt): Send
     const text = `${ensureFullStop(toConsulResponseError(response).userMessage)} Nothing was sent to Consul.`;
     return { state: "refused", text, consulStatus };
   }
-  const consulText = cleanText(response.text);
+  const consulText = toShortPrintableLine(response.text);
   const help = consulStatus === 413 ? `. ${tooLargeHelp}` : "";
   const responseText = ensureFullStop(
     describeGatewayResponse(response) ??

@@ -16,11 +16,10 @@ import {
 } from "../retries/address-order.ts";
 import { RateLimitError, waitOutRateLimit } from "../retries/rate-limit.ts";
 import { isNeverSent, isRefusedBeforeWork } from "../retries/work-not-started.ts";
-import { explainRestart, isAboutOneServer, orderForStaleSnapshot } from "./snapshot-sources.ts";
+import { explainRestart, isServerSpecificFailure, orderForStaleSnapshot } from "./snapshot-sources.ts";
 
 type SnapshotOrRefusal =
-  | { snapshot: ConsulSnapshotResponse; refusal?: never }
-  | { snapshot?: never; refusal: ConsulTextResponse };
+  { snapshot: ConsulSnapshotResponse; refusal?: never } | { snapshot?: never; refusal: ConsulTextResponse };
 
 const buildSnapshotPath = (request: SnapshotRequest): string =>
   `/v1/snapshot?dc=${encodeURIComponent(request.datacenter)}${request.stale ? "&stale=" : ""}`;
@@ -71,7 +70,7 @@ export function createSnapshotEndpoint(deps: {
   ) {
     const ask = createAddressQuery(address, request.token);
     const failure = await explainRefusal(refusal, ask, buildSnapshotPath(request));
-    const mayTryNext = isRefusedBeforeWork(refusal) || isAboutOneServer(failure, request.stale);
+    const mayTryNext = isRefusedBeforeWork(refusal) || isServerSpecificFailure(failure, request.stale);
     if (!mayTryNext || !request.stale || failure instanceof RateLimitError) return { failure, mayTryNext };
     return {
       failure: await explainRestart(failure, ask, request.datacenter),
@@ -79,7 +78,7 @@ export function createSnapshotEndpoint(deps: {
     };
   }
 
-  async function requestFromEachAddress(request: SnapshotRequest): Promise<ConsulSnapshotResponse> {
+  async function requestSnapshotWithFailover(request: SnapshotRequest): Promise<ConsulSnapshotResponse> {
     const path = buildSnapshotPath(request);
     const requestOnce = async (address: ConsulAddress): Promise<SnapshotOrRefusal> => {
       const startedAt = performance.now();
@@ -91,8 +90,8 @@ export function createSnapshotEndpoint(deps: {
         signal: request.signal,
       });
       if (response.statusCode !== 200) return { refusal: await readSnapshotRefusal(response, request.token) };
-      const clean = (text: string) => sender.redactCredentials(text, request.token);
-      return { snapshot: toSnapshot(response, address, path, { startedAt, clean }) };
+      const redactHeaderValue = (text: string) => sender.redactCredentials(text, request.token);
+      return { snapshot: toSnapshot(response, address, path, { startedAt, clean: redactHeaderValue }) };
     };
     let lastFailure: AppError | null = null;
     for (const address of await resolveSnapshotAddresses(request)) {
@@ -125,7 +124,7 @@ export function createSnapshotEndpoint(deps: {
      * @throws AppError in Consul's words for all other responses.
      */
     getSnapshot: (request: SnapshotRequest) =>
-      waitOutRateLimit(() => requestFromEachAddress(request), request),
+      waitOutRateLimit(() => requestSnapshotWithFailover(request), request),
 
     /**
      * Sends a whole archive to one address with `PUT /v1/snapshot?dc=`. Resolves with every response of Consul. If
@@ -159,11 +158,11 @@ function toSnapshot(
   response: RawConsulResponse,
   address: ConsulAddress,
   path: string,
-  { startedAt, clean }: { startedAt: number; clean: (text: string) => string },
+  { startedAt, clean: redactHeaderValue }: { startedAt: number; clean: (text: string) => string },
 ): ConsulSnapshotResponse {
   // A gateway's cookie gives access to its session, and all users who see the snapshot see its headers.
   const headers = toHeaderPairs(response).map(([name, value]): HeaderPair => {
-    return [name, name.toLowerCase() === "set-cookie" ? "[redacted]" : clean(value)];
+    return [name, name.toLowerCase() === "set-cookie" ? "[redacted]" : redactHeaderValue(value)];
   });
   return {
     requestLine: `GET ${address.base}${path}`,

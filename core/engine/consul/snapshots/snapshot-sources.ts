@@ -39,7 +39,7 @@ async function orderByFetchedIndex(
 }
 
 /** Whether a refusal is only about the server that gave it. In stale mode, each server checks the token against its own data. */
-export const isAboutOneServer = (failure: AppError, isStale: boolean): boolean =>
+export const isServerSpecificFailure = (failure: AppError, isStale: boolean): boolean =>
   hasConsulErrorText("noSnapshotYet", failure) ||
   hasConsulErrorText("dialFailed", failure) ||
   (isStale && failure.code === "consul_denied");

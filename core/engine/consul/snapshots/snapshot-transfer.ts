@@ -21,7 +21,11 @@ const limitMsMax = 2 ** 31 - 1;
  * Reads the body of a response, and knows the agent's own time limit. A stream that ends at this limit looks like any
  * other interrupted stream.
  */
-export function createTransfer(client: ConsulClient, response: SnapshotAnswer, token: string | undefined) {
+export function createSnapshotTransfer(
+  client: ConsulClient,
+  response: SnapshotAnswer,
+  token: string | undefined,
+) {
   const { address } = response;
   const startedMs = performance.now() - response.firstByteMs;
   // Requested while the agent still responds.

@@ -42,7 +42,7 @@ export function parsePostgresqlUrl(
 ): PostgresqlAddress {
   const [, authority, rest = ""] = /^postgres(?:ql)?:\/\/([^/?#]*)(.*)$/is.exec(url) ?? [];
   if (authority === undefined) throw createInvalidUrlError("it must start with postgresql://");
-  assertEscaped(authority, rest);
+  assertPasswordEscaped(authority, rest);
   const [, path = "", query = ""] = /^\/?([^?#]*)\??([^#]*)/s.exec(rest) ?? [];
   const parameters = Object.fromEntries([...new URLSearchParams(query)].filter(([, value]) => value !== ""));
   const at = authority.lastIndexOf("@");
@@ -80,7 +80,7 @@ function chooseDefaultCa(mode = "", sslrootcert = ""): PostgresqlAddress["parame
 }
 
 /** These characters end the host, so the user would be taken for a host, and the password shown in errors. */
-function assertEscaped(authority: string, rest: string): void {
+function assertPasswordEscaped(authority: string, rest: string): void {
   const [beforeParameters = ""] = rest.split(/\?\w+=/);
   const isInDatabaseName = authority.includes("@") && /^\/[^/?#]*$/.test(beforeParameters);
   if (!beforeParameters.includes("@") || isInDatabaseName) return;

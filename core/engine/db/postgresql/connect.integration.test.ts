@@ -8,9 +8,9 @@ import { createAuthority } from "#testing/servers/certificates.ts";
 import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { postgresqlMigrations } from "#testing/test-records.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { createConnect, withConnection } from "./connect.ts";
+import { createPostgresqlConnector, withConnection } from "./connect.ts";
 import { examinePostgresql } from "./examine.ts";
-import { holdLease } from "./lease.ts";
+import { acquireAndKeepLease } from "./lease.ts";
 import { openPostgresql } from "./open.ts";
 
 describe("typical PostgreSQL setups", () => {
@@ -36,7 +36,7 @@ describe("typical PostgreSQL setups", () => {
 
   it("a new connection uses a renewed password", async () => {
     let url = urlOf("postgres").replace("a%2Fb", "revoked");
-    const connect = createConnect({ url, renewedUrl: () => url });
+    const connect = createPostgresqlConnector({ url, renewedUrl: () => url });
     await expect(connect()).rejects.toThrow("password");
     url = urlOf("postgres");
     (await connect()).close();
@@ -44,7 +44,7 @@ describe("typical PostgreSQL setups", () => {
 
   /** Starts as the server does, writes a time and a text, and reads them back. */
   async function use(url: string): Promise<void> {
-    const lease = await holdLease({
+    const lease = await acquireAndKeepLease({
       url,
       address: "a",
       onLost: expect.unreachable,

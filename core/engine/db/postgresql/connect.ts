@@ -45,7 +45,7 @@ const isAboutTls = (error: unknown): boolean =>
  * so last.
  * @throws AppError `invalid_input` for an invalid URL
  */
-export function createConnect(
+export function createPostgresqlConnector(
   { url, renewedUrl, verified, keepsTables = false }: PostgresqlSource,
   limitMs = statementMs,
 ): () => Promise<PostgresqlConnection> {
@@ -105,7 +105,7 @@ export async function withConnection<T>(
 ): Promise<T> {
   let connection: PostgresqlConnection | null = null;
   try {
-    connection = await createConnect(source, limitMs)();
+    connection = await createPostgresqlConnector(source, limitMs)();
     return await work(connection);
   } catch (cause) {
     throw toDatabaseConnectionError(source.url, cause);

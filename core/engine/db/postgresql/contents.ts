@@ -16,7 +16,7 @@ SELECT CASE WHEN to_regclass('"AuditHead"') IS NULL AND to_regclass('"AuditEntry
     AS "isRestoring"`;
 
 /** Whether a database has Snapkeep's tables. It writes and locks nothing. */
-export async function readPostgresqlContents(
+export async function readPostgresqlDataState(
   query: <Row extends QueryResultRow>(text: string) => Promise<Row[]>,
 ): Promise<PostgresqlContents> {
   const [contents = { state: "partial", isRestoring: false }] = await query<PostgresqlContents>(readState);

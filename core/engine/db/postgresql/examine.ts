@@ -1,9 +1,9 @@
 import { formatDatabaseAddress, parsePostgresqlUrl } from "./address.ts";
 import { type PostgresqlSource, withConnection } from "./connect.ts";
 import type { PostgresqlConnection } from "./connection.ts";
-import { type PostgresqlContents, readPostgresqlContents } from "./contents.ts";
+import { type PostgresqlContents, readPostgresqlDataState } from "./contents.ts";
 import { createPostgresqlError, deniedCode, readOnlyCode } from "./faults.ts";
-import { assertServer } from "./migrations.ts";
+import { assertServerVersionAndEncoding } from "./migrations.ts";
 
 export type PostgresqlExamination = Pick<PostgresqlConnection, "schema" | "protection"> & {
   address: string;
@@ -19,9 +19,9 @@ export type PostgresqlExamination = Pick<PostgresqlConnection, "schema" | "prote
 export const examinePostgresql = (source: PostgresqlSource): Promise<PostgresqlExamination> =>
   withConnection(source, async ({ query, schema, protection, isReadOnly }) => {
     const address = formatDatabaseAddress(source.url);
-    await assertServer({ query }, address);
+    await assertServerVersionAndEncoding({ query }, address);
     if (isReadOnly) throw createPostgresqlError(readOnlyCode);
-    const { state } = await readPostgresqlContents(async (text) => (await query(text)).rows as never);
+    const { state } = await readPostgresqlDataState(async (text) => (await query(text)).rows as never);
     if (state === "whole") await query(`EXPLAIN UPDATE "Lease" SET "holder" = "holder"`);
     if (state === "empty") {
       const { rows } = await query(`SELECT has_schema_privilege($1, 'CREATE') AS "may"`, [schema]);

@@ -35,12 +35,12 @@ export const noTlsMessage = "The server does not support SSL connections";
 
 const describeSchemaGrant = ({ user, database, schema }: Names) =>
   `As its owner, run in ${database}: CREATE SCHEMA IF NOT EXISTS ${schema}; GRANT ALL ON SCHEMA ${schema} TO ${user};`;
-const checkPassword = () => `Check the user and the password in ${setting}.`;
+const describePasswordAdvice = () => `Check the user and the password in ${setting}.`;
 const checkRunning = `Check that PostgreSQL is running, and its address in ${setting}.`;
 
 /** By the code of PostgreSQL or Node. */
 const byCode: Record<string, PostgresqlFault> = {
-  "28P01": createLastingFault("the user or the password is wrong", checkPassword),
+  "28P01": createLastingFault("the user or the password is wrong", describePasswordAdvice),
   "28000": createLastingFault(
     "the server refuses the user",
     () => `Check the user in ${setting}, and pg_hba.conf of the server.`,
@@ -90,7 +90,7 @@ const byText: [RegExp, PostgresqlFault][] = [
         `As their owner, run in ${database}: GRANT ALL ON ALL TABLES IN SCHEMA ${schema} TO ${user}; GRANT ALL ON ALL SEQUENCES IN SCHEMA ${schema} TO ${user}; To upgrade Snapkeep, the user has to own them.`,
     ),
   ],
-  [/client password must be/, createLastingFault("the server asks for a password", checkPassword)],
+  [/client password must be/, createLastingFault("the server asks for a password", describePasswordAdvice)],
   // PgBouncer has one code for all of its errors.
   [
     /^server login has been failing|^pgbouncer cannot connect/,
@@ -102,7 +102,7 @@ const byText: [RegExp, PostgresqlFault][] = [
   ],
   [
     /^(?:SASL|password) authentication failed/,
-    createLastingFault("the user or the password is wrong", checkPassword),
+    createLastingFault("the user or the password is wrong", describePasswordAdvice),
   ],
   [
     new RegExp(noTlsMessage),

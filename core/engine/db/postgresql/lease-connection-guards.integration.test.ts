@@ -15,22 +15,23 @@ beforeEach(() => {
 });
 afterEach(() => connection.close());
 
-const session = async () => (await connection.ask<{ id: number }>("SELECT pg_backend_pid() AS id"))[0]?.id;
+const session = async () =>
+  (await connection.queryWithTimeout<{ id: number }>("SELECT pg_backend_pid() AS id"))[0]?.id;
 const isOpen = async (id: unknown) =>
   (await askPostgres(url, `SELECT 1 FROM pg_stat_activity WHERE "pid" = $1`, [id])).length > 0;
 
 describe("the connection of the lease", () => {
   it.each<[string, (id: unknown) => Promise<unknown>, boolean]>([
-    ["is kept after a statement", () => connection.ask("SELECT 1"), true],
+    ["is kept after a statement", () => connection.queryWithTimeout("SELECT 1"), true],
     [
       "is replaced after an error",
-      () => expect(connection.ask("SELECT 1 / 0")).rejects.toThrow("zero"),
+      () => expect(connection.queryWithTimeout("SELECT 1 / 0")).rejects.toThrow("zero"),
       false,
     ],
     [
       "is replaced after a timeout",
       async () => {
-        const asked = connection.ask("SELECT pg_sleep(60)");
+        const asked = connection.queryWithTimeout("SELECT pg_sleep(60)");
         timer.wake();
         await expect(asked).rejects.toThrow("the database doesn't respond");
       },
@@ -51,10 +52,12 @@ describe("the connection of the lease", () => {
   });
 
   it("continues to connect after a timeout, but doesn't send the statement that timed out", async () => {
-    const late = connection.ask(`SET application_name = 'late'`);
+    const late = connection.queryWithTimeout(`SET application_name = 'late'`);
     timer.wake();
     await expect(late).rejects.toThrow("the database doesn't respond");
-    expect(await connection.ask("SHOW application_name")).toEqual([{ application_name: "snapkeep" }]);
+    expect(await connection.queryWithTimeout("SHOW application_name")).toEqual([
+      { application_name: "snapkeep" },
+    ]);
     expect(connection.countOpened()).toBe(1);
   });
 
@@ -62,7 +65,7 @@ describe("the connection of the lease", () => {
     const id = await session();
     // Node runs a timeout before it reads from sockets.
     await inTimerPhase();
-    const asked = connection.ask("SELECT 7 AS seven");
+    const asked = connection.queryWithTimeout("SELECT 7 AS seven");
     await new Promise(process.nextTick);
     const hasResponded = `"pid" = ${id} AND "query" LIKE '%seven' AND "wait_event" = 'ClientRead'`;
     const block = `DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM pg_stat_activity WHERE ${hasResponded})

@@ -1,6 +1,6 @@
 import type { QueryResultRow } from "pg";
 import type { Timer } from "#core/kernel/time/timer.ts";
-import { createConnect, type PostgresqlSource } from "./connect.ts";
+import { createPostgresqlConnector, type PostgresqlSource } from "./connect.ts";
 import type { PostgresqlConnection } from "./connection.ts";
 
 /** Timeout of a statement, including a new connection. */
@@ -17,7 +17,7 @@ export class ProcessSuspendedError extends Error {}
  * session.
  */
 export function createLeaseConnection(source: PostgresqlSource, timer: Timer) {
-  const connect = createConnect(source);
+  const connect = createPostgresqlConnector(source);
   let open: PostgresqlConnection | null = null;
   /** Outlives a timeout: with several servers, or a distant one, connecting can take longer than a statement may. */
   let opening: Promise<PostgresqlConnection> | null = null;
@@ -50,11 +50,11 @@ export function createLeaseConnection(source: PostgresqlSource, timer: Timer) {
       opening?.then(drop, () => undefined);
     },
     /** @throws after {@link leaseStatementTimeoutMs}. The database may still execute the statement. */
-    async ask<Row extends QueryResultRow>(text: string, values: unknown[] = []): Promise<Row[]> {
+    async queryWithTimeout<Row extends QueryResultRow>(text: string, values: unknown[] = []): Promise<Row[]> {
       const askedMs = timer.monotonicMs();
       const ended = new AbortController();
       const tooLate = new Promise<never>((_, reject) => {
-        const giveUp = () => {
+        const rejectAsTimedOut = () => {
           const isLate = timer.monotonicMs() - askedMs > leaseStatementTimeoutMs + lateMs;
           const error = isLate
             ? new ProcessSuspendedError("this process stood still")
@@ -62,7 +62,7 @@ export function createLeaseConnection(source: PostgresqlSource, timer: Timer) {
           // A response that arrived while this process was busy is read first.
           setImmediate(reject, error);
         };
-        timer.sleep(leaseStatementTimeoutMs, ended.signal).then(giveUp, () => undefined);
+        timer.sleep(leaseStatementTimeoutMs, ended.signal).then(rejectAsTimedOut, () => undefined);
       });
       const answer = ensureConnection().then((connection) => {
         ended.signal.throwIfAborted();

@@ -57,7 +57,7 @@ type Options = {
 };
 
 /** Renews the lease. While that fails, the instance pauses: only the database knows whether it is still the active one. */
-export function keepLease(options: Options): Lease {
+export function startRenewingLease(options: Options): Lease {
   const { url, holder, connection, log, timer } = options;
   const ended = new AbortController();
   let { renewedMs } = options;
@@ -80,7 +80,7 @@ export function keepLease(options: Options): Lease {
   }
   const whenHeld = () => waitUntil(() => !ended.signal.aborted && failure === null && !hasExpired());
 
-  function giveUp(reason: string): void {
+  function stopAndReportLeaseLost(reason: string): void {
     if (ended.signal.aborted) return;
     ended.abort();
     options.onLost(reason);
@@ -89,17 +89,17 @@ export function keepLease(options: Options): Lease {
   async function renewOnce(): Promise<void> {
     const askedMs = timer.monotonicMs();
     try {
-      if (!(await options.renew())) return giveUp("Another instance has taken over.");
+      if (!(await options.renew())) return stopAndReportLeaseLost("Another instance has taken over.");
       if (failure !== null) log.info("the database is back, and this instance is still the active one");
       renewedMs = askedMs;
       failure = null;
     } catch (error) {
       if (getPostgresqlErrorCode(error) === noTableCode)
-        return giveUp("Snapkeep's tables were removed from the database.");
+        return stopAndReportLeaseLost("Snapkeep's tables were removed from the database.");
       const reason = toDatabaseConnectionError(url, error).userMessage;
       // A restart reads the settings again, for example a new password.
-      if (needsAdministrator(error) && hasExpired()) return giveUp(reason);
-      if (timer.monotonicMs() - renewedMs >= pauseMaxMs) return giveUp(reason);
+      if (needsAdministrator(error) && hasExpired()) return stopAndReportLeaseLost(reason);
+      if (timer.monotonicMs() - renewedMs >= pauseMaxMs) return stopAndReportLeaseLost(reason);
       if (
         failure === null ||
         describeDatabaseFaultPublicly(failure.error) !== describeDatabaseFaultPublicly(error)
@@ -143,7 +143,9 @@ export function keepLease(options: Options): Lease {
       if (failing?.era !== era) failing = { sinceMs: timer.monotonicMs(), era, times: 0 };
       failing.times += 1;
       if (failing.times >= uselessFailures && timer.monotonicMs() - failing.sinceMs >= uselessMs)
-        giveUp(`It could not write for a minute: ${error instanceof Error ? error.message : String(error)}`);
+        stopAndReportLeaseLost(
+          `It could not write for a minute: ${error instanceof Error ? error.message : String(error)}`,
+        );
       throw error;
     }
   }
@@ -158,7 +160,7 @@ export function keepLease(options: Options): Lease {
     getConnectionEra: connection.countOpened,
     runAcrossOutages,
     beginTransaction,
-    giveUp,
+    giveUp: stopAndReportLeaseLost,
     async release() {
       ended.abort();
       await renewalLoop;

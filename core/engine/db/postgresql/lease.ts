@@ -11,7 +11,7 @@ import {
   toDatabaseConnectionError,
 } from "./faults.ts";
 import { createLeaseConnection, type LeaseConnection, ProcessSuspendedError } from "./lease-connection.ts";
-import { keepLease, type Lease, leaseLifetimeMs } from "./lease-keeping.ts";
+import { type Lease, leaseLifetimeMs, startRenewingLease } from "./lease-keeping.ts";
 import { loadDriver } from "./load-driver.ts";
 
 /** What a waiting instance knows about the active one. */
@@ -26,7 +26,7 @@ export type LeaseOptions = PostgresqlSource & {
   /** Where other instances reach this one. */
   address: string;
   /** Asked before each attempt. @returns why nothing may be written yet, or null. */
-  obstacle?: ((ask: LeaseConnection["ask"]) => Promise<string | null>) | undefined;
+  obstacle?: ((ask: LeaseConnection["queryWithTimeout"]) => Promise<string | null>) | undefined;
   /** Called twice per second until this instance is active. */
   onWaiting?: ((status: ActiveInstanceStatus) => void) | undefined;
   /** Called when this instance can no longer be the active one. The process must end at once. */
@@ -92,7 +92,7 @@ const giveBack = `UPDATE "Lease" SET "holder" = '', "expiresAt" = 'epoch' WHERE 
  *
  * @throws AppError for a fault that only an administrator can fix, or the reason of `signal`
  */
-export async function holdLease(options: LeaseOptions): Promise<Lease> {
+export async function acquireAndKeepLease(options: LeaseOptions): Promise<Lease> {
   const { address, timer = systemTimer } = options;
   const holder = `${address}#${randomUUID()}`;
   const connection = createLeaseConnection(options, timer);
@@ -100,14 +100,15 @@ export async function holdLease(options: LeaseOptions): Promise<Lease> {
   await loadDriver();
   try {
     const renewedMs = await waitForLease({ ...options, timer }, connection, holder);
-    return keepLease({
+    return startRenewingLease({
       ...options,
       timer,
       connection,
       holder,
       renewedMs,
-      renew: async () => (await connection.ask(takeOrRenew, [holder, true]))[0]?.fence === holder,
-      giveBack: () => connection.ask(giveBack, [holder]),
+      renew: async () =>
+        (await connection.queryWithTimeout(takeOrRenew, [holder, true]))[0]?.fence === holder,
+      giveBack: () => connection.queryWithTimeout(giveBack, [holder]),
     });
   } catch (error) {
     connection.close();
@@ -127,7 +128,7 @@ async function waitForLease(
   for (let isFirst = true; ; isFirst = false) {
     const askedMs = timer.monotonicMs();
     try {
-      const fault = (await obstacle?.(connection.ask)) ?? null;
+      const fault = (await obstacle?.(connection.queryWithTimeout)) ?? null;
       // After an outage, the active instance gets the time to renew its lease, and so to continue its work.
       const other =
         fault === null
@@ -173,16 +174,16 @@ async function tryTakeLease(
   for (;;) {
     const [ownRow] = await queryOrCreateTable<{ fence: string }>(connection, takeOrRenew, [holder, mayTake]);
     if (ownRow === undefined) {
-      const [other] = await connection.ask<{ holder: string; isAlive: boolean }>(readHolder);
-      if (other === undefined) await connection.ask(createRows);
+      const [other] = await connection.queryWithTimeout<{ holder: string; isAlive: boolean }>(readHolder);
+      if (other === undefined) await connection.queryWithTimeout(createRows);
       return { address: other?.isAlive === true ? parseHolderAddress(other.holder) : null };
     }
     if (ownRow.fence === holder) return null;
     try {
-      await connection.ask(moveFence, [holder, ownRow.fence]);
+      await connection.queryWithTimeout(moveFence, [holder, ownRow.fence]);
     } catch (error) {
       if (getPostgresqlErrorCode(error) !== lockedCode) throw error;
-      await connection.ask(endOpenTransaction);
+      await connection.queryWithTimeout(endOpenTransaction);
     }
   }
 }
@@ -193,10 +194,10 @@ async function queryOrCreateTable<Row extends Record<string, unknown>>(
   values: unknown[],
 ): Promise<Row[]> {
   try {
-    return await connection.ask<Row>(text, values);
+    return await connection.queryWithTimeout<Row>(text, values);
   } catch (error) {
     if (getPostgresqlErrorCode(error) !== noTableCode) throw error;
-    await connection.ask(createTable);
+    await connection.queryWithTimeout(createTable);
     return [];
   }
 }

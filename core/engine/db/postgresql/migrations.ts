@@ -36,7 +36,7 @@ export async function migratePostgresql(
   },
 ): Promise<string[]> {
   const address = formatDatabaseAddress(options.url);
-  await assertServer(client, address);
+  await assertServerVersionAndEncoding(client, address);
   const knownMigrations = readMigrations(options.folder);
   await client.query("BEGIN");
   try {
@@ -84,17 +84,17 @@ export async function migratePostgresql(
 }
 
 /** @throws AppError `conflict` if this program couldn't use the database: it is newer, or has another key. */
-export async function assertUsable(
+export async function assertServerSchemaAndKey(
   client: PostgresqlConnection,
   options: { url: string; folder: string; assertKey: (storedKeyMark: string | null) => void },
 ): Promise<void> {
-  await assertServer(client, formatDatabaseAddress(options.url));
+  await assertServerVersionAndEncoding(client, formatDatabaseAddress(options.url));
   const applied = await listAppliedMigrations(client);
   assertKnownMigrations(applied, readMigrations(options.folder), formatDatabaseAddress(options.url));
   if (applied.length > 0) options.assertKey(await readKeyMark(client));
 }
 
-export async function assertServer(
+export async function assertServerVersionAndEncoding(
   client: Pick<PostgresqlConnection, "query">,
   address: string,
 ): Promise<void> {

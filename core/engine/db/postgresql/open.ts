@@ -1,11 +1,16 @@
 import type { Database } from "../database.ts";
 import type { PrismaClient } from "../generated/client.ts";
 import { createTransactionGate } from "../transaction-gate.ts";
-import { createConnect, longStatementMs, type PostgresqlSource, withConnection } from "./connect.ts";
+import {
+  createPostgresqlConnector,
+  longStatementMs,
+  type PostgresqlSource,
+  withConnection,
+} from "./connect.ts";
 import { postgresqlDialect } from "./dialect.ts";
 import { addWriterLock, type WriterLease } from "./fence.ts";
 import { loadDriver } from "./load-driver.ts";
-import { assertUsable, migratePostgresql } from "./migrations.ts";
+import { assertServerSchemaAndKey, migratePostgresql } from "./migrations.ts";
 import { withOneWriter } from "./one-writer.ts";
 import { createPool } from "./pool.ts";
 
@@ -19,7 +24,9 @@ const foreverMs = 2 ** 31 - 1;
 export const assertCanTakeOverPostgresql = (
   options: PostgresqlSource & { migrationsFolder: string; assertKey: (storedKeyMark: string | null) => void },
 ): Promise<void> =>
-  withConnection(options, (client) => assertUsable(client, { ...options, folder: options.migrationsFolder }));
+  withConnection(options, (client) =>
+    assertServerSchemaAndKey(client, { ...options, folder: options.migrationsFolder }),
+  );
 
 /**
  * Opens a PostgreSQL database, applies missing migrations from `prisma/migrations-postgresql`, and connects Prisma.
@@ -50,7 +57,7 @@ export async function openPostgresql(
   );
   const gate = createTransactionGate(options.onWritten);
   const pool = await createPool(
-    createConnect(options, options.statementMs),
+    createPostgresqlConnector(options, options.statementMs),
     lease?.getConnectionEra ?? (() => 0),
   );
   const PrismaClientClass = getPrismaClientClass();

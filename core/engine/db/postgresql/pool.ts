@@ -49,7 +49,7 @@ export async function createPool(
     }
   }
 
-  async function lend() {
+  async function lendConnection() {
     const pooled = await acquireConnection();
     let isLent = true;
     // The adapter listens for errors of a connection, but only to log them.
@@ -70,9 +70,9 @@ export async function createPool(
 
   // The adapter only accepts an instance of the driver's class.
   return Object.assign(new (await loadDriver()).Pool(), {
-    connect: lend,
+    connect: lendConnection,
     async query(statement: QueryConfig) {
-      const lent = await lend();
+      const lent = await lendConnection();
       try {
         return await lent.query(statement);
       } catch (error) {

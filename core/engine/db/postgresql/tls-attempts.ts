@@ -24,7 +24,7 @@ function resolveSslMode({
   return ssl === "0" || ssl === "false" ? "disable" : "require";
 }
 
-function readFileFromUrl(file: string): Buffer {
+function readFileNamedInUrl(file: string): Buffer {
   try {
     return readFileSync(file);
   } catch (cause) {
@@ -45,8 +45,8 @@ function readTlsFiles({
   const ca = readCaFile(caFile);
   return {
     ...(ca === undefined ? {} : { ca }),
-    ...(sslcert === undefined ? {} : { cert: readFileFromUrl(sslcert) }),
-    ...(sslkey === undefined ? {} : { key: readFileFromUrl(sslkey) }),
+    ...(sslcert === undefined ? {} : { cert: readFileNamedInUrl(sslcert) }),
+    ...(sslkey === undefined ? {} : { key: readFileNamedInUrl(sslkey) }),
     ...(sslpassword === undefined ? {} : { passphrase: sslpassword }),
   };
 }

@@ -30,7 +30,7 @@ export function parseAzureAccess(
   let merged = emptyAccess;
   for (const field of fields) {
     const text = typed[field].replace(/\s+/g, "");
-    const parsed = text === "" ? emptyAccess : readField(field, text);
+    const parsed = text === "" ? emptyAccess : parseAccessField(field, text);
     if ("problem" in parsed) return parsed;
     for (const name of ["account", "container", "endpoint"] as const) {
       if (parsed[name] !== "" && merged[name] !== "" && parsed[name] !== merged[name])
@@ -75,9 +75,9 @@ function completeAccess(merged: AzureAccess, usesIdentity: boolean): AzureAccess
   return access;
 }
 
-function readField(field: keyof AzureAccessInput, text: string): AzureAccess | AccessProblem {
-  if (isConnectionString.test(text)) return readConnectionString(field, text);
-  if (text.includes("://")) return readAddress(field, text);
+function parseAccessField(field: keyof AzureAccessInput, text: string): AzureAccess | AccessProblem {
+  if (isConnectionString.test(text)) return parseConnectionString(field, text);
+  if (text.includes("://")) return parseAccessUrl(field, text);
   if (isSas.test(text)) return { ...emptyAccess, sas: text.replace(/^\?/, "") };
   if (isAccountKey.test(text)) return { ...emptyAccess, accountKey: text };
   if (field === "key")
@@ -85,7 +85,7 @@ function readField(field: keyof AzureAccessInput, text: string): AzureAccess | A
       field,
       problem: "This isn't an account key (88 characters ending in ==), a SAS token or a connection string",
     };
-  if (field === "account" && text.includes(".")) return readAddress(field, `https://${text}`);
+  if (field === "account" && text.includes(".")) return parseAccessUrl(field, `https://${text}`);
   const name = text.toLowerCase();
   if (field === "account")
     return isAccount.test(name)
@@ -97,7 +97,7 @@ function readField(field: keyof AzureAccessInput, text: string): AzureAccess | A
 }
 
 /** `https://ACCOUNT.blob.core.windows.net/CONTAINER?SAS`, or a custom address. */
-function readAddress(field: keyof AzureAccessInput, text: string): AzureAccess | AccessProblem {
+function parseAccessUrl(field: keyof AzureAccessInput, text: string): AzureAccess | AccessProblem {
   if (!URL.canParse(text)) return { field, problem: "This isn't a valid URL" };
   const url = new URL(text);
   const path = url.pathname.split("/").filter((part) => part !== "");
@@ -115,7 +115,7 @@ function readAddress(field: keyof AzureAccessInput, text: string): AzureAccess |
   return { ...emptyAccess, endpoint, account: account || inPath, container: container.toLowerCase(), sas };
 }
 
-function readConnectionString(field: keyof AzureAccessInput, text: string): AzureAccess | AccessProblem {
+function parseConnectionString(field: keyof AzureAccessInput, text: string): AzureAccess | AccessProblem {
   const parts = new Map(
     text.split(";").map((part) => {
       const at = part.indexOf("=");
@@ -129,7 +129,7 @@ function readConnectionString(field: keyof AzureAccessInput, text: string): Azur
     parts.get("blobendpoint") ?? (account === "" ? null : `${protocol}://${account}.blob.${suffix}`);
   if (address === null)
     return { field, problem: "This connection string doesn't contain a blob storage account" };
-  const parsed = readAddress(field, address);
+  const parsed = parseAccessUrl(field, address);
   if ("problem" in parsed) return parsed;
   const accountKey = parts.get("accountkey") ?? "";
   const sas = (parts.get("sharedaccesssignature") ?? "").replace(/^\?/, "");

@@ -1,6 +1,6 @@
 import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import { formatProxyHint, type Proxies } from "#core/kernel/network/proxies.ts";
-import { createForeignError } from "#core/kernel/text/foreign-text.ts";
+import { createRedactedRemoteError } from "#core/kernel/text/foreign-text.ts";
 import { describeConnectionError } from "../connection-text.ts";
 import { azureRole } from "../names.ts";
 import type { AzureAccess } from "./access.ts";
@@ -87,7 +87,7 @@ export function toAzureError(
     advice[code] ??
     describeConnectionError(error);
   const help = formatProxyHint(proxies, endpoint, error);
-  return createForeignError(
+  return createRedactedRemoteError(
     {
       code: code.startsWith("BlobImmutable") ? "conflict" : "storage_failed",
       userMessage: explanation === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${explanation}${help}`,

@@ -1,6 +1,6 @@
 import type { TokenCredential } from "@azure/identity";
 import { AppError } from "#core/kernel/errors.ts";
-import { createForeignError } from "#core/kernel/text/foreign-text.ts";
+import { createRedactedRemoteError } from "#core/kernel/text/foreign-text.ts";
 
 const storageScope = "https://storage.azure.com/.default";
 const azureEndpoint =
@@ -39,7 +39,7 @@ export function createHostIdentity(endpoint: string, signal: AbortSignal): Token
         const message = cause instanceof Error ? cause.message : String(cause);
         // Entra's own words come after a general text of the library.
         const details = message.split("More details:").at(-1)?.trim() ?? "";
-        throw createForeignError(
+        throw createRedactedRemoteError(
           { code: "storage_failed", userMessage: "Can't sign in to Azure with the host's identity." },
           { said: details, secrets: [process.env.AZURE_CLIENT_SECRET, process.env.IDENTITY_HEADER], cause },
         );

@@ -25,7 +25,7 @@ export function createAzureDriver(
   const { container, sas } = access;
   const { prefix, caFile } = config;
   const listedPrefix = toListedPrefix(prefix);
-  const explain = (error: unknown, verb: string) => toAzureError(error, verb, access, targets.proxies);
+  const toDriverError = (error: unknown, verb: string) => toAzureError(error, verb, access, targets.proxies);
   const { client, close } = createAzureContainerClient(access, {
     targets,
     signal,
@@ -45,7 +45,7 @@ export function createAzureDriver(
         await getBlobClient(name).uploadStream(flow, blockBytes, blocksAtOnce);
         return { version: null, lockedUntil: null };
       } catch (error) {
-        throw explain(error, `write to ${container}`);
+        throw toDriverError(error, `write to ${container}`);
       }
     },
     async open(name) {
@@ -53,11 +53,11 @@ export function createAzureDriver(
         const { readableStreamBody } = await getBlobClient(name).download();
         const body = readableStreamBody as Readable;
         const flow = new PassThrough({ highWaterMark: 1024 * 1024 }).once("close", () => body.destroy());
-        body.once("error", (error) => flow.destroy(explain(error, `read from ${container}`)));
+        body.once("error", (error) => flow.destroy(toDriverError(error, `read from ${container}`)));
         return body.pipe(flow);
       } catch (error) {
         if (getAzureErrorCode(error) === "BlobNotFound") return null;
-        throw explain(error, `read from ${container}`);
+        throw toDriverError(error, `read from ${container}`);
       }
     },
     async remove(name) {
@@ -65,7 +65,7 @@ export function createAzureDriver(
         await getBlobClient(name).delete({ deleteSnapshots: "include" });
       } catch (error) {
         if (getAzureErrorCode(error) === "BlobNotFound") return;
-        throw explain(error, `delete from ${container}`);
+        throw toDriverError(error, `delete from ${container}`);
       }
     },
     async *list(start = "") {
@@ -80,7 +80,7 @@ export function createAzureDriver(
           };
         }
       } catch (error) {
-        throw explain(error, `list ${container}`);
+        throw toDriverError(error, `list ${container}`);
       }
     },
     async tidyUp({ trialPrefix, before }) {
@@ -90,7 +90,7 @@ export function createAzureDriver(
           if (properties.lastModified < before)
             await client.deleteBlob(name, { deleteSnapshots: "include" }).catch(() => undefined);
       } catch (error) {
-        throw explain(error, `list ${container}`);
+        throw toDriverError(error, `list ${container}`);
       }
       // The service removes unfinished uploads after a week.
       return 0;

@@ -79,7 +79,7 @@ export function createBatchWriter(
       await file.sync();
     },
     /** Waits for the running write, so that the file can be closed. Never throws. */
-    async settle(): Promise<void> {
+    async abortAndWaitForWrites(): Promise<void> {
       failure ??= new Error("the write was given up");
       await tail.catch(() => undefined);
       await syncing.catch(() => undefined);

@@ -203,7 +203,7 @@ async function createWriter(root: string, partial: string, final: string): Promi
     async abort() {
       if (state !== "open") return;
       state = "aborted";
-      await writer.settle();
+      await writer.abortAndWaitForWrites();
       await file.close().catch(() => undefined);
       await rm(partial, { force: true });
       await syncFolder(root);

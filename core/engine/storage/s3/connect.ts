@@ -7,7 +7,7 @@ import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-p
 import type { DriverConfig } from "../contract.ts";
 import { createHttpAgent } from "../http-agent.ts";
 import { resolveBucketAddress } from "./address.ts";
-import { sendContentMd5 } from "./content-md5.ts";
+import { addContentMd5Middleware } from "./content-md5.ts";
 
 // The SDK warns that its later versions need a newer Node. That doesn't affect this version.
 process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED ??= "true";
@@ -19,10 +19,10 @@ export function createS3Client(
   config: Extract<DriverConfig, { kind: "s3" }>,
   targets: TargetPolicy,
 ): S3Client {
-  ensureHome();
+  setFallbackHomeVariable();
   const { region, accessKeyId, secretAccessKey, sessionToken } = config;
   const { endpoint, isVirtual } = resolveBucketAddress(config);
-  assertTarget(endpoint, targets);
+  assertEndpointIpAllowed(endpoint, targets);
   const ca = readCaFile(config.caFile);
   const credentials = { accessKeyId, secretAccessKey, ...(sessionToken === "" ? {} : { sessionToken }) };
   const client = new S3Client({
@@ -35,7 +35,7 @@ export function createS3Client(
     maxAttempts: 4,
     requestHandler: createConnectionOptions(targets, ca),
   });
-  sendContentMd5(client);
+  addContentMd5Middleware(client);
   return client;
 }
 
@@ -56,14 +56,14 @@ function createHostCredentialsProvider(region: string, targets: TargetPolicy, ca
 }
 
 /** Names are checked when they are resolved. IP addresses aren't resolved and are checked here. */
-function assertTarget(endpoint: string, targets: TargetPolicy): void {
+function assertEndpointIpAllowed(endpoint: string, targets: TargetPolicy): void {
   const literal = endpoint === "" ? null : parseIpLiteral(new URL(endpoint).hostname);
   const refusal = literal === null ? null : targets.findRefusalReason(literal);
   if (refusal !== null) throw new AppError({ code: "invalid_input", userMessage: `${refusal}.` });
 }
 
 /** The SDK looks for ~/.aws even if it has a key, and fails for a UID without a name, as in many containers. */
-function ensureHome(): void {
+function setFallbackHomeVariable(): void {
   try {
     homedir();
   } catch {

@@ -10,7 +10,7 @@ export const hasMd5 = getFips() === 0;
  * A bucket that locks new objects requires a checksum, also if the lock is the bucket's default. All services accept
  * Content-MD5, and some reject the SDK's newer headers.
  */
-export function sendContentMd5({ middlewareStack }: S3Client): void {
+export function addContentMd5Middleware({ middlewareStack }: S3Client): void {
   if (!hasMd5) return;
   middlewareStack.add(
     (next, { commandName = "" }) =>

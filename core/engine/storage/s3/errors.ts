@@ -1,6 +1,6 @@
 import type { AppError } from "#core/kernel/errors.ts";
 import { formatProxyHint, type Proxies } from "#core/kernel/network/proxies.ts";
-import { createForeignError } from "#core/kernel/text/foreign-text.ts";
+import { createRedactedRemoteError } from "#core/kernel/text/foreign-text.ts";
 import { describeConnectionError } from "../connection-text.ts";
 
 const needsHost =
@@ -53,7 +53,7 @@ export function toS3Error(error: unknown, verb: string, config: Access, proxies:
     lockedName.test(name) || lockedText.test(`${message} ${Reflect.get(Object(error), "Details")}`);
   const explanation = isLocked ? lockedAdvice : (findAdvice(name, verb) ?? describeConnectionError(error));
   const help = formatProxyHint(proxies, config.endpoint || awsEndpoint, error);
-  return createForeignError(
+  return createRedactedRemoteError(
     {
       code: isLocked ? "conflict" : "storage_failed",
       userMessage: explanation === undefined ? `Can't ${verb}.` : `Can't ${verb}: ${explanation}${help}`,

@@ -33,7 +33,7 @@ export function createS3Driver(
 ): RemovableDriver {
   const { bucket: Bucket, endpoint, prefix, kmsKeyId, lockBy, lockDays, lockMode } = config;
   const hasLocks = lockBy === "rules" || lockDays > 0;
-  const explain = (error: unknown, verb: string) => toS3Error(error, verb, config, targets.proxies);
+  const toDriverError = (error: unknown, verb: string) => toS3Error(error, verb, config, targets.proxies);
   const client = createS3Client(config, targets);
   const untilStopped = { abortSignal: signal };
   const toObjectKey = (name: string): string => `${prefix}${name}`;
@@ -114,7 +114,7 @@ export function createS3Driver(
         const objectLock = lock === "none" ? null : await readEffectiveLock(name, version);
         return { version, lockedUntil: objectLock?.until ?? null };
       } catch (error) {
-        throw explain(error, `write to ${Bucket}`);
+        throw toDriverError(error, `write to ${Bucket}`);
       }
     },
     async open(name, version = null) {
@@ -123,14 +123,14 @@ export function createS3Driver(
         return (Body as Readable | undefined) ?? null;
       } catch (error) {
         if (error instanceof Error && ["NoSuchKey", "NoSuchVersion"].includes(error.name)) return null;
-        throw explain(error, `read from ${Bucket}`);
+        throw toDriverError(error, `read from ${Bucket}`);
       }
     },
     async check() {
       if (!hasLocks) return;
       const response = await client
         .send(new GetObjectLockConfigurationCommand({ Bucket }), untilStopped)
-        .catch((error: unknown) => explain(error, `read the Object Lock settings of ${Bucket}`));
+        .catch((error: unknown) => toDriverError(error, `read the Object Lock settings of ${Bucket}`));
       if (
         !(response instanceof AppError) &&
         response.ObjectLockConfiguration?.ObjectLockEnabled === "Enabled"
@@ -150,7 +150,7 @@ export function createS3Driver(
         if (target === null) await assertBucket();
         else await deleteVersion(name, target.version);
       } catch (error) {
-        throw explain(error, `delete from ${Bucket}`);
+        throw toDriverError(error, `delete from ${Bucket}`);
       }
     },
     async endTrial(name, { version, lockedUntil }) {
@@ -171,7 +171,7 @@ export function createS3Driver(
         await deleteVersion(name, hiding);
         await deleteVersion(name, null);
       } catch (error) {
-        throw explain(error, `delete from ${Bucket}`);
+        throw toDriverError(error, `delete from ${Bucket}`);
       }
     },
     async tidyUp(leftovers) {
@@ -181,14 +181,14 @@ export function createS3Driver(
         await removeOldTestObjects(client, where, leftovers);
         return count;
       } catch (error) {
-        throw explain(error, `list unfinished uploads in ${Bucket}`);
+        throw toDriverError(error, `list unfinished uploads in ${Bucket}`);
       }
     },
     async *list(start = "") {
       try {
         yield* listObjects(client, await resolveListParams(), start);
       } catch (error) {
-        throw explain(error, `list ${Bucket}`);
+        throw toDriverError(error, `list ${Bucket}`);
       }
     },
     versions: {
@@ -198,14 +198,14 @@ export function createS3Driver(
           // A service that names no version here gives no reason to doubt the one of `put`.
           return current === null || (current.version ?? version) !== version;
         } catch (error) {
-          throw explain(error, `read from ${Bucket}`);
+          throw toDriverError(error, `read from ${Bucket}`);
         }
       },
       async *listHidden(start) {
         try {
           yield* listHiddenObjects(client, await resolveListParams(), start);
         } catch (error) {
-          throw explain(error, `list the versions in ${Bucket}`);
+          throw toDriverError(error, `list the versions in ${Bucket}`);
         }
       },
     },
@@ -222,14 +222,14 @@ export function createS3Driver(
         );
         return (await readLock(name, version))?.until ?? null;
       } catch (error) {
-        throw explain(error, `lock a copy in ${Bucket}`);
+        throw toDriverError(error, `lock a copy in ${Bucket}`);
       }
     },
     async readLock(name, version) {
       try {
         return await readLock(name, version);
       } catch (error) {
-        throw explain(error, `read an object lock in ${Bucket}`);
+        throw toDriverError(error, `read an object lock in ${Bucket}`);
       }
     },
     close: () => client.destroy(),

@@ -23,7 +23,7 @@ export async function putInParts(
   { partBytes, signal }: Options,
 ): Promise<{ VersionId?: string | undefined }> {
   const untilStopped = { abortSignal: signal };
-  const fill = createFiller(addAbortSignal(signal, source));
+  const fill = createBufferFiller(addAbortSignal(signal, source));
   const first = await fill(Buffer.allocUnsafeSlow(partBytes));
   if (first.length < partBytes)
     return await client.send(new PutObjectCommand({ ...object, Body: first }), untilStopped);
@@ -68,7 +68,7 @@ async function sendAllParts({ first, fill, sendPart, source, signal }: Sending):
   addAbortSignal(failed.signal, source);
   const parts: CompletedPart[] = [];
   /** @returns the buffer, as soon as it can be filled again. */
-  const send = async (part: Buffer): Promise<Buffer> => {
+  const sendPartAndRecycleBuffer = async (part: Buffer): Promise<Buffer> => {
     const number = parts.push({});
     try {
       const { done, wasRetried } = await sendPart(number, part, untilFailed);
@@ -82,7 +82,7 @@ async function sendAllParts({ first, fill, sendPart, source, signal }: Sending):
   };
   let previousSend: Promise<Buffer> = Promise.resolve(Buffer.allocUnsafeSlow(first.length));
   for (let part = first; part.length > 0; ) {
-    const sent = send(part);
+    const sent = sendPartAndRecycleBuffer(part);
     part = await fill(await previousSend).catch((error: unknown) => {
       failed.abort(error);
       return Buffer.alloc(0);
@@ -98,7 +98,7 @@ async function sendAllParts({ first, fill, sendPart, source, signal }: Sending):
  * Fills one buffer after another from a stream. The result is only shorter at the end of the stream, and empty after
  * it.
  */
-function createFiller(source: Readable): (buffer: Buffer) => Promise<Buffer> {
+function createBufferFiller(source: Readable): (buffer: Buffer) => Promise<Buffer> {
   const chunks: AsyncIterator<Buffer> = source[Symbol.asyncIterator]();
   let rest: Buffer = Buffer.alloc(0);
   return async (buffer) => {

@@ -3,7 +3,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { isRecordFields } from "#core/engine/archive/index.ts";
 import { type ListedResource, readJsonStrings, splitJsonItems } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { type NonKeyLossKind, readNamedRecords, toPresentNames } from "../losses/record-names.ts";
+import { listNamesProvingPresence, type NonKeyLossKind, readNamedRecords } from "../losses/record-names.ts";
 import type { LossKind } from "../names.ts";
 
 /**
@@ -102,7 +102,7 @@ export async function readRecordNames(
     const itemNames =
       kind === "service"
         ? Object.keys(fields).map((name) => name.toLowerCase())
-        : toPresentNames(kind, fields);
+        : listNamesProvingPresence(kind, fields);
     for (const name of itemNames) names.add(Buffer.from(name));
     count += kind === "service" ? itemNames.length : 1;
   }

@@ -50,12 +50,12 @@ export async function fetchNameListings(
   reading: NameListsRequest,
 ): Promise<{ listings: NameListings; isTooOld: boolean; refusal: AppError | null }> {
   const { client, datacenter, wanted, before } = reading;
-  const fetchPermissionCheck = async () => {
+  const fetchCanReadPredicate = async () => {
     const resources = await reading.turn.waitFor(readFullyReadableResources(client, datacenter));
     if (isAppError(resources)) return resources;
     return (kind: ListedKind) => consulNameLists[kind].needs.every((resource) => resources.has(resource));
   };
-  const couldRead = await fetchPermissionCheck();
+  const couldRead = await fetchCanReadPredicate();
   if (isAppError(couldRead)) return { listings: new Map(), isTooOld: false, refusal: couldRead };
   const newListings = new Map<ListedKind, NameListing>();
   let isTooOld = false;
@@ -77,14 +77,14 @@ export async function fetchNameListings(
   if ([...newListings].every(([kind, { digest }]) => before.get(kind)?.digest === digest))
     return { listings: newListings, isTooOld, refusal: null };
   // The token may have lost a permission while the lists were read.
-  const canRead = await fetchPermissionCheck();
+  const canRead = await fetchCanReadPredicate();
   if (isAppError(canRead)) return { listings: new Map(), isTooOld, refusal: canRead };
   return { listings: new Map([...newListings].filter(([kind]) => canRead(kind))), isTooOld, refusal: null };
 }
 
 async function openList({ client, turn }: NameListsRequest, path: string, request: ListRequest) {
   const list = await turn.waitFor(openStaleList(client, path, request));
-  return { ...list, body: list.body && turn.receive(list.body) };
+  return { ...list, body: list.body && turn.streamYieldingTurnOnStall(list.body) };
 }
 
 async function fetchKeyListing(reading: NameListsRequest, request: ListRequest): Promise<NameListing | null> {

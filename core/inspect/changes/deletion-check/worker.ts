@@ -71,7 +71,7 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
     return checkState;
   }
 
-  async function checkOrFail(
+  async function checkOrReturnFailure(
     dc: CheckedDatacenter,
     checkState: CheckState,
     occasion: DeletionCheckOccasion,
@@ -93,13 +93,13 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
     }
   }
 
-  async function runCheck(
+  async function runCheckAndSaveResult(
     dc: CheckedDatacenter,
     checkState: CheckState,
     occasion: DeletionCheckOccasion,
   ): Promise<void> {
     const startedMs = clock.monotonicMs();
-    const outcome = await checkOrFail(dc, checkState, occasion);
+    const outcome = await checkOrReturnFailure(dc, checkState, occasion);
     const nowMs = clock.monotonicMs();
     checkState.pace = updatePaceAfterCheck(checkState.pace, nowMs, {
       tookMs: nowMs - startedMs,
@@ -135,16 +135,16 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
   }
 
   /** Keeps the names of open pages longest, and drops the largest sets first. An unchanged index still avoids listing them again. */
-  function dropNames(): void {
+  function evictNamesOverMemoryLimit(): void {
     const sumNameBytes = ({ memory }: CheckState) =>
       [...memory.listings.values()].reduce((sum, { names }) => sum + (names?.bytes() ?? 0), 0);
     const nowMs = clock.monotonicMs();
-    const isWatched = ({ pace }: CheckState) => Number(pace.watchedUntilMs > nowMs);
+    const rankByWatched = ({ pace }: CheckState) => Number(pace.watchedUntilMs > nowMs);
     const idleStates = [...states.values()].filter(({ running }) => running === null);
     let bytes = idleStates.reduce((sum, checkState) => sum + sumNameBytes(checkState), 0);
     if (bytes <= namesBytesMax) return;
     for (const checkState of idleStates.sort(
-      (a, b) => isWatched(a) - isWatched(b) || sumNameBytes(b) - sumNameBytes(a),
+      (a, b) => rankByWatched(a) - rankByWatched(b) || sumNameBytes(b) - sumNameBytes(a),
     )) {
       if (bytes <= namesBytesMax) return;
       bytes -= sumNameBytes(checkState);
@@ -161,19 +161,19 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
   ): Promise<void> {
     if (checkState.news !== null) checkState.memory.basis = null;
     checkState.news = null;
-    checkState.running = runCheck(dc, checkState, occasion)
+    checkState.running = runCheckAndSaveResult(dc, checkState, occasion)
       .catch((error: unknown) => {
         checkState.memory.judged = null;
         log.warn({ err: error, ...dc }, "result of the live check could not be saved");
       })
       .finally(() => {
         checkState.running = null;
-        dropNames();
+        evictNamesOverMemoryLimit();
       });
     return checkState.running;
   }
 
-  function findCheckOccasion({ pace, news }: CheckState, nowMs: number): DeletionCheckOccasion | null {
+  function findReasonToCheckNow({ pace, news }: CheckState, nowMs: number): DeletionCheckOccasion | null {
     if (news === "restored") return news;
     const isRested = news === "snapshots" && nowMs >= pace.pausedUntilMs;
     if (isRested || isDeletionCheckDue(pace, nowMs)) return nowMs < pace.watchedUntilMs ? "watched" : "due";
@@ -183,7 +183,7 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
   /** Open pages and restores come first, then the datacenters that have waited longest. */
   function beginDueChecks(): void {
     if (stopping.signal.aborted) return;
-    if (restoring.size > 0) onRestores();
+    if (restoring.size > 0) refreshRestoringInBackground();
     const nowMs = clock.monotonicMs();
     const datacenters = new Map(deps.datacenters().map((dc) => [toScopeKey(dc), dc]));
     for (const [key, { running }] of states)
@@ -192,7 +192,7 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
       .map(([key, dc]) => {
         const checkState = getOrCreateState(key);
         const occasion =
-          checkState.running !== null || restoring.has(key) ? null : findCheckOccasion(checkState, nowMs);
+          checkState.running !== null || restoring.has(key) ? null : findReasonToCheckNow(checkState, nowMs);
         return occasion === null ? null : { dc, checkState, occasion, rank: occasion === "due" ? 1 : 0 };
       })
       .filter((candidate) => candidate !== null);
@@ -212,7 +212,7 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
     restoring = await deps.restoringDatacenters();
     for (const key of restoring) getOrCreateState(key).news = "restored";
   }
-  const onRestores = (): void =>
+  const refreshRestoringInBackground = (): void =>
     void refreshRestoringDatacenters().catch((error: unknown) =>
       log.warn({ err: error }, "restores could not be read"),
     );
@@ -228,7 +228,7 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
     getMemory: (dc: Datacenter): DeletionCheckMemory =>
       states.get(toScopeKey(dc))?.memory ?? createCheckMemory(),
     /** The datacenter's page is open. */
-    watch(dc: Datacenter): void {
+    speedUpChecks(dc: Datacenter): void {
       const checkState = getOrCreateState(toScopeKey(dc));
       checkState.pace = { ...checkState.pace, watchedUntilMs: clock.monotonicMs() + watchedForMs };
     },
@@ -237,7 +237,7 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
       getOrCreateState(toScopeKey(dc)).news ??= "snapshots";
     },
     /** A restore or partial restore has changed its state. */
-    onRestores,
+    onRestores: refreshRestoringInBackground,
     /** Checks every datacenter now, whatever its pause. */
     async checkAll(): Promise<void> {
       await refreshRestoringDatacenters();
@@ -249,7 +249,7 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
       }
     },
     start(): void {
-      onRestores();
+      refreshRestoringInBackground();
       rounds.start();
     },
     async stop(): Promise<void> {

@@ -1,7 +1,7 @@
 import { findLastSnapshotsWithKeys, type KeyPath, rootFolder } from "#core/engine/archive/changes/index.ts";
 import {
   type ContentsIndex,
-  decodeKeyId,
+  decodeKvKeyId,
   type IndexedKvEntry,
   type KvSearchPage,
   parseKeyId,
@@ -41,7 +41,7 @@ export function createDatacenterSearch(
   let hasSearchedNext = false;
 
   /** One match beyond the limit proves that there are more. */
-  const isFull = (): boolean => seenIds.size > limit;
+  const hasExceededMatchLimit = (): boolean => seenIds.size > limit;
 
   async function searchNewMatches(
     snapshot: GoodSnapshotRow,
@@ -96,7 +96,7 @@ export function createDatacenterSearch(
 
   return {
     latest,
-    isFull,
+    isFull: hasExceededMatchLimit,
     async searchLatest(): Promise<FoundKey[] | null> {
       const matches = await searchLatestMatches();
       // The matches are mostly compared with the same snapshots.
@@ -116,14 +116,14 @@ export function createDatacenterSearch(
         await searchLatestMatches();
         hasSearchedNext &&= next.id === latest.id;
       }
-      const prefixes = (hasSearchedNext ? keyPaths : [rootFolder]).map(({ keyId }) => decodeKeyId(keyId));
-      if (prefixes.length === 0 || isFull()) return [];
+      const prefixes = (hasSearchedNext ? keyPaths : [rootFolder]).map(({ keyId }) => decodeKvKeyId(keyId));
+      if (prefixes.length === 0 || hasExceededMatchLimit()) return [];
       const matches = await searchNewMatches(source, prefixes);
       if (matches === null) return null;
       const rows: FoundKey[] = [];
       for (const match of matches) {
         const index = isUnreadNext ? null : await open(next);
-        const wasReturned = index !== null && (await hasMatch(index, match).catch(() => false));
+        const wasReturned = index !== null && (await hasKeyOrFolder(index, match).catch(() => false));
         if (!wasReturned) rows.push(await buildFoundKey(match, source));
       }
       return rows;
@@ -149,10 +149,10 @@ async function* searchKeyPaths(
     const page: KvSearchPage = await kv.search({ prefix, pattern, limit: pageKeys, ...position });
     position = page.next === null ? null : { after: page.next };
     for (const entry of page.items) {
-      const match = toMatch(entry, q);
+      const match = toMatchedKeyOrFolder(entry, q);
       yield match;
       if (!match.isFolder) continue;
-      const { to } = toPrefixRange(decodeKeyId(match.keyId));
+      const { to } = toPrefixRange(decodeKvKeyId(match.keyId));
       position = to && { from: to };
       break;
     }
@@ -160,7 +160,7 @@ async function* searchKeyPaths(
 }
 
 /** The folder whose name contains the search text, otherwise the key. */
-function toMatch({ keyId, isUtf8 }: IndexedKvEntry, q: string): KeyPath {
+function toMatchedKeyOrFolder({ keyId, isUtf8 }: IndexedKvEntry, q: string): KeyPath {
   const key = Buffer.from(parseKeyId(keyId).key);
   const at = key.indexOf(q);
   const end = at < 0 ? -1 : key.indexOf("/", at + Buffer.byteLength(q) - 1);
@@ -168,7 +168,7 @@ function toMatch({ keyId, isUtf8 }: IndexedKvEntry, q: string): KeyPath {
   return { ...toKeyName(key.subarray(0, end + 1)), isFolder: true };
 }
 
-async function hasMatch({ kv }: ContentsIndex, { keyId, isFolder }: KeyPath): Promise<boolean> {
-  const name = decodeKeyId(keyId);
+async function hasKeyOrFolder({ kv }: ContentsIndex, { keyId, isFolder }: KeyPath): Promise<boolean> {
+  const name = decodeKvKeyId(keyId);
   return isFolder ? (await kv.readTotals(name)).keys > 0 : (await kv.find(name)) !== null;
 }

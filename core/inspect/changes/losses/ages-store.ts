@@ -30,7 +30,7 @@ const buildTakenAfterFilter = ({ clusterId, datacenter }: Datacenter, since: Dat
 });
 
 /** Leaves out empty parts, so that a snapshot which teaches nothing is never read again. */
-function toJson(lesson: Lesson, isForgotten = (_group: string) => false): string {
+function toRecordAgesJson(lesson: Lesson, isForgotten = (_group: string) => false): string {
   const parts = lessonParts
     .map((part) => {
       const groups = Object.entries(lesson[part] ?? {}).filter(
@@ -44,7 +44,7 @@ function toJson(lesson: Lesson, isForgotten = (_group: string) => false): string
 
 /** Stores what the rule of ages learns from each snapshot. */
 export function createAgesStore({ prisma }: Database) {
-  async function listLessonsSince(dc: Datacenter, time: Date) {
+  async function listRecordAgesSince(dc: Datacenter, time: Date) {
     const rows = await prisma.snapshotAges.findMany({
       where: { ...buildTakenAfterFilter(dc, time), agesJson: { not: "{}" } },
       orderBy: { takenAt: "desc" },
@@ -59,7 +59,7 @@ export function createAgesStore({ prisma }: Database) {
   }
 
   return {
-    listLessonsSince,
+    listLessonsSince: listRecordAgesSince,
     /** The time of the first snapshot with ages. Earlier versions stored none. */
     async findFirstSnapshotTime(dc: Datacenter): Promise<Date | null> {
       const first = await prisma.snapshotAges.findFirst({
@@ -77,12 +77,12 @@ export function createAgesStore({ prisma }: Database) {
         .map(({ restoredJson }) => storedRestored.readOr(restoredJson, null))
         .filter((restored) => restored !== null);
     },
-    async saveLesson(
+    async saveRecordAges(
       { clusterId, datacenter }: Datacenter,
       { id, takenAt }: { id: string; takenAt: Date },
       lesson: Lesson,
     ) {
-      const row = { id, clusterId, datacenter, takenAt, agesJson: toJson(lesson) };
+      const row = { id, clusterId, datacenter, takenAt, agesJson: toRecordAgesJson(lesson) };
       await prisma.snapshotAges.upsert({ where: { id }, create: row, update: row, select: { id: true } });
     },
     async saveRestoredNames(id: string, { names, lastIndex }: RestoredNames): Promise<void> {
@@ -90,10 +90,14 @@ export function createAgesStore({ prisma }: Database) {
       await prisma.snapshotAges.updateMany({ where: { id }, data: { restoredJson } });
     },
     /** Forgets what the snapshots after a time have taught about some groups. */
-    async forgetGroups(dc: Datacenter, time: Date, isForgotten: (group: string) => boolean): Promise<void> {
-      for (const pastLesson of await listLessonsSince(dc, time)) {
-        const agesJson = toJson(pastLesson, isForgotten);
-        if (agesJson !== toJson(pastLesson))
+    async deleteAgesOfGroupsSince(
+      dc: Datacenter,
+      time: Date,
+      isForgotten: (group: string) => boolean,
+    ): Promise<void> {
+      for (const pastLesson of await listRecordAgesSince(dc, time)) {
+        const agesJson = toRecordAgesJson(pastLesson, isForgotten);
+        if (agesJson !== toRecordAgesJson(pastLesson))
           await prisma.snapshotAges.updateMany({ where: { id: pastLesson.id }, data: { agesJson } });
       }
     },

@@ -1,6 +1,6 @@
 import {
+  createMissingKeyFinder,
   createNameSet,
-  findMissingKeys,
   hashBytes,
   isKeyInNameSet,
 } from "#core/engine/archive/changes/index.ts";
@@ -79,7 +79,7 @@ async function buildKeyParts(
     ];
   }
   const missing = toNameSet(hashes);
-  const keys = findMissingKeys(index, (key) => isKeyInNameSet(missing, key));
+  const keys = createMissingKeyFinder(index, (key) => isKeyInNameSet(missing, key));
   return buildMissingKeyParts(keys, mergeKeyPaths(await keys.readMissingPaths()), createNameSet());
 }
 

@@ -31,7 +31,7 @@ export function createEarlierSnapshotFinder(
   >();
 
   /** The results by snapshot ID. They are valid until the loss's records change. */
-  function getOrResetReadings({ id, parts, grewAt }: StoredLoss): Map<string, SnapshotCounts> {
+  function getCountCacheOfLoss({ id, parts, grewAt }: StoredLoss): Map<string, SnapshotCounts> {
     const state = JSON.stringify([parts, grewAt]);
     const memory = memories.get(id);
     const readings = memory?.state === state ? memory.readings : new Map<string, SnapshotCounts>();
@@ -39,10 +39,10 @@ export function createEarlierSnapshotFinder(
     return readings;
   }
 
-  const isDue = (reading: SnapshotCounts | undefined): boolean =>
+  const needsCounting = (reading: SnapshotCounts | undefined): boolean =>
     reading === undefined || (reading.parts === null && clock.monotonicMs() - reading.atMs > retryAfterMs);
 
-  async function countRecordsInSnapshot(
+  async function countLostRecordsInSnapshot(
     snapshotId: string,
     missing: MissingRecordSet | null,
   ): Promise<SnapshotCounts["parts"]> {
@@ -52,20 +52,20 @@ export function createEarlierSnapshotFinder(
     );
   }
 
-  async function searchCandidates(
+  async function findSnapshotWithLostRecords(
     loss: StoredLoss,
     candidates: Candidates,
     budget: { ms: number },
   ): Promise<EarlierSnapshotFinding> {
-    const readings = getOrResetReadings(loss);
+    const readings = getCountCacheOfLoss(loss);
     const unreadIds: string[] = [];
     let missing: MissingRecordSet | null = null;
     for (const { id, takenAt } of candidates) {
       if (takenAt > (loss.snapshotAt ?? loss.startedAt)) continue;
-      if (budget.ms > 0 && isDue(readings.get(id))) {
+      if (budget.ms > 0 && needsCounting(readings.get(id))) {
         const atMs = clock.monotonicMs();
         missing ??= (await store.findLostRecords(loss.id))?.missing ?? null;
-        readings.set(id, { parts: await countRecordsInSnapshot(id, missing), atMs });
+        readings.set(id, { parts: await countLostRecordsInSnapshot(id, missing), atMs });
         budget.ms -= clock.monotonicMs() - atMs;
       }
       const parts = readings.get(id)?.parts ?? null;
@@ -85,7 +85,7 @@ export function createEarlierSnapshotFinder(
     for (const loss of losses.filter(({ parts }) => parts.length > 0)) {
       const candidates = histories.get(toScopeKey(loss)) ?? (await store.listAllTaken(loss));
       histories.set(toScopeKey(loss), candidates);
-      const finding = await searchCandidates(loss, candidates, budget);
+      const finding = await findSnapshotWithLostRecords(loss, candidates, budget);
       findings.set(loss.id, finding);
       // Pages and alerts must work on a full disk, too. The next call tries again.
       if (finding.snapshot !== null)

@@ -16,7 +16,7 @@ import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { LossKind } from "../names.ts";
 import { toCountName } from "./lost-counts.ts";
-import { countForeignRecords, isOwnedByPeerOrPrimary } from "./owners.ts";
+import { countPeerOrReplicatedRecords, isOwnedByPeerOrPrimary } from "./owners.ts";
 import { readLinkedAclIds, readNamedRecords, readRecordNameSet } from "./record-names.ts";
 
 export type IndexDeps = { contents: Pick<ContentsService, "openForSinglePass"> };
@@ -57,7 +57,7 @@ export function createSnapshotInventory(
 ): DatacenterInventory {
   const linkedIds = memoize(readLinkedAclIds);
   const permissions = memoize(readTokenPermissions);
-  async function countIssued(counts: (token: IndexedRecord) => boolean): Promise<number> {
+  async function countIssuedTokens(counts: (token: IndexedRecord) => boolean): Promise<number> {
     let issued = 0;
     for await (const token of readNamedRecords(index, "acl-token"))
       if (findRecordOwner(token) === "issuer" && counts(token)) issued += 1;
@@ -66,12 +66,12 @@ export function createSnapshotInventory(
   return {
     readNames: memoize((kind) => (kind === "kv" ? readIndexKeyNames(index) : readRecordNameSet(index, kind))),
     countWithTurnover: memoize(async (kind) =>
-      kind === "acl-token" ? countIssued(() => true) : index.count(kind),
+      kind === "acl-token" ? countIssuedTokens(() => true) : index.count(kind),
     ),
     countForeign: memoize((kind) =>
       kind === "acl-token"
-        ? countIssued((token) => isOwnedByPeerOrPrimary(token, primary))
-        : countForeignRecords(index, toCountName(kind), primary),
+        ? countIssuedTokens((token) => isOwnedByPeerOrPrimary(token, primary))
+        : countPeerOrReplicatedRecords(index, toCountName(kind), primary),
     ),
     readTokenPermissions: () => permissions(index),
     readLinkedIds: () => linkedIds(index),

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { createNameSet } from "#core/engine/archive/changes/index.ts";
-import { createStoredLoss, isContinuedBy, type StoredLoss, secondLookMs } from "./loss.ts";
+import { createStoredLoss, type StoredLoss, secondLookMs, shouldMergeLosses } from "./loss.ts";
 import { mergeMissing, storedMissing, toMissingJson, toNameSet } from "./missing.ts";
 import { toFolderKeyPath } from "./missing-parts.ts";
-import { extractEntryItems, toPresentNames } from "./record-names.ts";
+import { extractEntryItems, listNamesProvingPresence } from "./record-names.ts";
 
 type Change = Partial<StoredLoss>;
 const at = new Date(0);
@@ -43,7 +43,7 @@ it.each<[string, Change, Change, boolean]>([
   ["it was sent as critical, and only they are large", { ...sent, currentLevel: "critical" }, large, false],
   ["the folder of a critical loss loses a few more", large, few, false],
 ])("decides whether newly missing records join an existing loss if %s", (_name, loss, next, joins) => {
-  expect(isContinuedBy(lossOf(loss), lossOf(next))).toBe(joins);
+  expect(shouldMergeLosses(lossOf(loss), lossOf(next))).toBe(joins);
 });
 
 function setOf(names: readonly string[]) {
@@ -79,7 +79,7 @@ it.each([
   ["that of a peer is gone", { Kind, Name: "db", Sources: Sources.slice(0, 1) }, ["eu/web to db"]],
   ["an index has left them out", { Kind, Entry: { Name: "db", Sources: { cut: true } } }, []],
 ])("knows which intentions are missing if %s", (_name, now, missing) => {
-  const present = toPresentNames("config-entry", now);
+  const present = listNamesProvingPresence("config-entry", now);
   const items = extractEntryItems({ Kind, Entry: { Name: "db", Sources } });
   const gone = items.filter(({ names }) => !names.some((name) => present.includes(name)));
   expect(gone.map(({ names }) => names.at(-1))).toEqual(missing);
@@ -101,7 +101,7 @@ it.each([
   [1, "a TCP listener is removed", gateway("tcp", 1, "a"), gateway("tcp", 2, "b")],
   [1, "an HTTP listener has another service", gateway("http", 1, "a"), gateway("http", 1, "b")],
 ])("reports %i services as missing if %s", (count, _name, before, now) => {
-  const present = toPresentNames("config-entry", now);
+  const present = listNamesProvingPresence("config-entry", now);
   const items = extractEntryItems({ Kind: before.Kind, Entry: before });
   expect(items.filter(({ names }) => !names.some((name) => present.includes(name)))).toHaveLength(count);
 });

@@ -40,7 +40,7 @@ export function describeMissingRecords(loss: StoredLoss): string {
 }
 
 /** Describes a mark to the user who must approve it. A loss that has changed needs a new request. */
-export function describeIntendedMark(loss: StoredLoss): ChangeEffect {
+export function describeMarkForApproval(loss: StoredLoss): ChangeEffect {
   const types = loss.lostCounts.map(({ name }) => name).sort();
   return {
     text: `mark the loss of ${describeMissingRecords(loss)} as intended`,

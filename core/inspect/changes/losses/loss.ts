@@ -94,7 +94,7 @@ export const isSecondLookDue = (now: Date, then: Date): boolean =>
 
 const unlistedKinds: readonly LossKind[] = ["acl-token", "acl-auth-method", "acl-binding-rule"];
 
-const toAreaKey = (part: MissingPart): string =>
+const toKindAndTopFolderKey = (part: MissingPart): string =>
   `${part.kind} ${/^[^/]*\//.exec(part.place?.text ?? "") ?? ""}`;
 
 /**
@@ -102,13 +102,17 @@ const toAreaKey = (part: MissingPart): string =>
  * can't list, or a folder goes on losing a few. A confirmed loss doesn't grow by another folder or record type,
  * because no channel would be told. Nor does it grow by something more severe, which needs its own second look.
  */
-export function isContinuedBy(loss: StoredLoss, next: StoredLoss): boolean {
+export function shouldMergeLosses(loss: StoredLoss, next: StoredLoss): boolean {
   if (loss.endedAt !== null || loss.snapshotId !== next.snapshotId) return false;
   const isRunning = !isSecondLookDue(next.startedAt, loss.grewAt);
   const isCompleted =
     !isNoticeOrSmaller(loss.currentLevel) && next.parts.some(({ kind }) => unlistedKinds.includes(kind));
   if (!loss.isSeenTwice && (isRunning || isCompleted)) return true;
-  if (!next.parts.every((part) => loss.parts.some((lossPart) => toAreaKey(lossPart) === toAreaKey(part))))
+  if (
+    !next.parts.every((part) =>
+      loss.parts.some((lossPart) => toKindAndTopFolderKey(lossPart) === toKindAndTopFolderKey(part)),
+    )
+  )
     return false;
   const isFew = isNoticeOrSmaller(next.currentLevel) && sumPartCounts(next.parts) < lostRecordsMin;
   if (isFew && isNoticeOrSmaller(loss.currentLevel)) return true;

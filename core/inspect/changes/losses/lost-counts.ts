@@ -1,13 +1,13 @@
 // Connects the counts that make a loss large with the records that it lacks.
 import type { KeyPath, LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { LossKind } from "../names.ts";
-import { isLargeOwnFall, type LostCount } from "../rule/counts.ts";
+import { isLargeFallWithoutPeers, type LostCount } from "../rule/counts.ts";
 import { isPathOverlap, toFolderKeyPath } from "./missing-parts.ts";
 
 export const sumPartCounts = (parts: readonly { count: number }[]): number =>
   parts.reduce((sum, { count }) => sum + count, 0);
 
-/** Under which name `countRecords` counts a record type. */
+/** Under which name `countLastingRecords` counts a record type. */
 export function toCountName(kind: LossKind): string {
   if (kind.startsWith("acl-")) return "acl";
   if (kind === "config-entry" || kind === "intention") return "config";
@@ -43,13 +43,13 @@ export const isKindInLostCounts = (lostCounts: readonly LostCount[], { kind }: {
 export type CountFalls = { lostCounts: readonly LostCount[]; percent: number; before: LastingRecordCounts };
 
 /** The falls that these records explain alone. */
-export const selectExplainedFalls = (
+export const selectFallsCausedByParts = (
   parts: readonly LostPart[],
   { lostCounts, percent, before }: CountFalls,
 ): LostCount[] =>
   lostCounts
     .filter((lost) =>
-      isLargeOwnFall(
+      isLargeFallWithoutPeers(
         { ...lost, usual: lost.left + sumPartCounts(selectPartsByCountName(lost.name, parts)) },
         percent,
       ),

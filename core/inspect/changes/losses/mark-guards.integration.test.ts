@@ -8,7 +8,7 @@ import {
   user,
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createLossHolds } from "./holds.ts";
+import { createLossRetentionHolds } from "./holds.ts";
 import { createMarkOperations } from "./mark-operations.ts";
 import { mergeMissing, toMissingJson } from "./missing.ts";
 import { toRecordSelections } from "./missing-parts.ts";
@@ -117,7 +117,7 @@ it.each<[string, boolean, LossChange]>([
   ["is of a removed cluster", false, { clusterId: "c-removed" }],
 ])("a loss that %s keeps users from deleting a snapshot: %s", async (_, isNeeded, change) => {
   await addLoss(change);
-  const holds = createLossHolds({
+  const holds = createLossRetentionHolds({
     ...fixture.services,
     store: createLossStore(fixture.db),
     findEarlierSnapshots: async () => new Map(),
@@ -136,7 +136,7 @@ it.each<[string, LossChange, Date | null]>([
     await addLoss({ alertedAt: at(0), ...change });
     const store = createLossStore(fixture.db);
     const before = await store.listTracked(dc1);
-    await store.postpone("c-1/dc1/loss/m-1", at(5));
+    await store.restartAlertPeriod("c-1/dc1/loss/m-1", at(5));
     await store.save(
       before,
       before.map((loss) => ({ ...loss, grewAt: at(2) })),

@@ -6,11 +6,15 @@ import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { formatLossCounts, markIntendedInput } from "../contract.ts";
 import type { StoredLoss } from "./loss.ts";
-import { describeIntendedMark } from "./loss-text.ts";
+import { describeMarkForApproval } from "./loss-text.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import type { LossStore } from "./store.ts";
 
-type Deps = { store: LossStore; approvals: Pick<ApprovalService, "holdForApproval">; clock: SeenClock };
+type Deps = {
+  store: LossStore;
+  approvals: Pick<ApprovalService, "requestApprovalIfRequired">;
+  clock: SeenClock;
+};
 type Input = z.output<typeof markIntendedInput>;
 
 export const createMarkOperations = (deps: Deps) => ({
@@ -42,12 +46,12 @@ export function buildMarkIntendedOperation({ store, approvals, clock }: Deps, na
       throw createConflictError("The records are back. There is nothing to confirm.");
     if (input.count !== undefined && sumPartCounts(parts) > input.count)
       throw createConflictError(`The loss has grown to ${formatLossCounts(parts)}. Review it again.`);
-    const approvalRequestId = await approvals.holdForApproval(context, {
+    const approvalRequestId = await approvals.requestApprovalIfRequired(context, {
       operation: name,
       input,
       clusterId,
       datacenter,
-      ...describeIntendedMark(loss),
+      ...describeMarkForApproval(loss),
     });
     if (approvalRequestId !== null) return { id: approvalRequestId, waiting: true };
     await store.markIntended(

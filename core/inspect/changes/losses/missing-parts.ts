@@ -1,5 +1,5 @@
 import type { KeyPath, MissingKeyFinder, NameSet } from "#core/engine/archive/changes/index.ts";
-import { decodeKeyId, findSharedFolder, toKeyName } from "#core/engine/archive/contents-index/index.ts";
+import { decodeKvKeyId, findSharedFolder, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, lossKinds } from "../names.ts";
@@ -66,7 +66,7 @@ export const toFolderKeyPath = (text: string): KeyPath => ({
 
 /** The innermost folder that contains all of them and that a plan takes as a prefix. */
 export function findCommonFolder(keyPaths: readonly KeyPath[]): KeyPath {
-  const [first = Buffer.alloc(0), ...others] = keyPaths.map(({ keyId }) => decodeKeyId(keyId));
+  const [first = Buffer.alloc(0), ...others] = keyPaths.map(({ keyId }) => decodeKvKeyId(keyId));
   const shared = others.reduce(findSharedFolder, first);
   // A plan can't name a folder behind a byte that isn't UTF-8.
   const text = shared.toString("utf8").slice(0, prefixCharsMax);

@@ -100,7 +100,7 @@ export const mergeMissing = (missingSets: readonly MissingRecordSet[]): MissingR
 });
 
 /** An earlier version has decided not to send these records. */
-export const markAllExcused = (missing: MissingRecordSet): MissingRecordSet => ({
+export const markAllAsExpectedDeletions = (missing: MissingRecordSet): MissingRecordSet => ({
   ...missing,
   excusedKeys: missing.keys,
   records: missing.records.map((record) => ({ ...record, isExcused: true })),
@@ -128,7 +128,7 @@ export function subtractMissing(missing: MissingRecordSet, part: MissingRecordSe
   };
 }
 
-export const isLinkable = (kind: NonKeyLossKind): boolean => kind === "acl-policy" || kind === "acl-role";
+export const isPolicyOrRole = (kind: NonKeyLossKind): boolean => kind === "acl-policy" || kind === "acl-role";
 
 /** unseen: its type wasn't read. unsure: only a snapshot can tell. */
 export async function checkRecordPresence(
@@ -139,7 +139,7 @@ export async function checkRecordPresence(
   if (presentNames === null) return "unseen";
   const nameIndex = names.findIndex((name) => presentNames.has(Buffer.from(name)));
   if (nameIndex < 0) return "missing";
-  if (nameIndex === 0 || !isLinkable(kind) || !isNeeded) return "present";
+  if (nameIndex === 0 || !isPolicyOrRole(kind) || !isNeeded) return "present";
   // It was created again with a new ID. That doesn't help the tokens that link to the old one.
   const linked = await inventory.readLinkedIds();
   if (linked === null) return "unsure";

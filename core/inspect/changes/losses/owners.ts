@@ -15,8 +15,8 @@ export const isOwnedByPeerOrPrimary = (
   peerIdentityPattern.test(record.identity) ||
   (primary !== null && explainReplicated(record, record, primary) !== null);
 
-/** How many of the records that `countRecords` counts under a name belong to others. */
-export async function countForeignRecords(
+/** How many of the records that `countLastingRecords` counts under a name belong to others. */
+export async function countPeerOrReplicatedRecords(
   index: ContentsIndex,
   name: string,
   primary: ReplicatingDatacenter | null,

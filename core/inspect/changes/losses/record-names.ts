@@ -58,7 +58,7 @@ export function extractEntryItems(
 }
 
 /** All names that exist because a record does. */
-export function toPresentNames(kind: NonKeyLossKind, fields: RecordFields): string[] {
+export function listNamesProvingPresence(kind: NonKeyLossKind, fields: RecordFields): string[] {
   const names = toRecordIdAndName(kind, fields);
   // The losses of 1.1.0 name a rule without its variable.
   if (kind === "acl-binding-rule") return [...names, toRecordName(kind, { ...fields, BindVars: null })];
@@ -100,7 +100,7 @@ export async function* readNamedRecords(
 export async function readRecordNameSet(index: ContentsIndex, kind: NonKeyLossKind): Promise<NameSet> {
   const nameSet = createNameSet();
   for await (const { fields } of readNamedRecords(index, kind))
-    for (const name of toPresentNames(kind, fields)) nameSet.add(Buffer.from(name));
+    for (const name of listNamesProvingPresence(kind, fields)) nameSet.add(Buffer.from(name));
   if (kind !== "intention") return nameSet;
   // Consul 1.9 turns intentions into config entries. An upgrade must not look like a loss.
   for await (const { fields } of readIndexRecords(index, "config-entry"))

@@ -9,7 +9,7 @@ import type { FindEarlierSnapshots } from "./earlier-snapshots.ts";
 import { isLargeLoss, type StoredLoss } from "./loss.ts";
 import { describeLostCounts, describeMissingRecords } from "./loss-text.ts";
 import type { LossFilter, LossPeriod, LossStore, StoredDeletionCheck } from "./store.ts";
-import { type ShownLoss, toLosses, toRestorableSnapshot } from "./views.ts";
+import { type ShownLoss, toRestorableSnapshot, toSortedLossViews } from "./views.ts";
 
 export type LossReports = ReturnType<typeof createLossReports>;
 export type LossReportDeps = {
@@ -44,13 +44,13 @@ export function createLossReports({
     return isOld ? { ...result, state: "waiting" } : result;
   }
 
-  async function loadShownLosses(losses: readonly StoredLoss[]): Promise<ShownLoss[]> {
-    const isRestorable = await store.loadRestorableTest(losses);
+  async function addRestorableFlags(losses: readonly StoredLoss[]): Promise<ShownLoss[]> {
+    const isRestorable = await store.loadRestorablePredicate(losses);
     return losses.map((loss) => ({ ...loss, isRestorable: isRestorable(loss) }));
   }
 
   async function listOpenLosses(...query: Parameters<LossStore["listOpen"]>): Promise<ShownLoss[]> {
-    const losses = await loadShownLosses(await store.listOpen(...query));
+    const losses = await addRestorableFlags(await store.listOpen(...query));
     const findings = await findEarlierSnapshots(losses.filter(({ isRestorable }) => !isRestorable));
     return losses.map((loss) => ({ ...loss, earlierSnapshot: findings.get(loss.id)?.snapshot ?? undefined }));
   }
@@ -65,7 +65,7 @@ export function createLossReports({
       words: describeLostCounts(loss.lostCounts),
       snapshot: toRestorableSnapshot(loss),
     }));
-    return { clusterId, datacenter, check, losses: toLosses(shownLosses, clock.nowMs()), large };
+    return { clusterId, datacenter, check, losses: toSortedLossViews(shownLosses, clock.nowMs()), large };
   }
 
   return {
@@ -94,7 +94,10 @@ export function createLossReports({
 
     /** Ended losses that no comparison of two snapshots shows. */
     listEndedBeforeSnapshot: async (dc: Datacenter, period: LossPeriod, take: number) =>
-      toLosses(await loadShownLosses(await store.listEndedBeforeSnapshot(dc, period, take)), clock.nowMs()),
+      toSortedLossViews(
+        await addRestorableFlags(await store.listEndedBeforeNextSnapshot(dc, period, take)),
+        clock.nowMs(),
+      ),
 
     /** The losses that Snapkeep takes snapshots for, also after their end, unless they were marked as intended. */
     listUrgent: (dc: Datacenter) => store.listUrgent(new Date(0), dc),
@@ -103,22 +106,22 @@ export function createLossReports({
     listAlerting: (): Promise<ShownLoss[]> => listOpenLosses({}, "notice"),
     async findByAlertKey(key: string): Promise<ShownLoss | null> {
       const loss = await store.findByAlertKey(key);
-      return loss && ((await loadShownLosses([loss]))[0] ?? null);
+      return loss && ((await addRestorableFlags([loss]))[0] ?? null);
     },
 
     /** Newest first. */
-    listOpenLarge: async (filter: LossFilter) => loadShownLosses(await store.listOpenLarge(filter)),
+    listOpenLarge: async (filter: LossFilter) => addRestorableFlags(await store.listOpenLarge(filter)),
     listLargePage: async (filter: LossFilter, after: TimeCursor | null, limit: number) =>
-      loadShownLosses(await store.listLargePage(filter, after, limit)),
+      addRestorableFlags(await store.listLargePage(filter, after, limit)),
     /** The large losses that were seen twice, newest first, for the health of their datacenters. */
     listLargeLossFacts: async () =>
-      (await loadShownLosses((await store.listOpenLarge()).filter(({ isSeenTwice }) => isSeenTwice))).map(
-        toLargeFacts,
+      (await addRestorableFlags((await store.listOpenLarge()).filter(({ isSeenTwice }) => isSeenTwice))).map(
+        toLargeLossFacts,
       ),
   };
 }
 
-function toLargeFacts(loss: ShownLoss): Datacenter & { removal: LargeLossFacts } {
+function toLargeLossFacts(loss: ShownLoss): Datacenter & { removal: LargeLossFacts } {
   const lastFull = toRestorableSnapshot(loss);
   return {
     clusterId: loss.clusterId,

@@ -1,10 +1,10 @@
 import {
-  countNewerKeys,
+  buildManagementTokenTest,
+  countNamesMissingFromIndex,
+  createMissingKeyFinder,
   createNameSet,
-  findMissingKeys,
   isKeyInNameSet,
   readIndexKeyNames,
-  readManagementLinks,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { findRecordOwner } from "#core/engine/archive/index.ts";
@@ -47,7 +47,7 @@ export async function findRestorableMissingRecords(
   const presentNames = live.get("kv") ?? (await readIndexKeyNames(latest));
   // Each key and each record type counts once, in the first part that has it.
   const countedKeys = createNameSet();
-  const missing = findMissingKeys(
+  const missing = createMissingKeyFinder(
     picked,
     (key) => !isKeyInNameSet(presentNames, key) && !isKeyInNameSet(countedKeys, key),
   );
@@ -84,7 +84,7 @@ export async function findRestorableMissingRecords(
   const count = parts.reduce((sum, part) => sum + part.count, 0);
   const keys = live.get("kv");
   if (keys === undefined) return { comparedWith: "snapshot", count, parts, newerKeys: null };
-  return { comparedWith: "live", count, parts, newerKeys: await countNewerKeys(picked, keys) };
+  return { comparedWith: "live", count, parts, newerKeys: await countNamesMissingFromIndex(picked, keys) };
 }
 
 /**
@@ -96,7 +96,7 @@ async function findMissingRecordParts(
   { picked, latest, live }: Sides,
 ): Promise<MissingPart[]> {
   const presentNames = live.get(kind) ?? (await readRecordNameSet(latest, kind));
-  const isManagement = kind === "acl-token" ? await readManagementLinks(picked, latest) : () => false;
+  const isManagement = kind === "acl-token" ? await buildManagementTokenTest(picked, latest) : () => false;
   const selectable: MissingName[] = [];
   const withheld: MissingName[] = [];
   let of = 0;

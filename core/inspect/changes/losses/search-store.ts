@@ -117,7 +117,7 @@ export function createSearchStore({ prisma }: Database) {
       return row && toSearchableSnapshot(row);
     },
     /** @returns whether the snapshot of one of these losses is good. */
-    async loadRestorableTest(losses: readonly { snapshotId: string | null }[]) {
+    async loadRestorablePredicate(losses: readonly { snapshotId: string | null }[]) {
       const ids = [...new Set(losses.map(({ snapshotId }) => snapshotId).filter((id) => id !== null))];
       const goodSnapshotIds = new Set<string | null>();
       for (let from = 0; from < ids.length; from += idsAtOnce) {

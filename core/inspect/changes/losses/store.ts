@@ -110,7 +110,7 @@ export function createLossStore(db: Database) {
   }
 
   /** The marks that an open loss still needs, because its snapshot may have their policies and roles. */
-  async function listNeededMarkIds(seenUntil: Date): Promise<string[]> {
+  async function listIntendedLossIdsToKeep(seenUntil: Date): Promise<string[]> {
     const ids: string[] = [];
     const marks = await prisma.loss.findMany({
       where: { seenAt: { lte: seenUntil }, fallsJson: "[]", ...markedWithAcls },
@@ -153,7 +153,7 @@ export function createLossStore(db: Database) {
       return (await prisma.loss.findMany({ where: { AND }, ...listOptions })).map(toLoss);
     },
     /** The losses of a period whose records were back before any snapshot lacked them. */
-    async listEndedBeforeSnapshot(dc: Datacenter, { from, until }: LossPeriod, take: number) {
+    async listEndedBeforeNextSnapshot(dc: Datacenter, { from, until }: LossPeriod, take: number) {
       const startedAt = { gte: from, ...(until !== null && { lt: until }) };
       const where = {
         ...toScopeFilter(dc),
@@ -201,7 +201,7 @@ export function createLossStore(db: Database) {
       return row && toLoss(row);
     },
     /** Lets the three days of a warning begin again. */
-    async postpone(alertKey: string, alertedAt: Date): Promise<void> {
+    async restartAlertPeriod(alertKey: string, alertedAt: Date): Promise<void> {
       const where = { ...toAlertKeyFilter(alertKey), endedAt: null, alertedAt: { not: null } };
       await prisma.loss.updateMany({ where, data: { alertedAt } });
     },
@@ -217,7 +217,7 @@ export function createLossStore(db: Database) {
       ).map(toLoss);
     },
     /** The losses that explain lower counts. */
-    async listLoweringCounts(dc: Datacenter, since: Date) {
+    async listLossesExplainingLowCounts(dc: Datacenter, since: Date) {
       const where = {
         ...toScopeFilter(dc),
         OR: [stillLargeFilter, { ...markedFilter, largeUntil: null, endedAt: { gte: since } }],
@@ -291,7 +291,7 @@ export function createLossStore(db: Database) {
       }
     },
     /** Confirms a loss without a second look, so that its alert is sent. */
-    async confirm(id: string, alertedAt: Date): Promise<void> {
+    async markSeenTwiceAndAlerted(id: string, alertedAt: Date): Promise<void> {
       await prisma.loss.updateMany({
         where: { id, isSeenTwice: false, endedAt: null },
         data: { isSeenTwice: true, alertedAt },
@@ -317,7 +317,7 @@ export function createLossStore(db: Database) {
     },
     /** Forgets the losses that no longer keep a snapshot. Large ones stay as a history, without their records. */
     async removeExpired(seenUntil: Date): Promise<void> {
-      const id = { notIn: await listNeededMarkIds(seenUntil) };
+      const id = { notIn: await listIntendedLossIdsToKeep(seenUntil) };
       const where = { id, seenAt: { lte: seenUntil }, fallsJson: "[]", NOT: openAndCritical };
       // Each write is announced to the open pages.
       if ((await prisma.loss.count({ where })) > 0) await prisma.loss.deleteMany({ where });

@@ -12,7 +12,7 @@ import type { LossLevel } from "../names.ts";
 import { lostRecordsMin } from "../rule/counts.ts";
 import { createStoredLoss, isNoticeOrSmaller, rankLossLevel, type TrackedLoss } from "./loss.ts";
 import { sumPartCounts } from "./lost-counts.ts";
-import { markAllExcused } from "./missing.ts";
+import { markAllAsExpectedDeletions } from "./missing.ts";
 import { compareMissingParts, isPathOverlap, toFolderKeyPath } from "./missing-parts.ts";
 import type { LossStore } from "./store.ts";
 
@@ -45,7 +45,7 @@ export async function upgradeLosses(deps: Deps): Promise<void> {
 /** The upgrade sends nothing: a notice stays one at any age, and the three days of a warning begin now. */
 function suppressUpgradeAlert(loss: TrackedLoss, clock: SeenClock): TrackedLoss {
   if (isNoticeOrSmaller(loss.level))
-    return { ...loss, missing: loss.missing && markAllExcused(loss.missing) };
+    return { ...loss, missing: loss.missing && markAllAsExpectedDeletions(loss.missing) };
   return { ...loss, alertedAt: loss.isSeenTwice ? new Date(clock.nowMs()) : null };
 }
 
@@ -62,7 +62,7 @@ async function moveFormerLossesToRows(deps: Deps): Promise<void> {
       const cluster = clusters.find(({ id }) => id === report.clusterId);
       if (cluster === undefined) continue;
       const removals = await store.listTracked(report);
-      const losses = groupPieces(pieces).flatMap((group) =>
+      const losses = groupFormerPartsByLoss(pieces).flatMap((group) =>
         toLoss(group, { cluster, datacenter: report.datacenter, removals, clock }),
       );
       // A datacenter had one alert for the most urgent loss, beside that of an open removal.
@@ -83,7 +83,7 @@ async function moveFormerLossesToRows(deps: Deps): Promise<void> {
   });
 }
 
-function groupPieces(pieces: readonly Piece[]): Piece[][] {
+function groupFormerPartsByLoss(pieces: readonly Piece[]): Piece[][] {
   let startMs = Number.NEGATIVE_INFINITY;
   const groups = groupBy(
     pieces.toSorted((a, b) => a.seenAtMs - b.seenAtMs),

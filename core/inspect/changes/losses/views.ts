@@ -21,7 +21,7 @@ export const toRestorableSnapshot = (loss: ShownLoss) =>
   loss.isRestorable ? toSnapshotMoment(loss.snapshotId, loss.snapshotAt) : null;
 
 /** The most urgent first. A loss that is only known from counts has no parts, and is left out. */
-export function toLosses(newestFirst: readonly ShownLoss[], nowMs: number): Loss[] {
+export function toSortedLossViews(newestFirst: readonly ShownLoss[], nowMs: number): Loss[] {
   return newestFirst
     .map((loss) => toLoss(loss, nowMs))
     .filter((loss) => loss !== null)

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { type AgedRecord, type AgeFacts, judgeAges, type Lesson } from "./ages.ts";
+import { type AgedRecord, type AgeFacts, judgeDeletionsByRecordAge, type Lesson } from "./ages.ts";
 
 type Lessons = AgeFacts["lessons"];
 type Change = Partial<AgedRecord> & {
@@ -33,14 +33,14 @@ async function judge({
     wasRestored: false,
     ...fields,
   };
-  const answer = await judgeAges([[record], Array(5).fill(record)], {
+  const answer = await judgeDeletionsByRecordAge([[record], Array(5).fill(record)], {
     atMs: 0,
     lessons,
     cleaned: { "config/": cleaned },
     survives: (folder) => surviving.includes(folder),
     added: [Array(added).fill({ kind: record.kind, name: "config/next/url" })],
   });
-  return { ...answer, isExcused: answer.isExcused(record) };
+  return { ...answer, isExpectedDeletion: answer.isExpectedDeletion(record) };
 }
 
 const expiring = { isYoung: true, wasRestored: true, lessons: lost("config/ restored", 0, 0, 0) };
@@ -136,7 +136,8 @@ it("counts the turnover of a folder with that of its subfolders, however many th
   const batchOf = (from: number) =>
     [...Array(6_000).keys()].map((at) => ({ kind: "kv" as const, name: `users/${from + at}/name` }));
   const added = [0, 6_000, 12_000].map(batchOf);
-  const { gained } = (await judgeAges([], { atMs: 0, lessons: [], added, cleaned: {}, survives: () => true }))
-    .lesson;
+  const { gained } = (
+    await judgeDeletionsByRecordAge([], { atMs: 0, lessons: [], added, cleaned: {}, survives: () => true })
+  ).lesson;
   expect([gained["users/"], Object.keys(gained).length]).toEqual([18_000, 100]);
 });

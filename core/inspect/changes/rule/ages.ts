@@ -56,7 +56,7 @@ export type AgeFacts = {
 };
 
 /** The groups that a record can count in, nearest first. The empty name is the folder of all keys. */
-export const listCandidateGroups = ({ kind, name }: NamedLossRecord): string[] =>
+export const listFolderOrKindGroups = ({ kind, name }: NamedLossRecord): string[] =>
   kind === "kv" ? [...new Set([toTwoLevelFolder(name), name.slice(0, name.indexOf("/") + 1), ""])] : [kind];
 
 /** The folder of all keys doesn't count: it always survives, and new keys anywhere would excuse any deletion. */
@@ -73,7 +73,7 @@ const isFolder = (group: string): boolean => group.endsWith("/");
  * They also have a usual size. If obsolete flags are deleted two at a time, 40 keys of the same age aren't excused. The deletion check
  * sees all steps of a cleanup since the snapshot at once, so `cleaned` counts those that it has excused already.
  */
-export async function judgeAges(
+export async function judgeDeletionsByRecordAge(
   deleted: Batches<AgedRecord>,
   { atMs, lessons, added, cleaned, survives }: AgeFacts,
 ) {
@@ -86,10 +86,10 @@ export async function judgeAges(
     return sortLargestFirst(pastAges)[deletionsMin - 1] ?? null;
   });
   const findSurvivingGroup = (record: NamedLossRecord): string =>
-    listCandidateGroups(record).find((group) => !isFolder(group) || survives(group)) ?? "";
+    listFolderOrKindGroups(record).find((group) => !isFolder(group) || survives(group)) ?? "";
   const isInOwnFolder = ({ name }: NamedLossRecord, group: string) =>
     isFolder(group) && group === toTwoLevelFolder(name);
-  const isProtected = (record: AgedRecord, group: string): boolean =>
+  const isInexcusableAfterRestore = (record: AgedRecord, group: string): boolean =>
     record.wasRestored && !(isInOwnFolder(record, group) && getUsualAge(group + restoredMark) !== null);
 
   const oldestAges = createTally();
@@ -103,19 +103,20 @@ export async function judgeAges(
     for (const record of batch) {
       const group = findSurvivingGroup(record);
       if (record.wasRestored && isInOwnFolder(record, group)) incrementTally(restored, group);
-      if (isProtected(record, group)) continue;
+      if (isInexcusableAfterRestore(record, group)) continue;
       if (record.age !== null) oldestAges.set(group, Math.max(oldestAges.get(group) ?? 0, record.age));
       if (!record.isYoung) incrementTally(sizes, group);
     }
   }
 
-  const sumWithLessons = (part: "gained" | "lost", now: Tally, group: string) =>
+  const sumWithEarlierSnapshots = (part: "gained" | "lost", now: Tally, group: string) =>
     lessons.reduce((sum, pastLesson) => sum + (pastLesson[part]?.[group] ?? 0), now.get(group) ?? 0);
   const ages: NumbersByGroup = {};
   const cleanupAges: NumbersByGroup = {};
   const bySize = [...oldestAges].sort(([a], [b]) => (sizes.get(b) ?? 0) - (sizes.get(a) ?? 0));
   for (const [group, age] of bySize.slice(0, groupsMax)) {
-    const hasTurnover = 2 * sumWithLessons("gained", gained, group) >= sumWithLessons("lost", lost, group);
+    const hasTurnover =
+      2 * sumWithEarlierSnapshots("gained", gained, group) >= sumWithEarlierSnapshots("lost", lost, group);
     (hasTurnover ? ages : cleanupAges)[group] = age;
   }
   for (const [group, count] of Object.entries(pickLargestGroups(restored)))
@@ -126,7 +127,7 @@ export async function judgeAges(
     const size = (sizes.get(group) ?? 0) - (cleaned[group] ?? 0);
     return earlier.length >= deletionsMin && size > factor * (earlier[0] ?? 0);
   });
-  const isCleanup = (group: string) =>
+  const isRecurringCleanup = (group: string) =>
     lessons.filter((pastLesson) => isRecent(pastLesson) && pastLesson.sizes?.[group]).length >=
       deletionsMin && !isTooLarge(group);
 
@@ -140,11 +141,13 @@ export async function judgeAges(
     },
     cleaned: {
       ...cleaned,
-      ...Object.fromEntries(Object.entries(pickLargestGroups(sizes)).filter(([group]) => isCleanup(group))),
+      ...Object.fromEntries(
+        Object.entries(pickLargestGroups(sizes)).filter(([group]) => isRecurringCleanup(group)),
+      ),
     },
-    isExcused(record: AgedRecord): boolean {
+    isExpectedDeletion(record: AgedRecord): boolean {
       const group = findSurvivingGroup(record);
-      if (isProtected(record, group)) return false;
+      if (isInexcusableAfterRestore(record, group)) return false;
       if (record.isYoung) return true;
       if (isTooLarge(group)) return false;
       const usualAge = getUsualAge(group);
@@ -159,7 +162,8 @@ const createTally = (): Tally => new Map();
 const incrementTally = (tally: Tally, group: string) => tally.set(group, (tally.get(group) ?? 0) + 1);
 
 function countInGroups(tally: Tally, records: readonly NamedLossRecord[]): void {
-  for (const record of records) for (const group of listCandidateGroups(record)) incrementTally(tally, group);
+  for (const record of records)
+    for (const group of listFolderOrKindGroups(record)) incrementTally(tally, group);
   // Each of a million keys can have a folder of its own.
   if (tally.size <= 100 * groupsMax) return;
   const largestGroups = pickLargestGroups(tally);

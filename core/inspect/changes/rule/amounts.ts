@@ -28,7 +28,7 @@ const occurrencesMin = 3;
 const getStandoutThreshold = (kind: LossKind): number =>
   kind === "acl-policy" || kind === "acl-role" || kind === "config-entry" ? 1 : 10;
 
-const isLeading = (parts: readonly { kind: LossKind; count: number }[]): boolean =>
+const reachesStandoutThreshold = (parts: readonly { kind: LossKind; count: number }[]): boolean =>
   parts.reduce((sum, { count }) => sum + count, 0) >= getStandoutThreshold("kv") ||
   parts.some(({ kind, count }) => count >= getStandoutThreshold(kind));
 
@@ -110,7 +110,7 @@ function createUnusualChangeFinder(
       keyPaths,
       kinds,
       count: kinds.reduce((sum, { count }) => sum + count, 0),
-      leads: isLeading(kinds),
+      leads: reachesStandoutThreshold(kinds),
     };
   };
 }

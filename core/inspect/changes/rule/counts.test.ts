@@ -6,7 +6,7 @@ import {
   findReferenceCounts,
   getUsualPeriod,
   hasUsualCounts,
-  isCertainlyFull,
+  hasUsualCountsOfSample,
   type LowerCountExplanation,
   type TimedCounts,
 } from "./counts.ts";
@@ -152,7 +152,7 @@ it("the shortcut that checks one snapshot only calls counts full if the whole mo
     fc.property(counts, fc.array(counted, { maxLength: 6 }), (latest, all) => {
       const history = all.toSorted((a, b) => b.atMs - a.atMs);
       const samples = history.filter(({ atMs }) => atMs >= since.getTime() && atMs <= until.getTime());
-      fc.pre(samples.some((sample) => isCertainlyFull(latest, sample.counts)));
+      fc.pre(samples.some((sample) => hasUsualCountsOfSample(latest, sample.counts)));
       expect(hasUsualCounts(latest, findReferenceCounts(now, history, []).usual)).toBe(true);
     }),
     { numRuns: 2_000 },

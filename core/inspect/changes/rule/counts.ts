@@ -98,7 +98,7 @@ export const getUsualPeriod = (now: Date): { since: Date; until: Date } => ({
 });
 
 /** Whether one snapshot of that period proves that counts are full, because the usual ones are at most its own. */
-export const isCertainlyFull = (counts: LastingRecordCounts, sample: LastingRecordCounts): boolean =>
+export const hasUsualCountsOfSample = (counts: LastingRecordCounts, sample: LastingRecordCounts): boolean =>
   Object.entries(counts).every(([name, count]) =>
     hasUsualCount(count, sample[name] ?? Number.POSITIVE_INFINITY),
   );
@@ -122,7 +122,7 @@ export type LowerCountExplanation = {
 };
 
 /** The counts of a snapshot without the records that were removed for a known reason since then. */
-export function withoutExplained(
+export function lowerCountsByExplanations(
   { atMs, counts }: TimedCounts,
   explanations: readonly LowerCountExplanation[],
 ): TimedCounts {
@@ -153,11 +153,12 @@ export function findReferenceCounts(
 ): ReferenceCounts {
   const [last] = history;
   if (last === undefined) return { usual: {} };
-  const explain = (counted: TimedCounts) => withoutExplained(counted, explanations).counts;
+  const lowerByExplanations = (counted: TimedCounts) =>
+    lowerCountsByExplanations(counted, explanations).counts;
   return {
-    usual: explain(findUsualCounts(nowMs, history)),
-    recent: explain(findRecentCounts(nowMs, history)),
-    last: explain(last),
+    usual: lowerByExplanations(findUsualCounts(nowMs, history)),
+    recent: lowerByExplanations(findLowestRecentCounts(nowMs, history)),
+    last: lowerByExplanations(last),
   };
 }
 
@@ -177,7 +178,7 @@ function findUsualCounts(nowMs: number, history: readonly TimedCounts[]): TimedC
 }
 
 /** The lowest counts since the newest snapshot that is at least three hours old. Without one, the last counts. */
-function findRecentCounts(nowMs: number, history: readonly TimedCounts[]): TimedCounts {
+function findLowestRecentCounts(nowMs: number, history: readonly TimedCounts[]): TimedCounts {
   const first = history.findIndex(({ atMs }) => atMs <= nowMs - recentMs);
   const since = history.slice(0, Math.max(0, first) + 1);
   return { atMs: since.at(-1)?.atMs ?? nowMs, counts: findLowestCounts(since) };
@@ -188,5 +189,5 @@ export const isLargeFall = (formerCount: number, left: number, percent = 50): bo
   formerCount - left >= lostRecordsMin && left * 100 < formerCount * percent;
 
 /** The same for the records that a datacenter owns. */
-export const isLargeOwnFall = ({ usual, left, ofPeers = 0 }: LostCount, percent: number): boolean =>
+export const isLargeFallWithoutPeers = ({ usual, left, ofPeers = 0 }: LostCount, percent: number): boolean =>
   isLargeFall(usual - ofPeers, left - ofPeers, percent);

@@ -1,13 +1,13 @@
 // The rule for losses. It reads nothing itself, so tests and the bench run it on made-up facts.
 import { addKey, createNameSet, type KeyPath, type ListedKey } from "#core/engine/archive/changes/index.ts";
-import { decodeKeyId } from "#core/engine/archive/contents-index/index.ts";
+import { decodeKvKeyId } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { PathChange } from "../contract.ts";
 import {
   type CountFalls,
   isKindInLostCounts,
   type LostPart,
-  selectExplainedFalls,
+  selectFallsCausedByParts,
   toLostFolders,
 } from "../losses/lost-counts.ts";
 import {
@@ -18,10 +18,16 @@ import {
   toMissingRecordKey,
 } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
-import { type AgedRecord, type AgeFacts, type Batches, judgeAges, type NamedLossRecord } from "./ages.ts";
+import {
+  type AgedRecord,
+  type AgeFacts,
+  type Batches,
+  judgeDeletionsByRecordAge,
+  type NamedLossRecord,
+} from "./ages.ts";
 import { createRecurringChangeFilter, type SummaryAmounts } from "./amounts.ts";
 import { isLargeFall } from "./counts.ts";
-import { isBigKey, isWatchableKey } from "./keys.ts";
+import { hasBigValue, isWatchableKey } from "./keys.ts";
 import { judgeLossLevels } from "./level.ts";
 
 /** `isClaimed`: another loss has it. */
@@ -44,7 +50,7 @@ export type DeletionFacts = AgeFacts & {
 };
 
 /** A rotation deletes old tokens all the time, which says nothing about the only token of an application. */
-export const hasAge = ({ kind, isNeeded }: MissingRecord): boolean => isNeeded || kind !== "acl-token";
+export const isJudgedByAge = ({ kind, isNeeded }: MissingRecord): boolean => isNeeded || kind !== "acl-token";
 
 /**
  * Decides whether a deletion is a loss, what that contains, and how severe it is.
@@ -61,7 +67,10 @@ export const hasAge = ({ kind, isNeeded }: MissingRecord): boolean => isNeeded |
  */
 export async function judgeDeletion(deletion: DeletionFacts, falls: CountFalls) {
   const { records, keyPaths, summaries, firstLessonAt } = deletion;
-  const { lesson, cleaned, isExcused } = await judgeAges(streamAgedRecords(deletion), deletion);
+  const { lesson, cleaned, isExpectedDeletion } = await judgeDeletionsByRecordAge(
+    streamAgedRecords(deletion),
+    deletion,
+  );
   const shortfalls = deletion.shortfalls.filter(
     ({ kind, of, count }) => isKindInLostCounts(falls.lostCounts, { kind }) || isLargeFall(of, of - count),
   );
@@ -81,15 +90,15 @@ export async function judgeDeletion(deletion: DeletionFacts, falls: CountFalls) 
     !wasUnusual(deleted);
   const isCounted = createKeyPathMatcher(toLostFolders(falls.lostCounts));
   const lossTests: Tests = {
-    isExcused: (deleted) => isExcused(deleted) || wasUsual(deleted),
+    isExcused: (deleted) => isExpectedDeletion(deleted) || wasUsual(deleted),
     isTooMany: (record) =>
       isUnusual(record) ||
       (record.kind === "kv" ? isCounted(record) : isKindInLostCounts(falls.lostCounts, record)),
   };
 
-  const { unexcusedKeys, ...lostKeys } = await judgeKeys(deletion, lossTests);
-  const { unexcusedRecords, lostRecords } = judgeRecords(records, lossTests);
-  const withExcuses = (missing: Omit<MissingRecordSet, "excusedKeys">): MissingRecordSet => ({
+  const { unexcusedKeys, ...lostKeys } = await selectLostKeys(deletion, lossTests);
+  const { unexcusedRecords, lostRecords } = selectLostRecords(records, lossTests);
+  const markExpectedDeletions = (missing: Omit<MissingRecordSet, "excusedKeys">): MissingRecordSet => ({
     ...missing,
     excusedKeys: unexcusedKeys.findMissingHashes(missing.keys),
     records: missing.records.map((record) => ({
@@ -98,16 +107,24 @@ export async function judgeDeletion(deletion: DeletionFacts, falls: CountFalls) 
     })),
   });
   const lostShortfalls = shortfalls.filter(({ kind }) => lossTests.isTooMany({ kind, name: "" }));
-  const missing = withExcuses({ ...lostKeys, records: lostRecords, shortfalls: lostShortfalls });
+  const missing = markExpectedDeletions({ ...lostKeys, records: lostRecords, shortfalls: lostShortfalls });
   const keyParts = keyPaths.map((place) => ({ kind: "kv" as const, place, count: place.removed }));
-  const lostCounts = selectExplainedFalls([...keyParts, ...amounts], falls);
+  const lostCounts = selectFallsCausedByParts([...keyParts, ...amounts], falls);
   const loss = { missing, lostCounts, ...judgeLossLevels(missing, lostCounts.length > 0) };
-  return { loss: countMissingItems(missing) === 0 ? null : loss, lesson, cleaned, withExcuses };
+  return {
+    loss: countMissingItems(missing) === 0 ? null : loss,
+    lesson,
+    cleaned,
+    withExcuses: markExpectedDeletions,
+  };
 }
 
 type Tests = { isExcused: (deleted: Deleted) => boolean; isTooMany: (record: NamedLossRecord) => boolean };
 
-async function judgeKeys({ keys, watchedFolders, survives }: DeletionFacts, { isExcused, isTooMany }: Tests) {
+async function selectLostKeys(
+  { keys, watchedFolders, survives }: DeletionFacts,
+  { isExcused, isTooMany }: Tests,
+) {
   const isInWatchedFolder = createKeyPathMatcher(watchedFolders.map(toFolderKeyPath));
   const isWatched = (key: NamedLossRecord): boolean => isInWatchedFolder(key) && isWatchableKey(key.name);
   const lost = createNameSet();
@@ -117,7 +134,7 @@ async function judgeKeys({ keys, watchedFolders, survives }: DeletionFacts, { is
     if (deleted.isClaimed) return;
     addKey(lost, deleted.key);
     if (isWatched(deleted)) addKey(watched, deleted.key);
-    if (isBigKey(deleted.key)) addKey(big, deleted.key);
+    if (hasBigValue(deleted.key)) addKey(big, deleted.key);
   }
 
   const unexcusedKeys = createNameSet();
@@ -143,8 +160,10 @@ function findEmptiedFolder({ name }: NamedLossRecord, survives: DeletionFacts["s
 }
 
 /** An essential record that isn't young is lost even if it is recurring. So is any item of a surviving config entry. */
-function judgeRecords(records: readonly DeletedRecord[], { isExcused, isTooMany }: Tests) {
-  const unexcused = new Set(records.filter((deleted) => hasAge(deleted.record) && !isExcused(deleted)));
+function selectLostRecords(records: readonly DeletedRecord[], { isExcused, isTooMany }: Tests) {
+  const unexcused = new Set(
+    records.filter((deleted) => isJudgedByAge(deleted.record) && !isExcused(deleted)),
+  );
   const isLost = (deleted: DeletedRecord) =>
     unexcused.has(deleted) ||
     (deleted.record.isNeeded && !deleted.isYoung) ||
@@ -164,7 +183,7 @@ function judgeRecords(records: readonly DeletedRecord[], { isExcused, isTooMany 
 }
 
 async function* streamAgedRecords({ records, keys }: DeletionFacts): AsyncGenerator<readonly AgedRecord[]> {
-  yield records.filter(({ record }) => hasAge(record));
+  yield records.filter(({ record }) => isJudgedByAge(record));
   yield* keys();
 }
 
@@ -187,7 +206,7 @@ function createUnusualLossTest(
 
 function createKeyPathMatcher(keyPaths: readonly KeyPath[]): (key: NamedLossRecord) => boolean {
   const paths = keyPaths.map(({ keyId, isFolder }) => ({
-    path: decodeKeyId(keyId).toString("latin1"),
+    path: decodeKvKeyId(keyId).toString("latin1"),
     isFolder,
   }));
   return ({ name }) => paths.some(({ path, isFolder }) => (isFolder ? name.startsWith(path) : name === path));

@@ -4,7 +4,7 @@ import type { ListedKey } from "#core/engine/archive/changes/index.ts";
 const bigBytes = 1_000;
 
 /** Such a key can be a whole application: its settings in Spring, or its state in Terraform. */
-export const isBigKey = ({ valueBytes }: ListedKey): boolean => valueBytes >= bigBytes;
+export const hasBigValue = ({ valueBytes }: ListedKey): boolean => valueBytes >= bigBytes;
 
 const terraformRunKey = /\/(?:\.lockinfo|tfstate\.[0-9a-f]{32}\/\d+)$/;
 

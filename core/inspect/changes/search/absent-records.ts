@@ -2,7 +2,7 @@ import { toRecordVersion } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { findRecordOwner } from "#core/engine/archive/index.ts";
 import { createSnapshotInventory, type DatacenterInventory } from "../losses/inventory.ts";
-import { checkRecordPresence, isLinkable, type MissingRecord } from "../losses/missing.ts";
+import { checkRecordPresence, isPolicyOrRole, type MissingRecord } from "../losses/missing.ts";
 import { isOwnedByPeerOrPrimary } from "../losses/owners.ts";
 import {
   extractEntryItems,
@@ -69,6 +69,8 @@ async function judgeIfEssential(
     if (permissions === undefined) return { isNeeded: false };
     return { isNeeded: !(await now.readTokenPermissions())?.all.has(permissions), permissions };
   }
-  const linked = isLinkable(kind) ? ((await now.readLinkedIds()) ?? (await before.readLinkedIds())) : null;
+  const linked = isPolicyOrRole(kind)
+    ? ((await now.readLinkedIds()) ?? (await before.readLinkedIds()))
+    : null;
   return { isNeeded: linked === null || linked.has(id) || linked.has(toBindingTargetId(kind, name)) };
 }

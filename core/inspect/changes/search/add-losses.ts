@@ -1,7 +1,7 @@
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { buildMissingParts } from "../losses/build-parts.ts";
-import { createStoredLoss, isContinuedBy, type TrackedLoss } from "../losses/loss.ts";
-import { type CountFalls, selectExplainedFalls } from "../losses/lost-counts.ts";
+import { createStoredLoss, shouldMergeLosses, type TrackedLoss } from "../losses/loss.ts";
+import { type CountFalls, selectFallsCausedByParts } from "../losses/lost-counts.ts";
 import { mergeMissing } from "../losses/missing.ts";
 import type { LossStore } from "../losses/store.ts";
 import type { Lesson, NumbersByGroup } from "../rule/ages.ts";
@@ -26,7 +26,7 @@ export type AddLossesDeps = {
  * @param knownLosses the losses so far, newest first. The result has them, too.
  * @returns `restoreId`: the restore that explains low counts
  */
-export async function addLosses(
+export async function detectAndMergeNewLosses(
   observation: Observation,
   knownLosses: readonly TrackedLoss[],
   { store, usualCounts, cleanups }: AddLossesDeps,
@@ -57,25 +57,33 @@ export async function addLosses(
     );
   }
   // The deletion check can't count everything, so a snapshot can show that its loss is large.
-  let unclaimedCounts = withoutNames(lostCounts, judgement?.loss?.lostCounts ?? []);
+  let unclaimedCounts = excludeCountsByName(lostCounts, judgement?.loss?.lostCounts ?? []);
   losses = losses.map((loss) => {
-    const claimedCounts = findClaimedCounts(loss, { ...falls, lostCounts: unclaimedCounts }, observation);
-    unclaimedCounts = withoutNames(unclaimedCounts, claimedCounts);
+    const claimedCounts = findNewFallsCausedByLoss(
+      loss,
+      { ...falls, lostCounts: unclaimedCounts },
+      observation,
+    );
+    unclaimedCounts = excludeCountsByName(unclaimedCounts, claimedCounts);
     return claimedCounts.length === 0
       ? loss
       : markGrown({ ...loss, lostCounts: [...loss.lostCounts, ...claimedCounts] }, observation);
   });
   if (unclaimedCounts.length > 0)
-    losses.unshift(await buildDrainLoss(unclaimedCounts, observation, usualCounts));
+    losses.unshift(await buildLossFromFallenCounts(unclaimedCounts, observation, usualCounts));
   return { losses, lesson: judgement?.lesson ?? {}, restoreId };
 }
 
-const withoutNames = (lostCounts: readonly LostCount[], others: readonly LostCount[]): LostCount[] =>
+const excludeCountsByName = (lostCounts: readonly LostCount[], others: readonly LostCount[]): LostCount[] =>
   lostCounts.filter((lost) => others.every(({ name }) => name !== lost.name));
 
-const findClaimedCounts = (loss: TrackedLoss, falls: CountFalls, { base }: Observation): LostCount[] =>
+const findNewFallsCausedByLoss = (
+  loss: TrackedLoss,
+  falls: CountFalls,
+  { base }: Observation,
+): LostCount[] =>
   loss.snapshotId === base?.id && loss.missing !== null && loss.largeUntil === null
-    ? withoutNames(selectExplainedFalls(loss.parts, falls), loss.lostCounts)
+    ? excludeCountsByName(selectFallsCausedByParts(loss.parts, falls), loss.lostCounts)
     : [];
 
 const markGrown = (loss: TrackedLoss, { at, seenAt, counts }: Observation): TrackedLoss =>
@@ -97,7 +105,7 @@ async function insertOrMergeLoss(
   losses: readonly TrackedLoss[],
   observation: Observation,
 ): Promise<TrackedLoss[]> {
-  const continuedLoss = losses.find((loss) => loss.missing !== null && isContinuedBy(loss, next));
+  const continuedLoss = losses.find((loss) => loss.missing !== null && shouldMergeLosses(loss, next));
   if (continuedLoss === undefined) return [next, ...losses];
   const missing = {
     ...continuedLoss.missing,
@@ -108,7 +116,7 @@ async function insertOrMergeLoss(
       ...lost,
       left: observation.counts[lost.name] ?? lost.left,
     })),
-    ...withoutNames(next.lostCounts, continuedLoss.lostCounts),
+    ...excludeCountsByName(next.lostCounts, continuedLoss.lostCounts),
   ];
   const parts = await buildMissingParts(missing, observation.base?.index ?? null);
   return [
@@ -118,7 +126,7 @@ async function insertOrMergeLoss(
 }
 
 /** No single deletion was large, but their sum is. The loss has all that is gone since the last full snapshot. */
-async function buildDrainLoss(
+async function buildLossFromFallenCounts(
   lostCounts: LostCount[],
   observation: Observation,
   usualCounts: UsualCounts,

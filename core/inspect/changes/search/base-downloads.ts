@@ -33,7 +33,7 @@ export function createBaseDownloads(
   const downloads = new Map<string, Download>();
   let resumed: Promise<unknown> = Promise.resolve();
 
-  async function downloadAndResume(dc: Datacenter, download: Download): Promise<void> {
+  async function downloadAndResumeLossSearch(dc: Datacenter, download: Download): Promise<void> {
     const { snapshotId } = download;
     await Promise.race([
       contents.openForSinglePass(snapshotId, stopping),
@@ -55,7 +55,7 @@ export function createBaseDownloads(
   return {
     lacksIndex,
     /** Creates the index if this snapshot has none. @returns whether the search has to wait for a download */
-    async mustWaitForDownload(dc: Datacenter, snapshotId: string): Promise<boolean> {
+    async prepareIndexAndCheckMustWait(dc: Datacenter, snapshotId: string): Promise<boolean> {
       const runningDownload = downloads.get(toScopeKey(dc));
       if (runningDownload?.snapshotId === snapshotId) return clock.monotonicMs() < runningDownload.untilMs;
       if (!(await lacksIndex(snapshotId))) return false;
@@ -66,7 +66,7 @@ export function createBaseDownloads(
       }
       const download = { snapshotId, untilMs: clock.monotonicMs() + patienceMs };
       downloads.set(toScopeKey(dc), download);
-      void downloadAndResume(dc, download);
+      void downloadAndResumeLossSearch(dc, download);
       return true;
     },
     /** Resolves when the searches that downloads have resumed are done. */

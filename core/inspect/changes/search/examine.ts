@@ -1,5 +1,5 @@
 import { isLargeLoss, isNoticeOrSmaller, isSecondLookDue, type TrackedLoss } from "../losses/loss.ts";
-import { type AddLossesDeps, addLosses } from "./add-losses.ts";
+import { type AddLossesDeps, detectAndMergeNewLosses } from "./add-losses.ts";
 import type { Observation } from "./observation.ts";
 import { updateTrackedLoss } from "./update-loss.ts";
 
@@ -21,7 +21,7 @@ export async function updateLossesFromObservation(
   await store.save(storedLosses, updatedLosses);
 
   const knownLosses = updatedLosses.filter(({ endedAt, markedBy }) => endedAt === null || markedBy !== null);
-  const additions = await addLosses(observation, knownLosses, deps);
+  const additions = await detectAndMergeNewLosses(observation, knownLosses, deps);
   const losses = additions.losses.map((loss) =>
     recordFirstLackingSnapshot(confirmAtSecondLook(loss, observation), observation),
   );
@@ -31,7 +31,7 @@ export async function updateLossesFromObservation(
   if (snapshot === null) return openLosses;
   await store.linkSummaryToRemoval(snapshot.id, openLosses.find(isLargeLoss)?.id ?? additions.restoreId);
   const isWipe = losses.some((loss) => isLargeLoss(loss) && loss.missingInId === snapshot.id);
-  await store.ages.saveLesson(observation, snapshot, isWipe ? {} : additions.lesson);
+  await store.ages.saveRecordAges(observation, snapshot, isWipe ? {} : additions.lesson);
   return openLosses;
 }
 

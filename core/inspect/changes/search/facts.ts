@@ -1,7 +1,7 @@
 // Reads what the rule for losses has to know about a deletion.
 import {
+  createMissingKeyFinder,
   createNameSet,
-  findMissingKeys,
   isKeyInNameSet,
   type ListedKey,
   listIndexedKeys,
@@ -17,12 +17,12 @@ import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import type { LossStore } from "../losses/store.ts";
 import { lessonKeptMs, type NamedLossRecord } from "../rule/ages.ts";
 import { recurringWindowMs } from "../rule/amounts.ts";
-import { type DeletedKey, type DeletedRecord, type DeletionFacts, hasAge } from "../rule/judge.ts";
+import { type DeletedKey, type DeletedRecord, type DeletionFacts, isJudgedByAge } from "../rule/judge.ts";
 import { findAbsentRecords } from "./absent-records.ts";
 import { addParentFolders, findAbsentKeysAndRecords, toRawKeyName } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
-import { createItemIndexFinder, readWeekOldPresence } from "./past-names.ts";
-import { readRestoredRecordTests } from "./restored.ts";
+import { createItemCreateIndexFinder, readWeekOldPresence } from "./past-names.ts";
+import { loadWasRestoredPredicates } from "./restored.ts";
 
 /** @returns null if there is nothing to judge. A snapshot is always judged, because it teaches which deletions are recurring. */
 export async function readDeletionFacts(
@@ -62,32 +62,32 @@ export async function readDeletionFacts(
 
   const since = new Date(at.getTime() - lessonKeptMs);
   const weekAgo = await readWeekOldPresence(absent, observation, store);
-  const restored = await readRestoredRecordTests(observation, since, store);
+  const restored = await loadWasRestoredPredicates(observation, since, store);
   const { lastIndex } = base.index.facts;
-  const toIndexAge = (createIndex: number): number | null =>
+  const toAgeInRaftIndexes = (createIndex: number): number | null =>
     createIndex > 0 && createIndex <= lastIndex ? lastIndex - createIndex + 1 : null;
   const toDeleted = (key: ListedKey): DeletedKey => ({
     key,
     kind: "kv",
     name: toRawKeyName(key),
-    age: toIndexAge(key.createIndex),
+    age: toAgeInRaftIndexes(key.createIndex),
     isYoung: weekAgo.lacksKey(key),
     wasRestored: restored.hasKey(key),
     isClaimed: isKeyInNameSet(claimedKeys, key),
   });
-  const findItemCreateIndex = createItemIndexFinder(observation, store);
+  const findItemCreateIndex = createItemCreateIndexFinder(observation, store);
   const records: DeletedRecord[] = [];
   for (const record of absent.records)
     records.push({
       record,
       kind: record.kind,
       name: record.identity,
-      age: toIndexAge(record.isItem ? await findItemCreateIndex(record) : record.createIndex),
+      age: toAgeInRaftIndexes(record.isItem ? await findItemCreateIndex(record) : record.createIndex),
       isYoung: weekAgo.lacksRecord(record),
       wasRestored: restored.hasRecord(record),
       isClaimed: claimedRecords.has(toMissingRecordKey(record)),
     });
-  const isEarlier = ({ id }: { id: string }) => id !== snapshot?.id;
+  const isOfOtherSnapshot = ({ id }: { id: string }) => id !== snapshot?.id;
   return {
     atMs: at.getTime(),
     async *keys() {
@@ -99,11 +99,11 @@ export async function readDeletionFacts(
     watchedFolders: observation.watchedFolders,
     added: streamAddedRecords(base.index, observation),
     survives: await readSurvivingFolders(absent.keyPaths, base.index, observation),
-    lessons: (await store.ages.listLessonsSince(observation, since)).filter(isEarlier),
+    lessons: (await store.ages.listLessonsSince(observation, since)).filter(isOfOtherSnapshot),
     firstLessonAt: await store.ages.findFirstSnapshotTime(observation),
     summaries: (
       await store.listSummaries(observation, new Date(at.getTime() - recurringWindowMs), at)
-    ).filter(isEarlier),
+    ).filter(isOfOtherSnapshot),
   };
 }
 
@@ -117,11 +117,11 @@ async function* streamAddedRecords(
     inventory: createSnapshotInventory(base),
     primary,
   });
-  yield records.filter(hasAge).map(({ kind, identity }) => ({ kind, name: identity }));
+  yield records.filter(isJudgedByAge).map(({ kind, identity }) => ({ kind, name: identity }));
   const before = await readIndexKeyNames(base);
-  for await (const keys of findMissingKeys(snapshot.index, (key) => !isKeyInNameSet(before, key)).list([
-    rootFolder,
-  ]))
+  for await (const keys of createMissingKeyFinder(snapshot.index, (key) => !isKeyInNameSet(before, key)).list(
+    [rootFolder],
+  ))
     yield keys.map((key) => ({ kind: "kv", name: toRawKeyName(key) }));
 }
 

@@ -1,5 +1,5 @@
 import {
-  findMissingKeys,
+  createMissingKeyFinder,
   isKeyInNameSet,
   type ListedKey,
   type MissingKeyFinder,
@@ -12,10 +12,10 @@ import { isKindInLostCounts, toLostFolders } from "../losses/lost-counts.ts";
 import { type MissingRecordSet, mergeMissing, type Shortfall, toNameSet } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import type { LossKind } from "../names.ts";
-import { isBigKey, isWatchableKey } from "../rule/keys.ts";
+import { hasBigValue, isWatchableKey } from "../rule/keys.ts";
 import { type AbsentRecord, findAbsentRecords } from "./absent-records.ts";
 import type { Observation } from "./observation.ts";
-import { findShortfalls } from "./shortfalls.ts";
+import { findCountDecreases } from "./shortfalls.ts";
 
 /** Everything of its own that a datacenter had in a snapshot and lacks later, recurring or not. */
 export type AbsentRecords = {
@@ -45,7 +45,10 @@ export async function findAbsentKeysAndRecords(
 ): Promise<AbsentRecords> {
   const { inventory, deleted } = later;
   const presentKeys = await inventory.readNames("kv");
-  const keys = findMissingKeys(index, (key) => presentKeys !== null && !isKeyInNameSet(presentKeys, key))
+  const keys = createMissingKeyFinder(
+    index,
+    (key) => presentKeys !== null && !isKeyInNameSet(presentKeys, key),
+  )
     .where((key) => deleted === null || !isKeyInNameSet(deleted.keys, key))
     .where((key) => !vaultLeader.test(toRawKeyName(key)));
   const records = await findAbsentRecords(index, later);
@@ -53,7 +56,7 @@ export async function findAbsentKeysAndRecords(
     keys,
     keyPaths: await keys.readMissingPaths(),
     records: records.filter(({ identity }) => !deleted?.configEntries.has(identity)),
-    shortfalls: await findShortfalls(index, later),
+    shortfalls: await findCountDecreases(index, later),
   };
 }
 
@@ -78,7 +81,7 @@ export async function findAbsentWithinLoss(
     ...mergeMissing([]),
     keys,
     watchedKeys: toNameSet(unwatched).findMissingHashes(keys),
-    bigKeys: await absent.keys.where(isBigKey).readNameHashes(keyPaths),
+    bigKeys: await absent.keys.where(hasBigValue).readNameHashes(keyPaths),
     records: absent.records.filter(isWithin),
     shortfalls: absent.shortfalls.filter(isWithin),
   };

@@ -8,7 +8,7 @@ import {
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { parseCountedFolder } from "../losses/lost-counts.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
-import { countForeignRecords } from "../losses/owners.ts";
+import { countPeerOrReplicatedRecords } from "../losses/owners.ts";
 import {
   findLargeCountFalls,
   findReferenceCounts,
@@ -53,9 +53,9 @@ export async function findFallsHiddenByPeers(
   if (base === null || snapshot === null) return [];
   const lostCounts: LostCount[] = [];
   for (const name of scalingCountNames) {
-    const ofPeersBefore = await countForeignRecords(base.index, name, null);
+    const ofPeersBefore = await countPeerOrReplicatedRecords(base.index, name, null);
     if (ofPeersBefore === 0) continue;
-    const ofPeers = await countForeignRecords(snapshot.index, name, null);
+    const ofPeers = await countPeerOrReplicatedRecords(snapshot.index, name, null);
     const formerCount = base.counts[name] ?? 0;
     const left = counts[name] ?? 0;
     if (isLargeFall(Math.min(formerCount, usual[name] ?? 0) - ofPeersBefore, left - ofPeers, percent))
@@ -76,19 +76,20 @@ async function isFallOfOwnRecords(
   const { name, usual, left } = lost;
   const { snapshot, primary, percent } = observation;
   const folder = parseCountedFolder(name);
-  if (folder !== null) return folder === "" || isWatchedFall(lost, folder, observation, usualCounts);
+  if (folder !== null) return folder === "" || isFallOfWatchableKeys(lost, folder, observation, usualCounts);
   // Besides keys, the deletion check only counts types that a primary replicates.
   if (snapshot === null) return primary === null;
   const lastFullSnapshot = await usualCounts.findLastFullBefore(observation, [lost], observation.at);
   const index = await observation.open(lastFullSnapshot?.id ?? null);
-  const foreignCount = index === null ? 0 : await countForeignRecords(index, name, primary).catch(() => 0);
+  const foreignCount =
+    index === null ? 0 : await countPeerOrReplicatedRecords(index, name, primary).catch(() => 0);
   if (foreignCount === 0) return true;
-  const ownLeft = Math.max(0, left - (await countForeignRecords(snapshot.index, name, primary)));
+  const ownLeft = Math.max(0, left - (await countPeerOrReplicatedRecords(snapshot.index, name, primary)));
   return isLargeFall((lastFullSnapshot?.counts[name] ?? usual) - foreignCount, ownLeft, percent);
 }
 
 /** The stored count of a watched folder includes the keys that are never watched, so its other keys have to show the fall. */
-async function isWatchedFall(
+async function isFallOfWatchableKeys(
   lost: LostCount,
   folder: string,
   observation: Observation,

@@ -1,6 +1,6 @@
-import { countRecords } from "#core/engine/archive/changes/index.ts";
+import { countLastingRecords } from "#core/engine/archive/changes/index.ts";
 import type { ReplicatingDatacenter } from "#core/engine/archive/compare/index.ts";
-import { readPrimary } from "#core/engine/consul/index.ts";
+import { readPrimaryIfSecondary } from "#core/engine/consul/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
@@ -32,7 +32,7 @@ export type ObserverDeps = IndexDeps &
   };
 
 /** Turns a snapshot or the lists of a deletion check into an observation. In each function, `last` is the snapshot before. */
-export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
+export function createObservationReader(deps: ObserverDeps, stopping: AbortSignal) {
   const { store, clusters, usualCounts, clock } = deps;
   const findPrimary = createPrimaryFinder(deps);
   const open: Observation["open"] = async (id, mayMake) =>
@@ -78,7 +78,7 @@ export function createObserver(deps: ObserverDeps, stopping: AbortSignal) {
     ): Promise<Observation> {
       const { index, takenAt, seenAt } = snapshot;
       const context = await loadObservationContext(dc, last, takenAt);
-      const counts = await countRecords(index, context.watchedFolders);
+      const counts = await countLastingRecords(index, context.watchedFolders);
       return {
         ...context,
         seenAt,
@@ -113,7 +113,7 @@ function createPrimaryFinder({ store, clusters, datacenters, clock }: PrimaryDep
     const cachedAnswer = answers.get(toScopeKey(dc));
     if (cachedAnswer !== undefined && clock.monotonicMs() < cachedAnswer.untilMs) return cachedAnswer.primary;
     try {
-      const primary = await readPrimary(await clusters.getClient(dc.clusterId), dc.datacenter);
+      const primary = await readPrimaryIfSecondary(await clusters.getClient(dc.clusterId), dc.datacenter);
       answers.set(toScopeKey(dc), { primary, untilMs: clock.monotonicMs() + hourMs });
       return primary;
     } catch {

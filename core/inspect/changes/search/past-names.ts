@@ -70,7 +70,7 @@ async function readPastPresence(
  * An item of a config entry has no CreateIndex, and that of its entry would make each preview look old. This finds the
  * index of the last snapshot without it by bisection, or 0 if there is none.
  */
-export function createItemIndexFinder(observation: Observation, store: LossStore) {
+export function createItemCreateIndexFinder(observation: Observation, store: LossStore) {
   const listSnapshotsOnce = memoize((currentObservation: Observation) =>
     listCompleteSnapshots(new Date(0), currentObservation, store),
   );

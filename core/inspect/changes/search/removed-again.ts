@@ -4,7 +4,7 @@ import {
   countMissingItems,
   findStillMissing,
   type MissingRecordSet,
-  markAllExcused,
+  markAllAsExpectedDeletions,
   mergeMissing,
   subtractMissing,
 } from "../losses/missing.ts";
@@ -38,5 +38,5 @@ export async function findRemovedAgain(
   const knownMissing = [loss.missing, loss.missing?.back].filter((records) => records != null);
   const removed = subtractMissing(absent, mergeMissing([absentBefore, ...knownMissing]));
   if (countMissingItems(removed) === 0) return null;
-  return isNoticeOrSmaller(loss.level) ? markAllExcused(removed) : removed;
+  return isNoticeOrSmaller(loss.level) ? markAllAsExpectedDeletions(removed) : removed;
 }

@@ -1,8 +1,8 @@
 // What a user has restored was deleted by accident, whether Snapkeep had reported it or not.
 import {
   addKey,
+  createMissingKeyFinder,
   createNameSet,
-  findMissingKeys,
   isKeyInNameSet,
   type ListedKey,
   type NameSet,
@@ -24,7 +24,7 @@ const toStoredName = ({ kind, names }: Pick<AbsentRecord, "kind" | "names">) =>
   Buffer.from(`\0${kind} ${names.at(-1)}`);
 
 /** Says which records Snapkeep has restored since a time. */
-export async function readRestoredRecordTests(dc: Datacenter, since: Date, store: LossStore) {
+export async function loadWasRestoredPredicates(dc: Datacenter, since: Date, store: LossStore) {
   const restores = (await store.ages.listRestoredNamesSince(dc, since)).map((restore) => ({
     ...restore,
     names: toNameSet(restore.names),
@@ -45,7 +45,7 @@ type SurroundingSnapshots = { before: ContentsIndex; after: ContentsIndex };
  * from their return.
  * @param sources the snapshots that were restored, in full or in part
  */
-export async function learnFromRestores(
+export async function saveRestoredNamesAndResetAges(
   dc: Datacenter,
   sources: readonly OpenSnapshot[],
   before: ContentsIndex,
@@ -64,7 +64,9 @@ export async function learnFromRestores(
       names.add(toStoredName(record));
       groups.add(Buffer.from(record.kind));
     }
-    await store.ages.forgetGroups(dc, takenAt, (group) => groups.has(Buffer.from(group, "latin1")));
+    await store.ages.deleteAgesOfGroupsSince(dc, takenAt, (group) =>
+      groups.has(Buffer.from(group, "latin1")),
+    );
   }
   if (names.size() > 0)
     await store.ages.saveRestoredNames(id, { names: names.hashes(), lastIndex: after.facts.lastIndex });
@@ -74,7 +76,7 @@ export async function learnFromRestores(
 async function* streamRestoredKeys(source: ContentsIndex, { before, after }: SurroundingSnapshots) {
   const sourceNames = await readIndexKeyNames(source);
   const earlierNames = await readIndexKeyNames(before);
-  yield* findMissingKeys(
+  yield* createMissingKeyFinder(
     after,
     (key) => key.createIndex > before.facts.lastIndex || !isKeyInNameSet(earlierNames, key),
   )

@@ -9,8 +9,8 @@ import type { SearchableSnapshot } from "../losses/store.ts";
 import { type BaseDownloadDeps, createBaseDownloads } from "./base-downloads.ts";
 import { updateLossesFromObservation } from "./examine.ts";
 import type { OpenSnapshot } from "./observation.ts";
-import { createObserver, type ObserverDeps } from "./observer.ts";
-import { learnFromRestores } from "./restored.ts";
+import { createObservationReader, type ObserverDeps } from "./observer.ts";
+import { saveRestoredNamesAndResetAges } from "./restored.ts";
 
 export type LossSearch = ReturnType<typeof createLossSearch>;
 export type LossSearchDeps = ObserverDeps &
@@ -31,15 +31,15 @@ export type LossSearchDeps = ObserverDeps &
 export function createLossSearch(deps: LossSearchDeps) {
   const { store, clusters, clock, log } = deps;
   const stopping = new AbortController();
-  const observer = createObserver(deps, stopping.signal);
-  const downloads = createBaseDownloads(deps, stopping.signal, catchUp);
+  const observer = createObservationReader(deps, stopping.signal);
+  const downloads = createBaseDownloads(deps, stopping.signal, summarizeAndSearchSnapshots);
   const judging = { ...deps, cleanups: new Map() };
   const turns = createTurns();
   /** One observation at a time for each datacenter, because each builds on the one before. */
   const runInTurn = <T>(dc: Datacenter, work: () => Promise<T>): Promise<T> =>
     turns.inTurn(work, toScopeKey(dc));
 
-  async function learnFromRestoredSnapshots(dc: Datacenter, last: SearchableSnapshot, next: OpenSnapshot) {
+  async function recordRestoresBetween(dc: Datacenter, last: SearchableSnapshot, next: OpenSnapshot) {
     const sources: OpenSnapshot[] = [];
     for (const id of await deps.restoredFrom(dc, last.takenAt, next.takenAt)) {
       const source = await store.findGoodSnapshot(id);
@@ -47,7 +47,7 @@ export function createLossSearch(deps: LossSearchDeps) {
       if (source !== null && index !== null) sources.push({ ...source, index });
     }
     const before = sources.length === 0 ? null : await openIndexWithRetry(deps, last.id);
-    if (before !== null) await learnFromRestores(dc, sources, before, next, store);
+    if (before !== null) await saveRestoredNamesAndResetAges(dc, sources, before, next, store);
   }
 
   /** A damaged block of an earlier index must not stop the search for good. */
@@ -60,7 +60,7 @@ export function createLossSearch(deps: LossSearchDeps) {
   }
 
   /** @returns false if its index can't be read */
-  async function searchSnapshot(
+  async function searchSnapshotForLosses(
     dc: Datacenter,
     taken: SearchableSnapshot,
     last: SearchableSnapshot | null,
@@ -79,7 +79,7 @@ export function createLossSearch(deps: LossSearchDeps) {
         id,
       ));
     if (openLosses === null) return false;
-    if (last !== null) await catchDamagedIndex(learnFromRestoredSnapshots(dc, last, snapshot), id);
+    if (last !== null) await catchDamagedIndex(recordRestoresBetween(dc, last, snapshot), id);
     return true;
   }
 
@@ -107,9 +107,9 @@ export function createLossSearch(deps: LossSearchDeps) {
       }
       for (const snapshot of unsearchedSnapshots) {
         const { base } = await observer.findBaseSnapshot(dc, last, snapshot.takenAt);
-        if (base !== null && (await downloads.mustWaitForDownload(dc, base.id))) return false;
+        if (base !== null && (await downloads.prepareIndexAndCheckMustWait(dc, base.id))) return false;
         if (stopping.signal.aborted) return false;
-        if (!(await searchSnapshot(dc, snapshot, last))) continue;
+        if (!(await searchSnapshotForLosses(dc, snapshot, last))) continue;
         await store.markSearched(dc, snapshot.seenAt);
         deps.onSearched(snapshot.id);
         last = snapshot;
@@ -118,7 +118,7 @@ export function createLossSearch(deps: LossSearchDeps) {
     });
 
   /** Searches all readable snapshots of a datacenter. @returns false if some have to wait for a download */
-  async function catchUp(dc: Datacenter): Promise<boolean> {
+  async function summarizeAndSearchSnapshots(dc: Datacenter): Promise<boolean> {
     if ((await store.listUnsearchedSnapshots(dc, clock.seenMs())).length === 0) return true;
     await deps.summarize();
     return searchNewSnapshots(dc);
@@ -127,7 +127,7 @@ export function createLossSearch(deps: LossSearchDeps) {
   return {
     findBaseSnapshot: observer.findBaseSnapshot,
     searchNewSnapshots,
-    catchUp,
+    catchUp: summarizeAndSearchSnapshots,
     /**
      * @param latest the latest snapshot before the lists were read
      * @returns `isSettled`: whether the same lists would show nothing new later

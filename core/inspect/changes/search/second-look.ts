@@ -21,7 +21,7 @@ const quickSnapshotMs = 5_000;
  * and when they are back, so that the latest snapshot has them.
  * Lost writes that were restored get one, too, or the next loss would bring the old values back. It also forgets old losses.
  */
-export function createSecondLooks(deps: {
+export function createLossFollowUpWorker(deps: {
   store: LossStore;
   clusters: Pick<ClusterService, "exists" | "get">;
   snapshots: Pick<SnapshotService, "waitUntilEnded" | "findLatestAttempt" | "countRunning">;
@@ -72,7 +72,7 @@ export function createSecondLooks(deps: {
       const by = { markedBy: "snapkeep", reason: "The alert was turned off." };
       return store.transaction((tx) => store.markIntended(loss, by, clock, tx));
     }
-    if (isOpen && !loss.isSeenTwice) await takeSecondLook(loss);
+    if (isOpen && !loss.isSeenTwice) await takeConfirmingSnapshotOrAlert(loss);
     if (loss.missingInId !== null) await takeSnapshotUnlessTakenSince(loss, loss.endedAt ?? loss.largeUntil);
     // Going back may have returned some of its records. The complete snapshot is only offered once a new one shows that.
     if (isOpen && loss.missingInId !== null)
@@ -83,20 +83,20 @@ export function createSecondLooks(deps: {
       await takeSnapshotUnlessTakenSince(loss, await deps.findLastWriteTime(loss, loss.startedAt));
   }
 
-  async function takeSecondLook(loss: StoredLoss): Promise<void> {
+  async function takeConfirmingSnapshotOrAlert(loss: StoredLoss): Promise<void> {
     const due = new Date(loss.startedAt.getTime() + secondLookMs);
     if (!isPlannedTimeDue(due, new Date(clock.nowMs()), 2 * secondLookMs)) return;
     const sinceMs = secondLookSinceMs.get(loss.id) ?? clock.monotonicMs();
     secondLookSinceMs.set(loss.id, sinceMs);
-    const sendAnyway = () => store.confirm(loss.id, new Date(clock.nowMs()));
-    if (clock.monotonicMs() - sinceMs >= patienceMs) return sendAnyway();
+    const confirmWithoutSnapshot = () => store.markSeenTwiceAndAlerted(loss.id, new Date(clock.nowMs()));
+    if (clock.monotonicMs() - sinceMs >= patienceMs) return confirmWithoutSnapshot();
     await takeSnapshotUnlessTakenSince(loss, due).catch(async (error: unknown) => {
-      await sendAnyway();
+      await confirmWithoutSnapshot();
       throw error;
     });
     const lastAttempt = await snapshots.findLatestAttempt(loss);
     if (lastAttempt !== null && lastAttempt.takenAt >= due && lastAttempt.state !== "verified")
-      await sendAnyway();
+      await confirmWithoutSnapshot();
   }
 
   async function takeSnapshotUnlessTakenSince(

@@ -10,7 +10,7 @@ import { createSnapshotInventory } from "../losses/inventory.ts";
 import { describeLostCounts } from "../losses/loss-text.ts";
 import { findStillMissing, mergeMissing } from "../losses/missing.ts";
 import { findFallsHiddenByPeers } from "./large.ts";
-import { findShortfalls } from "./shortfalls.ts";
+import { findCountDecreases } from "./shortfalls.ts";
 
 function indexWith(own: number, imported: number) {
   const instances = (count: number, qualifier: string) =>
@@ -34,7 +34,7 @@ it.each([
   "counts only own instances as missing, if %d of 20 own and %d of a peer's 50 are left",
   async (own, imported, expected) => {
     const inventory = createSnapshotInventory(await indexWith(own, imported));
-    expect(await findShortfalls(await indexWith(20, 50), { inventory, primary: null })).toMatchObject(
+    expect(await findCountDecreases(await indexWith(20, 50), { inventory, primary: null })).toMatchObject(
       expected,
     );
   },

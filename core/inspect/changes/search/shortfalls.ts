@@ -13,7 +13,7 @@ import { readNamedRecords } from "../losses/record-names.ts";
 import type { Observation } from "./observation.ts";
 
 /** How many fewer nodes, service instances and issued tokens a datacenter owns than in a snapshot. */
-export async function findShortfalls(
+export async function findCountDecreases(
   index: ContentsIndex,
   { inventory, primary }: Pick<Observation, "inventory" | "primary">,
 ): Promise<Shortfall[]> {
@@ -26,13 +26,23 @@ export async function findShortfalls(
     const of = formerCount - (await before.countForeign(kind));
     const count = of - (currentCount - (await inventory.countForeign(kind)));
     if (count > 0)
-      shortfalls.push({ kind, count, of, isOwn: true, ...(await describeShortfall(kind, index, inventory)) });
+      shortfalls.push({
+        kind,
+        count,
+        of,
+        isOwn: true,
+        ...(await readDeletedNamesAndOrigin(kind, index, inventory)),
+      });
   }
   return shortfalls;
 }
 
 /** Instances are only known by the name of their service. If no name is gone, `isOfAgents` is judged from all instances. */
-async function describeShortfall(kind: TurnoverKind, index: ContentsIndex, inventory: DatacenterInventory) {
+async function readDeletedNamesAndOrigin(
+  kind: TurnoverKind,
+  index: ContentsIndex,
+  inventory: DatacenterInventory,
+) {
   const presentNames = await inventory.readNames(kind);
   const agentNodes = new Set((await listAgentNodes(index)).map((node) => node.toLowerCase()));
   const names = new Set<string>();

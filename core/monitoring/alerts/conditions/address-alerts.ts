@@ -6,14 +6,14 @@ import {
 } from "#core/platform/clusters/contract.ts";
 import { findAlertDatacenter } from "../outcomes/datacenter-outcomes.ts";
 import type { AlertContent, AlertFinding, AlertOutcomeRule, ConditionContext } from "./condition.ts";
-import { createLinkAction, judgeEachDatacenter } from "./condition-text.ts";
+import { createLinkAction, createPerDatacenterFinder } from "./condition-text.ts";
 
-const describeSide = (side: AddressSide): string =>
+const describeAddressGroup = (side: AddressSide): string =>
   `${side.isInUse ? "In use" : "Set aside"}: ${formatAndList(side.addresses)}, with ${describeAddressServers(side)}.`;
 
 /** It blames neither side, because Snapkeep can have set aside the one with the data. */
-const describeSides = (sides: readonly AddressSide[]): string =>
-  `${sides.map(describeSide).join(" ")} Snapkeep can't tell which servers are the right ones. Check which have your data, and choose their addresses on the Clusters page.`;
+const describeConflictingAddresses = (sides: readonly AddressSide[]): string =>
+  `${sides.map(describeAddressGroup).join(" ")} Snapkeep can't tell which servers are the right ones. Check which have your data, and choose their addresses on the Clusters page.`;
 
 /** It doesn't name the other datacenter, which the reader's roles may hide. */
 export const describeMovedAddress = (address: string): string =>
@@ -26,7 +26,7 @@ const describeAddressAlert = (name: string, detail: string): AlertContent => ({
   action: createLinkAction("Check address…", "/clusters#addresses"),
 });
 
-const findDatacenterAddressAlerts = judgeEachDatacenter(
+const findDatacenterAddressAlerts = createPerDatacenterFinder(
   ({ health: { misroutedAddress, movedAddress, problem } }, name) => {
     if (misroutedAddress !== undefined)
       return describeAddressAlert(name, `${problem} Until then, snapshots fail and restores are blocked.`);
@@ -40,7 +40,10 @@ export async function findAddressAlerts(context: ConditionContext): Promise<Aler
     if (asideAddresses.length > 0) {
       const title = `The addresses of ${clusterName} lead to different servers.`;
       const content = {
-        ...describeAddressAlert(clusterName, describeSides(context.ask.health.getAddressSides(cluster))),
+        ...describeAddressAlert(
+          clusterName,
+          describeConflictingAddresses(context.ask.health.getAddressSides(cluster)),
+        ),
         title,
       };
       return [{ clusterId, clusterName, content }];

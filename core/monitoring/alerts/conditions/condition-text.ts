@@ -9,7 +9,7 @@ export const electionPatienceMs = 60_000;
 type Judge = (dc: MonitoredDatacenter, name: string, nowMs: number) => AlertFinding["content"] | null;
 
 /** For conditions that a datacenter has at most once. */
-export const judgeEachDatacenter =
+export const createPerDatacenterFinder =
   (judge: Judge) =>
   ({ datacenters, nowMs }: ConditionContext): AlertFinding[] =>
     datacenters

@@ -1,5 +1,5 @@
-import { isMissing } from "#core/backup/snapshots/names.ts";
-import { formatAndList, formatByteSize, pluralize } from "#core/kernel/text/format-text.ts";
+import { isArchiveMissing } from "#core/backup/snapshots/names.ts";
+import { formatAndList, formatByteSize, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatRpo } from "#core/kernel/text/time-text.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
@@ -17,20 +17,20 @@ import type { AlertFinding, ConditionKind } from "./condition.ts";
 import {
   chooseSnapshotAction,
   createLinkAction,
+  createPerDatacenterFinder,
   describeImportedOnly,
   destinationsLinkAction,
   electionPatienceMs,
   findExpiryAlerts,
   formatDatacenterInCluster,
   formatUtcTimestamp,
-  judgeEachDatacenter,
   releaseLinkAction,
 } from "./condition-text.ts";
 import { findCopyProblems } from "./copy-alerts.ts";
 import { findBackupProblems } from "./database-backup-alerts.ts";
-import { findExposures } from "./exposure-alerts.ts";
+import { findDestinationExposureAlerts } from "./exposure-alerts.ts";
 import { createLossCondition } from "./loss-alerts.ts";
-import { findOutageAlerts, findWentBackAlerts } from "./outage-alerts.ts";
+import { findLostWritesAlerts, findOutageAlerts } from "./outage-alerts.ts";
 import { findOverdueDrills } from "./overdue-drill-alerts.ts";
 import { findRepairAlerts } from "./repair-alerts.ts";
 import { findSizeProblems } from "./size-alerts.ts";
@@ -48,7 +48,7 @@ export const alertConditions = {
   "no-snapshot": {
     label: "No good snapshot",
     worst: "critical",
-    find: judgeEachDatacenter((monitored, name, nowMs) => {
+    find: createPerDatacenterFinder((monitored, name, nowMs) => {
       const { lastGood, importedAt, lastAttempt, health, objectiveMinutes } = monitored;
       if (lastGood !== null) return null;
       // A new cluster's first snapshot is probably about to be taken.
@@ -70,7 +70,7 @@ export const alertConditions = {
   overdue: {
     label: "Overdue",
     worst: "critical",
-    find: judgeEachDatacenter((monitored, name, nowMs) => {
+    find: createPerDatacenterFinder((monitored, name, nowMs) => {
       const { lastGood, health, objectiveMinutes, removal } = monitored;
       const { overdueMs } = assessDatacenterCondition(
         { ...health, objectiveMinutes, removal },
@@ -88,7 +88,7 @@ export const alertConditions = {
   },
   failing: {
     label: "Latest snapshot failed",
-    find: judgeEachDatacenter(({ lastAttempt, health }, name, nowMs) => {
+    find: createPerDatacenterFinder(({ lastAttempt, health }, name, nowMs) => {
       if (lastAttempt === null) return null;
       const { id, state, takenAt, failureCode, failureText } = lastAttempt;
       if (state !== "failed" && state !== "stale" && state !== "corrupt") return null;
@@ -101,7 +101,7 @@ export const alertConditions = {
       if (isByConsul && (isYoung || isOfOutage)) return "as before";
       return {
         severity: "warning",
-        title: isMissing(lastAttempt)
+        title: isArchiveMissing(lastAttempt)
           ? `The archive of the latest snapshot of ${name} is missing.`
           : `The latest snapshot of ${name} ${state === "failed" ? "failed" : `is ${state}`}.`,
         detail: failureText ?? (state === "stale" ? "Recent writes may be missing." : ""),
@@ -137,11 +137,11 @@ export const alertConditions = {
       ];
     },
   },
-  "went-back": { label: "Went back in time", remindsForMs: 0, find: findWentBackAlerts },
+  "went-back": { label: "Went back in time", remindsForMs: 0, find: findLostWritesAlerts },
   address: { label: "An address leads to other servers", worst: "critical", find: findAddressAlerts },
   servers: {
     label: "Unhealthy servers",
-    find: judgeEachDatacenter(({ health, ...dc }, name, nowMs) => {
+    find: createPerDatacenterFinder(({ health, ...dc }, name, nowMs) => {
       const { state, serversHealthy: healthy, serversTotal: total } = health;
       if (state === "unknown") return "as before";
       if (findRestoreObstacle(health) !== null || healthy === null || total === null || healthy >= total)
@@ -163,7 +163,7 @@ export const alertConditions = {
   clock: {
     label: "Snapshot dated in the future",
     worst: "notice",
-    find: judgeEachDatacenter(
+    find: createPerDatacenterFinder(
       ({ ahead }, name) =>
         ahead && {
           severity: "notice",
@@ -263,7 +263,7 @@ export const alertConditions = {
   copies: { label: "Copy or destination problem", find: findCopyProblems },
   locks: {
     label: "Object Lock expiring",
-    find: judgeEachDatacenter(({ unlocked: { count, text } }, name) => {
+    find: createPerDatacenterFinder(({ unlocked: { count, text } }, name) => {
       if (count === 0) return null;
       const whose = count === 1 ? "The Object Lock of a copy" : `The Object Locks of ${count} copies`;
       return {
@@ -323,7 +323,7 @@ export const alertConditions = {
       }
       const old = await ask.oldDatabase.readView();
       if (old !== null) {
-        const title = `${pluralize(old.snapshots, "earlier snapshot is", "earlier snapshots are")} exempt from retention.`;
+        const title = `${formatCountWithNoun(old.snapshots, "earlier snapshot is", "earlier snapshots are")} exempt from retention.`;
         const detail = `${old.text} This database may be missing later pins or rules, so nothing from before ${formatUtcTimestamp(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
         findings.push({
           key: "old",
@@ -356,7 +356,7 @@ export const alertConditions = {
   exposure: {
     label: "Unencrypted or misplaced backups",
     seenWith: "destination.manage",
-    find: findExposures,
+    find: findDestinationExposureAlerts,
   },
   certificate: {
     label: "CA certificate expiring",

@@ -1,9 +1,9 @@
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import {
+  createPerDatacenterFinder,
   destinationsLinkAction,
   formatUtcTimestamp,
-  judgeEachDatacenter,
   releaseLinkAction,
 } from "./condition-text.ts";
 
@@ -13,7 +13,7 @@ const createWarning = (key: string, words: { title: string; detail: string }): A
 });
 
 const createBadCopiesFinder = (openKeys: ReadonlySet<string>) =>
-  judgeEachDatacenter(({ copies: { bad, text }, awaitedDestinations }, name) => {
+  createPerDatacenterFinder(({ copies: { bad, text }, awaitedDestinations }, name) => {
     if (bad === 0) return null;
     // The alert of a destination that works again stays open until its copies have caught up.
     if (awaitedDestinations?.every((id) => openKeys.has(`destination/${id}`))) return "as before";
@@ -52,14 +52,14 @@ export async function findCopyProblems(context: ConditionContext): Promise<Alert
       );
     }
     if (unchecked > 0) {
-      const title = `${pluralize(unchecked, "archive is", "archives are")} stored only in ${name}, which is disabled.`;
+      const title = `${formatCountWithNoun(unchecked, "archive is", "archives are")} stored only in ${name}, which is disabled.`;
       const detail =
         "Snapkeep doesn't check whether they still exist. Enable the destination, or delete those snapshots.";
       findings.push(createWarning(`disabled/${id}`, { title, detail }));
     }
     if (unaccepted === 0) continue;
     const words = {
-      title: `${pluralize(unaccepted, "unknown snapshot was", "unknown snapshots were")} found in ${name}.`,
+      title: `${formatCountWithNoun(unaccepted, "unknown snapshot was", "unknown snapshots were")} found in ${name}.`,
       detail:
         "They may be newer than Snapkeep's database, or belong to a lost installation. You can restore them, but retention ignores them until you release them.",
     };

@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { AlertContent, AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, destinationsLinkAction } from "./condition-text.ts";
 
@@ -34,8 +34,8 @@ function describeUnencryptedFiles({
   if (unencrypted === null) return null;
   const { copies, backupFiles, example, haveStayed } = unencrypted;
   const what = [
-    ...(copies > 0 ? [pluralize(copies, "copy", "copies")] : []),
-    ...(backupFiles > 0 ? [`${pluralize(backupFiles, "file")} of database backups`] : []),
+    ...(copies > 0 ? [formatCountWithNoun(copies, "copy", "copies")] : []),
+    ...(backupFiles > 0 ? [`${formatCountWithNoun(backupFiles, "file")} of database backups`] : []),
   ].join(" and ");
   const detail = haveStayed
     ? "Snapkeep doesn't replace copies without a local archive, locked files, or those of another instance. They stay readable until they are deleted."
@@ -50,7 +50,7 @@ function describeUnencryptedFiles({
 }
 
 /** Finds destinations in which more can be read than their settings suggest. */
-export async function findExposures({ own, ask }: ConditionContext): Promise<AlertFinding[]> {
+export async function findDestinationExposureAlerts({ own, ask }: ConditionContext): Promise<AlertFinding[]> {
   const candidates = [
     ...(await ask.databaseUses()).map((databaseUse) => ({
       key: `database/${databaseUse.id}`,

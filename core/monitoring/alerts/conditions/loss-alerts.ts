@@ -69,7 +69,7 @@ export const judgeLossOutcome: AlertOutcomeRule = async (alert, context) => {
   const original = getLargestLossParts(loss);
   const hasShrunk = dc !== undefined && original !== loss.parts;
   return {
-    why: loss.endedAt === null ? describeLastingLoss(loss) : await describeLossEnd(loss, context),
+    why: loss.endedAt === null ? explainAlertEndDespiteLoss(loss) : await describeLossEnd(loss, context),
     severity,
     ...(hasShrunk && { title: `${formatDatacenterInCluster(dc)} has lost ${formatLossCounts(original)}.` }),
   };
@@ -91,7 +91,7 @@ async function describeLossEnd(loss: ShownLoss, context: ConditionContext): Prom
     : `The names exist again, but their values weren't compared. ${oldValues}`;
 }
 
-function describeLastingLoss(loss: ShownLoss): string {
+function explainAlertEndDespiteLoss(loss: ShownLoss): string {
   const why = isNoticeOrSmaller(loss.currentLevel)
     ? "The remaining loss doesn't need an alert"
     : "This alert closes after three days";

@@ -32,7 +32,11 @@ function filterOutageAlerts({ clusterId, datacenter }: Datacenter, open: OpenAle
  * A server that keeps crashing alternates between both forms, so an outage keeps the key that it began with. The alert
  * of an earlier outage can still be open, and a pager stays silent for a key that it knows, so the next one gets its own.
  */
-function chooseOutageKey(monitored: MonitoredDatacenter, form: RestoreObstacle, open: OpenAlerts): string {
+function chooseOutageAlertKey(
+  monitored: MonitoredDatacenter,
+  form: RestoreObstacle,
+  open: OpenAlerts,
+): string {
   const { clusterId, datacenter, health } = monitored;
   const usualKey = `${clusterId}/${datacenter}/${usualKeys[form]}`;
   const ownKey = `${clusterId}/${datacenter}/outage/${Date.parse(health.since ?? "")}`;
@@ -60,7 +64,7 @@ export async function findOutageAlerts(
     if (isOutageStateUnknown(monitored))
       return filterOutageAlerts(monitored, open).map(({ key }) => ({ key, content: "as before" }));
     const { clusterId, clusterName, datacenter } = monitored;
-    const key = chooseOutageKey(monitored, form, open);
+    const key = chooseOutageAlertKey(monitored, form, open);
     return [{ clusterId, clusterName, datacenter, key, content: describeOutage(monitored, context.nowMs) }];
   });
 }
@@ -98,7 +102,7 @@ export const droppedConfigEntriesAdvice = {
   },
 } as const;
 
-const toWentBackKey = ({ clusterId, datacenter, newestSnapshotId }: AlertOffer): string =>
+const toLostWritesAlertKey = ({ clusterId, datacenter, newestSnapshotId }: AlertOffer): string =>
   `${clusterId}/${datacenter}/went-back/${newestSnapshotId}`;
 
 /**
@@ -106,7 +110,7 @@ const toWentBackKey = ({ clusterId, datacenter, newestSnapshotId }: AlertOffer):
  * the offer's own alert has nothing to do with it.
  */
 export function findOfferAlertKey(offer: AlertOffer, open: OpenAlerts): string | undefined {
-  const wentBackAlert = open.find(({ key }) => key === toWentBackKey(offer));
+  const wentBackAlert = open.find(({ key }) => key === toLostWritesAlertKey(offer));
   const measureDistanceMs = ({ since }: OpenAlerts[number]) =>
     Math.abs(since.getTime() - offer.since.getTime());
   const [closest] = filterOutageAlerts(offer, open)
@@ -116,11 +120,11 @@ export function findOfferAlertKey(offer: AlertOffer, open: OpenAlerts): string |
 }
 
 /** One alert for each time that a datacenter went back. An outage's alert was sent before anyone knew of lost writes. */
-export async function findWentBackAlerts({ datacenters, ask }: ConditionContext): Promise<AlertFinding[]> {
+export async function findLostWritesAlerts({ datacenters, ask }: ConditionContext): Promise<AlertFinding[]> {
   const proven = (await ask.outages.listOffers()).filter(({ proofText }) => proofText !== null);
   const oldestFirst = proven.toSorted((a, b) => Date.parse(a.takenAt) - Date.parse(b.takenAt));
   // The message names the oldest snapshot, because the others show an accident, and someone may restore it.
-  return [...groupBy(oldestFirst, toWentBackKey)]
+  return [...groupBy(oldestFirst, toLostWritesAlertKey)]
     .map(([key, [offer]]): AlertFinding | null => {
       const dc = offer && datacenters.find((candidate) => toScopeKey(candidate) === toScopeKey(offer));
       if (offer === undefined || dc === undefined) return null;
@@ -141,6 +145,6 @@ export async function findWentBackAlerts({ datacenters, ask }: ConditionContext)
     .filter((finding) => finding !== null);
 }
 
-export const judgeWentBackOutcome: AlertOutcomeRule = () => ({
+export const judgeLostWritesOutcome: AlertOutcomeRule = () => ({
   why: "Its snapshot is no longer offered: it was restored, dismissed or deleted, or three days have passed.",
 });

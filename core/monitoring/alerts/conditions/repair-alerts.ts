@@ -1,6 +1,6 @@
 import { parseOpenRepairs, type RestoreRecord } from "#core/restore/full/index.ts";
 import { uncheckedRepairsText } from "#core/restore/full/names.ts";
-import { findLeadingNodeProblem } from "#core/restore/new-servers/names.ts";
+import { findNodeProblemToShowFirst } from "#core/restore/new-servers/names.ts";
 import type { AlertContent, AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster } from "./condition-text.ts";
 
@@ -15,7 +15,7 @@ function describeRepairAlert(row: RestoreRecord): AlertContent {
       detail: uncheckedRepairsText,
       action: createLinkAction("View", href),
     };
-  const nodes = open && findLeadingNodeProblem(open);
+  const nodes = open && findNodeProblemToShowFirst(open);
   const words =
     nodes !== null
       ? { title: `${nodes.title} in the catalog of ${name}.`, detail: nodes.detail }

@@ -279,16 +279,16 @@ export function createSystemStatusReader(deps: {
   let changes = 0;
   let cachedStatus: SystemStatus | null = null;
   /** Reads all data again. */
-  async function readFresh(): Promise<SystemStatus> {
+  async function gatherAndCacheStatus(): Promise<SystemStatus> {
     const before = changes;
     const facts = await gatherStatus();
     if (changes === before) cachedStatus = facts;
     return facts;
   }
   return {
-    readFresh,
+    readFresh: gatherAndCacheStatus,
     /** Returns the last result if nothing has changed since. With a hundred datacenters, reading takes a second. */
-    readCached: async (): Promise<SystemStatus> => cachedStatus ?? readFresh(),
+    readCached: async (): Promise<SystemStatus> => cachedStatus ?? gatherAndCacheStatus(),
     /** Call it when the underlying data has changed. */
     invalidate(): void {
       changes += 1;

@@ -3,7 +3,7 @@ import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { parseOpenRepairs } from "#core/restore/full/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { createLinkAction, findExpiryAlerts, judgeEachDatacenter } from "./condition-text.ts";
+import { createLinkAction, createPerDatacenterFinder, findExpiryAlerts } from "./condition-text.ts";
 
 /** Two more health checks. A single one can fall between the end of a token and the reading of its renewed file. */
 const renewalMs = 30_000;
@@ -21,7 +21,7 @@ export async function findTokenProblems(context: ConditionContext): Promise<Aler
   const open = new Map(
     (await ask.alertStore.listOpenAlerts()).map(({ key, since }) => [key, since.getTime()]),
   );
-  const rejected = judgeEachDatacenter(({ health: { tokenProblem }, ...dc }, name) => {
+  const rejected = createPerDatacenterFinder(({ health: { tokenProblem }, ...dc }, name) => {
     if (tokenProblem === undefined) return null;
     if (restored.has(toScopeKey(dc))) return "as before";
     const sinceMs = open.get(`${dc.clusterId}/${dc.datacenter}/token`) ?? nowMs;

@@ -1,5 +1,5 @@
 import type { Logger } from "#core/kernel/logger.ts";
-import { onUnreadable } from "#core/kernel/stored-json.ts";
+import { addUnreadableJsonListener } from "#core/kernel/stored-json.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 
@@ -10,7 +10,7 @@ export function watchUnreadableValues({ clock, log }: { clock: Clock; log: Logge
   const listNames = (): string[] =>
     [...lastReadMs].filter(([, atMs]) => clock.monotonicMs() - atMs < dayMs).map(([name]) => name);
 
-  const stop = onUnreadable(({ name, fault }) => {
+  const stop = addUnreadableJsonListener(({ name, fault }) => {
     if (!listNames().includes(name)) log.error({ value: name, fault }, "stored value could not be read");
     lastReadMs.set(name, clock.monotonicMs());
   });

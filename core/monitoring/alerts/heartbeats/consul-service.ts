@@ -55,12 +55,16 @@ export function createConsulServiceReporter(deps: {
     ): Promise<string | null> {
       if (config.address !== undefined) {
         const client = createAgentClient({ ...config, address: config.address }, targets);
-        await reportServiceChecks(client, config.service, fault).finally(client.close);
+        await updateChecksAndReadAgentNode(client, config.service, fault).finally(client.close);
         return null;
       }
       let spread = false;
       for (const clusterId of clusterIds) {
-        const agent = await reportServiceChecks(await clusters.getClient(clusterId), config.service, fault);
+        const agent = await updateChecksAndReadAgentNode(
+          await clusters.getClient(clusterId),
+          config.service,
+          fault,
+        );
         spread = recordAgentAndDetectOthers(`${channelId}/${clusterId}`, agent) || spread;
       }
       return spread ? severalAgentsText : null;
@@ -91,24 +95,24 @@ function createAgentClient({ address, token, caFile }: Config & { address: strin
  * updates their status.
  * @returns the name of the agent with the registration; empty if another agent responded.
  */
-async function reportServiceChecks(
+async function updateChecksAndReadAgentNode(
   client: ConsulClient,
   service: string,
   fault: string | null,
 ): Promise<string> {
-  const put = (path: string, body: object) =>
+  const sendPutRequest = (path: string, body: object) =>
     client.change(path, { method: "PUT", body: JSON.stringify(body), timeoutMs });
   const alive = { CheckID: `${service}:alive`, Name: "Consul Snapshot Agent Alive", fault: null };
   const saving = { CheckID: `${service}:saving`, Name: "Consul Snapshot Agent Saving Snapshots", fault };
-  const update = async (check: typeof alive | typeof saving) =>
-    put(`/v1/agent/check/update/${encodeURIComponent(check.CheckID)}`, {
+  const updateConsulCheck = async (check: typeof alive | typeof saving) =>
+    sendPutRequest(`/v1/agent/check/update/${encodeURIComponent(check.CheckID)}`, {
       Status: check.fault === null ? "passing" : "critical",
       Output: check.fault ?? "All datacenters meet their RPO.",
     });
-  const first = await update(alive);
+  const first = await updateConsulCheck(alive);
   if (first.status !== 200) {
     // Another agent responded, or the agent was restarted. A new registration starts with failing checks.
-    const answer = await put("/v1/agent/service/register", {
+    const answer = await sendPutRequest("/v1/agent/service/register", {
       ID: service,
       Name: service,
       Checks: [alive, saving].map(({ CheckID, Name }) => ({
@@ -121,7 +125,7 @@ async function reportServiceChecks(
     if (answer.status !== 200) throw toConsulResponseError(answer);
   }
   for (const check of [alive, saving]) {
-    const answer = await update(check);
+    const answer = await updateConsulCheck(check);
     // The registration existed a moment ago, so requests go to different agents.
     if (hasConsulErrorText("checkNotFound", answer.text)) throw createConflictError(severalAgentsText);
     if (answer.status !== 200) throw toConsulResponseError(answer);

@@ -60,15 +60,15 @@ export function createDeliveryQueue(deps: {
 
   async function sendDelivery(delivery: DeliveryRecord): Promise<void> {
     if (deps.isRehearsal)
-      return finish(delivery, "failed", { text: createRehearsalError("messages").userMessage });
+      return saveDeliveryResult(delivery, "failed", { text: createRehearsalError("messages").userMessage });
     const channel = await store.findChannel(delivery.channelId);
     if (channel === null || (!channel.enabled && delivery.kind !== "test")) {
       const text = channel === null ? "The channel was removed." : "The channel was disabled.";
-      return finish(delivery, "failed", { text });
+      return saveDeliveryResult(delivery, "failed", { text });
     }
     const message = parseStoredMessage(delivery);
     if (message === null)
-      return finish(delivery, "failed", { text: "Snapkeep can't read the stored message." });
+      return saveDeliveryResult(delivery, "failed", { text: "Snapkeep can't read the stored message." });
     const arrived: AlertText[] = [];
     // Saved before the attempt, because after a crash the outcome would be unknown.
     await store.updateDelivery(delivery.id, {
@@ -79,7 +79,7 @@ export function createDeliveryQueue(deps: {
         arrived: (alert) => arrived.push(alert),
         signal: stopping.signal,
       });
-      await finish(delivery, "sent", { text, attempts: delivery.attempts + 1 });
+      await saveDeliveryResult(delivery, "sent", { text, attempts: delivery.attempts + 1 });
     } catch (error) {
       // An attempt that ends with the process is repeated by the next one.
       if (!stopping.signal.aborted) await saveFailedAttempt(delivery, { channel, message, arrived, error });
@@ -104,11 +104,11 @@ export function createDeliveryQueue(deps: {
     const outcome = { text, attempts: delivery.attempts + 1, messageJson: JSON.stringify(left) };
     // A test isn't retried, because the user is waiting for its result.
     const waitMs = delivery.kind === "test" ? undefined : retryDelaysMs[delivery.attempts];
-    if (waitMs === undefined) await finish(delivery, "failed", outcome);
+    if (waitMs === undefined) await saveDeliveryResult(delivery, "failed", outcome);
     else await store.updateDelivery(delivery.id, { ...outcome, nextTryAt: new Date(clock.nowMs() + waitMs) });
   }
 
-  const finish = async (
+  const saveDeliveryResult = async (
     { id }: Pick<DeliveryRecord, "id">,
     state: "sent" | "failed",
     outcome: { text: string | null; attempts?: number; messageJson?: string },
@@ -120,30 +120,30 @@ export function createDeliveryQueue(deps: {
   const withdrawObsoleteMessages = (channelId: string): Promise<void> =>
     store.transaction(async (tx) => {
       const waiting = await store.listWaitingDeliveries(channelId, tx);
-      const shortenDelivery = async (
+      const trimOrWithdrawDelivery = async (
         { id, message }: { id: string; message: StoredMessage },
         why: string,
       ) => {
         if (message.alarms.length > 0)
           return store.updateDelivery(id, { messageJson: JSON.stringify(message) }, tx);
         if (message.kind === "resolved") return store.removeDelivery(id, tx);
-        if ((message.arrived ?? []).length > 0) return finish({ id }, "sent", { text: null }, tx);
+        if ((message.arrived ?? []).length > 0) return saveDeliveryResult({ id }, "sent", { text: null }, tx);
         const fault = waiting.find((row) => row.id === id)?.text ?? "";
-        return finish({ id }, "failed", { text: `${why} ${fault}`.trim() }, tx);
+        return saveDeliveryResult({ id }, "failed", { text: `${why} ${fault}`.trim() }, tx);
       };
       for (const delivery of dropReplacedAlerts(waiting))
-        await shortenDelivery(delivery, "Replaced by a later notification.");
+        await trimOrWithdrawDelivery(delivery, "Replaced by a later notification.");
       const ended = waiting
         .filter(({ kind }) => kind === "resolved")
         .flatMap((row) => parseStoredMessage(row)?.alarms ?? []);
       if (ended.length === 0) return;
       const since = new Date(Math.min(...ended.map((alert) => Date.parse(alert.since))));
       for (const delivery of reconcileResolvedMessages(await store.listDeliveriesSince(channelId, since, tx)))
-        await shortenDelivery(delivery, "The alert was resolved before it could be sent.");
+        await trimOrWithdrawDelivery(delivery, "The alert was resolved before it could be sent.");
     });
 
   /** Sends one message after the other, because the end of an alert depends on whether its start arrived. */
-  async function sendAll(channelId: string): Promise<void> {
+  async function sendDueDeliveries(channelId: string): Promise<void> {
     while (!stopping.signal.aborted) {
       await withdrawObsoleteMessages(channelId);
       const next = (await store.listWaitingDeliveries(channelId)).find(
@@ -155,12 +155,12 @@ export function createDeliveryQueue(deps: {
     }
   }
 
-  const startInLane = (key: string, work: () => Promise<void>): Promise<void> =>
+  const startUnlessSending = (key: string, work: () => Promise<void>): Promise<void> =>
     lanes.startUnlessBusy(key, () =>
       work().catch((error: unknown) => log.warn({ err: error }, "notifications could not be sent")),
     );
 
-  const write = ({ id, name }: ChannelRecord, message: ChannelMessage, at: Date, tx?: Tx) =>
+  const queueMessage = ({ id, name }: ChannelRecord, message: ChannelMessage, at: Date, tx?: Tx) =>
     store.createDelivery(
       {
         id: message.id,
@@ -176,12 +176,12 @@ export function createDeliveryQueue(deps: {
 
   return {
     readChannelConfig,
-    write,
+    write: queueMessage,
 
     /** Starts sending all messages that are due, independently for each channel. */
-    async send(): Promise<void> {
+    async startSendingQueued(): Promise<void> {
       const channels = new Set((await store.listWaitingDeliveries()).map(({ channelId }) => channelId));
-      for (const id of channels) void startInLane(id, () => sendAll(id));
+      for (const id of channels) void startUnlessSending(id, () => sendDueDeliveries(id));
     },
 
     /**
@@ -189,8 +189,8 @@ export function createDeliveryQueue(deps: {
      * @returns the result. If there is no response yet, sending continues.
      */
     async sendNow(channel: ChannelRecord, message: ChannelMessage): Promise<DeliveryRecord | null> {
-      const sending = startInLane(message.id, async () =>
-        sendDelivery(await write(channel, message, getNow())),
+      const sending = startUnlessSending(message.id, async () =>
+        sendDelivery(await queueMessage(channel, message, getNow())),
       );
       await Promise.race([sending, after(testWaitMs, undefined, { ref: false })]);
       return store.findDelivery(message.id);

@@ -59,12 +59,12 @@ export function selectPendingMessages(
 ): { kind: Kind; alarms: AlertRecord[] }[] {
   const getLastSentTime = (alert: AlertRecord): string | undefined =>
     parseLatestMessages(alert)[channel.id]?.at;
-  const isDue = (at: string | undefined): boolean =>
+  const isReminderDue = (at: string | undefined): boolean =>
     at !== undefined &&
     channel.repeatHours > 0 &&
     // If the clock was set back, the last time is in the future.
     Math.abs(now.getTime() - Date.parse(at)) >= channel.repeatHours * hourMs;
-  const isUrgent = ({ condition, since, sends, severity }: SendableAlert): boolean => {
+  const deservesReminders = ({ condition, since, sends, severity }: SendableAlert): boolean => {
     if (sends === "once") return false;
     if (severity === "critical") return true;
     const { remindsForMs } = getConditionKind(condition);
@@ -83,10 +83,10 @@ export function selectPendingMessages(
     .filter((alert) => alert !== null);
   const byKind = groupBy(wanted, (alert) => {
     const { received, awaited } = getReceipt(alert);
-    const needsReminder = isDue(getLastSentTime(alert)) && isUrgent(alert);
+    const needsReminder = isReminderDue(getLastSentTime(alert)) && deservesReminders(alert);
     if (!isMoreSevere(alert.severity, received)) return needsReminder ? "repeated" : "none";
     // What never arrived is tried again even if it needs no reminders.
-    const needsRetry = isDue(getLastSentTime(alert)) && alert.sends !== "once";
+    const needsRetry = isReminderDue(getLastSentTime(alert)) && alert.sends !== "once";
     return needsRetry || isMoreSevere(alert.severity, awaited) ? "raised" : "none";
   });
   const groups = [

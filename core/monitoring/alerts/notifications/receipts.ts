@@ -26,8 +26,11 @@ const storedMessages = defineStoredJson(
 export const parseLatestMessages = ({ toldJson }: Pick<AlertRecord, "toldJson">) =>
   storedMessages.readOr(toldJson, {});
 
-export const withLatestMessage = (alert: AlertRecord, channelId: string, latest: LatestMessage): string =>
-  JSON.stringify({ ...parseLatestMessages(alert), [channelId]: latest });
+export const toJsonWithLatestMessage = (
+  alert: AlertRecord,
+  channelId: string,
+  latest: LatestMessage,
+): string => JSON.stringify({ ...parseLatestMessages(alert), [channelId]: latest });
 
 /** The highest severities of an alert that a channel has received, and that it is waiting for. */
 export type AlertReceipt = { received: Severity | null; awaited: Severity | null };
@@ -54,7 +57,7 @@ export async function readReceipts(
   // After the clock was set back, a failure in the future would outlast every repair.
   const isAwaited = ({ finishedAt }: DeliveryRecord): boolean =>
     finishedAt === null || (finishedAt.getTime() > repairedMs && finishedAt <= now);
-  const mentions = groupBy(rows.flatMap(listMentions), toOccurrenceKey);
+  const mentions = groupBy(rows.flatMap(listAlertsWithArrivalState), toOccurrenceKey);
 
   return (alert) => {
     const latest = parseLatestMessages(alert)[channel.id];
@@ -79,7 +82,7 @@ export async function readReceipts(
   };
 }
 
-function listMentions(row: DeliveryRecord) {
+function listAlertsWithArrivalState(row: DeliveryRecord) {
   const { alarms: alerts = [], arrived = [] } = parseStoredMessage(row) ?? {};
   return [
     ...arrived.map((alert) => ({ ...alert, row, hasArrived: true })),

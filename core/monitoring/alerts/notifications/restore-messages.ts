@@ -29,7 +29,7 @@ const isRestoreRecipient = (
 /** Tells chat and mail channels about a full restore, because it also removes what other teams have written. */
 export function createRestoreNotifier(deps: {
   store: Pick<AlertStore, "listChannels">;
-  deliveries: Pick<DeliveryQueue, "send" | "write">;
+  deliveries: Pick<DeliveryQueue, "startSendingQueued" | "write">;
   clusters: Pick<ClusterService, "list">;
   /** The URL of the console. */
   link: string;
@@ -51,7 +51,7 @@ export function createRestoreNotifier(deps: {
     const channels = (await store.listChannels()).filter((channel) => isRestoreRecipient(restore, channel));
     for (const channel of channels)
       await deliveries.write(channel, { id: newDeliveryId(), kind: "restore", alarms: [text], link }, now);
-    if (channels.length > 0) await deliveries.send();
+    if (channels.length > 0) await deliveries.startSendingQueued();
   };
 }
 

@@ -20,7 +20,7 @@ export function createSnapshotSummaryNotifier(deps: {
   clock: Clock;
 }) {
   const { store, deliveries, link, clock } = deps;
-  const isWanted = (channel: ChannelRecord): boolean => {
+  const wantsSnapshotSummaries = (channel: ChannelRecord): boolean => {
     if (!channel.enabled || channel.kind !== "webhook") return false;
     const config = deliveries.readChannelConfig(channel);
     return config.kind === "webhook" && config.summaries === "on";
@@ -38,7 +38,7 @@ export function createSnapshotSummaryNotifier(deps: {
       (channel) =>
         (channel.clusterId === null || channel.clusterId === clusterId) &&
         (channel.datacenter === null || channel.datacenter === datacenter) &&
-        isWanted(channel),
+        wantsSnapshotSummaries(channel),
     );
     for (const channel of channels) {
       const message = {
@@ -50,6 +50,6 @@ export function createSnapshotSummaryNotifier(deps: {
       };
       await deliveries.write(channel, message, new Date(clock.nowMs()));
     }
-    if (channels.length > 0) await deliveries.send();
+    if (channels.length > 0) await deliveries.startSendingQueued();
   };
 }

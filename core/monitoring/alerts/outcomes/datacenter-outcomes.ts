@@ -43,7 +43,7 @@ const createDatacenterRule =
   };
 
 /** Resolves an alert once this is seen. @param detail what the alert says until then. */
-export const resolveOnceSeen = (
+export const createResolveWhenRule = (
   isSeen: (dc: MonitoredDatacenter) => boolean,
   detail: string,
 ): AlertOutcomeRule => createDatacenterRule((dc) => (isSeen(dc) ? "works" : { stays: { detail } }));

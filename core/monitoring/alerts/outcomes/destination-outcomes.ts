@@ -13,7 +13,7 @@ async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionCon
   return {
     topic,
     destination: (await ask.copyStore.listDestinations()).find(({ id }) => id === targetId),
-    async endByChange(change: string): Promise<AlertOutcome> {
+    async buildOutcomeNamingActor(change: string): Promise<AlertOutcome> {
       const who = await ask.alertStore.findLastActor(changeActions, since, { targetId });
       return { why: `${who ?? "A settings change"} ${change}.` };
     },
@@ -23,17 +23,17 @@ async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionCon
 export const judgeCopiesOutcome: AlertOutcomeRule = async (alert, context) => {
   if (alert.datacenter !== null) return judgeBadCopiesOutcome(alert, context);
   const { alertStore, listingTimes } = context.ask;
-  const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
-  if (destination === undefined) return endByChange("removed the destination");
+  const { topic, destination, buildOutcomeNamingActor } = await loadAlertSubject(alert, context);
+  if (destination === undefined) return buildOutcomeNamingActor("removed the destination");
   if (topic === "unaccepted") {
     const who = await alertStore.findLastActor(["destination.accept", "retention.release_kept"], alert.since);
     return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
   }
   if (topic === "disabled")
     return destination.enabled
-      ? endByChange("enabled the destination")
+      ? buildOutcomeNamingActor("enabled the destination")
       : { why: "The destination no longer has the only copy of any archive." };
-  if (!destination.enabled) return endByChange("disabled the destination");
+  if (!destination.enabled) return buildOutcomeNamingActor("disabled the destination");
   if (topic === "listing")
     return resolveIf(isLocationAccepted(destination) && listingTimes.hasSucceeded(destination));
   const isBehind = await alertStore.hasPendingCopies(
@@ -72,24 +72,25 @@ export const judgeLocksOutcome: AlertOutcomeRule = async (alert, context) => {
 
 export const judgeBackupsOutcome: AlertOutcomeRule = async (alert, context) => {
   const backups = await context.ask.backups();
-  const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
+  const { topic, destination, buildOutcomeNamingActor } = await loadAlertSubject(alert, context);
   if (topic !== "backup") {
     if ((await context.ask.copyStore.listDestinations()).length > 0) return resolveIf(backups.length > 0);
     const who = await context.ask.alertStore.findLastActor(["destination.remove"], alert.since);
     return { why: `${who ?? "A settings change"} removed the last destination.` };
   }
-  if (destination === undefined) return endByChange("removed the destination");
+  if (destination === undefined) return buildOutcomeNamingActor("removed the destination");
   if (!destination.enabled || !isDatabaseRecipient(destination))
-    return endByChange("stopped the backups to the destination");
+    return buildOutcomeNamingActor("stopped the backups to the destination");
   return resolveIf(
     backups.some(({ id, lastAt, fault }) => id === destination.id && lastAt !== null && fault === null),
   );
 };
 
 export const judgeExposureOutcome: AlertOutcomeRule = async (alert, context) => {
-  const { topic, destination, endByChange } = await loadAlertSubject(alert, context);
-  if (destination === undefined) return endByChange("removed the destination. Its files can still be read");
+  const { topic, destination, buildOutcomeNamingActor } = await loadAlertSubject(alert, context);
+  if (destination === undefined)
+    return buildOutcomeNamingActor("removed the destination. Its files can still be read");
   return topic === "database" && isDatabaseRecipient(destination)
-    ? endByChange("decided that it gets the database")
+    ? buildOutcomeNamingActor("decided that it gets the database")
     : "works";
 };

@@ -19,7 +19,9 @@ import { buildAlertMessage } from "../notifications/alert-message.ts";
 import { judgeAlertOutcome } from "./outcomes.ts";
 
 const workers = (states: Record<string, string>) =>
-  asked("supervisor", { listWorkerStates: () => Object.entries(states).map(([name, state]) => ({ name, state })) });
+  asked("supervisor", {
+    listWorkerStates: () => Object.entries(states).map(([name, state]) => ({ name, state })),
+  });
 const diskIs = (change: object): Change => ({
   ask: { copyStore: { listDestinations: gives([{ ...disk, ...change }]) }, backups: gives([]) },
 });
@@ -211,7 +213,10 @@ const table: Record<ConditionName, Row[]> = {
     },
   ],
   drill: [
-    { fault: asked("drillStore", { findLatestFinished: gives({ id: "d-1", state: "failed" }) }), ends: works },
+    {
+      fault: asked("drillStore", { findLatestFinished: gives({ id: "d-1", state: "failed" }) }),
+      ends: works,
+    },
   ],
   proof: [{ fault: oldProof, ends: { ...works, "the schedule is removed": [noDrills, "stays"] } }],
   restore: [
@@ -226,7 +231,9 @@ const table: Record<ConditionName, Row[]> = {
         "the data was the same": [settled({ verdict: "both" }), "makes no difference"],
         "a later restore has run": [settled({}), "still unknown, but a later restore"],
         "a week passes": [
-          asked("restoreStore", { listUnsettled: async (since: Date) => (since.getTime() === 0 ? restore : []) }),
+          asked("restoreStore", {
+            listUnsettled: async (since: Date) => (since.getTime() === 0 ? restore : []),
+          }),
           "no message",
         ],
       },
@@ -354,7 +361,13 @@ const table: Record<ConditionName, Row[]> = {
     { fault: { own: { tokens: expiring(1, dayMs) } }, ends: works },
     { fault: rejected, ends: { ...works, ...unclearEnds, "the servers die": [down, "stays"] } },
   ],
-  settings: [{ fault: asked("managed", { getSettingsFileWarning: () => "A field is unknown." }), canWait: true, ends: works }],
+  settings: [
+    {
+      fault: asked("managed", { getSettingsFileWarning: () => "A field is unknown." }),
+      canWait: true,
+      ends: works,
+    },
+  ],
   workers: [
     {
       fault: workers({ copies: "hangs", retention: "fails" }),

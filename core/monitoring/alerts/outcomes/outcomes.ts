@@ -3,15 +3,15 @@ import { judgeAddressOutcome } from "../conditions/address-alerts.ts";
 import type { AlertOutcome, AlertOutcomeRule, ConditionContext, OpenAlert } from "../conditions/condition.ts";
 import type { ConditionName } from "../conditions/find-conditions.ts";
 import { judgeLossOutcome } from "../conditions/loss-alerts.ts";
-import { judgeWentBackOutcome } from "../conditions/outage-alerts.ts";
+import { judgeLostWritesOutcome } from "../conditions/outage-alerts.ts";
 import { judgeStallOutcome } from "../conditions/stalled-work.ts";
 import {
   createOutageRule,
+  createResolveWhenRule,
   findAlertDatacenter,
   judgeFailedSnapshotOutcome,
   judgeOverdueDrillOutcome,
   judgeTokenOutcome,
-  resolveOnceSeen,
 } from "./datacenter-outcomes.ts";
 import {
   judgeBackupsOutcome,
@@ -24,7 +24,7 @@ import {
 const getLastKeySegment = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") + 1);
 /** For conditions whose every check sees the subject itself, or keeps the alert as before. */
 const resolveAlways: AlertOutcomeRule = () => "works";
-const resolveWithGoodSnapshot = resolveOnceSeen(
+const resolveWithGoodSnapshot = createResolveWhenRule(
   ({ lastGood }) => lastGood !== null,
   "No good snapshot is left.",
 );
@@ -35,9 +35,9 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
   failing: judgeFailedSnapshotOutcome,
   "no-leader": createOutageRule("had no leader"),
   unreachable: createOutageRule("was unreachable"),
-  "went-back": judgeWentBackOutcome,
+  "went-back": judgeLostWritesOutcome,
   address: judgeAddressOutcome,
-  servers: resolveOnceSeen(
+  servers: createResolveWhenRule(
     ({ health }) => health.serversHealthy !== null && health.state === "ok",
     "Snapkeep can't check the servers now.",
   ),

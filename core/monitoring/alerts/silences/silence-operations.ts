@@ -2,8 +2,8 @@ import { defineOperation, type OperationRunContext } from "#core/engine/db/index
 import { AppError } from "#core/kernel/errors.ts";
 import type { Caller, CallerRoles } from "#core/kernel/operations/operation.ts";
 import { everywhere, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
-import { formatInUnits } from "#core/kernel/text/time-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { formatDurationInUnits } from "#core/kernel/text/time-text.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
@@ -16,7 +16,7 @@ import { type SilenceService, toSilenceTimes } from "./silence-service.ts";
 
 type Deps = {
   silences: SilenceService;
-  approvals: Pick<ApprovalService, "holdForApproval">;
+  approvals: Pick<ApprovalService, "requestApprovalIfRequired">;
   clusters: Pick<ClusterService, "list">;
   /** Updates open pages, and sends the alerts that are no longer silenced. */
   onChanged: () => void;
@@ -35,7 +35,7 @@ function toSilenceTarget(id: string | null, scopes: readonly SilenceScope[]) {
 }
 
 /** A silence of everything includes alerts that only administrators see, such as those about the audit log. */
-function assertAllowed(caller: Caller, { clusterId }: CreateSilenceInput): void {
+function assertMaySilenceAllClusters(caller: Caller, { clusterId }: CreateSilenceInput): void {
   if (clusterId !== null || caller.kind === "system") return;
   const verdict = evaluateAccess(caller, "alert.manage", [everywhere]);
   if (!verdict.allowed) throw new AppError({ code: "forbidden", userMessage: `${verdict.reason}.` });
@@ -57,13 +57,13 @@ async function holdForApproval(
   if (guarded === undefined) return null;
   const from =
     input.startsAt === undefined ? "" : ` from ${formatUtcTimestamp(new Date(input.startsAt).toISOString())}`;
-  return approvals.holdForApproval(context, {
+  return approvals.requestApprovalIfRequired(context, {
     operation: "silences.create",
     input,
     clusterId: guarded.id,
     datacenter: input.datacenter,
-    alsoIn: covered.length > 1 ? pluralize(covered.length - 1, "more cluster") : null,
-    text: `silence all alerts for ${formatInUnits(input.minutes * minuteMs, 3)}${from}`,
+    alsoIn: covered.length > 1 ? formatCountWithNoun(covered.length - 1, "more cluster") : null,
+    text: `silence all alerts for ${formatDurationInUnits(input.minutes * minuteMs, 3)}${from}`,
     state: "silence",
   });
 }
@@ -107,7 +107,7 @@ export function createSilenceOperations(deps: Deps) {
       before: (input) => silences.assertDatacenterExists(input),
       run: async (context, input) => {
         const { caller, subject, tx } = context;
-        assertAllowed(caller, input);
+        assertMaySilenceAllClusters(caller, input);
         const silence = silences.buildDraft(
           input,
           await silences.resolveScopes(input, toViewer(caller)),

@@ -3,7 +3,7 @@ import { AppError, createConflictError, createNotFoundError } from "#core/kernel
 import { newSilenceId } from "#core/kernel/ids.ts";
 import type { CallerRoles } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { isPartlyInReach } from "#core/platform/access/contract.ts";
@@ -31,7 +31,7 @@ export function createSilenceService(deps: {
   const listCurrentSilences = async (tx?: Tx): Promise<Silence[]> =>
     (await store.listSilences(tx)).filter((silence) => getSilenceState(silence, clock) !== "ended");
 
-  async function find(id: string, tx?: Tx): Promise<Silence> {
+  async function requireSilence(id: string, tx?: Tx): Promise<Silence> {
     const silence = (await listCurrentSilences(tx)).find((candidate) => candidate.id === id);
     if (silence === undefined) throw createNotFoundError("silence");
     return silence;
@@ -55,16 +55,16 @@ export function createSilenceService(deps: {
   }
 
   return {
-    find,
+    find: requireSilence,
 
     async list(viewer: CallerRoles | null): Promise<SilenceView[]> {
       const reach = getViewerReach(viewer, "snapshot.read");
-      const isSeen = ({ alert, ...scope }: SilenceScope): boolean =>
+      const isScopeVisible = ({ alert, ...scope }: SilenceScope): boolean =>
         alert === undefined
           ? scope.clusterId === null || isPartlyInReach(reach, scope)
           : createAlertVisibilityFilter(viewer)({ ...scope, ...alert });
       return (await listCurrentSilences())
-        .map((silence) => ({ ...silence, scopes: silence.scopes.filter(isSeen) }))
+        .map((silence) => ({ ...silence, scopes: silence.scopes.filter(isScopeVisible) }))
         .filter(({ scopes }) => scopes.length > 0)
         .sort((a, b) => a.startsMs - b.startsMs)
         .map((silence) => ({
@@ -118,13 +118,13 @@ export function createSilenceService(deps: {
       const others = await listCurrentSilences(tx);
       if (others.length >= silenceLimits.atOnce)
         throw createConflictError(
-          `At most ${pluralize(silenceLimits.atOnce, "silence")} can be active or planned. End one first.`,
+          `At most ${formatCountWithNoun(silenceLimits.atOnce, "silence")} can be active or planned. End one first.`,
         );
       await store.putSilences([...others, silence], tx);
     },
 
     async end(id: string, tx: Tx): Promise<Silence> {
-      const ended = await find(id, tx);
+      const ended = await requireSilence(id, tx);
       const others = (await listCurrentSilences(tx)).filter((other) => other.id !== id);
       await store.putSilences(others, tx);
       return ended;

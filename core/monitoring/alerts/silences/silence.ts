@@ -2,7 +2,7 @@ import { z } from "zod";
 import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { isMoreSevere, severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames, getConditionKind } from "../conditions/find-conditions.ts";
@@ -78,6 +78,6 @@ export function describeSilenceScopes(scopes: readonly SilenceScope[]): string {
   const of =
     clusterId === null ? "" : ` of ${datacenter === null ? "" : `${datacenter} in `}${first?.clusterName}`;
   if (first?.alert === undefined) return `all alerts${of}`;
-  if (others.length > 0) return `${pluralize(scopes.length, "alert")}${of}`;
+  if (others.length > 0) return `${formatCountWithNoun(scopes.length, "alert")}${of}`;
   return `the alert “${getConditionKind(first.alert.condition).label}”${of}`;
 }

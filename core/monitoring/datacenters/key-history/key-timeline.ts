@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { ChangeService, LossService } from "#core/inspect/changes/index.ts";
 import type { HistoryStep, KeyHistory } from "#core/inspect/contents/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { formatByteSize, formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatByteSize, formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcShort, formatUtcTime } from "#core/kernel/text/time-text.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { formatWithinParameter } from "#core/restore/differences/index.ts";
@@ -42,7 +42,7 @@ function buildStepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Ti
   const shownId = change === "removed" && before !== null ? before.snapshotId : step.snapshotId;
   const oldest = `in the oldest snapshot${history.unread === 0 && history.unsearchedUntil === null ? "" : " that was searched"}`;
   const details = [
-    ...(kind === "folder" && keys > 0 ? [pluralize(keys, "key")] : []),
+    ...(kind === "folder" && keys > 0 ? [formatCountWithNoun(keys, "key")] : []),
     ...(keys > 0 ? [formatByteSize(valueBytes)] : []),
     ...(modifyIndex === null ? [] : [`ModifyIndex ${modifyIndex}`]),
   ];
@@ -72,7 +72,7 @@ function describeCurrentPresence(
   if (missing === 0) return buildPhrase(name, " exists now.");
   const least = present + missing < keys ? "At least " : "";
   return buildPhrase(
-    `${least}${formatCount(missing)} of ${pluralize(keys, "key")} in `,
+    `${least}${formatCount(missing)} of ${formatCountWithNoun(keys, "key")} in `,
     name,
     ` ${missing === 1 ? "is" : "are"} missing now.`,
   );
@@ -89,8 +89,8 @@ function describeLastHoldingSnapshot(
       ? "No snapshot has a key that starts with this name."
       : "None of the searched snapshots has a key that starts with this name.";
   if (missing !== null)
-    return `In this folder, the ${formatUtcShort(missing.last.takenAt, nowMs)} snapshot has ${pluralize(missing.keys, "key")} that the latest snapshot doesn't.`;
-  const keys = kind === "key" ? "" : `, with ${pluralize(last.keys, "key")}`;
+    return `In this folder, the ${formatUtcShort(missing.last.takenAt, nowMs)} snapshot has ${formatCountWithNoun(missing.keys, "key")} that the latest snapshot doesn't.`;
+  const keys = kind === "key" ? "" : `, with ${formatCountWithNoun(last.keys, "key")}`;
   return last.isNewest
     ? `It is in the latest snapshot${keys}.`
     : `It was last seen in the ${formatUtcShort(last.takenAt, nowMs)} snapshot${keys}.`;

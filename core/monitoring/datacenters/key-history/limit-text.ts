@@ -1,7 +1,7 @@
 // What the timeline of a key has left out, so that a limit never looks like "nothing found".
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import type { KeyHistory } from "#core/inspect/contents/contract.ts";
-import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import { joinSentences } from "../phrase.ts";
 import type { KeyPresence } from "./key-presence.ts";
@@ -9,24 +9,26 @@ import type { KeyPresence } from "./key-presence.ts";
 export function describeHistoryLimits(history: KeyHistory, nowMs: number): string {
   const { unread, unchecked, unsearchedUntil, olderSteps, isMissingWhole, last } = history;
   return joinSentences(
-    unread === 0 ? "" : `${pluralize(unread, "snapshot")} could not be searched.`,
+    unread === 0 ? "" : `${formatCountWithNoun(unread, "snapshot")} could not be searched.`,
     unsearchedUntil === null
       ? ""
       : `Snapshots up to ${formatUtcShort(unsearchedUntil, nowMs)} weren't searched. Search at the top of the page to include them.`,
-    olderSteps === 0 ? "" : `${pluralize(olderSteps, "older change isn't", "older changes aren't")} listed.`,
+    olderSteps === 0
+      ? ""
+      : `${formatCountWithNoun(olderSteps, "older change isn't", "older changes aren't")} listed.`,
     isMissingWhole || !last?.isNewest
       ? ""
       : "Not all older snapshots were checked for keys that this folder has lost. Search for a key's name to find it.",
     unchecked === 0
       ? ""
-      : `For ${pluralize(unchecked, "snapshot")}, only the size of this large folder was compared. Search a subfolder to see every write.`,
+      : `For ${formatCountWithNoun(unchecked, "snapshot")}, only the size of this large folder was compared. Search a subfolder to see every write.`,
   );
 }
 
 /** If keys are missing, their sentence already says "at least". */
 export function describePresenceLimit(presence: KeyPresence | null): string {
   if (presence === null || presence.missing > 0 || [0, presence.keys].includes(presence.present)) return "";
-  return `Only ${formatCount(presence.present)} of its ${pluralize(presence.keys, "key")} were checked.`;
+  return `Only ${formatCount(presence.present)} of its ${formatCountWithNoun(presence.keys, "key")} were checked.`;
 }
 
 export function describeSimilarKeyLimits(similar: FoundKeys | null): string {

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { HistoryStep, KeyHistory } from "#core/inspect/contents/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { LiveKeyComparison, liveKeyInput } from "../contract.ts";
@@ -26,7 +26,7 @@ const createUnknownLiveKey = (text: string): LiveKeyComparison => ({
 function describeMatch({ version, uncompared }: VersionMatch, nowMs: number): string {
   if (version !== null) return `Consul has the version from ${formatUtcShort(version.takenAt, nowMs)}.`;
   if (uncompared.length === 0) return "No listed version has the same value and flags.";
-  return `Snapkeep could not compare it with ${pluralize(uncompared.length, "version")} of the same size.`;
+  return `Snapkeep could not compare it with ${formatCountWithNoun(uncompared.length, "version")} of the same size.`;
 }
 
 function toLiveKey(
@@ -51,7 +51,7 @@ export function createLiveKeyComparer(deps: Deps) {
   const { contents, clock } = deps;
   const readDigest = createVersionDigestReader(deps);
 
-  async function findVersion(
+  async function findVersionMatchingLiveKey(
     { steps, last }: KeyHistory,
     name: string,
     { value, flags }: { value: Buffer; flags: string },
@@ -88,6 +88,6 @@ export function createLiveKeyComparer(deps: Deps) {
     if (live === "absent")
       return { state: "missing", versionId: null, text: "Consul has no key with this name." };
     if ("problem" in live) return createUnknownLiveKey(live.problem);
-    return toLiveKey(history, await findVersion(history, name, live), clock.nowMs());
+    return toLiveKey(history, await findVersionMatchingLiveKey(history, name, live), clock.nowMs());
   };
 }

@@ -20,7 +20,7 @@ export const hashKeyVersion = (value: Uint8Array, flags: string | bigint): strin
 export function createVersionDigestReader({ contents, snapshots }: VersionDigestDeps) {
   const digests = new Map<string, Promise<string | null>>();
 
-  async function readFromArchive(snapshotId: string, name: string): Promise<string | null> {
+  async function hashArchivedKeyVersion(snapshotId: string, name: string): Promise<string | null> {
     const entry = await (await contents.openForSinglePass(snapshotId, null))?.kv.find(name);
     if (!entry) return null;
     const value = await readArchivedValue(await snapshots.findStoredArchiveUnchecked(snapshotId), entry);
@@ -30,7 +30,7 @@ export function createVersionDigestReader({ contents, snapshots }: VersionDigest
   /** @returns null if the archive isn't on the archive disk, or can't be read. */
   return async function readDigest(snapshotId: string, name: string): Promise<string | null> {
     const cacheKey = `${snapshotId} ${name}`;
-    const reading = digests.get(cacheKey) ?? readFromArchive(snapshotId, name).catch(() => null);
+    const reading = digests.get(cacheKey) ?? hashArchivedKeyVersion(snapshotId, name).catch(() => null);
     setRecentlyUsed(digests, cacheKey, reading, digestsMax);
     const digest = await reading;
     if (digest === null) digests.delete(cacheKey);

@@ -7,7 +7,7 @@ import {
   openIndexWithRetry,
 } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import { compareSnapshots } from "./compare-snapshots.ts";
+import { compareRaftHistories } from "./compare-snapshots.ts";
 import { type DepletedSnapshotDeps, findLastCompleteSnapshotId, isRefilled } from "./depleted-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import { pickNewerStaleSnapshot } from "./survivors.ts";
@@ -37,7 +37,7 @@ async function findSnapshotBeforeLoss(
 }
 
 /** An outage or the leader's index can lead to an offer of the latest snapshot. Until the next one, only live data can tell. */
-export async function isAccidentVisibleLive(
+export async function lacksRecordsThatLiveHasAgain(
   deps: AccidentDeps,
   dc: Datacenter,
   snapshotId: string,
@@ -69,12 +69,12 @@ export async function findSnapshotIdBeforeAccident(
  * continue the earlier history, such as that of empty new servers, never counts.
  * @param until the time of the next snapshot that is judged
  */
-export async function hasOwnWrites(
+export async function hasWritesWorthOffering(
   deps: AccidentDeps,
   dc: Datacenter,
   { before, snapshot, until }: { before: TakenSnapshot; snapshot: TakenSnapshot; until: Date },
 ): Promise<boolean> {
-  const comparison = await compareSnapshots(deps, before, snapshot);
+  const comparison = await compareRaftHistories(deps, before, snapshot);
   if (comparison === null) return snapshot.raftIndex > before.raftIndex;
   if (comparison.wentBack)
     return (
@@ -101,6 +101,6 @@ async function hasWritesSinceLoss(
     ({ snapshotId }) => snapshotId === before.id,
   );
   const first = await deps.store.findTakenSnapshot(dc, loss?.missingInId ?? "");
-  const comparison = first && (await compareSnapshots(deps, first, snapshot));
+  const comparison = first && (await compareRaftHistories(deps, first, snapshot));
   return comparison?.hasWrites() ?? true;
 }

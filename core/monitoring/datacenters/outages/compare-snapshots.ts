@@ -4,7 +4,7 @@ import { isAclKind } from "#core/restore/partial/contract.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 
 /** @returns null if an index can't be read */
-export async function compareSnapshots(deps: IndexDeps, earlier: TakenSnapshot, later: TakenSnapshot) {
+export async function compareRaftHistories(deps: IndexDeps, earlier: TakenSnapshot, later: TakenSnapshot) {
   const before = await openIndexWithRetry(deps, earlier.id);
   const after = await openIndexWithRetry(deps, later.id);
   if (before === null || after === null) return null;

@@ -4,7 +4,7 @@ import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { OutageStore } from "./store.ts";
 
 /** What a datacenter had before the last fall of its raft index up to this snapshot. null: it never fell, or that is unreadable. */
-export async function findEarlierHistory(
+export async function findHistoryBeforeIndexFall(
   deps: IndexDeps & { store: OutageStore },
   dc: Datacenter,
   snapshotId: string,

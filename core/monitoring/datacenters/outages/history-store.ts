@@ -1,5 +1,5 @@
 import {
-  buildNotReplacedSql,
+  buildNotReplacedByRestoreSql,
   isFoundCopy,
   isUploadSql,
   parseRaftServerIds,
@@ -34,8 +34,7 @@ const raftColumns = {
 /** What the snapshots and restores of a datacenter say about its outages. */
 export function createOutageHistoryStore({ prisma }: Database) {
   type SnapshotFilter =
-    | { id: string }
-    | { OR: ({ state: "stale" } | { mode: "file" })[]; takenAt: { gt: Date } };
+    { id: string } | { OR: ({ state: "stale" } | { mode: "file" })[]; takenAt: { gt: Date } };
 
   async function listRaftSnapshots(outage: OutageKey, filter: SnapshotFilter): Promise<RaftSnapshot[]> {
     const rows = await prisma.snapshot.findMany({
@@ -62,7 +61,7 @@ export function createOutageHistoryStore({ prisma }: Database) {
   async function findLatestGoodSnapshot(outage: OutageKey, side: "<=" | ">"): Promise<RaftSnapshot | null> {
     const [row] = await prisma.$queryRawUnsafe<{ id: string }[]>(
       `SELECT "id" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified' AND "mode" <> 'file'
-        AND "takenAt" ${side} ? AND ${buildNotReplacedSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
+        AND "takenAt" ${side} ? AND ${buildNotReplacedByRestoreSql('"id"')} ORDER BY "takenAt" DESC, "id" DESC LIMIT 1`,
       outage.clusterId,
       outage.datacenter,
       outage.since,
@@ -164,7 +163,7 @@ export function createOutageHistoryStore({ prisma }: Database) {
      * Whether it was restored completely, or another snapshot with its index was. A partial restore doesn't count: it may
      * leave records out, and doesn't delete a revoked token that has come back.
      */
-    async isRestored(outage: OutageKey, offeredId: string): Promise<boolean> {
+    async wasOfferedSnapshotRestored(outage: OutageKey, offeredId: string): Promise<boolean> {
       const restores = await prisma.restore.findMany({
         where: { ...pickScope(outage), state: "succeeded", firstByteSentAt: { gte: outage.since } },
         select: { id: true, snapshotId: true, returnOf: true },

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
-import { addOutageHolds } from "./offers.ts";
+import { addOutageRetentionHolds } from "./offers.ts";
 import { createOutageStore } from "./store.ts";
 
 const openFixture = prepareDeletionFixtures();
@@ -101,7 +101,7 @@ it.each<[string, Story, string[]]>([
       });
     if (restoredId) await restore("r-1", restoredId, null);
     if (rollbackId) await restore("r-2", rollbackId, "r-1");
-    const getHold = await addOutageHolds(async () => () => null, { store, clock })(dc1);
+    const getHold = await addOutageRetentionHolds(async () => () => null, { store, clock })(dc1);
     expect(Object.keys(rows).filter((id) => getHold(dc1, { id, takenAt: 0 }) === "outage")).toEqual(heldIds);
   },
 );

@@ -49,13 +49,15 @@ export function createLeaderWatch({ store, clock }: OfferDeps) {
       reading: LeaderReading,
     ): Promise<{ snapshot: TakenSnapshot; isCertain: boolean } | null> {
       const { raftIndex, indexAskedMs, sinceMs } = reading;
-      const isLow = ({ snapshot, soundIndex }: LeaderWatchState): boolean =>
+      const isIndexBelowSnapshot = ({ snapshot, soundIndex }: LeaderWatchState): boolean =>
         indexAskedMs !== undefined && (raftIndex ?? 0) < Math.min(snapshot?.raftIndex ?? 0, soundIndex);
       const cachedWatch = watches.get(toScopeKey(reading));
       const watched =
-        cachedWatch?.sinceMs === sinceMs && !isLow(cachedWatch) ? cachedWatch : await loadWatchState(reading);
+        cachedWatch?.sinceMs === sinceMs && !isIndexBelowSnapshot(cachedWatch)
+          ? cachedWatch
+          : await loadWatchState(reading);
       const { snapshot, knownMs, lowChecks } = watched;
-      if (snapshot === undefined || indexAskedMs === undefined || !isLow(watched)) {
+      if (snapshot === undefined || indexAskedMs === undefined || !isIndexBelowSnapshot(watched)) {
         lowChecks.clear();
         if (indexAskedMs !== undefined) watched.soundIndex = raftIndex ?? 0;
         return null;
@@ -64,7 +66,7 @@ export function createLeaderWatch({ store, clock }: OfferDeps) {
       return { snapshot, isCertain: lowChecks.size === 2 };
     },
     /** Whether the leader came back from an outage below the latest snapshot. That alone is no proof. */
-    isBackBelow({ raftIndex, recoveredAt, ...dc }: Recovered): boolean {
+    hasRecoveredBelowSnapshot({ raftIndex, recoveredAt, ...dc }: Recovered): boolean {
       const snapshot = watches.get(toScopeKey(dc))?.snapshot;
       if (snapshot === undefined || raftIndex === null) return false;
       return raftIndex < snapshot.raftIndex && snapshot.takenAt < new Date(recoveredAt ?? 0);

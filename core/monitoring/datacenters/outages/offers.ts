@@ -28,7 +28,7 @@ export async function listOpenOffers(
     const { offer: kind, snapshotId, proof } = outage;
     if (kind === null || snapshotId === null || isOfferExpired(outage, clock)) continue;
     const snapshot = await store.findRestorableSnapshot(outage, snapshotId);
-    if (snapshot !== null && !(await store.isRestored(outage, snapshotId)))
+    if (snapshot !== null && !(await store.wasOfferedSnapshotRestored(outage, snapshotId)))
       offers.push({ kind, snapshotId, takenAt: snapshot.takenAt, ...(proof && { proof }) });
   }
   return offers.sort((a, b) => Date.parse(b.takenAt) - Date.parse(a.takenAt));
@@ -58,7 +58,7 @@ export async function listRestoresFromOffers(
 }
 
 /** The snapshots that an outage offers, or may offer once it has ended. */
-export async function listOutageSnapshotIds(
+export async function listSnapshotIdsKeptForOutages(
   deps: OfferDeps,
   scope?: Scope,
 ): Promise<Set<string | undefined>> {
@@ -81,10 +81,10 @@ export const shouldKeepProofSnapshots = (proof: WentBackProof | null | undefined
   proof?.isRecurring === false;
 
 /** Makes retention keep the snapshots of outages and proofs, too. */
-export const addOutageHolds =
+export const addOutageRetentionHolds =
   (readLossHolds: ReadHolds, deps: OfferDeps): ReadHolds =>
   async (scope) => {
-    const keptIds = await listOutageSnapshotIds(deps, scope);
+    const keptIds = await listSnapshotIdsKeptForOutages(deps, scope);
     for (const { snapshotId, proof } of await listRecentlyOfferedOutages(deps, scope))
       if (shouldKeepProofSnapshots(proof)) keptIds.add(proof?.snapshotId).add(snapshotId ?? undefined);
     const getLossHold = await readLossHolds(scope);

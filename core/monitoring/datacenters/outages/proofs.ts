@@ -1,4 +1,4 @@
-import { loadDatacenterTarget } from "#core/backup/snapshots/index.ts";
+import { loadDatacenterAuditTarget } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
@@ -35,7 +35,7 @@ const recurringAfter = 2;
 export const wentBackCausesText =
   "Possible causes are peers.json, deleted raft folders, a reverted virtual machine, a restore from the command line, or a move to new servers with consul kv import.";
 
-export const describeWentBackProof = ({ raftIndex, laterIndex }: WentBackProof): string =>
+export const describeLostWritesProof = ({ raftIndex, laterIndex }: WentBackProof): string =>
   laterIndex < raftIndex
     ? `Its raft index fell from ${formatCount(raftIndex)} to ${formatCount(laterIndex)}.`
     : `Its records no longer match what it had written up to raft index ${formatCount(raftIndex)}.`;
@@ -47,7 +47,7 @@ const hasGoneBackFurther = (
 ): boolean => isClosed && highestFork < (forkIndex ?? 0);
 
 /** Whether Snapkeep knows already why the datacenter doesn't continue this snapshot. */
-export async function isWentBackExplained(
+export async function areLostWritesExplained(
   { store }: OfferDeps,
   dc: Datacenter,
   snapshot: TakenSnapshot,
@@ -69,7 +69,7 @@ export async function isWentBackExplained(
 }
 
 /** The offers that one sighting leads to count as one time. */
-const countRecentSightings = (earlierOutages: readonly Outage[], seenMs: number): number =>
+const countRecentLostWritesProofs = (earlierOutages: readonly Outage[], seenMs: number): number =>
   earlierOutages.filter(
     ({ proof, endedSeenAt }) =>
       proof?.followsOutage === false &&
@@ -90,7 +90,7 @@ async function findSnapshotToOffer(
 }
 
 /** Stores that a datacenter went back behind a snapshot, with the offer and an audit entry. */
-export async function saveWentBackProof(
+export async function saveLostWritesProofAndOffer(
   deps: ProofDeps,
   dc: Datacenter,
   snapshot: TakenSnapshot,
@@ -108,7 +108,7 @@ export async function saveWentBackProof(
   const { followsOutage, isRecurring } = newer?.proof ?? {
     followsOutage: outage !== undefined,
     isRecurring:
-      outage === undefined && countRecentSightings(earlierOutages, clock.seenMs()) >= recurringAfter,
+      outage === undefined && countRecentLostWritesProofs(earlierOutages, clock.seenMs()) >= recurringAfter,
   };
   const proof: WentBackProof = {
     snapshotId: snapshot.id,
@@ -126,14 +126,14 @@ export async function saveWentBackProof(
   const forkIndex = (outage ?? newer)?.forkIndex ?? null;
   const offer = isKnown ? null : { snapshotId, forkIndex, endedSeenAt: new Date(clock.seenMs()) };
   const key = outage ?? (await store.findFreeKey(newer ?? { ...dc, since: later.takenAt }));
-  const target = await loadDatacenterTarget(deps.clusters, dc);
+  const target = await loadDatacenterAuditTarget(deps.clusters, dc);
   const subject = createSystemSubject({ action: "datacenter.went_back", by: "snapkeep", target });
   await db.transaction(async (tx) => {
     await store.putProof(key, proof, offer, tx);
     await audit.write(
       subject,
       "ok",
-      `${describeWentBackProof(proof)} Snapshot ${snapshotId} was taken before that${proof.showsAccident ? ", but lacks deleted records" : ""}. ${wentBackCausesText}`,
+      `${describeLostWritesProof(proof)} Snapshot ${snapshotId} was taken before that${proof.showsAccident ? ", but lacks deleted records" : ""}. ${wentBackCausesText}`,
       tx,
     );
   });

@@ -14,13 +14,13 @@ import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import { listSurvivors, type Quorum } from "../quorum/quorum.ts";
 import { readQuorum } from "../quorum/read-quorum.ts";
 import type { DatacenterSituation } from "../status/situation.ts";
-import { type AccidentDeps, isAccidentVisibleLive } from "./accidents.ts";
-import { findEarlierHistory } from "./earlier-history.ts";
-import { listOpenOffers, listOutageSnapshotIds, listRestoresFromOffers } from "./offers.ts";
-import { describeWentBackProof, wentBackCausesText } from "./proofs.ts";
+import { type AccidentDeps, lacksRecordsThatLiveHasAgain } from "./accidents.ts";
+import { findHistoryBeforeIndexFall } from "./earlier-history.ts";
+import { listOpenOffers, listRestoresFromOffers, listSnapshotIdsKeptForOutages } from "./offers.ts";
+import { describeLostWritesProof, wentBackCausesText } from "./proofs.ts";
 import { isOutageOpen, type Outage } from "./store.ts";
 import { createOutageTracker, type TrackerDeps } from "./tracker.ts";
-import { detectGoingBack } from "./went-back.ts";
+import { detectAndRecordLostWrites } from "./went-back.ts";
 
 export type OutageService = ReturnType<typeof createOutageService>;
 type Deps = {
@@ -61,7 +61,7 @@ export function createOutageService(deps: Deps) {
   }
 
   /** Callers join a request that is running. */
-  function askServers(health: Health): Promise<void> {
+  function refreshQuorumUnlessBusy(health: Health): Promise<void> {
     return quorumRequests.startUnlessBusy(toScopeKey(health), () => readAndCacheQuorum(health));
   }
 
@@ -75,7 +75,9 @@ export function createOutageService(deps: Deps) {
       .filter((health) => health.state === "no_leader" && getCachedQuorum(health, askEveryMs) === null);
     // Neither the next round nor a stop waits for servers that don't respond.
     for (const health of due)
-      askServers(health).catch((error: unknown) => log.warn({ err: error }, "servers could not be asked"));
+      refreshQuorumUnlessBusy(health).catch((error: unknown) =>
+        log.warn({ err: error }, "servers could not be asked"),
+      );
   }
   const rounds = createRounds(runRound, {
     name: "outages",
@@ -113,7 +115,7 @@ export function createOutageService(deps: Deps) {
           isCertain: kind === "behind",
           isRecurring: proof?.isRecurring ?? false,
           showsAccident: proof?.showsAccident ?? false,
-          proofText: proof === undefined ? null : `${describeWentBackProof(proof)} ${wentBackCausesText}`,
+          proofText: proof === undefined ? null : `${describeLostWritesProof(proof)} ${wentBackCausesText}`,
         });
     return offers;
   }
@@ -144,17 +146,17 @@ export function createOutageService(deps: Deps) {
       };
     },
     /** Doesn't wait for the next round. Asks the servers if the datacenter has no leader. */
-    async check(health: Health): Promise<void> {
+    async refreshOutagesAndQuorum(health: Health): Promise<void> {
       await tracker.update();
-      if (health.state === "no_leader") await askServers(health);
+      if (health.state === "no_leader") await refreshQuorumUnlessBusy(health);
     },
     /** The search for losses calls this once for each snapshot. */
-    async judgeHistory(dc: Datacenter, snapshotId: string): Promise<void> {
+    async detectLostWritesInSnapshot(dc: Datacenter, snapshotId: string): Promise<void> {
       tracker.onSnapshot(dc);
-      await detectGoingBack(deps, dc, snapshotId, tracker.recordProof);
+      await detectAndRecordLostWrites(deps, dc, snapshotId, tracker.recordProof);
     },
     listOffers: async (): Promise<AlertOffer[]> => listAlertOffers(await store.listOpenOrOffered()),
-    listKeptSnapshotIds: (dc: Datacenter) => listOutageSnapshotIds(deps, dc),
+    listKeptSnapshotIds: (dc: Datacenter) => listSnapshotIdsKeptForOutages(deps, dc),
     async readAftermath(dc: Datacenter, since: Date): Promise<OutageAftermath> {
       await tracker.update();
       // An alert can begin a little after its outage.
@@ -174,15 +176,16 @@ export function createOutageService(deps: Deps) {
     findForkIndex: async (dc: Datacenter, offeredId: string): Promise<number | null> =>
       (await store.listOpenOrOffered(dc)).findLast(({ snapshotId }) => snapshotId === offeredId)?.forkIndex ??
       null,
-    findEarlierHistory: (dc: Datacenter, snapshotId: string) => findEarlierHistory(deps, dc, snapshotId),
+    findEarlierHistory: (dc: Datacenter, snapshotId: string) =>
+      findHistoryBeforeIndexFall(deps, dc, snapshotId),
     /** Whether a snapshot that is or was offered shows an accident. */
     showsAccident: async (dc: Datacenter, offeredId: string, live?: ContentsIndex): Promise<boolean> =>
       (await store.listWithPossibleDataLoss(dc)).some(
         ({ snapshotId, proof }) => proof?.showsAccident && [snapshotId, proof.snapshotId].includes(offeredId),
       ) ||
-      (live !== undefined && isAccidentVisibleLive(deps, dc, offeredId, live, clock.seenMs())),
+      (live !== undefined && lacksRecordsThatLiveHasAgain(deps, dc, offeredId, live, clock.seenMs())),
     /** The time of the latest proof whose offer is still open. */
-    async findWentBackTime(dc: Datacenter): Promise<Date | null> {
+    async findLatestLostWritesTime(dc: Datacenter): Promise<Date | null> {
       const times = (await store.listOpenOrOffered(dc))
         .map(({ proof }) => proof)
         .filter((proof) => proof !== null)

@@ -2,7 +2,7 @@ import { droppedConfigEntriesAdvice } from "#core/monitoring/alerts/index.ts";
 import type { TimelineRow } from "../contract.ts";
 import { buildPhrase, joinSentences } from "../phrase.ts";
 import { createTimelineRow } from "../timeline/timeline-rows.ts";
-import { describeWentBackProof, wentBackCausesText } from "./proofs.ts";
+import { describeLostWritesProof, wentBackCausesText } from "./proofs.ts";
 import type { Outage } from "./store.ts";
 
 /** @param keptIds the snapshots that can still be picked */
@@ -26,11 +26,11 @@ export function buildLostWritesRow(
     ...(proof.newestSnapshotId === undefined
       ? {
           title: buildPhrase("The datacenter went back in time"),
-          detail: joinSentences(describeWentBackProof(proof), wentBackCausesText),
+          detail: joinSentences(describeLostWritesProof(proof), wentBackCausesText),
         }
       : {
           title: buildPhrase("The datacenter also went back behind an earlier snapshot"),
-          detail: describeWentBackProof(proof),
+          detail: describeLostWritesProof(proof),
         }),
     ...(keptIds.has(snapshotId ?? "") && { snapshotId, focus: { view: "lost" } }),
   });

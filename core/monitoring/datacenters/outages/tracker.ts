@@ -8,7 +8,12 @@ import { judgeOutageEnding } from "./ending.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import { createLeaderWatch } from "./leader-watch.ts";
 import { isOfferExpired } from "./offers.ts";
-import { isWentBackExplained, type ProofDeps, saveWentBackProof, type WentBackSighting } from "./proofs.ts";
+import {
+  areLostWritesExplained,
+  type ProofDeps,
+  saveLostWritesProofAndOffer,
+  type WentBackSighting,
+} from "./proofs.ts";
 import { isOutageOpen, type Outage } from "./store.ts";
 import {
   mergeWithEarlierSighting,
@@ -86,7 +91,7 @@ export function createOutageTracker(deps: TrackerDeps) {
     return good !== null && good.takenAt < (reading.checkedAt ?? "") ? good : null;
   }
 
-  async function begin(reading: OutageHealthReading): Promise<void> {
+  async function recordOutageStart(reading: OutageHealthReading): Promise<void> {
     const good = await findGoodSnapshotSince(new Date(reading.sinceMs), reading);
     const since = new Date(good?.takenAt ?? reading.sinceMs);
     await store.begin({ ...reading, since }, (good ?? reading).serverIds);
@@ -98,7 +103,7 @@ export function createOutageTracker(deps: TrackerDeps) {
       await store.setLeaderless(outage);
   }
 
-  async function followOutages(healthReadings: readonly OutageHealthReading[]): Promise<void> {
+  async function beginAndEndOutages(healthReadings: readonly OutageHealthReading[]): Promise<void> {
     const readings = new Map(healthReadings.map((reading) => [toScopeKey(reading), reading]));
     const troubled = [...readings.values()].filter((reading) => findRestoreObstacle(reading) !== null);
     if (troubled.length === 0 && !mayHaveRows) return;
@@ -120,7 +125,7 @@ export function createOutageTracker(deps: TrackerDeps) {
         }
       }
     }
-    for (const reading of troubled) if (!openKeys.has(toScopeKey(reading))) await begin(reading);
+    for (const reading of troubled) if (!openKeys.has(toScopeKey(reading))) await recordOutageStart(reading);
   }
 
   async function recordProof(
@@ -128,18 +133,18 @@ export function createOutageTracker(deps: TrackerDeps) {
     snapshot: TakenSnapshot,
     later: WentBackSighting,
   ): Promise<void> {
-    if (await isWentBackExplained(deps, dc, snapshot, later)) return;
+    if (await areLostWritesExplained(deps, dc, snapshot, later)) return;
     // The outage ends first, because only it knows the fork.
     const reading = health.listLastReadings().find((candidate) => toScopeKey(candidate) === toScopeKey(dc));
     doubtfulDatacenters.delete(toScopeKey(dc));
     for (const outage of await store.listStartedBetween(dc, snapshot.takenAt, later.takenAt))
       if (reading !== undefined && isOutageOpen(outage)) await endOutage(outage, reading);
     mayHaveRows = true;
-    await saveWentBackProof(deps, dc, snapshot, later);
+    await saveLostWritesProofAndOffer(deps, dc, snapshot, later);
     await store.removeEndedBefore(new Date(clock.seenMs() - keptMs));
   }
 
-  async function judgeLeader(reading: OutageHealthReading): Promise<void> {
+  async function recordProofIfLeaderIsBehind(reading: OutageHealthReading): Promise<void> {
     const below = await leaders.detectLeaderBelowSnapshot(reading);
     const { raftIndex, serverIds } = reading;
     const sighting = {
@@ -156,8 +161,8 @@ export function createOutageTracker(deps: TrackerDeps) {
 
   async function update(): Promise<void> {
     const readings = health.listLastReadings();
-    for (const reading of readings) await judgeLeader(reading);
-    await followOutages(readings);
+    for (const reading of readings) await recordProofIfLeaderIsBehind(reading);
+    await beginAndEndOutages(readings);
   }
 
   async function addSurvivors(dc: Datacenter, running: readonly Survivor[]): Promise<void> {
@@ -175,7 +180,7 @@ export function createOutageTracker(deps: TrackerDeps) {
     recordProof: (dc: Datacenter, snapshot: TakenSnapshot, later: WentBackSighting): Promise<void> =>
       inTurn(() => recordProof(dc, snapshot, later)),
     onSnapshot: leaders.onSnapshot,
-    isBackBelow: leaders.isBackBelow,
+    isBackBelow: leaders.hasRecoveredBelowSnapshot,
     isInDoubt: (dc: Datacenter): boolean => doubtfulDatacenters.has(toScopeKey(dc)),
     addSurvivors: (dc: Datacenter, running: readonly Survivor[]): Promise<void> =>
       inTurn(() => addSurvivors(dc, running)),

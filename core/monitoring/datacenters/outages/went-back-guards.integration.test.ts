@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { countRecords } from "#core/engine/archive/changes/index.ts";
+import { countLastingRecords } from "#core/engine/archive/changes/index.ts";
 import type { LossOutline } from "#core/inspect/changes/index.ts";
 import { createChoiceStore, createSnapshotToRestoreFinder } from "#core/restore/full/index.ts";
 import { replay, type State, toHistory, type Write } from "#testing/data/raft-history.ts";
@@ -7,7 +7,7 @@ import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { allIds, openTracker, snapshotOf } from "#testing/fixtures/outage-rows.ts";
 import { listOpenOffers } from "./offers.ts";
-import { detectGoingBack } from "./went-back.ts";
+import { detectAndRecordLostWrites } from "./went-back.ts";
 
 const openFixture = prepareDeletionFixtures();
 const newIds = ["s8", "s9"];
@@ -33,7 +33,7 @@ async function judgeInTurn(
 ) {
   const scene = await openTracker(await openFixture());
   const indexOf = async (id: string) => (await toHistory(states[Number(id)] ?? expect.unreachable())).index;
-  const countsOf = async (id: string) => countRecords(await indexOf(id));
+  const countsOf = async (id: string) => countLastingRecords(await indexOf(id));
   const findToRestore = createSnapshotToRestoreFinder({
     store: createChoiceStore(scene.db),
     snapshots: { get: () => expect.unreachable(), findLatestSuggested: () => expect.unreachable() },
@@ -50,7 +50,7 @@ async function judgeInTurn(
   for (const [at, { raftIndex }] of states.entries()) {
     if (at === states.length - 1) await beforeLast?.(scene);
     await scene.addSnapshots({ [at]: snapshotOf(at === 0 ? allIds : serverIds, 6 - at, raftIndex) });
-    await detectGoingBack(deps, dc1, String(at), scene.tracker.recordProof);
+    await detectAndRecordLostWrites(deps, dc1, String(at), scene.tracker.recordProof);
     if (at === 0) await afterFirst?.(scene);
   }
   return scene;

@@ -1,7 +1,7 @@
 import { hasUsualCount } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import { type AccidentDeps, findSnapshotIdBeforeAccident, hasOwnWrites } from "./accidents.ts";
-import { compareSnapshots } from "./compare-snapshots.ts";
+import { type AccidentDeps, findSnapshotIdBeforeAccident, hasWritesWorthOffering } from "./accidents.ts";
+import { compareRaftHistories } from "./compare-snapshots.ts";
 import { findLastCompleteSnapshotId, isRefilled } from "./depleted-snapshots.ts";
 import type { TakenSnapshot } from "./history-store.ts";
 import type { WentBackSighting } from "./proofs.ts";
@@ -17,7 +17,7 @@ type RecordProof = (dc: Datacenter, snapshot: TakenSnapshot, later: WentBackSigh
  * Only the snapshot of the accident has the revocation, and only the complete one before it has the password.
  * @throws ContentsIndexError if an index is damaged
  */
-export async function detectGoingBack(
+export async function detectAndRecordLostWrites(
   deps: AccidentDeps,
   dc: Datacenter,
   snapshotId: string,
@@ -29,7 +29,7 @@ export async function detectGoingBack(
   if (taken === undefined || previous === undefined) return;
   const readCountsOrEmpty = async ({ id }: TakenSnapshot) => (await deps.readRecordCounts(id)) ?? {};
   const newCounts = await readCountsOrEmpty(taken);
-  const direct = await compareSnapshots(deps, previous, taken);
+  const direct = await compareRaftHistories(deps, previous, taken);
   // Checking for depletion reads the counts of a month, which an ordinary snapshot doesn't need.
   if (!direct?.wentBack && !isRefilled(await readCountsOrEmpty(previous), newCounts)) return;
 
@@ -37,8 +37,11 @@ export async function detectGoingBack(
   const later = { ...taken, isDepleted, hasData: !isDepleted && newCounts.keys !== 0 };
 
   /** @param newer the snapshots of the accidents after this snapshot, newest first */
-  async function judgeSnapshot(snapshot: TakenSnapshot, newer: readonly TakenSnapshot[]): Promise<void> {
-    const comparison = snapshot === previous ? direct : await compareSnapshots(deps, snapshot, later);
+  async function offerSnapshotOrEarlierOne(
+    snapshot: TakenSnapshot,
+    newer: readonly TakenSnapshot[],
+  ): Promise<void> {
+    const comparison = snapshot === previous ? direct : await compareRaftHistories(deps, snapshot, later);
     const sighting = { ...later, highestFork: comparison?.highestFork, newerIds: newer.map(({ id }) => id) };
     const { keys } = await readCountsOrEmpty(snapshot);
     const beforeId = await findSnapshotIdBeforeAccident(deps, dc, snapshot, later);
@@ -53,22 +56,23 @@ export async function detectGoingBack(
       return;
     }
     // The leader's raft index can have led to an offer before any snapshot showed the repair.
-    await store.markAccident(dc, snapshot.id);
+    await store.markProofAsLackingRecords(dc, snapshot.id);
     // The index of empty servers says nothing about the data that they got afterwards.
     if (keys === 0) await store.forgetFork(dc, beforeId);
     const before = await store.findTakenSnapshot(dc, beforeId);
     const next = newer.at(-1);
     const until = (next ?? later).takenAt;
     const isOffered =
-      comparison?.wentBack && before && (await hasOwnWrites(deps, dc, { before, snapshot, until }));
+      comparison?.wentBack && before && (await hasWritesWorthOffering(deps, dc, { before, snapshot, until }));
     if (isOffered) {
-      const lostBy = next && (await compareSnapshots(deps, snapshot, next))?.wentBack ? next : undefined;
+      const lostBy = next && (await compareRaftHistories(deps, snapshot, next))?.wentBack ? next : undefined;
       await recordProof(dc, snapshot, { ...sighting, showsAccident: true, lostBy });
     }
     // The complete snapshot is found by the wall clock, which may have been set back.
-    if (before && !newer.some(({ id }) => id === beforeId)) await judgeSnapshot(before, [...newer, snapshot]);
+    if (before && !newer.some(({ id }) => id === beforeId))
+      await offerSnapshotOrEarlierOne(before, [...newer, snapshot]);
     // This comes last, so that an open alert always has an offer.
     if (!isOffered) await store.withdrawOffers(dc, snapshot.id);
   }
-  await judgeSnapshot(previous, []);
+  await offerSnapshotOrEarlierOne(previous, []);
 }

@@ -1,6 +1,6 @@
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { AlertView, ConditionName } from "#core/monitoring/alerts/contract.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
@@ -157,7 +157,7 @@ function describeAlertGroup(
     return { title, detail, action: { kind: "link", label, href: buildDatacenterHref(dc) } };
   }
   const isOneCluster = datacenters.every((candidate) => candidate.clusterId === clusterId);
-  const subject = `${pluralize(datacenters.length, "datacenter")}${isOneCluster ? ` in ${clusterName}` : ""}`;
+  const subject = `${formatCountWithNoun(datacenters.length, "datacenter")}${isOneCluster ? ` in ${clusterName}` : ""}`;
   const isWhole = condition === "unreachable" && sizes.get(clusterId ?? "") === datacenters.length;
   const isShared =
     action?.kind === "link" &&

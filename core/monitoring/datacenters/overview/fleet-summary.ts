@@ -29,15 +29,15 @@ const tonePredicateTexts: Record<DatacenterTone, readonly [one: string, more: st
   good: ["is protected", "are protected"],
 };
 
-const formatTonePredicate = (tone: DatacenterTone, counts: Counts): string =>
+const formatToneVerbPhrase = (tone: DatacenterTone, counts: Counts): string =>
   tonePredicateTexts[tone][counts[tone] === 1 ? 0 : 1];
 
 function describeOtherDatacenters(others: readonly DatacenterTone[], counts: Counts): string {
   const [first] = others;
   if (first === undefined) return "";
-  const shares = others.map((tone) => `${formatCount(counts[tone])} ${formatTonePredicate(tone, counts)}`);
+  const shares = others.map((tone) => `${formatCount(counts[tone])} ${formatToneVerbPhrase(tone, counts)}`);
   if (others.length > 1) return `Of the others, ${formatAndList(shares)}.`;
-  return `The other ${counts[first] === 1 ? `datacenter ${formatTonePredicate(first, counts)}` : shares[0]}.`;
+  return `The other ${counts[first] === 1 ? `datacenter ${formatToneVerbPhrase(first, counts)}` : shares[0]}.`;
 }
 
 /** One headline for several datacenters: how many have the worst tone. The sentence counts the others. */
@@ -58,7 +58,7 @@ export function summarizeFleet(
       headline: never ?? "No datacenters yet",
       sentence: "",
     };
-  const headline = `${formatDatacenterShare(counts[worst], total)} ${formatTonePredicate(worst, counts)}`;
+  const headline = `${formatDatacenterShare(counts[worst], total)} ${formatToneVerbPhrase(worst, counts)}`;
   if (never === null) return { tone: worst, headline, sentence: rest };
   const [first, second] = worst === "bad" ? [headline, never] : [never, headline];
   return { tone: "bad", headline: first, sentence: joinSentences(`${second}.`, rest) };

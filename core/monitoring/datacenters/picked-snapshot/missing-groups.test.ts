@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { hourMs } from "#core/kernel/time/durations.ts";
-import { buildMissingGroups, createRecurringPartTest } from "./missing-groups.ts";
+import { buildMissingGroups, createRecurringPartPredicate } from "./missing-groups.ts";
 
 const nowMs = Date.parse("2026-07-23T12:00:00Z");
 const ago = (hours: number) => new Date(nowMs - hours * hourMs).toISOString();
@@ -34,7 +34,7 @@ it("routine removals are one group at the end, without losses and unusual remova
     part("web/sessions/", 500),
     part("ci/runs/7/", 1, "loss"),
   ];
-  const groups = buildMissingGroups({ parts }, createRecurringPartTest(history, ago(5), nowMs));
+  const groups = buildMissingGroups({ parts }, createRecurringPartPredicate(history, ago(5), nowMs));
   expect(groups.map(({ count, isPreselected }) => [count, isPreselected])).toEqual([
     [1, true],
     [500, false],

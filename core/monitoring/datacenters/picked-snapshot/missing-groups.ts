@@ -57,7 +57,7 @@ const separateMax = 8;
  * Whether a folder or record type loses as many records all the time. A part has the removals of all summaries since
  * the picked snapshot, so its average is judged.
  */
-export function createRecurringPartTest(
+export function createRecurringPartPredicate(
   history: Parameters<typeof createRecurringChangeFilter>[0],
   pickedAt: string,
   nowMs: number,

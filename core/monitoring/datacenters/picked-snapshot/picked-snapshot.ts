@@ -1,12 +1,12 @@
 import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { type ChangedKeys, compareRecords, findChangedKeys } from "#core/engine/archive/changes/index.ts";
+import { type ChangedKeys, countRecordChanges, findChangedKeys } from "#core/engine/archive/changes/index.ts";
 import type { RestorableMissingRecords } from "#core/inspect/changes/contract.ts";
 import { type LossService, recurringWindowMs } from "#core/inspect/changes/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { createNotFoundError } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
@@ -14,7 +14,7 @@ import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickedSnapshot
 import { readKeyPresence } from "../key-history/key-presence.ts";
 import type { OutageService } from "../outages/service.ts";
 import { buildPhrase, joinSentences, toNamePhrase } from "../phrase.ts";
-import { buildMissingGroups, createRecurringPartTest } from "./missing-groups.ts";
+import { buildMissingGroups, createRecurringPartPredicate } from "./missing-groups.ts";
 
 type Deps = {
   snapshots: Pick<SnapshotService, "get">;
@@ -56,14 +56,14 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
     if (before === null || after === null) return null;
     const { keyPaths, ...counts } = await findChangedKeys(before.kv, after.kv, groupNamesMax);
     const configEntries: string[] = [];
-    await compareRecords("config-entry", before, after, (identity) => configEntries.push(identity));
+    await countRecordChanges("config-entry", before, after, (identity) => configEntries.push(identity));
     const changedData = { ...counts, configEntries, keyPaths: keyPaths.slice(0, foldersMax) };
     if (changesByPair.size >= cachedPairsMax) changesByPair.clear();
     changesByPair.set(`${id} ${latestId}`, changedData);
     return changedData;
   }
 
-  async function loadPickLists(
+  async function loadRestoreChoices(
     { rowId, ...dc }: PickedRow,
     takenAt: string,
     missingRecords: RestorableMissingRecords | null,
@@ -83,14 +83,22 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
       `To see ${isLive ? "changed values" : "all that differs from Consul"}, use Compare with now.`,
     );
     return {
-      comesBack: buildMissingGroups(missingRecords, createRecurringPartTest(history, takenAt, nowMs), rowId),
+      comesBack: buildMissingGroups(
+        missingRecords,
+        createRecurringPartPredicate(history, takenAt, nowMs),
+        rowId,
+      ),
       changed,
       note,
     };
   }
 
   /** One key or folder. Its old values can be restored although nothing is missing. */
-  async function loadKeyPickLists({ rowId, ...dc }: PickedRow, id: string, name: string): Promise<PickLists> {
+  async function loadKeyRestoreChoices(
+    { rowId, ...dc }: PickedRow,
+    id: string,
+    name: string,
+  ): Promise<PickLists> {
     const index = await openIndexOrNull(id);
     if (index === null) return unreadableLists;
     const {
@@ -105,7 +113,7 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
       id: "key",
       title: toNamePhrase(name),
       count,
-      countText: pluralize(count, "key"),
+      countText: formatCountWithNoun(count, "key"),
       names: [],
       // Unless the picked change has removed all keys, only a comparison tells its own from later ones.
       isPreselected: rowId === undefined || rowId.startsWith("removed:"),
@@ -121,7 +129,7 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
       id: "key:missing",
       title: buildPhrase("Missing keys in ", toNamePhrase(name)),
       count: missing,
-      countText: `${present + missing < count ? "at least " : ""}${pluralize(missing, "key")}`,
+      countText: `${present + missing < count ? "at least " : ""}${formatCountWithNoun(missing, "key")}`,
       selections,
     };
     return { comesBack: [onlyMissing], existing: { ...whole, isPreselected: false }, note };
@@ -141,8 +149,8 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
     const missingRecords = key === "" ? await losses.findRestorableRecords(dc, id) : null;
     const lists =
       key === ""
-        ? await loadPickLists({ ...dc, rowId }, snapshot.takenAt, missingRecords, changed)
-        : await loadKeyPickLists({ ...dc, rowId }, id, key);
+        ? await loadRestoreChoices({ ...dc, rowId }, snapshot.takenAt, missingRecords, changed)
+        : await loadKeyRestoreChoices({ ...dc, rowId }, id, key);
     if (await outages.showsAccident(dc, id))
       return { snapshot, ...lists, everythingText: accidentText, showsAccident: true };
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
@@ -158,9 +166,9 @@ function describeRemovedKeys(
 ): string {
   const newerKeys = missingRecords?.newerKeys ?? null;
   if (newerKeys === 0) return ". No keys would be removed.";
-  if (newerKeys !== null) return ` and removes ${pluralize(newerKeys, "newer key")}.`;
+  if (newerKeys !== null) return ` and removes ${formatCountWithNoun(newerKeys, "newer key")}.`;
   const added = changed?.added ?? 0;
   const latest =
-    added === 0 ? "" : ` The latest snapshot has ${pluralize(added, "key")} that this one doesn't.`;
+    added === 0 ? "" : ` The latest snapshot has ${formatCountWithNoun(added, "key")} that this one doesn't.`;
   return ` and removes newer keys.${latest}`;
 }

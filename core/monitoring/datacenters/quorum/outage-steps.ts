@@ -1,5 +1,5 @@
 import { isCertificateExpiryMessage } from "#core/kernel/network/tls-faults.ts";
-import { formatAndList, formatOrList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatAndList, formatCountWithNoun, formatOrList } from "#core/kernel/text/format-text.ts";
 import type { ServerAnswer } from "#core/platform/clusters/contract.ts";
 import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import type { DatacenterAction, OutageStep } from "../contract.ts";
@@ -7,7 +7,7 @@ import { joinSentences } from "../phrase.ts";
 import { describeNewerStale } from "../status/rebuilt.ts";
 import type { OutageSituation } from "../status/situation.ts";
 import { formatStatusTime } from "../status/status-rule.ts";
-import { buildPeersStep } from "./peers-step.ts";
+import { buildPeersJsonStep } from "./peers-step.ts";
 import { groupVotersByState, hasOnlyRestartedServers, toPeerNames } from "./quorum.ts";
 
 type Voters = ReturnType<typeof groupVotersByState>;
@@ -41,11 +41,11 @@ export function buildOutageSteps(
   if (health.state === "unreachable" && health.isListed) return [...first, startServersStep, last];
   if (health.state !== "no_leader") return [];
   const voters = groupVotersByState(quorum ?? { peers: [] });
-  const save = hasOnlyRestartedServers(quorum) ? copyFoldersStep : buildStaleStep(voters, situation);
+  const save = hasOnlyRestartedServers(quorum) ? copyFoldersStep : buildStaleSnapshotStep(voters, situation);
   const repairs =
     voters.responding.length >= voters.needed
-      ? [buildWaitStep(voters)]
-      : [buildStartStep(voters), buildPeersStep(situation)];
+      ? [buildWaitForElectionStep(voters)]
+      : [buildStartServersStep(voters), buildPeersJsonStep(situation)];
   return [...first, save, ...repairs, last];
 }
 
@@ -92,7 +92,7 @@ function findSavedStaleSnapshot({
   return sources.length > 0 && sources.every(isSaved) ? stale[0] : undefined;
 }
 
-function buildStaleStep({ responding }: Voters, situation: OutageSituation): OutageStep {
+function buildStaleSnapshotStep({ responding }: Voters, situation: OutageSituation): OutageStep {
   const saved = findSavedStaleSnapshot(situation);
   if (saved !== undefined)
     return {
@@ -113,12 +113,19 @@ function buildStaleStep({ responding }: Voters, situation: OutageSituation): Out
   };
 }
 
-function buildWaitStep({ responding }: Voters): OutageStep {
+function buildWaitForElectionStep({ responding }: Voters): OutageStep {
   const text = `Enough servers are responding, so the election should only take seconds. If it takes longer, read the logs of ${formatAndList(toPeerNames(responding))}, and check their disks and the network between them.`;
   return { ...noCodeOrAction, name: "wait", title: "Wait for the election", text };
 }
 
-function buildStartStep({ allVoters, responding, inGossip, silent, unknown, needed }: Voters): OutageStep {
+function buildStartServersStep({
+  allVoters,
+  responding,
+  inGossip,
+  silent,
+  unknown,
+  needed,
+}: Voters): OutageStep {
   if (allVoters.length === 0) return startServersStep;
   const missing = needed - responding.length - inGossip.length;
   if (missing <= 0) {
@@ -132,7 +139,7 @@ function buildStartStep({ allVoters, responding, inGossip, silent, unknown, need
       : missing === 1
         ? formatOrList(down)
         : `${missing} of ${formatAndList(down)}`;
-  const text = `Quorum needs ${pluralize(missing, "more server")}. If you keep the data folders, no committed write is lost.`;
+  const text = `Quorum needs ${formatCountWithNoun(missing, "more server")}. If you keep the data folders, no committed write is lost.`;
   return { ...startServersStep, title: `Start ${which}`, text };
 }
 

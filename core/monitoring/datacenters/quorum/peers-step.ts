@@ -20,7 +20,7 @@ import {
 const partitionText = "From here, a network partition looks the same, so check the hosts themselves.";
 
 /** The step that gives the remaining servers a quorum of their own. */
-export function buildPeersStep(situation: OutageSituation): OutageStep {
+export function buildPeersJsonStep(situation: OutageSituation): OutageStep {
   const { title, text, code } = buildPeersInstructions(situation.quorum);
   const { warning, action, isBehind } = buildBehindWarning(situation);
   // Restoring from the stale snapshot of a server that is behind would bring its old values back.

@@ -6,7 +6,7 @@ import {
   type ServerStatus,
   statusTimeoutMs,
 } from "#core/engine/consul/index.ts";
-import { askServers } from "#core/platform/clusters/index.ts";
+import { readServerStatuses } from "#core/platform/clusters/index.ts";
 import { buildPeers, type Quorum, type RaftServer } from "./quorum.ts";
 
 const raftConfiguration = z.object({
@@ -16,7 +16,7 @@ type ServerMember = { id: string; name: string; address: string; isAlive: boolea
 
 /** Asks every address of the cluster, and then the server with the longest log about the others. */
 export async function readQuorum(client: ConsulClient, datacenter: string, nowMs: number): Promise<Quorum> {
-  const { servers: answers, askedAt } = await askServers(client, datacenter, nowMs);
+  const { servers: answers, askedAt } = await readServerStatuses(client, datacenter, nowMs);
   const [best] = answers
     .filter(({ status }) => status?.peers.length)
     .sort(

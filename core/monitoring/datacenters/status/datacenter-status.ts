@@ -1,6 +1,6 @@
 import { formatLossCounts } from "#core/inspect/changes/contract.ts";
 import { insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
-import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatAndList, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatElapsedTime, formatRpo } from "#core/kernel/text/time-text.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { ConditionName } from "#core/monitoring/alerts/contract.ts";
@@ -20,7 +20,7 @@ import { listRestoreActions } from "./loss-text.ts";
 import { addLostWritesOffer } from "./offer-status.ts";
 import { buildRestoreOntoNewServersAction } from "./rebuilt.ts";
 import { buildRebuiltStatus } from "./rebuilt-status.ts";
-import { type DatacenterSituation, findLeadingLoss } from "./situation.ts";
+import { type DatacenterSituation, findLossForHeadline } from "./situation.ts";
 import { preferCompleteSnapshot } from "./snapshot-to-restore.ts";
 import { formatStatusTime, type StatusDraft, type StatusRule, type StatusRuleResult } from "./status-rule.ts";
 import { buildTextBelowHeadline, splitSentences } from "./status-text.ts";
@@ -127,7 +127,7 @@ const judgeOverdue: StatusRule = (situation) => {
   const { name, health, lastGood, live, nowMs } = situation;
   if (lastGood === null || assessDatacenterCondition(health, lastGood.takenAt, nowMs).overdueMs === null)
     return null;
-  const loss = findLeadingLoss(live);
+  const loss = findLossForHeadline(live);
   const ruleResult: StatusRuleResult = {
     tone: "bad",
     label: "Overdue",
@@ -156,11 +156,11 @@ const isOutageAlert = ({ condition }: { condition: ConditionName }): boolean =>
 const judgeOpenAlerts: StatusRule = (situation) => {
   const { name, health, alerts } = situation;
   // An outage's alert stays open until the data is known to be intact. An offer has its own text for that case.
-  const isJudgedAbove = ({ condition, since }: DatacenterSituation["alerts"][number]): boolean =>
+  const isCoveredByEarlierRule = ({ condition, since }: DatacenterSituation["alerts"][number]): boolean =>
     isOutageAlert({ condition })
       ? situation.offer !== undefined || describeDoubtAfterOutage(health, new Date(since)) === null
       : conditionsWithOwnRule.includes(condition);
-  const open = alerts.filter((alert) => alert.severity !== "notice" && !isJudgedAbove(alert));
+  const open = alerts.filter((alert) => alert.severity !== "notice" && !isCoveredByEarlierRule(alert));
   // A restore with an unknown outcome explains a rejected token, and the alert of the outage before it.
   const worst =
     open.find(({ condition }) => condition === "restore") ??
@@ -196,7 +196,9 @@ const judgeOpenAlerts: StatusRule = (situation) => {
       ? takeSnapshotAction
       : (buildRestoreOntoNewServersAction(situation) ?? takeSnapshotAction);
   const more =
-    open.length === 1 ? [] : [`${pluralize(open.length - 1, "more alert is", "more alerts are")} open`];
+    open.length === 1
+      ? []
+      : [`${formatCountWithNoun(open.length - 1, "more alert is", "more alerts are")} open`];
   return {
     tone: worst.severity === "critical" ? "bad" : "warning",
     headline: buildPhrase(title),

@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
+import { isTakenByLossCheck } from "#core/backup/snapshots/names.ts";
 import type { LossService, StoredLoss } from "#core/inspect/changes/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 
@@ -38,7 +38,7 @@ export async function chooseLastGoodSnapshot(
   findPrevious: (snapshot: GoodSnapshot) => Promise<GoodSnapshot | undefined>,
 ): Promise<GoodSnapshot> {
   let chosen = latest;
-  for (let candidate = latest; isTakenForLoss(candidate); ) {
+  for (let candidate = latest; isTakenByLossCheck(candidate); ) {
     const lacking = filterLossesOpenAtSnapshot(losses, chosen);
     const earlier = lacking.length === 0 ? undefined : await findPrevious(candidate);
     if (earlier === undefined) break;
@@ -58,7 +58,7 @@ export async function findLastGoodSnapshot(
   dc: Datacenter,
   latest: GoodSnapshot,
 ): Promise<GoodSnapshot> {
-  if (!isTakenForLoss(latest)) return latest;
+  if (!isTakenByLossCheck(latest)) return latest;
   return chooseLastGoodSnapshot(latest, await losses.listUrgent(dc), async ({ takenAt }) =>
     (await snapshots.findLatestGood([dc], new Date(Date.parse(takenAt) - 1))).get(toScopeKey(dc)),
   );

@@ -1,6 +1,6 @@
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { buildPhrase } from "../phrase.ts";
@@ -11,7 +11,7 @@ import {
   formatAgentAdvice,
   listRestoreActions,
 } from "./loss-text.ts";
-import { type DatacenterSituation, findLeadingLoss, listRecentLosses } from "./situation.ts";
+import { type DatacenterSituation, findLossForHeadline, listRecentLosses } from "./situation.ts";
 import { formatStatusTime, type StatusRule, type StatusRuleResult } from "./status-rule.ts";
 
 function describeGoneSnapshot({ earlierSnapshot, count }: Loss, situation: DatacenterSituation): string {
@@ -41,7 +41,7 @@ function buildLossStatus(loss: Loss, situation: DatacenterSituation): Omit<Statu
     ],
     otherProblems: others.some(({ leads }) => leads)
       ? [
-          `there ${others.length === 1 ? "is" : "are"} ${pluralize(others.length, "more loss", "more losses")}`,
+          `there ${others.length === 1 ? "is" : "are"} ${formatCountWithNoun(others.length, "more loss", "more losses")}`,
         ]
       : [],
     actions: actions.length > 0 ? actions : [createMarkIntendedAction(loss)],
@@ -71,7 +71,7 @@ function buildLostCountsStatus(
 /** A large loss changes the status at once. Only its alert waits until the loss is confirmed. */
 export const judgeLargeLoss: StatusRule = (situation) => {
   if (situation.live.large === null) return null;
-  const loss = findLeadingLoss(situation.live);
+  const loss = findLossForHeadline(situation.live);
   return {
     tone: "bad",
     ...(loss === undefined
@@ -81,7 +81,7 @@ export const judgeLargeLoss: StatusRule = (situation) => {
 };
 
 export const judgeOtherLoss: StatusRule = (situation) => {
-  const loss = findLeadingLoss(situation.live);
+  const loss = findLossForHeadline(situation.live);
   return loss === undefined
     ? null
     : { tone: loss.severity === "critical" ? "bad" : "warning", ...buildLossStatus(loss, situation) };

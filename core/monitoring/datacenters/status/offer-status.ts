@@ -3,7 +3,7 @@ import type { DatacenterAction, DatacenterStatusKind, OfferKind } from "../contr
 import { shouldKeepProofSnapshots } from "../outages/offers.ts";
 import { buildPhrase } from "../phrase.ts";
 import { findRebuildPreferringStale, isOfferForNewServers, restoreOntoNewServersLabel } from "./rebuilt.ts";
-import { type DatacenterSituation, findLeadingLoss } from "./situation.ts";
+import { type DatacenterSituation, findLossForHeadline } from "./situation.ts";
 import { formatStatusTime, type StatusDraft } from "./status-rule.ts";
 
 const dangerText = "old values and revoked tokens may be back";
@@ -55,7 +55,7 @@ export function addLostWritesOffer(verdict: StatusDraft, situation: DatacenterSi
     { kind: "dismiss", label: "Dismiss…", snapshotId, isKept: shouldKeepProofSnapshots(proof) },
   ];
   // The buttons of such a loss would bring back the deleted records, but not the changed ones.
-  const beforeLoss = live.large?.snapshot ?? findLeadingLoss(live)?.snapshot;
+  const beforeLoss = live.large?.snapshot ?? findLossForHeadline(live)?.snapshot;
   const isLossOfOutage =
     ["loss", "removal"].includes(verdict.kind) && !!beforeLoss && beforeLoss.takenAt <= takenAt;
   const { otherProblems = [] } = verdict;

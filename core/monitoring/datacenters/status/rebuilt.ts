@@ -80,7 +80,7 @@ function findRebuild(situation: DatacenterSituation): ServerRebuild | null {
   const snapshot = { snapshotId: id, takenAt };
   if (health.tokenProblem === undefined) {
     const newServersSince = findEmptyLeaderTime(situation) ?? health.newServersSince;
-    const emptied = findDataOfOldServers(newServersSince, situation.live);
+    const emptied = findRebuildFromLosses(newServersSince, situation.live);
     // The counts don't show that new servers lack a few keys or the catalog. Then the loss knows the snapshot.
     const isOfNewServers = takenAt >= (newServersSince ?? "");
     return emptied === null || isOfNewServers ? emptied : { ...emptied, snapshot };
@@ -97,7 +97,7 @@ function findRebuild(situation: DatacenterSituation): ServerRebuild | null {
 }
 
 /** Finds data that only the old servers had. A small datacenter can lose all its keys without a large loss. */
-function findDataOfOldServers(
+function findRebuildFromLosses(
   newServersSince: string | undefined,
   { large, losses, check }: DatacenterSituation["live"],
 ): ServerRebuild | null {

@@ -39,7 +39,7 @@ export type SituationDeps = LastGoodDeps & {
     | "findLatestSuggested"
     | "findLatestVerified"
   >;
-  outages: Pick<OutageService, "check" | "loadOutageStates">;
+  outages: Pick<OutageService, "refreshOutagesAndQuorum" | "loadOutageStates">;
   health: Pick<HealthMonitor, "listDatacenters">;
   losses: Pick<LossService, "listStates" | "readState" | "readSearchedUntil">;
   alerts: Pick<AlertService, "listOpen">;
@@ -160,7 +160,7 @@ export function createSituationReader(deps: SituationDeps) {
   }
 
   /** Checks whether an earlier snapshot is more complete than the latest. This can wait for an index. */
-  async function chooseToRestore(situation: FullSituation): Promise<void> {
+  async function setSnapshotToRestore(situation: FullSituation): Promise<void> {
     const { live, awaitsSearch } = situation;
     const toRestore = await deps.findToRestore(toDatacenter(situation));
     situation.toRestore = toRestore;
@@ -174,7 +174,7 @@ export function createSituationReader(deps: SituationDeps) {
       situation.live = { ...live, check: { ...live.check, state: "waiting" } };
     else if (
       toRestore?.pick === "complete" &&
-      (await isUnsearched(getSuggestedSnapshot(toRestore).id, live))
+      (await isUnsearchedFoundCopy(getSuggestedSnapshot(toRestore).id, live))
     ) {
       const problem = `${toRestore.reason} An archive that was found or imported has more, so compare it with the datacenter.`;
       situation.live = { ...live, check: { ...live.check, state: "partial", problem } };
@@ -182,7 +182,10 @@ export function createSituationReader(deps: SituationDeps) {
   }
 
   /** The search for losses leaves out found copies, so its all-clear says nothing about their records. */
-  async function isUnsearched(id: string, { check, losses }: DatacenterSituation["live"]): Promise<boolean> {
+  async function isUnsearchedFoundCopy(
+    id: string,
+    { check, losses }: DatacenterSituation["live"],
+  ): Promise<boolean> {
     if (check.state !== "checked" || losses.length > 0) return false;
     return (await deps.snapshots.get(id).catch(nullIfExpected))?.isFoundCopy === true;
   }
@@ -190,7 +193,7 @@ export function createSituationReader(deps: SituationDeps) {
   return {
     async readFleet(viewer: CallerRoles | null) {
       const fleet = await readSituations(viewer);
-      for (const situation of fleet.situations.filter(mayLackRecords)) await chooseToRestore(situation);
+      for (const situation of fleet.situations.filter(mayLackRecords)) await setSnapshotToRestore(situation);
       return fleet;
     },
     /** For a caller that suggests no snapshot. Its `toRestore` is always the latest, so it waits for no index. */
@@ -199,7 +202,7 @@ export function createSituationReader(deps: SituationDeps) {
     /** @throws AppError `not_found` */
     async readDatacenter(viewer: CallerRoles | null, dc: Datacenter): Promise<FullSituation> {
       const situation = (await readSituations(viewer, dc)).situations[0] as FullSituation;
-      await chooseToRestore(situation);
+      await setSnapshotToRestore(situation);
       return situation;
     },
     listVisibleDatacenters: async (viewer: CallerRoles | null) => (await listVisibleHealth(viewer)).seen,
@@ -209,12 +212,12 @@ export function createSituationReader(deps: SituationDeps) {
     findSuggestedSnapshot: async (dc: Datacenter) =>
       (await deps.snapshots.findLatestSuggested([dc])).get(toScopeKey(dc)) ?? null,
     /** Asks the servers if the datacenter has no leader. */
-    async askServers(dc: Datacenter): Promise<void> {
+    async refreshOutageState(dc: Datacenter): Promise<void> {
       const key = toScopeKey(dc);
       const health = (await deps.health.listDatacenters()).datacenters.find(
         (candidate) => toScopeKey(candidate) === key,
       );
-      if (health !== undefined) await deps.outages.check(health);
+      if (health !== undefined) await deps.outages.refreshOutagesAndQuorum(health);
     },
   };
 }

@@ -45,7 +45,7 @@ export type OutageSituation = Pick<DatacenterSituation, "quorum" | "outage" | "n
 };
 
 /** The loss that the status is about. A notice never is. */
-export function findLeadingLoss({ losses, large }: DatacenterSituation["live"]): Loss | undefined {
+export function findLossForHeadline({ losses, large }: DatacenterSituation["live"]): Loss | undefined {
   return losses.find((loss) =>
     large === null ? loss.leads && loss.severity !== "notice" : loss.severity === "critical",
   );

@@ -13,7 +13,7 @@ type ChangeLocation = { phrase: Phrase; keyPaths: readonly PathChange[] };
 const namedMax = 3;
 
 /** The innermost folder that contains all these names, or an empty text. */
-function findInnermostFolder(names: readonly string[]): string {
+function findDeepestCommonFolder(names: readonly string[]): string {
   const levels = names[0]?.match(/[^/]*\//g) ?? [];
   const folders = levels.map((_, at) => levels.slice(0, at + 1).join(""));
   return folders.findLast((folder) => names.every((name) => name.startsWith(folder))) ?? "";
@@ -21,7 +21,7 @@ function findInnermostFolder(names: readonly string[]): string {
 
 function describeChangeLocation(preposition: string, keyPaths: readonly PathChange[]): ChangeLocation {
   // A summary lists the keys of a small folder one by one.
-  const folder = keyPaths.length > 2 ? findInnermostFolder(keyPaths.map(({ text }) => text)) : "";
+  const folder = keyPaths.length > 2 ? findDeepestCommonFolder(keyPaths.map(({ text }) => text)) : "";
   if (folder !== "") return { phrase: buildPhrase(` ${preposition} `, toNamePhrase(folder)), keyPaths };
   if (keyPaths.length === 0 || keyPaths.some(({ text }) => text === "")) return { phrase: [], keyPaths: [] };
   const shownPaths = keyPaths.slice(0, namedMax);

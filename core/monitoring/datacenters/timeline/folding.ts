@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcShort, toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import type { TimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import type { TimelineRow } from "../contract.ts";
@@ -54,7 +54,7 @@ export function foldRoutineRows(
       const detail = `${run.length} attempts since ${formatUtcShort(oldest.at, nowMs)}. ${newest.detail}`;
       return { row: { ...newest, detail }, oldestMs };
     }
-    const title = buildPhrase(`${pluralize(run.length, "snapshot")} with no unusual changes`);
+    const title = buildPhrase(`${formatCountWithNoun(run.length, "snapshot")} with no unusual changes`);
     const cursor = encodeTimelineCursor({
       fromMs: oldestMs,
       untilMs: Date.parse(newest.at) + 1,

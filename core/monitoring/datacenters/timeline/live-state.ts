@@ -1,6 +1,6 @@
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import { isEnterprise } from "#core/kernel/consul/consul-version.ts";
-import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCount, formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
@@ -8,7 +8,7 @@ import type { TimelineLiveState } from "../contract.ts";
 import { joinSentences, toPlainText } from "../phrase.ts";
 import { groupVotersByState, type Quorum, toServerStates } from "../quorum/quorum.ts";
 import { buildLossPhrase } from "../status/loss-text.ts";
-import { type DatacenterSituation, findLeadingLoss, listRecentLosses } from "../status/situation.ts";
+import { type DatacenterSituation, findLossForHeadline, listRecentLosses } from "../status/situation.ts";
 
 type LiveStateText = Pick<TimelineLiveState, "tone" | "title" | "detail">;
 
@@ -72,13 +72,13 @@ function describeRecentLosses(recent: readonly Loss[], { live }: DatacenterSitua
   const names = counted.map(buildLossPhrase).filter((phrase) => phrase.some(({ isName }) => isName));
   const others = recent.length - counted.length;
   return {
-    tone: isBad ? "bad" : findLeadingLoss(live) ? "warning" : "neutral",
+    tone: isBad ? "bad" : findLossForHeadline(live) ? "warning" : "neutral",
     title: `${formatLossCounts(counted.flatMap(({ parts }) => parts))} ${verb}`,
     detail: joinSentences(
       names.length === 0 ? "" : `Deleted: ${formatShortList(names.map(toPlainText))}.`,
       others === 0
         ? ""
-        : `There ${others === 1 ? "is" : "are"} ${pluralize(others, "more loss", "more losses")}.`,
+        : `There ${others === 1 ? "is" : "are"} ${formatCountWithNoun(others, "more loss", "more losses")}.`,
       check.problem ?? "",
     ),
   };

@@ -1,7 +1,7 @@
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import { insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
@@ -103,7 +103,7 @@ function describeLossSize(loss: Loss): string {
 }
 
 /** A whole folder is singular, too: `payments/routes/ was deleted`. */
-function isSingular(loss: Loss): boolean {
+function needsSingularVerb(loss: Loss): boolean {
   const removed = loss.original ?? loss;
   return removed.count === 1 || buildLossPhrase(removed).every(({ isName }) => isName);
 }
@@ -119,7 +119,7 @@ export function buildLossRow(loss: Loss): TimelineRow {
     kind: "loss",
     title: buildPhrase(
       buildLossPhrase(loss.original ?? loss),
-      isSingular(loss) ? " was deleted" : " were deleted",
+      needsSingularVerb(loss) ? " was deleted" : " were deleted",
     ),
     snapshotId: pickOfferedSnapshot(loss)?.snapshotId ?? null,
     action: createMarkIntendedAction(loss),
@@ -143,7 +143,7 @@ export function buildEndedLossRow(loss: Loss): TimelineRow {
     kind: "removed",
     tone: "neutral",
     action: null,
-    title: buildPhrase(open.title, isSingular(loss) ? ", and exists again" : ", and exist again"),
+    title: buildPhrase(open.title, needsSingularVerb(loss) ? ", and exists again" : ", and exist again"),
     detail: describeLossSize(loss),
   };
 }
@@ -252,7 +252,7 @@ export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): Tim
     href: `/recoveries/${partialRestore.id}`,
     title:
       partialRestore.state === "applied" && deleted === 0
-        ? buildPhrase(`${byName} restored ${pluralize(applied, noun)}`, what)
+        ? buildPhrase(`${byName} restored ${formatCountWithNoun(applied, noun)}`, what)
         : buildPhrase(`Partial restore by ${byName}${undoStateTexts[partialRestore.state] ?? ""}`, what),
     detail: joinWithCommas(
       partialRestoreStateTexts[partialRestore.state] ?? "",

@@ -57,7 +57,7 @@ const compareNewestFirst = (a: TimelineRow, b: TimelineRow): number =>
   b.at.localeCompare(a.at) || Number(b.kind === "snapshot") - Number(a.kind === "snapshot");
 
 /** Snapshots that no user took, named or pinned, and that aren't stale. */
-const isAutomatic = ({ state, source, note, pinned }: SnapshotEntry): boolean =>
+const isFoldableSnapshot = ({ state, source, note, pinned }: SnapshotEntry): boolean =>
   state === "failed" ||
   (state === "verified" && source !== "manual" && source !== "safety" && note === "" && !pinned);
 
@@ -212,7 +212,9 @@ export function createTimelineReader({ store, losses, outages, goodAmong, clock 
     const isCompared = (snapshot: SnapshotEntry) => snapshot.state === "failed" || keys.has(snapshot.id);
     const folded = new Set(
       snapshots
-        .filter((snapshot) => isAutomatic(snapshot) && isCompared(snapshot) && !unfoldedIds.has(snapshot.id))
+        .filter(
+          (snapshot) => isFoldableSnapshot(snapshot) && isCompared(snapshot) && !unfoldedIds.has(snapshot.id),
+        )
         .map(({ id }) => id),
     );
     return { period, foldedRows: foldRoutineRows(rows, ({ id }) => folded.has(id), clock.nowMs(), now.zone) };

@@ -102,7 +102,7 @@ it.each<[string, string, Action]>([
 it("a reset removes the app and the passkeys of one user", async () => {
   const r = await newFixture();
   for (const id of [r.ada, r.bob]) await r.addApp(id).then(() => r.addPasskey(id));
-  await r.transaction((tx) => r.access.users.resetSecondFactor(r.ada, tx));
+  await r.transaction((tx) => r.access.users.resetTwoFactorAndEndSessions(r.ada, tx));
   expect(await r.prisma.passkey.findMany()).toMatchObject([{ userId: r.bob }]);
   expect(await r.prisma.twoFactor.findMany()).toMatchObject([{ userId: r.bob }]);
 });
@@ -146,13 +146,13 @@ it.each<[string, Action]>([
 
 it.each<[string, RegExp, Step<AccountFixture>]>([
   ["nothing has happened", /^ok$/, () => null],
-  ["a later start has printed another one", /Wrong setup token/, (r) => r.access.prepareSetup()],
+  ["a later start has printed another one", /Wrong setup token/, (r) => r.access.issueSetupTokenIfNoUsers()],
   ["a command has created a user", /already set up/, (r) => r.addUser("eve")],
 ])("if %s, the setup token gets %s", async (_, outcome, change) => {
   const r = await newFixture();
-  expect(await r.access.prepareSetup()).toBeNull();
+  expect(await r.access.issueSetupTokenIfNoUsers()).toBeNull();
   await r.prisma.user.deleteMany();
-  const input = { setupToken: (await r.access.prepareSetup()) ?? "", username: "ada", password };
+  const input = { setupToken: (await r.access.issueSetupTokenIfNoUsers()) ?? "", username: "ada", password };
   await change(r);
   expect(await refusal(r.access.createFirstAdmin(input, new Headers(), address))).toMatch(outcome);
 });

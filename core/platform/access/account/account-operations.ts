@@ -31,7 +31,7 @@ const readDefaults = { permission: null, audit: "none", input: z.object({}) } as
 
 export function createAccountOperations(deps: { access: AccessService }) {
   const { account, secondFactor, passkeys, passwords, store, confirmation } = deps.access.own;
-  const target = ({ caller }: OperationRunContext) => ({
+  const getCallerAuditTarget = ({ caller }: OperationRunContext) => ({
     kind: "person",
     id: caller.kind === "person" ? caller.userId : null,
     label: caller.name,
@@ -51,7 +51,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...readDefaults,
       output: accountView,
       auditAction: "account.get",
-      target,
+      target: getCallerAuditTarget,
       run: ({ caller }) => account.get(requireUserCaller(caller)),
     }),
     "account.confirmation": defineOperation({
@@ -59,7 +59,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: confirmationView,
       signIn: "any",
       auditAction: "account.confirmation",
-      target,
+      target: getCallerAuditTarget,
       run: ({ caller }) => confirmation.get(requireUserCaller(caller)),
     }),
     "account.confirm": defineOperation({
@@ -70,7 +70,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: emptyOutput,
       signIn: "any",
       auditAction: "session.confirm",
-      target,
+      target: getCallerAuditTarget,
       detail: ({ proof }) => proof.with,
       run: async ({ caller }, { proof }) => {
         await confirmation.confirm(requireUserCaller(caller), proof);
@@ -81,7 +81,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...readDefaults,
       output: sessionList,
       auditAction: "account.sessions",
-      target,
+      target: getCallerAuditTarget,
       run: async ({ caller }) => ({ sessions: await account.listSessions(requireUserCaller(caller)) }),
     }),
     "account.endSession": defineOperation({
@@ -89,7 +89,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       input: sessionRef,
       output: sessionRef,
       auditAction: "session.end",
-      target,
+      target: getCallerAuditTarget,
       run: async ({ caller, tx }, { id }) => {
         if (!(await store.endSession(requireUserCaller(caller).userId, id, tx)))
           throw createNotFoundError("session");
@@ -100,7 +100,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...accountChangeDefaults,
       output: endedOtherSessions,
       auditAction: "session.end",
-      target,
+      target: getCallerAuditTarget,
       run: async ({ caller, tx }) => {
         const { userId, sessionId } = requireUserCaller(caller);
         return { ended: await store.endSessions(userId, sessionId, tx) };
@@ -112,7 +112,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: endedOtherSessions,
       signIn: "recent",
       auditAction: "account.change_password",
-      target,
+      target: getCallerAuditTarget,
       run: async (context, input) => {
         const { userId, sessionId } = await confirmPassword(
           context,
@@ -132,10 +132,10 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: totpBegun,
       signIn: "enrolling",
       auditAction: "account.begin_code",
-      target,
+      target: getCallerAuditTarget,
       run: async (context, input) => {
         const { userId, name } = await confirmPassword(context, input.password);
-        return secondFactor.begin(userId, name, context.tx);
+        return secondFactor.beginAppSetup(userId, name, context.tx);
       },
     }),
     "account.confirmTotp": defineOperation({
@@ -144,10 +144,10 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: recoveryCodes,
       signIn: "enrolling",
       auditAction: "account.set_up_code",
-      target,
+      target: getCallerAuditTarget,
       run: async ({ caller, tx }, { code }) => {
         const { userId, sessionId } = requireUserCaller(caller);
-        const codes = await secondFactor.confirm(userId, code, tx);
+        const codes = await secondFactor.confirmAppSetup(userId, code, tx);
         await confirmation.noteEnrollment(requireUserCaller(caller), tx);
         // Sessions that only used the password must end.
         await store.endSessions(userId, sessionId, tx);
@@ -160,7 +160,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: emptyOutput,
       signIn: "recent",
       auditAction: "account.remove_code",
-      target,
+      target: getCallerAuditTarget,
       run: async (context, input) => {
         const { userId } = await confirmPassword(context, input.password);
         await secondFactor.remove(userId, context.tx);
@@ -173,7 +173,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: recoveryCodes,
       signIn: "recent",
       auditAction: "account.new_recovery_codes",
-      target,
+      target: getCallerAuditTarget,
       run: async (context, input) => {
         const { userId } = await confirmPassword(context, input.password);
         return { recoveryCodes: await secondFactor.renewRecoveryCodes(userId, context.tx) };
@@ -186,7 +186,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       ...readDefaults,
       output: passkeyList,
       auditAction: "account.passkeys",
-      target,
+      target: getCallerAuditTarget,
       run: async ({ caller }) => ({
         passkeys: await passkeys.list(requireUserCaller(caller).userId),
         passkeySupport: passkeys.support,
@@ -198,10 +198,10 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: passkeyOptions,
       signIn: "enrolling",
       auditAction: "account.begin_passkey",
-      target,
+      target: getCallerAuditTarget,
       run: async (context, input) => {
         const { userId, name } = await confirmPassword(context, input.password);
-        return { options: { ...(await passkeys.begin(userId, name)) } };
+        return { options: { ...(await passkeys.beginRegistration(userId, name)) } };
       },
     }),
     "account.finishPasskey": defineOperation({
@@ -210,10 +210,15 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: passkeyView,
       signIn: "enrolling",
       auditAction: "account.add_passkey",
-      target,
+      target: getCallerAuditTarget,
       detail: (input) => input.name,
       run: async ({ caller, tx }, { name, response }) => {
-        const passkey = await passkeys.finish(requireUserCaller(caller).userId, name, response, tx);
+        const passkey = await passkeys.finishRegistration(
+          requireUserCaller(caller).userId,
+          name,
+          response,
+          tx,
+        );
         await confirmation.noteEnrollment(requireUserCaller(caller), tx);
         return passkey;
       },
@@ -224,7 +229,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: passkeyRef,
       auditAction: "account.rename_passkey",
       auditFields: ["name"],
-      target,
+      target: getCallerAuditTarget,
       detail: (input) => input.name,
       run: async ({ caller, tx, changed }, { id, name }) => {
         const { userId } = requireUserCaller(caller);
@@ -240,7 +245,7 @@ export function createAccountOperations(deps: { access: AccessService }) {
       output: passkeyRef,
       signIn: "recent",
       auditAction: "account.remove_passkey",
-      target,
+      target: getCallerAuditTarget,
       run: async ({ caller, tx }, { id }) => {
         await passkeys.remove(requireUserCaller(caller).userId, id, tx);
         return { id };

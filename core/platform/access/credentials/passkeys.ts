@@ -52,7 +52,7 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
     },
 
     /** @returns the argument for the browser's `startRegistration`. */
-    async begin(userId: string, userName: string) {
+    async beginRegistration(userId: string, userName: string) {
       assertAvailable();
       const existingPasskeys = await store.listPasskeys(userId);
       if (existingPasskeys.length >= passkeysMax) {
@@ -79,14 +79,14 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
     },
 
     /** @throws AppError `invalid_input` if the browser's response doesn't match the request. */
-    async finish(userId: string, name: string, response: unknown, tx: Tx): Promise<PasskeyView> {
+    async finishRegistration(userId: string, name: string, response: unknown, tx: Tx): Promise<PasskeyView> {
       assertAvailable();
       const answer = response as RegistrationResponseJSON;
       const verification = await verifyRegistrationResponse({
         ...expected,
         supportedAlgorithmIDs: algorithms,
         response: answer,
-        expectedChallenge: (challenge) => challenges.take(challenge, userId),
+        expectedChallenge: (challenge) => challenges.consumeIfValid(challenge, userId),
       }).catch(() => null);
       const registration = verification?.registrationInfo;
       if (verification?.verified !== true || registration === undefined) throw createNotAcceptedError();
@@ -136,7 +136,7 @@ export function createPasskeys(deps: { store: AccessStore; clock: Clock; baseUrl
       const verification = await verifyAuthenticationResponse({
         ...expected,
         response: answer,
-        expectedChallenge: (challenge) => challenges.take(challenge, null),
+        expectedChallenge: (challenge) => challenges.consumeIfValid(challenge, null),
         credential: {
           id: row.credentialID,
           publicKey: new Uint8Array(Buffer.from(row.publicKey, "base64")),
@@ -194,7 +194,7 @@ function createChallenges(clock: Clock) {
     },
 
     /** @returns whether the challenge is known, belongs to this user, is recent and unused. */
-    take(challenge: string, userId: string | null): boolean {
+    consumeIfValid(challenge: string, userId: string | null): boolean {
       const entry = openChallenges.get(challenge);
       if (entry === undefined || entry.userId !== userId) return false;
       openChallenges.delete(challenge);

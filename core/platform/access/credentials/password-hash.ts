@@ -21,8 +21,8 @@ export function createPasswordHasher(cost: ScryptCost = owaspCost) {
   const prefix = `$scrypt$ln=${cost.ln},r=${cost.r},p=${cost.p}$`;
   const turns = createTurns();
 
-  function derive(password: string, salt: string, using: ScryptCost): Promise<Buffer> {
-    return turns.inTurn(() => deriveNow(password, salt, using));
+  function deriveKeyQueued(password: string, salt: string, using: ScryptCost): Promise<Buffer> {
+    return turns.inTurn(() => deriveScryptKey(password, salt, using));
   }
 
   return {
@@ -30,16 +30,16 @@ export function createPasswordHasher(cost: ScryptCost = owaspCost) {
 
     async hash(password: string): Promise<string> {
       const salt = randomBytes(16).toString("hex");
-      return `${prefix}${salt}$${(await derive(password, salt, cost)).toString("hex")}`;
+      return `${prefix}${salt}$${(await deriveKeyQueued(password, salt, cost)).toString("hex")}`;
     },
 
     async verify({ hash, password }: { hash: string; password: string }): Promise<boolean> {
       const stored = parseHash(hash);
       if (stored === null) return false;
-      if (timingSafeEqual(await derive(password, stored.salt, stored.cost), stored.key)) return true;
+      if (timingSafeEqual(await deriveKeyQueued(password, stored.salt, stored.cost), stored.key)) return true;
       // An unknown name costs a current hash. A faster refusal would reveal that this name exists.
       const p = Math.round(cost.p * (1 - computeScryptWork(stored.cost) / computeScryptWork(cost)));
-      if (p > 0) await derive(password, stored.salt, { ...cost, p });
+      if (p > 0) await deriveKeyQueued(password, stored.salt, { ...cost, p });
       return false;
     },
   };
@@ -47,7 +47,7 @@ export function createPasswordHasher(cost: ScryptCost = owaspCost) {
 
 const computeScryptWork = ({ ln, r, p }: ScryptCost): number => 2 ** ln * r * p;
 
-function deriveNow(password: string, salt: string, { ln, r, p }: ScryptCost): Promise<Buffer> {
+function deriveScryptKey(password: string, salt: string, { ln, r, p }: ScryptCost): Promise<Buffer> {
   const options = { N: 2 ** ln, r, p, maxmem: memoryBytesMax };
   return new Promise((resolve, reject) => {
     scrypt(password.normalize("NFKC"), salt, keyBytes, options, (error, key) =>

@@ -60,7 +60,7 @@ export function createPasswords(deps: {
           userMessage: "This account signs in through the identity provider and has no password.",
         });
       }
-      const markSucceeded = throttle.begin(`password ${userId}`, address, true);
+      const markSucceeded = throttle.countAttemptOrThrow(`password ${userId}`, address, true);
       if (!(await verify(userId, password, tx)))
         throw new AppError({
           code: "invalid_input",
@@ -90,7 +90,7 @@ export function createPasswords(deps: {
       (await store.readSetting(userKeys.oneTime(userId))) !== null,
 
     /** @throws AppError `forbidden` if the one-time password has expired. */
-    async mustChange(userId: string): Promise<boolean> {
+    async mustChangeOrThrowIfExpired(userId: string): Promise<boolean> {
       const givenMs = await store.readSetting(userKeys.oneTime(userId));
       if (givenMs === null) return false;
       if (Number(givenMs) + oneTimeLifeMs > clock.nowMs()) return true;

@@ -26,10 +26,10 @@ beforeEach(async () => {
   fixture = await openAccess();
   userId = await fixture.addUser("ada", "administrator");
   const { secondFactor } = fixture.access.own;
-  const begun = await fixture.db.transaction((tx) => secondFactor.begin(userId, "ada", tx));
+  const begun = await fixture.db.transaction((tx) => secondFactor.beginAppSetup(userId, "ada", tx));
   app = new TOTP({ secret: Secret.fromBase32(begun.secret), algorithm: "SHA1", digits: 6, period: 30 });
   await notAtAnEdge();
-  recoveryCodes = await fixture.db.transaction((tx) => secondFactor.confirm(userId, codeNow(-1), tx));
+  recoveryCodes = await fixture.db.transaction((tx) => secondFactor.confirmAppSetup(userId, codeNow(-1), tx));
 });
 afterEach(() => fixture.remove());
 
@@ -54,14 +54,14 @@ describe("an authenticator app", () => {
   it("is set up with a link for apps or its QR code, and one correct code", async () => {
     const bob = await fixture.addUser("bob");
     const { secondFactor } = fixture.access.own;
-    const begun = await fixture.db.transaction((tx) => secondFactor.begin(bob, "bob", tx));
+    const begun = await fixture.db.transaction((tx) => secondFactor.beginAppSetup(bob, "bob", tx));
     const link = new URL(begun.uri);
     expect(link.protocol).toBe("otpauth:");
     expect(link.searchParams.get("secret")).toBe(begun.secret);
     expect(begun.secret).toMatch(/^[A-Z2-7]{32}$/);
     expect(begun.qr.path).toMatch(/^(?:M\d+ \d+h\d+v1H\d+z)+$/);
     const confirm = (code: string) =>
-      verdict(fixture.db.transaction((tx) => secondFactor.confirm(bob, code, tx)));
+      verdict(fixture.db.transaction((tx) => secondFactor.confirmAppSetup(bob, code, tx)));
     expect(await confirm("000000")).toMatch(/^invalid_input: This code is wrong/);
     // The code isn't required before the setup is confirmed.
     expect((await fixture.signIn("bob")).next).toBe("done");

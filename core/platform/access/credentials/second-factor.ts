@@ -30,14 +30,14 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
   const loadEncryptionKey = async () => (await auth.$context).secretConfig;
   const encrypt = async (data: string) => symmetricEncrypt({ key: await loadEncryptionKey(), data });
   /** @returns null if another instance key has encrypted it. */
-  const decrypt = async (data: string) =>
+  const decryptOrNull = async (data: string) =>
     symmetricDecrypt({ key: await loadEncryptionKey(), data }).catch(() => null);
   const createTotp = (secret: string, name = "") =>
     new TOTP({ ...totpDefaults, issuer: deps.label, label: name, secret: Secret.fromBase32(secret) });
 
   /** The app stays in force after its key is lost, because otherwise a password alone would sign in. */
   async function decryptOrThrow(row: StoredApp, field: "secret" | "backupCodes", tx?: Tx): Promise<string> {
-    const text = await decrypt(row[field]);
+    const text = await decryptOrNull(row[field]);
     if (text !== null) return text;
     const name = (await store.findUser(row.userId, tx))?.username ?? "NAME";
     throw createConflictError(
@@ -108,24 +108,24 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     /** Codes of a lost key don't count. A user with a passkey still needs the account's page, to replace the app. */
     async countRecoveryCodes(userId: string): Promise<number> {
       const row = await findEnabledApp(userId);
-      return parseCodes(row && (await decrypt(row.backupCodes))).length;
+      return parseCodes(row && (await decryptOrNull(row.backupCodes))).length;
     },
 
     /** @throws AppError `conflict` if an app is already set up. It must be disabled first. */
-    async begin(userId: string, name: string, tx: Tx): Promise<TotpBegun> {
+    async beginAppSetup(userId: string, name: string, tx: Tx): Promise<TotpBegun> {
       if ((await findEnabledApp(userId, tx)) !== null) {
         throw new AppError({ code: "conflict", userMessage: "An authenticator app is already set up." });
       }
       const secret = new Secret({ buffer: new Uint8Array(randomBytes(secretBytes)).buffer }).base32;
       const encrypted = await encrypt(`${secretMark}${secret}`);
       const row = { id: generateRandomText(24), userId, secret: encrypted, backupCodes: await encrypt("[]") };
-      await store.putTwoFactor(row, tx);
+      await store.replaceWithUnverifiedTwoFactor(row, tx);
       const uri = createTotp(secret, name).toString();
       return { secret, uri, qr: toQrPath(uri) };
     },
 
     /** @returns the recovery codes, shown once. @throws AppError `invalid_input` for a wrong code. */
-    async confirm(userId: string, code: string, tx: Tx): Promise<string[]> {
+    async confirmAppSetup(userId: string, code: string, tx: Tx): Promise<string[]> {
       const row = await store.findTwoFactor(userId, tx);
       if (row === null || row.verified !== false) {
         throw new AppError({ code: "conflict", userMessage: "The setup has expired. Start again." });

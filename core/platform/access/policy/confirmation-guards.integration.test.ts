@@ -11,7 +11,9 @@ const newFixture = prepareAccountFixtures();
 const confirm = (r: AccountFixture, proof: SignInProof) =>
   refusal(r.access.own.confirmation.confirm(r.caller, proof));
 const requireTwoFactor: Step<AccountFixture> = (r) =>
-  r.transaction((tx) => r.access.policy.save({ ...recommendedPolicy, twoFactor: "everyone" }, tx));
+  r.transaction((tx) =>
+    r.access.policy.saveAndUpdateSessionExpiry({ ...recommendedPolicy, twoFactor: "everyone" }, tx),
+  );
 const failFiveTimes: Step<AccountFixture> = async (r) => {
   for (const text of "12345") await confirm(r, { with: "password", text });
 };

@@ -78,7 +78,11 @@ export function createConfirmation(deps: {
       if (proof.with === "password" && !(await get(caller)).password)
         throw createConflictError("A password isn't enough for this account. Use two-factor authentication.");
       // By session instead of address: a stolen session gains nothing from many addresses, and blocks no other session.
-      const markSucceeded = deps.throttle.begin(`confirm ${caller.sessionId}`, caller.sessionId, true);
+      const markSucceeded = deps.throttle.countAttemptOrThrow(
+        `confirm ${caller.sessionId}`,
+        caller.sessionId,
+        true,
+      );
       if (!(await verifyProof(caller.userId, proof)))
         throw new AppError({
           code: "invalid_input",

@@ -20,7 +20,7 @@ type PolicyChange = {
   after: SignInPolicy;
 };
 
-const needsReport = (policy: SignInPolicy, grants: readonly Grant[]): boolean =>
+const needsProviderTwoFactorReport = (policy: SignInPolicy, grants: readonly Grant[]): boolean =>
   !policy.providerEnforcesTwoFactor && needsTwoFactor(policy, grants);
 
 /** Whether the change makes a user who can work now depend on the provider's report. */
@@ -31,7 +31,7 @@ export function isProviderReportNewlyNeeded(
 ): boolean {
   const grants = parseGrants(user.grantsJson);
   if (isLocalUser(user) || user.disabledAt !== null || grants.length === 0) return false;
-  return needsReport(after, grants) && !needsReport(before, grants);
+  return needsProviderTwoFactorReport(after, grants) && !needsProviderTwoFactorReport(before, grants);
 }
 
 /** @throws AppError `conflict` */
@@ -39,7 +39,7 @@ export async function assertCallerNotLockedOut(
   { store, tx, provider, after }: PolicyChange,
   caller: UserCaller,
 ): Promise<void> {
-  if (!needsReport(after, caller.grants)) return;
+  if (!needsProviderTwoFactorReport(after, caller.grants)) return;
   const session = await store.findSession(caller.sessionId, tx);
   const user = await store.findUser(caller.userId, tx);
   if (session?.twoFactor === true || user === null || isLocalUser(user)) return;
@@ -59,14 +59,14 @@ export async function readLockoutWarning({
   const names: string[] = [];
   for (const user of await store.listUsers(tx)) {
     if (!isProviderReportNewlyNeeded(user, before, after)) continue;
-    if (!(await wasReported(store, user.id, tx))) names.push(getUserDisplayName(user));
+    if (!(await wasTwoFactorReported(store, user.id, tx))) names.push(getUserDisplayName(user));
   }
   if (names.length === 0) return null;
   return `This policy can lock out ${formatShortList(names, 20)}. ${provider} may not have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`;
 }
 
 /** Earlier versions only recorded it in the session. */
-async function wasReported(store: AccessStore, userId: string, tx: Tx): Promise<boolean> {
+async function wasTwoFactorReported(store: AccessStore, userId: string, tx: Tx): Promise<boolean> {
   const recorded = await store.readSetting(userKeys.reportedTwoFactor(userId), tx);
   if (recorded !== null) return recorded === "true";
   const [latest] = await store.listSessions(userId, new Date(0), tx);

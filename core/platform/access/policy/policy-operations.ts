@@ -5,7 +5,12 @@ import type { AccessService } from "../service.ts";
 import { assertCallerNotLockedOut, readLockoutWarning } from "./policy-lockout.ts";
 import { savedSignInPolicy, setSignInPolicyInput, signInPolicy } from "./policy-schemas.ts";
 
-const target = () => ({ kind: "policy", id: null, label: "sign-in policy", scopes: [everywhere] });
+const getPolicyAuditTarget = () => ({
+  kind: "policy",
+  id: null,
+  label: "sign-in policy",
+  scopes: [everywhere],
+});
 
 export function createPolicyOperations({ access }: { access: AccessService }) {
   const { policy, own, offer } = access;
@@ -15,7 +20,7 @@ export function createPolicyOperations({ access }: { access: AccessService }) {
       permission: "access.manage",
       audit: "none",
       auditAction: "sign_in_policy.get",
-      target,
+      target: getPolicyAuditTarget,
       run: () => policy.read(),
     }),
     "people.setSignInPolicy": defineOperation({
@@ -26,7 +31,7 @@ export function createPolicyOperations({ access }: { access: AccessService }) {
       audit: "change",
       auditAction: "sign_in_policy.set",
       auditFields: ["twoFactor", "providerEnforcesTwoFactor", "recentMinutes", "idleMinutes"],
-      target,
+      target: getPolicyAuditTarget,
       run: async ({ caller, tx, changed }, { force, ...after }) => {
         // A command's shell may lack the provider's settings.
         const provider = offer.provider ?? "The identity provider";
@@ -35,7 +40,7 @@ export function createPolicyOperations({ access }: { access: AccessService }) {
         const warning = await readLockoutWarning(change);
         if (warning !== null && !force)
           throw new AppError({ code: "conflict", field: "force", userMessage: warning });
-        changed(await policy.save(after, tx), after);
+        changed(await policy.saveAndUpdateSessionExpiry(after, tx), after);
         return { ...after, warning };
       },
     }),

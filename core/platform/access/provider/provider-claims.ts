@@ -20,7 +20,7 @@ export function extractGroups(claims: Claims, claim: string): string[] {
  * Whether the provider left out the groups because there are too many. Microsoft Entra does so for more than 200, and
  * gives a URL to request them instead.
  */
-export function hasTooManyGroups(claims: Claims, claim: string): boolean {
+export function didProviderOmitGroups(claims: Claims, claim: string): boolean {
   return getOwnProperty(claims._claim_names, claim) !== undefined || claims.hasgroups === true;
 }
 

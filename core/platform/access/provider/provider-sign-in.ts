@@ -20,9 +20,9 @@ import { fetchDiscoveryDocument, toProviderAccountId, toProviderConfig } from ".
 import {
   type Claims,
   deriveProviderUserName,
+  didProviderOmitGroups,
   extractGroups,
   findUndecidedChecks,
-  hasTooManyGroups,
   isAllowedDomain,
   resolveGroupGrants,
 } from "./provider-claims.ts";
@@ -82,14 +82,14 @@ export function createProviderSignIn(deps: {
     const provider = toProviderConfig(
       { ...settings, clientSecret },
       await fetchDiscoveryDocument(settings.issuer, deps.proxies),
-      evaluateClaims,
+      applyClaimsToSignInAttempt,
     );
     created = { auth: deps.createAuth(provider), clientSecret };
     return created.auth;
   }
 
   /** Stores the groups' roles in the attempt. The user gets them when the session starts. */
-  async function evaluateClaims(claims: Claims, isPartial: boolean): Promise<boolean> {
+  async function applyClaimsToSignInAttempt(claims: Claims, isPartial: boolean): Promise<boolean> {
     const attempt = getCurrentSignInAttempt() as ProviderAttempt | null;
     if (attempt === null) return false;
     attempt.who = deriveProviderUserName(claims, settings.issuer);
@@ -99,7 +99,7 @@ export function createProviderSignIn(deps: {
       settings,
       deps.findCluster,
     );
-    const areGroupsOmitted = hasTooManyGroups(claims, settings.groupsClaim);
+    const areGroupsOmitted = didProviderOmitGroups(claims, settings.groupsClaim);
     if (!undecided.domain && !isAllowedDomain(claims, settings)) attempt.problem = "domain";
     else if (!undecided.groups && granted === null)
       attempt.problem = areGroupsOmitted ? "many-groups" : "groups";
@@ -148,7 +148,7 @@ export function createProviderSignIn(deps: {
     });
   }
 
-  async function admit(this: ProviderAttempt, userId: string): Promise<AppError | null> {
+  async function admitUserAndSyncRoles(this: ProviderAttempt, userId: string): Promise<AppError | null> {
     const user = await store.findUser(userId);
     if (user === null || user.disabledAt !== null || this.granted === null) {
       this.problem = user?.disabledAt == null ? "refused" : "disabled";
@@ -209,7 +209,7 @@ export function createProviderSignIn(deps: {
         problem: null,
         who: null,
         refusal: null,
-        admit,
+        admit: admitUserAndSyncRoles,
       };
       const url = new URL(`${providerCallbackPath}?${query}`, deps.baseUrl);
       const request = new Request(url, { headers: toAuthLibraryHeaders(headers, address, "state") });

@@ -2,13 +2,13 @@ import { expect, it } from "vitest";
 import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { address, browserAfter, password, verdict } from "#testing/fixtures/access-fixture.ts";
 import { type AccountFixture, prepareAccountFixtures } from "#testing/fixtures/account-fixture.ts";
-import { changeSignInKey } from "./key-change.ts";
+import { reencryptTwoFactorAndEndSessions } from "./key-change.ts";
 
 const newFixture = prepareAccountFixtures();
 const boxOf = (name: string) => createSecretBox(name.padEnd(40, "-"));
 /** Neither key is that of the fixture, which therefore counts as lost. */
 const changeKey = (r: AccountFixture) =>
-  r.transaction((tx) => changeSignInKey(boxOf("old"), boxOf("next"), tx));
+  r.transaction((tx) => reencryptTwoFactorAndEndSessions(boxOf("old"), boxOf("next"), tx));
 
 it.each(["Session", "Verification", "Ticket"])("no %s outlasts a rotation", async (table) => {
   const r = await newFixture();
@@ -51,7 +51,7 @@ it.each(["code", "recovery code"] as const)(
     expect(await access.own.account.get(r.caller)).toMatchObject({ recoveryCodesLeft: 0 });
 
     expect((await signIn()).next).toBe("code");
-    await r.transaction((tx) => access.users.resetSecondFactor(r.ada, tx));
+    await r.transaction((tx) => access.users.resetTwoFactorAndEndSessions(r.ada, tx));
     expect((await signIn()).next).toBe("done");
   },
 );

@@ -10,7 +10,11 @@ export const deriveAuthLibrarySecret = (box: SecretBox): string => box.sign("aut
  * sign-ins.
  * @returns the number of ended sessions.
  */
-export async function changeSignInKey(from: SecretBox, to: SecretBox, tx: Tx): Promise<number> {
+export async function reencryptTwoFactorAndEndSessions(
+  from: SecretBox,
+  to: SecretBox,
+  tx: Tx,
+): Promise<number> {
   async function reencrypt(encrypted: string): Promise<string> {
     const data = await symmetricDecrypt({ key: deriveAuthLibrarySecret(from), data: encrypted }).catch(
       () => null,

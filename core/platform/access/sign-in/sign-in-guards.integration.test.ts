@@ -115,10 +115,17 @@ describe("a session from a password", () => {
   const policy =
     (twoFactor: "off" | "everyone"): Change =>
     (r) =>
-      r.transaction((tx) => r.access.policy.save({ ...recommendedPolicy, twoFactor }, tx));
+      r.transaction((tx) =>
+        r.access.policy.saveAndUpdateSessionExpiry({ ...recommendedPolicy, twoFactor }, tx),
+      );
   const manage =
     (
-      action: "disable" | "enable" | "resetPassword" | "resetSecondFactor" | "endSessions",
+      action:
+        | "disable"
+        | "enable"
+        | "resetPasswordAndEndSessions"
+        | "resetTwoFactorAndEndSessions"
+        | "endSessions",
       who: "ada" | "bob" = "ada",
     ): Change =>
     (r) =>
@@ -132,8 +139,8 @@ describe("a session from a password", () => {
     ["valid", "it is recent", policy("off")],
     ["ended", "its user is disabled", disable],
     ["ended", "its user was disabled and enabled", inTurn(manage("disable"), manage("enable"))],
-    ["ended", "the password was reset", manage("resetPassword")],
-    ["ended", "two-factor authentication was reset", manage("resetSecondFactor")],
+    ["ended", "the password was reset", manage("resetPasswordAndEndSessions")],
+    ["ended", "two-factor authentication was reset", manage("resetTwoFactorAndEndSessions")],
     ["ended", "an administrator has ended it", manage("endSessions")],
     ["valid", "another user's sessions were ended", manage("endSessions", "bob")],
     ["ended", "its user has signed out", (r) => r.access.signOut(r.cookies)],
@@ -176,7 +183,9 @@ it.each([
     const createdAt = new Date(r.clock.nowMs() - activeHours * hourMs);
     await r.prisma.session.updateMany({ data: { createdAt, updatedAt: createdAt } });
     const idleMinutes = idleHours && idleHours * 60;
-    await r.transaction((tx) => r.access.policy.save({ ...recommendedPolicy, idleMinutes }, tx));
+    await r.transaction((tx) =>
+      r.access.policy.saveAndUpdateSessionExpiry({ ...recommendedPolicy, idleMinutes }, tx),
+    );
     await r.access.noteActivity(r.caller);
     const { expiresAt } = await r.prisma.session.findFirstOrThrow();
     expect((expiresAt.getTime() - createdAt.getTime()) / hourMs).toBeCloseTo(hours, 0);

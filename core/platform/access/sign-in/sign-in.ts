@@ -21,8 +21,7 @@ import { type Throttle, toClientNetwork } from "./throttle.ts";
 export type SignedIn = { caller: UserCaller; setCookies: string[] };
 /** A session, or the next step. In the second case, the cookies only contain the finished steps. */
 export type SignInAnswer =
-  | ({ next: "done" } & SignedIn)
-  | { next: "code" | "password"; caller: null; setCookies: string[] };
+  ({ next: "done" } & SignedIn) | { next: "code" | "password"; caller: null; setCookies: string[] };
 
 export type PasswordAttempt = { username: string; password: string; newPassword?: string | undefined };
 export type CodeAttempt = {
@@ -52,11 +51,11 @@ export function createLocalSignIn(deps: {
     address,
     proof: { provedAt: new Date(clock.nowMs()), twoFactor: method !== "password" },
     refusal: null,
-    admit,
+    admit: findSignInRefusal,
   });
 
   /** At this point, users have proven their identity, so they can learn the reason. */
-  async function admit(userId: string): Promise<AppError | null> {
+  async function findSignInRefusal(userId: string): Promise<AppError | null> {
     const user = await store.findUser(userId);
     const createForbiddenError = (userMessage: string) => new AppError({ code: "forbidden", userMessage });
     if (user === null || user.disabledAt !== null)
@@ -85,7 +84,7 @@ export function createLocalSignIn(deps: {
     const caller = await deps.authenticate(new Headers({ cookie: toCookieHeader(setCookies) }));
     if (caller === null) throw createWrongPasswordError();
     try {
-      const mustChange = await passwords.mustChange(caller.userId);
+      const mustChange = await passwords.mustChangeOrThrowIfExpired(caller.userId);
       // The one-time password was used elsewhere during this sign-in.
       if (wasOneTime && !mustChange) throw createWrongPasswordError();
       if (mustChange) {
@@ -129,7 +128,7 @@ export function createLocalSignIn(deps: {
     ): Promise<SignInAnswer> {
       const { username, password, newPassword } = input;
       const user = await store.findUserByName(username);
-      const markSucceeded = throttle.begin(
+      const markSucceeded = throttle.countAttemptOrThrow(
         username,
         address,
         await isKnownAddress(user?.id ?? null, address),
@@ -153,7 +152,8 @@ export function createLocalSignIn(deps: {
       const setCookies = answer.getSetCookie();
       if (!("twoFactorRedirect" in response))
         return finalizeSession(setCookies, address, newPassword, wasOneTime);
-      const mustChoosePassword = newPassword === undefined && (await passwords.mustChange(user.id));
+      const mustChoosePassword =
+        newPassword === undefined && (await passwords.mustChangeOrThrowIfExpired(user.id));
       return mustChoosePassword
         ? { next: "password", caller: null, setCookies: [] }
         : { next: "code", caller: null, setCookies };
@@ -164,7 +164,11 @@ export function createLocalSignIn(deps: {
       const pendingSignIn = await findPendingSignIn(headers);
       if (pendingSignIn === null) throw createExpiredSignInError();
       const { userId } = pendingSignIn;
-      const markSucceeded = throttle.begin(`code ${userId}`, address, await isKnownAddress(userId, address));
+      const markSucceeded = throttle.countAttemptOrThrow(
+        `code ${userId}`,
+        address,
+        await isKnownAddress(userId, address),
+      );
       const row = await secondFactor.findEnabledApp(userId);
       if (row === null) throw createExpiredSignInError();
       const libraryHeaders = toAuthLibraryHeaders(headers, address, "two_factor");
@@ -198,7 +202,7 @@ export function createLocalSignIn(deps: {
 
     /** @throws AppError `unauthenticated` if the passkey is unknown or its response is invalid. */
     async signInWithPasskey(response: unknown, headers: Headers, address: string): Promise<SignInAnswer> {
-      const markSucceeded = throttle.begin("passkey", address, true);
+      const markSucceeded = throttle.countAttemptOrThrow("passkey", address, true);
       const { userId } = await passkeys.finishSignIn(response);
       const attempt = createAttempt("passkey", address);
       const { response: started, headers: answer } = await withSignInAttempt(attempt, () =>

@@ -7,7 +7,7 @@ function setUp() {
   const throttle = createThrottle({ nowMs: () => nowMs, monotonicMs: () => 0 });
   const attempt = (account: string, address: string, known = false) => {
     try {
-      return throttle.begin(account, address, known);
+      return throttle.countAttemptOrThrow(account, address, known);
     } catch (error) {
       if (!isAppError(error)) throw error;
       return `${error.code}: ${error.userMessage}`;
@@ -96,7 +96,7 @@ describe("failed sign-ins", () => {
     for (let i = 0; i < 16; i += 1) fail(`user${i}`, "a", 1);
     for (let i = 0; i < 17; i += 1) fail("ada", `elsewhere${i}`, 1);
     fail("ada", "a", 3);
-    const forgive = throttle.begin("Ada", "a", true);
+    const forgive = throttle.countAttemptOrThrow("Ada", "a", true);
     forgive();
     fail("bob", "a", 1);
     expect(verdict("carol", "a")).toMatch(/^rate_limited/);

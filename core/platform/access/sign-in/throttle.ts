@@ -61,7 +61,7 @@ export function createThrottle(clock: Clock) {
      * @returns a function to call after a successful check.
      * @throws AppError `rate_limited` with the time of the next attempt.
      */
-    begin(account: string, address: string, isFamiliarAddress = false): () => void {
+    countAttemptOrThrow(account: string, address: string, isFamiliarAddress = false): () => void {
       const from = toClientNetwork(address);
       const name = account.toLowerCase();
       const pairKey = `pair:${from} ${name}`;

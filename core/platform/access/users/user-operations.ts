@@ -26,7 +26,7 @@ const changeDefaults = {
 
 export function createUserOperations(deps: { access: AccessService }) {
   const { users, offer } = deps.access;
-  const target = async (_: OperationRunContext, input: { id: string }) => ({
+  const loadUserAuditTarget = async (_: OperationRunContext, input: { id: string }) => ({
     kind: "person",
     id: input.id,
     label: await users.readDisplayName(input.id),
@@ -36,7 +36,7 @@ export function createUserOperations(deps: { access: AccessService }) {
    * A user who manages access to one cluster must not learn which users exist, so known and unknown IDs get the same
    * answer.
    */
-  const singleUserTarget = { target, seenWith: "access.manage" } as const;
+  const singleUserTarget = { target: loadUserAuditTarget, seenWith: "access.manage" } as const;
 
   return {
     ...createPolicyOperations(deps),
@@ -100,7 +100,7 @@ export function createUserOperations(deps: { access: AccessService }) {
       ...changeDefaults,
       auditAction: "person.reset_password",
       ...singleUserTarget,
-      run: async (context, { id }) => ({ id, ...(await users.resetPassword(id, context.tx)) }),
+      run: async (context, { id }) => ({ id, ...(await users.resetPasswordAndEndSessions(id, context.tx)) }),
     }),
     "people.resetSecondFactor": defineOperation({
       input: userRef,
@@ -109,7 +109,7 @@ export function createUserOperations(deps: { access: AccessService }) {
       auditAction: "person.reset_second_factor",
       ...singleUserTarget,
       run: async (context, { id }) => {
-        await users.resetSecondFactor(id, context.tx);
+        await users.resetTwoFactorAndEndSessions(id, context.tx);
         return { id };
       },
     }),

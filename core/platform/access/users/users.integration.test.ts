@@ -178,7 +178,7 @@ describe("a user", () => {
     const grace = await addForeign("grace");
     const refusals = [
       await change((tx) => users.setGrants(grace, [], "console", tx)),
-      await change((tx) => users.resetPassword(grace, tx)),
+      await change((tx) => users.resetPasswordAndEndSessions(grace, tx)),
       await change((tx) => users.setBreakGlass(grace, true, tx)),
     ];
     for (const refusal of refusals) expect(refusal).toMatch(/^conflict: .*Okta/);

@@ -158,7 +158,7 @@ export function createUsers(deps: {
         store.changeUser(id, { disabledAt: null }, tx),
       ),
     remove: (id: string, tx: Tx): Promise<Changed> =>
-      changeUnlessLockedOut(id, tx, null, () => store.removeUser(id, getCurrentDate(), tx)),
+      changeUnlessLockedOut(id, tx, null, () => store.removeUserAndRevokeTokens(id, getCurrentDate(), tx)),
 
     async setBreakGlass(id: string, breakGlass: boolean, tx: Tx): Promise<Changed> {
       await requireLocalUser(
@@ -170,7 +170,7 @@ export function createUsers(deps: {
     },
 
     /** Sets a one-time password and ends the user's sessions. */
-    async resetPassword(id: string, tx: Tx): Promise<{ name: string; password: string }> {
+    async resetPasswordAndEndSessions(id: string, tx: Tx): Promise<{ name: string; password: string }> {
       const user = await requireLocalUser(
         id,
         tx,
@@ -182,7 +182,7 @@ export function createUsers(deps: {
     },
 
     /** Removes the authenticator app and all passkeys, for users who lost them. */
-    async resetSecondFactor(id: string, tx: Tx): Promise<void> {
+    async resetTwoFactorAndEndSessions(id: string, tx: Tx): Promise<void> {
       await get(id, tx);
       await secondFactor.remove(id, tx);
       await store.removePasskeys(id, null, tx);

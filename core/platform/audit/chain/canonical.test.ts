@@ -4,7 +4,7 @@ import { plausibleRows } from "#testing/data/audit-log.ts";
 import { firstPreviousHash } from "../contract.ts";
 import {
   computeChainHash,
-  createSeals,
+  createChainSigners,
   hashedColumns,
   toCanonicalFields,
   toCanonicalText,
@@ -30,11 +30,11 @@ describe("the hash and the seals", () => {
     const hash = createHash("sha256").update(`${firstPreviousHash}\n${canonical}`, "utf8").digest("hex");
     expect(computeChainHash(firstPreviousHash, canonical)).toBe(hash);
     const seal = createHmac("sha256", "key").update(`entry\n1\n${hash}`).digest("hex");
-    expect(createSeals("key").row(1, hash)).toBe(seal);
+    expect(createChainSigners("key").row(1, hash)).toBe(seal);
   });
 
   it("differ by purpose, so no seal is valid as one of another kind", () => {
-    const seals = createSeals("key");
+    const seals = createChainSigners("key");
     expect(seals.row(1, "a")).not.toBe(seals.head(1, "a"));
     expect(seals.row(11, "a")).not.toBe(seals.row(1, "1a"));
   });

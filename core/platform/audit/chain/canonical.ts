@@ -76,7 +76,7 @@ export const toStorableText = (text: string): string =>
 export const computeChainHash = (previousHash: string, canonical: string): string =>
   hash("sha256", `${previousHash}\n${canonical}`, "hex");
 
-export type Seals = ReturnType<typeof createSeals>;
+export type Seals = ReturnType<typeof createChainSigners>;
 
 /** A key that a rotation has replaced, and the last entry that it signed. */
 export type EarlierKey = { chainKey: string; lastEntry: number };
@@ -92,7 +92,7 @@ function createSigner(chainKey: string) {
  * and always have the newest key.
  * @param earlierKeys oldest first
  */
-export function createSeals(chainKey: string, earlierKeys: readonly EarlierKey[] = []) {
+export function createChainSigners(chainKey: string, earlierKeys: readonly EarlierKey[] = []) {
   const seal = createSigner(chainKey);
   const earlier = earlierKeys.map((earlierKey) => ({
     lastEntry: earlierKey.lastEntry,

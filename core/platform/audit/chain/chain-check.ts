@@ -90,7 +90,7 @@ export async function diagnoseBrokenEntry(
     };
   return isSigned
     ? diagnoseChangedContent(row, expected, readRows)
-    : explainPosition(row, expected, readRows, seals);
+    : diagnoseMisplacedEntry(row, expected, readRows, seals);
 }
 
 const createMissingFinding = (first: number, last: number): BrokenEntry => ({
@@ -119,7 +119,7 @@ async function diagnoseChangedContent(
   return { entry, kind: "changed", words: "This entry was changed." };
 }
 
-async function explainPosition(
+async function diagnoseMisplacedEntry(
   [, hash, seal]: StoredRow,
   { entry, lastEntry }: { entry: number; lastEntry: number },
   readRows: RowBatchReader,

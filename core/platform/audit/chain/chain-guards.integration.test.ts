@@ -12,10 +12,10 @@ import {
 import { firstPreviousHash } from "../contract.ts";
 import type { FolderFiles } from "../outside/folder-files.ts";
 import { createAuditStore } from "../store.ts";
-import { createSeals } from "./canonical.ts";
+import { createChainSigners } from "./canonical.ts";
 import { checkSegment } from "./segment-check.ts";
 
-const seals = createSeals(testChainKey);
+const seals = createChainSigners(testChainKey);
 /** The hash of an entry in another copy of the database, which signs with the same key. */
 const otherHash = "a".repeat(64);
 const anchorFile = () => path.join(fixture.folder, "anchors.jsonl");

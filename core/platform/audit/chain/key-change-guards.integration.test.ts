@@ -9,10 +9,10 @@ import {
   openAuditFixture,
 } from "#testing/fixtures/audit-fixture.ts";
 import { verifyAuditArchiveFile } from "../outside/archive-file.ts";
-import { createSeals } from "./canonical.ts";
+import { createChainSigners } from "./canonical.ts";
 
 const nextKey = "the chain key of the next generation";
-const oldSeals = createSeals(testChainKey);
+const oldSeals = createChainSigners(testChainKey);
 let fixture: AuditFixture;
 afterEach(() => fixture.close());
 
@@ -24,7 +24,9 @@ async function rotated(before: (ask: Intruder) => Promise<unknown> = async () =>
   await fixture.audit.archive(1);
   const [segment] = await fixture.raw((ask) => ask(`SELECT "seal" FROM "AuditSegment"`));
   await fixture.tamper(before);
-  const lastEntry = await fixture.db.transaction((tx) => fixture.audit.changeKey(actOf(), "", nextKey, tx));
+  const lastEntry = await fixture.db.transaction((tx) =>
+    fixture.audit.logKeyChangeAndResign(actOf(), "", nextKey, tx),
+  );
   const earlierKeys = [{ chainKey: testChainKey, lastEntry }];
   const { audit } = await fixture.another({ chainKey: nextKey, earlierKeys });
   for (let count = 0; count < 3; count += 1) await audit.write(actOf(), "ok");

@@ -13,7 +13,7 @@ const batchRows = 2_000;
  * @returns the number of sealed rows, and a problem at the end of the chain. A problem doesn't stop the start, because
  * the console is needed during an incident.
  */
-export async function prepareChain(
+export async function upgradeChainAndCheckEnd(
   store: AuditStore,
   seals: Seals,
   isUpgrade: boolean,

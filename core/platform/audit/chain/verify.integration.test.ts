@@ -12,7 +12,7 @@ import { isOnPostgresql } from "#testing/test-records.ts";
 import { firstPreviousHash } from "../contract.ts";
 import { buildStoredRowSql } from "../reading/row-sql.ts";
 import { parseStoredRow } from "../reading/rows.ts";
-import { computeChainHash, createSeals, getAuditColumn, toCanonicalText } from "./canonical.ts";
+import { computeChainHash, createChainSigners, getAuditColumn, toCanonicalText } from "./canonical.ts";
 
 let fixture: AuditFixture;
 let anchorFile: string;
@@ -269,7 +269,7 @@ describe("after tampering, Snapkeep keeps writing, and the break can still be fo
       await remove(ask, `"entry" > 9`);
       await ask(`DELETE FROM "AuditHead"`);
     });
-    await fixture.audit.prepare();
+    await fixture.audit.prepareChainAndSearchIndex();
     await write(3, 20);
     expect(await found()).toEqual(broken(10, "head"));
   });
@@ -296,7 +296,7 @@ describe("after tampering, Snapkeep keeps writing, and the break can still be fo
 
   it("an inserted row without a hash isn't added to the chain at the next start", async () => {
     await fixture.tamper((ask) => copyOf(ask, 12, 13, `, "hash" = NULL, "seal" = NULL`));
-    await fixture.audit.prepare();
+    await fixture.audit.prepareChainAndSearchIndex();
     expect(fixture.logged.at(-1)).toMatchObject({ fault: "the head is entry 12, the last entry is 13" });
     expect(await found()).toEqual(broken(13, "inserted"));
   });
@@ -342,7 +342,7 @@ describe("anchors outside the database", () => {
     const { audit } = await anchored();
     await write(4);
     await audit.anchors.anchorNow();
-    const seals = createSeals(testChainKey);
+    const seals = createChainSigners(testChainKey);
     await fixture.tamper(async (ask) => {
       await ask(`UPDATE "AuditEntry" SET "actorName" = 'eve' WHERE "entry" = 3`);
       const hash = await rehash(ask, 3);
@@ -409,7 +409,7 @@ it("a stop abandons a running check, which leaves no report, and entries can sti
   await fixture.audit.stopChecks();
   expect(await check).toMatchObject({ code: "stopping" });
   await write(1, 4);
-  expect(await fixture.audit.readChainStatus({ mayCheck: false })).toEqual({
+  expect(await fixture.audit.readStatusAndVerifyIfDue({ mayCheck: false })).toEqual({
     report: null,
     unchecked: 4,
     isChecking: false,

@@ -126,10 +126,13 @@ async function findFirstBrokenEntry(
     walk.entry = segment.lastEntry;
     walk.hash = segment.lastHash;
   }
-  return (await checkRows(deps, bounds, walk, anchored)) ?? (await checkEnd(deps, bounds, walk, anchored));
+  return (
+    (await findBrokenDatabaseRow(deps, bounds, walk, anchored)) ??
+    (await findBrokenChainEnd(deps, bounds, walk, anchored))
+  );
 }
 
-async function checkRows(
+async function findBrokenDatabaseRow(
   { store, seals, signal }: Deps,
   bounds: AuditBounds,
   walk: ChainWalk,
@@ -214,7 +217,7 @@ const hasGenuineHead = ({ head }: AuditBounds, seals: Seals) =>
   head !== null && head.seal === seals.head(head.entry, head.hash);
 
 /** Compares the head, and later anchors, with the end of the chain. */
-async function checkEnd(
+async function findBrokenChainEnd(
   { store, seals }: Deps,
   bounds: AuditBounds,
   walk: ChainWalk,

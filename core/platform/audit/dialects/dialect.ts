@@ -27,7 +27,11 @@ export type AuditDialect = {
    * and a rare outcome are combined there, not row by row. Those are checked again in any case.
    * @param isOpen whether the last word of the last term can be incomplete
    */
-  buildSearchPhrase: (terms: readonly AuditSearchTerm[], filter: AuditQueryFilter, isOpen: boolean) => string;
+  buildFullTextQuery: (
+    terms: readonly AuditSearchTerm[],
+    filter: AuditQueryFilter,
+    isOpen: boolean,
+  ) => string;
   /** Entries of a range that a phrase finds, in the direction's order of entries. */
   findMatches: (
     ask: (query: AuditSql) => Promise<number[]>,

@@ -32,7 +32,16 @@ const fillSql = `INSERT INTO "AuditSearch" ("entry", "words")
 export const postgresqlAuditDialect: AuditDialect = {
   async append(tx, { fields, hash, seal, previousHash, headSeal }) {
     const before = Number(getAuditColumn(fields, "entry")) - 1;
-    const values = [...fields.slice(1), hash, seal, before, previousHash, toVector(fields), hash, headSeal];
+    const values = [
+      ...fields.slice(1),
+      hash,
+      seal,
+      before,
+      previousHash,
+      toSearchVector(fields),
+      hash,
+      headSeal,
+    ];
     return (await tx.$executeRawUnsafe(appendSql, ...values)) > 0;
   },
 
@@ -43,13 +52,13 @@ export const postgresqlAuditDialect: AuditDialect = {
       const rows = unindexedRows.map(({ json }) => parseStoredRow(json));
       await tx.$executeRawUnsafe(
         fillSql,
-        JSON.stringify(rows.map((row) => [getEntryNumber(row), toVector(row[0])])),
+        JSON.stringify(rows.map((row) => [getEntryNumber(row), toSearchVector(row[0])])),
       );
       filled += rows.length;
     }
   },
 
-  buildSearchPhrase(terms, { outcome, actor = "" }, isOpen) {
+  buildFullTextQuery(terms, { outcome, actor = "" }, isOpen) {
     const termQueries = terms.map(({ text, keys, outcomes = [], ids = [] }, at) => {
       const end = isOpen && at === terms.length - 1 ? ":*" : "";
       const texts = text === "" ? [] : [splitTypedText(text).join(" <-> ") + end];
@@ -118,7 +127,7 @@ const gap = "\0";
 const wordOrGap = /[\p{L}\p{N}\p{Co}]{1,500}|\0/gu;
 
 /** The words of an entry in the format of a `tsvector`: `dc1:1 s:2 7f3k2m:3 … =ok`. */
-function toVector(fields: CanonicalFields): string {
+function toSearchVector(fields: CanonicalFields): string {
   const getColumnText = (column: (typeof hashedColumns)[number]) =>
     String(getAuditColumn(fields, column) ?? "");
   const words = splitWordsAndGaps(searchedColumns.map(getColumnText).join(gap));

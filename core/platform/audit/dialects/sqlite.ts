@@ -28,7 +28,7 @@ export const sqliteAuditDialect: AuditDialect = {
 
   fillSearch: () => Promise.resolve(0),
 
-  buildSearchPhrase(terms, { outcome = "", actor = "" }, isOpen) {
+  buildFullTextQuery(terms, { outcome = "", actor = "" }, isOpen) {
     const termQueries = terms.map(({ text, keys, outcomes = [], ids = [] }, at) => {
       const end = isOpen && at === terms.length - 1 ? "*" : "";
       const texts = toColumnPhrases(searchedColumns, text).map((phrase) => phrase + end);

@@ -6,13 +6,13 @@ import { systemClock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
-import { createSeals } from "../chain/canonical.ts";
+import { createChainSigners } from "../chain/canonical.ts";
 import { verifyAuditChain } from "../chain/verify.ts";
 import { type AuditStore, createAuditStore, type SegmentRow } from "../store.ts";
 import { createAnchors, readAnchors } from "./anchors.ts";
 import { createFolderFiles } from "./folder-files.ts";
 
-const seals = createSeals(testChainKey);
+const seals = createChainSigners(testChainKey);
 const otherHash = "a".repeat(64);
 const hashes = new Map<number, string | null>();
 let fixture: AuditFixture;

@@ -51,7 +51,7 @@ const wipe = async (ask: Intruder) => {
 /** Another process with the same database, like the next start. */
 const nextStart = async (more: Partial<AnchorSettings> = {}) => {
   const next = (await fixture.another({ anchors: anchors(more) })).audit;
-  await next.prepare();
+  await next.prepareChainAndSearchIndex();
   return next;
 };
 

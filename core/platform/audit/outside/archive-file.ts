@@ -5,9 +5,9 @@ import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
 import { z } from "zod";
 import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
-import { createSeals, type EarlierKey, type Seals, type StoredRow } from "../chain/canonical.ts";
+import { createChainSigners, type EarlierKey, type Seals, type StoredRow } from "../chain/canonical.ts";
 import { isIntact } from "../chain/chain-check.ts";
-import { mapWithBreaks } from "./with-breaks.ts";
+import { mapWithEventLoopBreaks } from "./with-breaks.ts";
 
 const gzipAsync = promisify(gzip);
 const gunzipAsync = promisify(gunzip);
@@ -45,7 +45,9 @@ export async function writeAuditArchive(
   seals: Seals,
 ): Promise<{ fileBytes: number; fileSha256: string }> {
   const first: ArchiveHeader = { format, ...facts, seal: seals.segment({ ...facts, fileSha256: null }) };
-  const text = (await mapWithBreaks([first, ...rows], (line) => `${JSON.stringify(line)}\n`)).join("");
+  const text = (await mapWithEventLoopBreaks([first, ...rows], (line) => `${JSON.stringify(line)}\n`)).join(
+    "",
+  );
   const bytes = await gzipAsync(text);
   const partial = `${file}.partial`;
   const handle = await open(partial, "w", 0o600);
@@ -83,7 +85,7 @@ export async function readAuditArchive(
   const [first = "", ...lines] = text.trimEnd().split("\n");
   return {
     header: header.parse(JSON.parse(first)),
-    rows: await mapWithBreaks(lines, (line) => archivedRow.parse(JSON.parse(line))),
+    rows: await mapWithEventLoopBreaks(lines, (line) => archivedRow.parse(JSON.parse(line))),
     fileSha256: hashSegmentBytes(bytes),
   };
 }
@@ -94,7 +96,7 @@ export async function verifyAuditArchiveFile(
   chainKey: string,
   earlierKeys: readonly EarlierKey[] = [],
 ): Promise<ArchiveCheck> {
-  const seals = createSeals(chainKey, earlierKeys);
+  const seals = createChainSigners(chainKey, earlierKeys);
   try {
     const { header: facts, rows } = await readAuditArchive(file);
     return { header: facts, ...(await checkAuditArchive(facts, rows, seals)) };
@@ -112,7 +114,7 @@ export async function findFirstChangedEntry(
   { firstEntry, previousHash }: Pick<ArchiveHeader, "firstEntry" | "previousHash">,
   seals: Seals,
 ): Promise<number | null> {
-  const intact = await mapWithBreaks(rows, (row, index) =>
+  const intact = await mapWithEventLoopBreaks(rows, (row, index) =>
     isIntact(row, firstEntry + index, index === 0 ? previousHash : (rows[index - 1]?.[1] ?? ""), seals),
   );
   return intact.includes(false) ? firstEntry + intact.indexOf(false) : null;

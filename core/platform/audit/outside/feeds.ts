@@ -53,7 +53,7 @@ function createFeed({ store, clock, log }: Deps, { name, send }: AuditReceiver) 
   let pauseMs = 0;
   let nextMs = 0;
 
-  async function sendNext(): Promise<void> {
+  async function sendNextBatchIfDue(): Promise<void> {
     if (clock.monotonicMs() < nextMs) return;
     const rows = await store.readChainRows((await readLastSentEntry()) + 1, 2 ** 31 - 1, entriesAtOnce);
     const entries = rows.map(toAuditEntry);
@@ -74,7 +74,7 @@ function createFeed({ store, clock, log }: Deps, { name, send }: AuditReceiver) 
     if (last !== undefined) await store.putSetting(key, String(last.entry));
   }
 
-  const rounds = createRounds(sendNext, {
+  const rounds = createRounds(sendNextBatchIfDue, {
     name: "audit feed",
     firstAfterMs: 0,
     everyMs,
@@ -85,7 +85,7 @@ function createFeed({ store, clock, log }: Deps, { name, send }: AuditReceiver) 
     readLastSentEntry,
     getFailure: (): Failing | null => failing,
     start: rounds.start,
-    send: sendNext,
+    send: sendNextBatchIfDue,
     /** The last round includes the entries of the jobs that have just ended. */
     async stop(): Promise<void> {
       await rounds.stop();

@@ -42,9 +42,10 @@ export function createFolderFiles({
     const text = await store.readSetting(foldersKey);
     return text === null ? null : storedFolders.read(text);
   }
-  const save = (register: FolderRegister) => store.putSetting(foldersKey, JSON.stringify(register));
+  const saveFolderRegister = (register: FolderRegister) =>
+    store.putSetting(foldersKey, JSON.stringify(register));
 
-  async function identifyFolder(): Promise<string> {
+  async function readOrRegisterFolderId(): Promise<string> {
     const file = path.join(folder, idName);
     const before = await readRegister();
     const idInFile = (await readFile(file, "utf8").catch(nullIfMissing))?.trim() ?? "";
@@ -59,12 +60,12 @@ export function createFolderFiles({
     const archives = before?.archives ?? {
       [id]: (await store.listSegments()).map((segment) => segment.firstEntry),
     };
-    await save({ hosts: { ...before?.hosts, [host]: id }, archives });
+    await saveFolderRegister({ hosts: { ...before?.hosts, [host]: id }, archives });
     if (before === null) await store.renameSettings("audit.anchors:", `:${id}`);
     return id;
   }
   const loadFolderId = () => {
-    folderIdPromise ??= identifyFolder().catch((error: unknown) => {
+    folderIdPromise ??= readOrRegisterFolderId().catch((error: unknown) => {
       folderIdPromise = null;
       throw error;
     });
@@ -88,7 +89,7 @@ export function createFolderFiles({
       const knownEntries = archives[id] ?? [];
       const mergedEntries = [...new Set([...knownEntries, ...firstEntries])];
       if (mergedEntries.length > knownEntries.length)
-        await save({ hosts, archives: { ...archives, [id]: mergedEntries } });
+        await saveFolderRegister({ hosts, archives: { ...archives, [id]: mergedEntries } });
     },
   };
 }

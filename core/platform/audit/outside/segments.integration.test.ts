@@ -15,7 +15,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
-import { createSeals } from "../chain/canonical.ts";
+import { createChainSigners } from "../chain/canonical.ts";
 import { createAuditStore } from "../store.ts";
 import { readAuditArchive, verifyAuditArchiveFile } from "./archive-file.ts";
 import { createFolderFiles } from "./folder-files.ts";
@@ -86,7 +86,7 @@ describe("archiving", () => {
   });
 
   it("removes no rows if the new file doesn't verify", async () => {
-    const seals = createSeals(testChainKey);
+    const seals = createChainSigners(testChainKey);
     const deps = { store: createAuditStore(fixture.db, seals), folder: fixture.archives };
     const segments = createSegments({
       ...deps,
@@ -97,7 +97,9 @@ describe("archiving", () => {
       readLastSentEntry: async () => 35,
       entriesPerSegment: size,
     });
-    await expect(segments.archive(1)).rejects.toThrow("Could not verify the new archive file");
+    await expect(segments.archiveAndDeleteOldEntries(1)).rejects.toThrow(
+      "Could not verify the new archive file",
+    );
     expect(await entries()).toEqual({ first: 1, last: 35 });
   });
 
@@ -121,7 +123,7 @@ describe("archiving", () => {
     expect(await verdict()).toBe("intact");
     expect(await fixture.audit.write(actOf(), "ok")).toBe(41);
     expect(await fixture.audit.verify()).toMatchObject({ state: "intact", entries: 1, firstEntry: 41 });
-    await fixture.audit.prepare();
+    await fixture.audit.prepareChainAndSearchIndex();
     expect(fixture.logged).toEqual([]);
   });
 

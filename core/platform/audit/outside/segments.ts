@@ -19,7 +19,7 @@ import {
   writeAuditArchive,
 } from "./archive-file.ts";
 import type { FolderFiles } from "./folder-files.ts";
-import { mapWithBreaks } from "./with-breaks.ts";
+import { mapWithEventLoopBreaks } from "./with-breaks.ts";
 
 /** Small enough not to delay other writes. */
 const removeBatch = 200;
@@ -45,7 +45,7 @@ export function createSegments(deps: Deps) {
   const { store, seals, clock, folder, folderFiles, signal } = deps;
   const size = deps.entriesPerSegment ?? segmentEntries;
 
-  async function removeArchived(segments: readonly SegmentRow[]): Promise<number> {
+  async function deleteRowsOfVerifiedArchives(segments: readonly SegmentRow[]): Promise<number> {
     let removed = 0;
     const { first } = await store.readBounds();
     for (const { firstEntry, lastEntry, fileSha256 } of segments) {
@@ -104,17 +104,17 @@ export function createSegments(deps: Deps) {
     list: async (): Promise<AuditSegment[]> => (await store.listSegments()).map(toSegment),
 
     /** @throws AppError `conflict` if the chain is broken in the segment. */
-    async archive(keepDays: number): Promise<ArchiveReport> {
+    async archiveAndDeleteOldEntries(keepDays: number): Promise<ArchiveReport> {
       await makePrivateFolder(folder);
       const cutoff = toStoredTime(new Date(clock.nowMs() - keepDays * dayMs));
       const segments = (await store.listSegments()).filter((segment) => segment.archivedAt !== null);
-      let removed = await removeArchived(segments);
+      let removed = await deleteRowsOfVerifiedArchives(segments);
       const archived: SegmentRow[] = [];
       for (;;) {
         const segment = await archiveNextSegment(archived.at(-1) ?? segments.at(-1), cutoff);
         if (segment === null) break;
         archived.push(segment);
-        removed += await removeArchived([segment]);
+        removed += await deleteRowsOfVerifiedArchives([segment]);
       }
       const last = archived.at(-1) ?? segments.at(-1);
       return {
@@ -141,7 +141,7 @@ async function verifyWrittenFile(
     read.fileSha256 === fileSha256 &&
     read.rows.length === rows.length &&
     (await checkAuditArchive(read.header, read.rows, seals)).ok &&
-    (await mapWithBreaks(read.rows, isSame)).every(Boolean);
+    (await mapWithEventLoopBreaks(read.rows, isSame)).every(Boolean);
   if (!isIdentical)
     throw new AppError({
       code: "storage_failed",

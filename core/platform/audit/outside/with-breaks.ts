@@ -1,7 +1,7 @@
 import { createEventLoopBreaks } from "#core/engine/db/index.ts";
 
 /** Maps the entries of a segment, and lets other requests run in between. */
-export async function mapWithBreaks<Item, Result>(
+export async function mapWithEventLoopBreaks<Item, Result>(
   items: readonly Item[],
   map: (item: Item, index: number) => Result,
 ): Promise<Result[]> {

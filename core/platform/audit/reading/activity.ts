@@ -31,7 +31,7 @@ export async function readSnapshotActivity(
   const filedElsewhere = (await audit.listCorrelated(unlistedRollbackIds)).filter(
     ({ action, outcome }) => action === "restore.run" && outcome !== "intent",
   );
-  const combinedEvents = [...events.filter(isFirstFiling), ...filedElsewhere].map((event) => ({
+  const combinedEvents = [...events.filter(isFirstAmongScopeDuplicates), ...filedElsewhere].map((event) => ({
     ...event,
     reallyOf: findOtherRestoredSnapshot(id, restoredBy, event),
   }));
@@ -52,7 +52,7 @@ export async function findActuallyRestoredSnapshot(
 }
 
 /** An access to the secrets of two datacenters has an entry for each. */
-const isFirstFiling = (event: AuditEntry, _: number, events: readonly AuditEntry[]): boolean =>
+const isFirstAmongScopeDuplicates = (event: AuditEntry, _: number, events: readonly AuditEntry[]): boolean =>
   !events.some(
     (other) =>
       other.entry < event.entry &&

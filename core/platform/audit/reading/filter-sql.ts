@@ -38,7 +38,7 @@ export function toConditions(filter: AuditQueryFilter, actions: readonly string[
 }
 
 /** Conditions without an index, checked row by row. */
-export const toUnindexed = ({ actorKind }: AuditQueryFilter): AuditCondition[] =>
+export const toUnindexedConditions = ({ actorKind }: AuditQueryFilter): AuditCondition[] =>
   actorKind === undefined ? [] : [{ column: "actorKind", values: [actorKind] }];
 
 const toValueList = (value: string | undefined) => (value === undefined || value === "" ? [] : [value]);

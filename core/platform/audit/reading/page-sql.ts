@@ -12,7 +12,7 @@ import {
   buildUnindexedCondition,
   buildUpToCursorSql,
   joinConditionsWithAnd,
-  toUnindexed,
+  toUnindexedConditions,
 } from "./filter-sql.ts";
 import { buildStoredRowSql } from "./row-sql.ts";
 
@@ -59,7 +59,7 @@ export function toAuditQueryPlan(
     .map(({ condition }) => condition);
   return {
     driver: sorted[0] ?? null,
-    residual: [...sorted.slice(1), ...toUnindexed(filter)],
+    residual: [...sorted.slice(1), ...toUnindexedConditions(filter)],
     time: buildTimeConditions(filter),
   };
 }

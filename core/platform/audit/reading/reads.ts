@@ -159,7 +159,10 @@ export function createAuditReads(store: AuditStore) {
     return { ...pageFacts, rows: await store.queryRows(buildRowsByEntrySql(dialect, entries)) };
   }
 
-  async function toRows(entries: readonly AuditEntry[], clusters: readonly AuditCluster[]): Promise<Row[]> {
+  async function loadClustersAndOutcomes(
+    entries: readonly AuditEntry[],
+    clusters: readonly AuditCluster[],
+  ): Promise<Row[]> {
     const getCluster = await loadEntryClusterLookup(store, entries, clusters);
     const intents = entries.filter(({ outcome }) => outcome === "intent");
     const ends =
@@ -196,7 +199,7 @@ export function createAuditReads(store: AuditStore) {
       const hasNewer = backwards ? rowPage.more : cursor !== null;
       const [logSize] = await queryJson<[number]>(buildLogSizeSql(dialect));
       return {
-        rows: await toRows(rowPage.rows.map(toAuditEntry), clusters),
+        rows: await loadClustersAndOutcomes(rowPage.rows.map(toAuditEntry), clusters),
         total: rowPage.total,
         totalIsExact: rowPage.totalIsExact,
         offset: rowPage.offset,

@@ -14,7 +14,7 @@ const deletionsMax = 100;
 export async function resolveFileNameTerm(store: AuditStore, name: DownloadName): Promise<AuditSearchTerm> {
   const { queryJson, dialect, onDatabase } = store;
   const term = { text: name.fileName, keys: [] };
-  const phrase = onDatabase.buildSearchPhrase(
+  const phrase = onDatabase.buildFullTextQuery(
     [term, { text: "", keys: [toActionSearchKey("snapshot.delete")] }],
     {},
     false,

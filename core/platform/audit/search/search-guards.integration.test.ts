@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { type AuditFixture, actOf, openAuditFixture } from "#testing/fixtures/audit-fixture.ts";
-import { createSeals } from "../chain/canonical.ts";
+import { createChainSigners } from "../chain/canonical.ts";
 import { type AuditListInput, type AuditOutcome, auditListInput, restoreActions } from "../contract.ts";
 import { createAuditReads } from "../reading/reads.ts";
 import { createAuditStore } from "../store.ts";
@@ -40,7 +40,7 @@ afterAll(() => fixture.close());
 async function list(input: AuditListInput) {
   const filter = auditListInput.parse(input);
   const { rows } = await fixture.audit.list(filter);
-  const store = createAuditStore(fixture.db, createSeals(testChainKey));
+  const store = createAuditStore(fixture.db, createChainSigners(testChainKey));
   expect(await createAuditReads(store).readBatch(filter, null, filter.limit)).toHaveLength(rows.length);
   return rows;
 }
@@ -94,7 +94,7 @@ it("an old outcome is shown with the cluster of its intent, and exported as it w
 });
 
 it("a search reads the clusters once, for its words and for its rows", async () => {
-  const store = createAuditStore(fixture.db, createSeals(testChainKey));
+  const store = createAuditStore(fixture.db, createChainSigners(testChainKey));
   const asked = vi.spyOn(store, "queryJson");
   const { rows } = await createAuditReads(store).list({ q: "prod", limit: 1 });
   expect(rows).toMatchObject([{ cluster: { name: "Production Zürich" } }]);

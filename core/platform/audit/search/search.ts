@@ -120,11 +120,11 @@ async function loadSearchMatches(
   const matchesMax = isAll || rare ? countMax : matchMax;
   const findNewestMatches = (phrase: string) =>
     onDatabase.findMatches(queryJson, phrase, range, "older", matchesMax + 1);
-  let phrase = onDatabase.buildSearchPhrase(terms, filter, false);
+  let phrase = onDatabase.buildFullTextQuery(terms, filter, false);
   let matching = await findNewestMatches(phrase);
   // Treats a very frequent word as complete, because reading all words with this beginning would take long.
   if (parseSearchTerms(filter.q ?? "").isOpen && matching.length <= matchesMax) {
-    phrase = onDatabase.buildSearchPhrase(terms, filter, true);
+    phrase = onDatabase.buildFullTextQuery(terms, filter, true);
     matching = await findNewestMatches(phrase);
   }
   const isWhole = matching.length <= matchesMax;

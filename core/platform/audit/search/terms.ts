@@ -35,7 +35,7 @@ export function toAuditSearchTerms(q: string, names: SearchableNames): AuditSear
   const parts = q
     .replace(/^\s*who\s+(?=\S)/i, "")
     .split(/\s+/)
-    .flatMap((part) => splitLabel(part, names.clusters))
+    .flatMap((part) => splitDatacenterLabel(part, names.clusters))
     .filter((part) => splitNormalizedText(part).length > 0);
   const findSearchKeys = createSearchKeyFinder(names);
   const terms: AuditSearchTerm[] = [];
@@ -49,20 +49,21 @@ export function toAuditSearchTerms(q: string, names: SearchableNames): AuditSear
     } while (term.keys.length === 0 && to > from + 1);
     const last = terms.at(-1);
     term.outcomes = outcomesByWord.get(splitNormalizedText(term.text).join(" ")) ?? [];
-    if (last !== undefined && isPhrase(last) && isPhrase(term)) last.text += ` ${term.text}`;
+    if (last !== undefined && isPlainTextTerm(last) && isPlainTextTerm(term)) last.text += ` ${term.text}`;
     else terms.push(term);
     from = to;
   }
   const meaningfulTerms = terms.filter(
-    (term) => !isPhrase(term) || !splitNormalizedText(term.text).every(isSmall),
+    (term) => !isPlainTextTerm(term) || !splitNormalizedText(term.text).every(isStopWord),
   );
   return meaningfulTerms.length > 0 ? meaningfulTerms : terms;
 }
 
-const isPhrase = ({ keys, outcomes = [] }: AuditSearchTerm): boolean => keys.length + outcomes.length === 0;
+const isPlainTextTerm = ({ keys, outcomes = [] }: AuditSearchTerm): boolean =>
+  keys.length + outcomes.length === 0;
 
 /** Sentences say `prod/dc1`, but entries store the two names apart. */
-function splitLabel(part: string, clusters: SearchableNames["clusters"]): string[] {
+function splitDatacenterLabel(part: string, clusters: SearchableNames["clusters"]): string[] {
   const [, cluster = "", datacenter = ""] = /^([^/]+)\/([^/]+)$/.exec(part) ?? [];
   const isLabel = clusters.some(({ name }) =>
     ` ${normalizeSearchText(name)}`.endsWith(` ${normalizeSearchText(cluster)}`),
@@ -74,7 +75,7 @@ const splitNormalizedText = (text: string): string[] => parseSearchTerms(normali
 
 /** These only name an action together with other words. */
 const smallWords = new Set("a an and as for from in its not of on or s that the to up was with".split(" "));
-const isSmall = (word: string): boolean => smallWords.has(word);
+const isStopWord = (word: string): boolean => smallWords.has(word);
 
 function createSearchKeyFinder({ actions, clusters, tokens }: SearchableNames) {
   // A user's name also stands for the API tokens that they created.
@@ -94,7 +95,7 @@ function createSearchKeyFinder({ actions, clusters, tokens }: SearchableNames) {
       );
     const phrase = ` ${splitNormalizedText(text.replace(/\b['’]s\b/i, "")).join(" ")}${isOpen ? "" : " "}`;
     return [
-      ...(words.every(isSmall) ? [] : actions.filter(matchesAction).map(toActionSearchKey)),
+      ...(words.every(isStopWord) ? [] : actions.filter(matchesAction).map(toActionSearchKey)),
       ...namedObjects.filter(({ id, name }) => id === text || name.includes(phrase)).map(({ key }) => key),
     ];
   };

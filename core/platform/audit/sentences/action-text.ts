@@ -8,13 +8,13 @@ export type Wording = `${Verb} ${string}`;
 type WordingSource = Wording | ((entry: SentenceFacts) => Wording);
 
 /** A refused entry has no changes. Then only a missing ID shows that the object is new. */
-const isNew = ({ changes, targetId }: SentenceFacts): boolean =>
+const isCreationEntry = ({ changes, targetId }: SentenceFacts): boolean =>
   changes === null ? targetId === null : changes.before === null;
 
 const createAddOrChangeWording =
   (object: string) =>
   (entry: SentenceFacts): Wording =>
-    `${isNew(entry) ? "add" : "change"} ${object}`;
+    `${isCreationEntry(entry) ? "add" : "change"} ${object}`;
 
 /** For settings of a datacenter, whose entries have no ID. */
 const createSetOrChangeWording =

@@ -101,7 +101,7 @@ function toSelectionParts(label: string, entry: SentenceEntry): Parts {
 }
 
 /** With the numbers of the outcome, which earlier versions wrote as "2 of 2 recovered". */
-function toRestoredParts(label: string, entry: SentenceEntry): Parts {
+function toPartialRestoreResultParts(label: string, entry: SentenceEntry): Parts {
   const { outcome, detail } = entry;
   const parsedSelection = parseSelection(label, entry);
   if (parsedSelection === null || outcome !== "ok") return toSelectionParts(label, entry);
@@ -169,7 +169,7 @@ export const auditTargetTexts: Readonly<Record<string, Target>> = {
     ],
   },
   restore: { unknown: "a datacenter", read: (label, entry) => toRestoreParts(label, entry, "from") },
-  restored: { unknown: "keys or records", read: toRestoredParts },
+  restored: { unknown: "keys or records", read: toPartialRestoreResultParts },
   rollback: { unknown: "a restore", read: (label, entry) => toRestoreParts(label, entry, "to") },
   route: createPlainTarget("one datacenter to another"),
   selection: { unknown: "keys or records", read: toSelectionParts },

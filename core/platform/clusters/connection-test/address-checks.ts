@@ -10,7 +10,7 @@ import { type AppError, isAppError } from "#core/kernel/errors.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { toFailedHealthReading } from "../read-health.ts";
-import { readAnsweringServers, readServersWithLeader } from "../servers/answering.ts";
+import { readAnsweringServers, readServersIfLeaderExists } from "../servers/answering.ts";
 import { createRoutingCheck } from "../servers/misrouting.ts";
 import { createConnectionPass, createConnectionWarning } from "./check.ts";
 import type { DeadlineWaiter } from "./deadline.ts";
@@ -60,7 +60,7 @@ export function checkOtherAddresses(
   const otherProbes = probes.filter(({ address }) => address !== reachedAddress);
   if (otherProbes.length === 0) return [];
   async function fetchServersFromAddress(address: string): Promise<RaftServers> {
-    const servers = await awaitInTime(readServersWithLeader(client, datacenter, address));
+    const servers = await awaitInTime(readServersIfLeaderExists(client, datacenter, address));
     return isAppError(servers) ? [] : servers;
   }
   const reachedServers = fetchServersFromAddress(reachedAddress);
@@ -100,7 +100,7 @@ export function checkOtherAddresses(
 }
 
 /** Only a warning, because backups work without writes. */
-export async function checkWrites(
+export async function checkAddressAllowsWrites(
   client: ConsulClient,
   { address, result }: Probe,
   awaitInTime: DeadlineWaiter,

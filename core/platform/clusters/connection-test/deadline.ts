@@ -4,7 +4,7 @@ import { AppError, toAppError } from "#core/kernel/errors.ts";
 /** Resolves with the result of some work or with its failure, at the latest when the test's time is up. */
 export type DeadlineWaiter = <T>(work: Promise<T>) => Promise<T | AppError>;
 
-export function createDeadline(limitMs: number): DeadlineWaiter {
+export function createDeadlineWaiter(limitMs: number): DeadlineWaiter {
   const endsMs = performance.now() + limitMs;
   return async (work) =>
     (await waitAtMost(work, Math.max(0, endsMs - performance.now())))

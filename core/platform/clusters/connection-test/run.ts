@@ -4,9 +4,9 @@ import type { ConnectionCheck, ConnectionReport } from "../contract.ts";
 import { toFailedHealthReading } from "../read-health.ts";
 import { findServiceAddressWarning } from "../service-address.ts";
 import {
+  checkAddressAllowsWrites,
   checkOtherAddresses,
   checkRouting,
-  checkWrites,
   findFirstReachable,
   probeAddresses,
 } from "./address-checks.ts";
@@ -18,7 +18,7 @@ import {
   checkVersion,
 } from "./agent-checks.ts";
 import { createConnectionBlocker, createConnectionPass, createConnectionWarning } from "./check.ts";
-import { createDeadline } from "./deadline.ts";
+import { createDeadlineWaiter } from "./deadline.ts";
 import { checkOtherDatacenters, checkToken } from "./token-checks.ts";
 
 /** Users are promised a result within 15 seconds. */
@@ -67,7 +67,7 @@ async function runChecks({
   nowMs,
   findClusterName,
 }: TestOptions): Promise<Findings> {
-  const awaitInTime = createDeadline(limitMs);
+  const awaitInTime = createDeadlineWaiter(limitMs);
   const prober = connect([...addresses]);
   const probes = probeAddresses(prober, awaitInTime);
   const reached = await findFirstReachable(probes);
@@ -97,7 +97,7 @@ async function runChecks({
       datacenter: ownDatacenter,
       awaitInTime: awaitInTime,
     }),
-    ...probes.map((probe) => checkWrites(prober, probe, awaitInTime)),
+    ...probes.map((probe) => checkAddressAllowsWrites(prober, probe, awaitInTime)),
     awaitChecksOrWarn("datacenters", checkRouting(client, reached)),
     awaitChecksOrWarn("leader", checkLeader(client, ownDatacenter)),
     awaitChecksOrWarn("servers", checkServers(client, ownDatacenter, findClusterName)),

@@ -3,7 +3,7 @@ import {
   type ConsulClient,
   hasConsulErrorText,
   readHasPermission,
-  readPrimary,
+  readPrimaryIfSecondary,
   readTokenSelf,
   tokenHelp,
 } from "#core/engine/consul/index.ts";
@@ -79,8 +79,9 @@ export async function checkOtherDatacenters(
   const requests: Promise<unknown>[] = [];
   const results = await Promise.all(
     datacenters.map(async (datacenter, position) => {
-      const ask = () => readDenial(client, datacenter);
-      const request = requests[position - requestsAtOnce]?.then(ask, ask) ?? ask();
+      const readTokenDenial = () => explainSnapshotDenial(client, datacenter);
+      const request =
+        requests[position - requestsAtOnce]?.then(readTokenDenial, readTokenDenial) ?? readTokenDenial();
       requests.push(request);
       const denial = await awaitInTime(request);
       if (denial === null) return [];
@@ -99,14 +100,14 @@ export async function checkOtherDatacenters(
 }
 
 /** Why a datacenter refuses snapshots with this token, or null. @throws AppError if that is unknown. */
-async function readDenial(client: ConsulClient, datacenter: string): Promise<string | null> {
+async function explainSnapshotDenial(client: ConsulClient, datacenter: string): Promise<string | null> {
   try {
     await assertMayTakeSnapshots(client, datacenter);
     return null;
   } catch (error) {
     if (!isAppError(error) || error.code !== "consul_denied") throw error;
     // Consul can forward a request without its local token, so its words don't tell the causes apart.
-    const primary = await readPrimary(client, datacenter).catch(nullIfExpected);
+    const primary = await readPrimaryIfSecondary(client, datacenter).catch(nullIfExpected);
     const replication = primary === null ? "" : `, and check the ACL replication from ${primary.datacenter}`;
     return `Consul rejects it there. Use a global token with acl = "write" in all datacenters${replication}. A local token only works in its own datacenter.`;
   }

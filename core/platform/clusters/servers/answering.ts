@@ -60,7 +60,7 @@ export async function readPeers(question: ServerQuestion): Promise<RaftServers> 
 }
 
 /** For comparing two addresses. A server that was removed still lists its old peers, so only those with a leader count. */
-export async function readServersWithLeader(
+export async function readServersIfLeaderExists(
   client: ConsulClient,
   datacenter: string,
   address: string,

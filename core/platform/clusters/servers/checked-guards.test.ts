@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { toServers } from "#testing/data/servers.ts";
-import { areOtherThanChecked } from "./checked.ts";
+import { haveServersChangedSinceCheck } from "./checked.ts";
 
 const staging = { clusterId: "c-1", clusterName: "staging", datacenter: "dc1" };
 
@@ -21,5 +21,7 @@ it.each([
     { ...staging, clusterId: "c-2", servers: toServers(ofProduction) },
   ];
   const target = { ...staging, servers: toServers(checked) };
-  expect(await areOtherThanChecked({ listKnownServers }, target, toServers(answering))).toBe(isRefused);
+  expect(await haveServersChangedSinceCheck({ listKnownServers }, target, toServers(answering))).toBe(
+    isRefused,
+  );
 });

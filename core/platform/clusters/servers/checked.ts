@@ -29,7 +29,7 @@ export class OtherServersError extends AppError {
  * Whether the answering servers are known not to be the checked ones. With the same IDs at other raft addresses, they are
  * either the same servers after a move, or a clone. Snapkeep only recognizes a clone that is connected, too.
  */
-export async function areOtherThanChecked(
+export async function haveServersChangedSinceCheck(
   health: { listKnownServers: () => Promise<readonly KnownServers[]> },
   checked: Datacenter & { servers: RaftServers },
   answering: RaftServers,

@@ -7,7 +7,7 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { AddressSide, ClusterView } from "../contract.ts";
 import type { KnownDatacenters } from "../known-datacenters.ts";
-import { readServersWithLeader } from "./answering.ts";
+import { readServersIfLeaderExists } from "./answering.ts";
 import { chooseDistrustedAddresses } from "./distrusted-addresses.ts";
 import { type KnownServersDeps, readKnownServers } from "./known.ts";
 import { groupAddressesByServers } from "./sides.ts";
@@ -48,7 +48,7 @@ export function createAddressComparisons(
     return dc?.servers ?? [];
   }
 
-  const areUnexpected = async (
+  const areServersUnexpected = async (
     cluster: ClusterView,
     datacenter: string,
     servers: RaftServers,
@@ -63,16 +63,19 @@ export function createAddressComparisons(
     address: string,
   ) {
     const [servers, names] = await Promise.all([
-      readServersWithLeader(client, datacenter, address),
+      readServersIfLeaderExists(client, datacenter, address),
       readDatacenters(client, { address, timeoutMs: statusTimeoutMs }).catch(nullIfExpected),
     ]);
-    if (names?.[0] === undefined || !knownDatacenters.areForeignNames(clusterId, names))
+    if (names?.[0] === undefined || !knownDatacenters.areNamesFromOtherCluster(clusterId, names))
       return { address, servers, isForeign: false };
-    return { address, servers: await readServersWithLeader(client, names[0], address), isForeign: true };
+    return { address, servers: await readServersIfLeaderExists(client, names[0], address), isForeign: true };
   }
 
   /** @returns the addresses that are set aside now */
-  async function compare(cluster: ClusterView, datacenter: string): Promise<readonly string[]> {
+  async function compareAndSetAsideAddresses(
+    cluster: ClusterView,
+    datacenter: string,
+  ): Promise<readonly string[]> {
     const dc = { clusterId: cluster.id, datacenter };
     // Another connected datacenter's servers aren't this one's until a user has accepted them.
     const trail = knownDatacenters.get(toScopeKey(dc))?.trail;
@@ -113,7 +116,7 @@ export function createAddressComparisons(
       if (dc === undefined || stopping.aborted) return;
       const comparison = { updatedAt: cluster.updatedAt, startedMs, hasEnded: false };
       latestComparisons.set(cluster.id, comparison);
-      compare(cluster, dc.datacenter).then(
+      compareAndSetAsideAddresses(cluster, dc.datacenter).then(
         () => {
           comparison.hasEnded = true;
         },
@@ -137,8 +140,8 @@ export function createAddressComparisons(
       datacenter: string,
       servers: RaftServers,
     ): Promise<readonly string[]> {
-      return (await areUnexpected(cluster, datacenter, servers))
-        ? compare(cluster, datacenter)
+      return (await areServersUnexpected(cluster, datacenter, servers))
+        ? compareAndSetAsideAddresses(cluster, datacenter)
         : (cluster.asideAddresses ?? []);
     },
 
@@ -152,12 +155,12 @@ export function createAddressComparisons(
       const key = toScopeKey({ clusterId: cluster.id, datacenter });
       const earlier = unexpectedComparisons.get(key);
       if (earlier?.hasEnded) unexpectedComparisons.delete(key);
-      if (!(await areUnexpected(cluster, datacenter, servers))) return false;
+      if (!(await areServersUnexpected(cluster, datacenter, servers))) return false;
       if (earlier !== undefined && !areKnownToShareNoServer(earlier.servers, servers))
         return !earlier.hasEnded;
       const comparison = { servers, hasEnded: false };
       unexpectedComparisons.set(key, comparison);
-      compare(cluster, datacenter).then(
+      compareAndSetAsideAddresses(cluster, datacenter).then(
         () => {
           comparison.hasEnded = true;
           onCompared();

@@ -13,7 +13,7 @@ export const misroutedText =
   "If it is a proxy, make it pass on the query string, which names the datacenter.";
 
 /** @throws AppError with the reason `misrouted` if these servers are those of the agent's own datacenter, and not of this one. */
-export async function assertForwarded(
+export async function assertRoutedToDatacenter(
   { client, address, datacenter }: { client: ConsulClient; address: string; datacenter: string },
   servers: RaftServers,
 ): Promise<void> {
@@ -28,7 +28,7 @@ export async function assertForwarded(
  * @param names the datacenters that this address has just listed
  */
 export function createRoutingCheck(client: ConsulClient, address: string, names?: readonly string[]) {
-  const ask = (path: string) =>
+  const getJsonOrNull = (path: string) =>
     client.getJson(path, { address, timeoutMs: statusTimeoutMs }).catch(nullIfExpected);
   let ownPeers: Promise<RaftServers> | undefined;
   let agent: Promise<{ datacenter: string } | null> | undefined;
@@ -44,7 +44,7 @@ export function createRoutingCheck(client: ConsulClient, address: string, names?
     if (toServerIds(ownServers).length > 0 && toServerIds(servers).length > 0)
       return haveSameServer(ownServers, servers);
     // Separate networks can use the same raft addresses. But Consul refuses a datacenter that doesn't exist.
-    return (await ask("/v1/status/leader?dc=snapkeep-routing-check")) !== null;
+    return (await getJsonOrNull("/v1/status/leader?dc=snapkeep-routing-check")) !== null;
   }
 
   return {
@@ -57,7 +57,7 @@ export function createRoutingCheck(client: ConsulClient, address: string, names?
         z
           .array(z.string())
           .catch([])
-          .parse(await ask("/v1/catalog/datacenters"));
+          .parse(await getJsonOrNull("/v1/catalog/datacenters"));
       if (
         agentDatacenter === undefined ||
         agentDatacenter === datacenter ||

@@ -8,7 +8,7 @@ import type { Listings } from "../listings.ts";
 import { type HealthReading, readHealth } from "../read-health.ts";
 import type { ClusterService } from "../service.ts";
 import type { AddressComparisons } from "./comparisons.ts";
-import { assertForwarded, createRoutingCheck } from "./misrouting.ts";
+import { assertRoutedToDatacenter, createRoutingCheck } from "./misrouting.ts";
 
 /** The servers that have answered for a datacenter. */
 export type Answerer = {
@@ -69,14 +69,17 @@ export function createOwnServers(
     },
 
     /** @throws AppError `consul_error` if these are known not to be the datacenter's servers. */
-    async assertOwn({ clusterId, datacenter }: Datacenter, answerer: Answerer): Promise<void> {
+    async assertAnsweredByOwnServers(
+      { clusterId, datacenter }: Datacenter,
+      answerer: Answerer,
+    ): Promise<void> {
       // A snapshot can outlast its cluster.
       if (!(await clusters.exists(clusterId))) return;
       const client = await clusters.getClient(clusterId);
       const { servers, address = getLastUsedAddress(client, datacenter), archivedNames } = answerer;
       // An archive that only names this datacenter needs no further request.
       if (archivedNames?.join() !== datacenter)
-        await assertForwarded({ client, address, datacenter }, servers);
+        await assertRoutedToDatacenter({ client, address, datacenter }, servers);
       const distrusted = await comparisons.compareIfUnexpected(
         await clusters.get(clusterId),
         datacenter,

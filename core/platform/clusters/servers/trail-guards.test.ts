@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { toServers } from "#testing/data/servers.ts";
-import { advanceServerTrail } from "./trail.ts";
+import { trackServerChange } from "./trail.ts";
 
 const move = {
   before: "a@1",
@@ -38,5 +38,5 @@ it.each<[string, Partial<typeof move>, boolean]>([
     trail: { ...trail, formerServers: toServers(row.otherBefore) },
   };
   const reading = { servers: toServers(row.now), address: "lb", addresses: [row.address] };
-  expect(advanceServerTrail(before, reading, [before, other]).movedAddress).toBe(isMoved ? "lb" : null);
+  expect(trackServerChange(before, reading, [before, other]).movedAddress).toBe(isMoved ? "lb" : null);
 });

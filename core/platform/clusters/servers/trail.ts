@@ -25,7 +25,7 @@ const haveCommonServer = (first: RaftServers, second: RaftServers): boolean =>
   hasCommonServerId(toServerIds(first), toServerIds(second)) && !areKnownToShareNoServer(first, second);
 
 /** A datacenter's trail after a health check has read its servers. @param connected can include `before` */
-export function advanceServerTrail(
+export function trackServerChange(
   before: TrackedDatacenter | undefined,
   { servers, address, addresses }: { servers: RaftServers; address: string; addresses: string[] },
   connected: readonly TrackedDatacenter[],

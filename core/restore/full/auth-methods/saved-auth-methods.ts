@@ -1,16 +1,16 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
+import { mayKeepOnlyOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
 import {
   type AuthMethod,
   type AuthRoute,
   authMethod,
   authMethodName,
-  createAuthRoute,
+  createAuthMethodOrThrow,
+  createAuthMethodWriteRoute,
   createUnknownAgentWarning,
   describeWriteNotArrived,
   listAuthMethods,
   readAuthMethod,
-  writeAuthMethod,
 } from "#core/engine/consul/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
@@ -20,7 +20,7 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { AuthMethodsCheck, SavedAuthMethods, WrittenAuthMethods } from "../contract.ts";
-import { isOtherConsul, otherConsulText } from "../other-consul.ts";
+import { otherConsulText, wereClusterAddressesReplaced } from "../other-consul.ts";
 import { createRepairClient } from "../same-servers.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 
@@ -29,7 +29,7 @@ const storedMethods = defineStoredJson("the saved auth methods", authMethod.arra
 
 const toEncryptionContext = encryptedColumns.Restore.sealedAuthMethods;
 
-async function checkRouteWarning(route: AuthRoute, datacenter: string): Promise<string | null> {
+async function findAuthMethodRecreationWarning(route: AuthRoute, datacenter: string): Promise<string | null> {
   const destination = await route.findWriteDestination();
   if (destination.state === "safe") return null;
   if (destination.state === "wrong")
@@ -39,7 +39,7 @@ async function checkRouteWarning(route: AuthRoute, datacenter: string): Promise<
 }
 
 /** Saves auth methods that a safety snapshot may lack, and writes them back on request. */
-export function createSavedAuthMethods(deps: {
+export function createAuthMethodBackupService(deps: {
   store: RestoreStore;
   snapshots: SnapshotService;
   clusters: ClusterService;
@@ -53,7 +53,7 @@ export function createSavedAuthMethods(deps: {
     const health = await deps.health.check(clusterId ?? "", datacenter);
     const { consulVersion } = await snapshots.get(snapshotId);
     return [health.consulVersion, consulVersion].some((version) =>
-      keepsOneAuthMethod(parseConsulVersion(version)),
+      mayKeepOnlyOneAuthMethod(parseConsulVersion(version)),
     );
   }
 
@@ -66,7 +66,7 @@ export function createSavedAuthMethods(deps: {
   async function findRecreateObstacle(row: RestoreRecord): Promise<string | null> {
     if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so the auth methods still exist.";
     if (row.clusterId === null) return "The cluster was removed from Snapkeep.";
-    if (await isOtherConsul(clusters, row)) return `${otherConsulText}.`;
+    if (await wereClusterAddressesReplaced(clusters, row)) return `${otherConsulText}.`;
     return (await store.countBusyRestores(row.clusterId, row.datacenter)) > 0
       ? "A restore is running. Wait until it finishes."
       : null;
@@ -78,7 +78,7 @@ export function createSavedAuthMethods(deps: {
      * one.
      * @returns their names. @throws AppError if they can't be read, because a rollback would be incomplete.
      */
-    async save(row: RestoreRecord, token: string | undefined): Promise<string[]> {
+    async saveLiveAuthMethodsIfAtRisk(row: RestoreRecord, token: string | undefined): Promise<string[]> {
       if (!(await mayLoseAuthMethods(row))) return [];
       const client = await clusters.getClient(row.clusterId ?? "");
       const where = { datacenter: row.datacenter, token };
@@ -104,19 +104,22 @@ export function createSavedAuthMethods(deps: {
     },
 
     /** Separate from `readSaved`, because it asks Consul, and the page of a restore must open without it. */
-    async checkRoute({ clusterId, datacenter }: RestoreRecord): Promise<AuthMethodsCheck> {
-      const route = createAuthRoute(await clusters.getClient(clusterId ?? ""), {
+    async checkAuthMethodWriteRoute({ clusterId, datacenter }: RestoreRecord): Promise<AuthMethodsCheck> {
+      const route = createAuthMethodWriteRoute(await clusters.getClient(clusterId ?? ""), {
         datacenter,
         token: undefined,
       });
-      return { warning: await checkRouteWarning(route, datacenter) };
+      return { warning: await findAuthMethodRecreationWarning(route, datacenter) };
     },
 
     /**
      * Creates the missing methods. Existing ones stay unchanged, whether created by Snapkeep or a user.
      * @throws AppError `conflict` with the created ones if Consul refused one.
      */
-    async writeBack(row: RestoreRecord, token: string | undefined): Promise<WrittenAuthMethods> {
+    async recreateMissingAuthMethods(
+      row: RestoreRecord,
+      token: string | undefined,
+    ): Promise<WrittenAuthMethods> {
       const sourceRestore = await findRestoreWithMethods(row);
       const encrypted = sourceRestore && (await store.readEncryptedAuthMethods(sourceRestore.id));
       if (sourceRestore === null || encrypted === null)
@@ -129,14 +132,15 @@ export function createSavedAuthMethods(deps: {
       const readNames = async () => new Set((await listAuthMethods(client, where)).map(({ name }) => name));
       const existing = await readNames();
       const missing = methods.filter(({ Name }) => !existing.has(Name));
-      const route = createAuthRoute(client, where);
-      const warning = missing.length === 0 ? null : await checkRouteWarning(route, row.datacenter);
+      const route = createAuthMethodWriteRoute(client, where);
+      const warning =
+        missing.length === 0 ? null : await findAuthMethodRecreationWarning(route, row.datacenter);
       if (warning !== null && (await route.findWriteDestination()).state === "wrong")
         throw createConflictError(warning);
       const written: string[] = [];
       const refused: string[] = [];
       const write = (method: AuthMethod) =>
-        writeAuthMethod(route, method).then(
+        createAuthMethodOrThrow(route, method).then(
           () => written.push(method.Name),
           (error: unknown) => refused.push(`${method.Name} (${toAppError(error).userMessage})`),
         );

@@ -2,8 +2,8 @@ import {
   hasUsualCount,
   isLargeFall,
   type LowerCountExplanation,
+  lowerCountsByExplanations,
   type TimedCounts,
-  withoutExplained,
 } from "#core/inspect/changes/index.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { type DepletedCount, findDepletedCounts } from "./lacks.ts";
@@ -43,12 +43,13 @@ export function chooseSnapshot(
   options: CandidateChoiceOptions = {},
 ): RestoreCandidateChoice {
   const { explanations = [], refills = [], sinceMs = latest.atMs - missedForMs } = options;
-  const history = [latest, ...earlier.map((candidate) => withoutExplained(candidate, explanations))];
+  const history = [latest, ...earlier.map((candidate) => lowerCountsByExplanations(candidate, explanations))];
   const allLacks = findDepletedCounts(history, refills, sinceMs);
-  const fixableLacks = allLacks.filter((lack) => findComplete(earlier, [lack]) !== undefined);
+  const fixableLacks = allLacks.filter((lack) => findNewestCompleteSnapshot(earlier, [lack]) !== undefined);
   const urgentLacks = fixableLacks.filter(isUrgent);
   const lacks = urgentLacks.length > 0 ? urgentLacks : fixableLacks;
-  const lastComplete = findComplete(earlier, lacks) ?? findComplete(earlier, lacks.slice(0, 1));
+  const lastComplete =
+    findNewestCompleteSnapshot(earlier, lacks) ?? findNewestCompleteSnapshot(earlier, lacks.slice(0, 1));
   if (lacks.length === 0 || lastComplete === undefined) return { pick: "latest", latest };
   // That snapshot may itself be from after an earlier accident, so it is checked in the same way.
   const earlierChoice = chooseSnapshot(lastComplete, earlier.slice(earlier.indexOf(lastComplete) + 1), {
@@ -71,7 +72,7 @@ const isUrgent = ({ name, usual, left, forMs }: DepletedCount): boolean =>
  * The latest snapshot that has nearly all missing records. If retention has deleted all such snapshots, the latest one
  * that has far more records than are left now.
  */
-function findComplete(
+function findNewestCompleteSnapshot(
   earlier: readonly RestoreCandidate[],
   lacks: readonly DepletedCount[],
 ): RestoreCandidate | undefined {

@@ -1,5 +1,5 @@
 import { describeLostCounts } from "#core/inspect/changes/index.ts";
-import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatAndList, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { RestoreCandidate, RestoreCandidateChoice } from "./choose.ts";
 import type { OfferedSnapshot, SnapshotChoice } from "./contract.ts";
@@ -18,7 +18,7 @@ export function describeSnapshotChoice(choice: RestoreCandidateChoice): Snapshot
   const reason =
     pick === "complete"
       ? `The latest snapshot is missing ${missing}. It may have been taken after an accidental deletion.`
-      : `The latest snapshot is missing ${missing}, which had already been gone for ${pluralize(days, "day")}.`;
+      : `The latest snapshot is missing ${missing}, which had already been gone for ${formatCountWithNoun(days, "day")}.`;
   return { pick, latest, complete: toOfferedSnapshot(complete), reason };
 }
 
@@ -37,9 +37,9 @@ export const getSuggestedSnapshot = ({ pick, latest, complete }: SnapshotChoice)
 
 function toOfferedSnapshot({ id, atMs, counts: { keys, acl, config } }: RestoreCandidate): OfferedSnapshot {
   const countTexts = [
-    ...(keys === undefined ? [] : [pluralize(keys, "key")]),
-    ...(acl ? [pluralize(acl, "ACL record")] : []),
-    ...(config ? [pluralize(config, "config entry", "config entries")] : []),
+    ...(keys === undefined ? [] : [formatCountWithNoun(keys, "key")]),
+    ...(acl ? [formatCountWithNoun(acl, "ACL record")] : []),
+    ...(config ? [formatCountWithNoun(config, "config entry", "config entries")] : []),
   ];
   return { id, takenAt: new Date(atMs).toISOString(), countsText: formatAndList(countTexts) };
 }

@@ -17,7 +17,7 @@ export type CountChangingActions = {
 };
 
 /** @param history the datacenter's own snapshots */
-export async function explainCounts(
+export async function findCountChangeExplanations(
   { losses, restores, partialRestores }: CountChangingActions,
   history: readonly RestoreCandidate[],
   readRecordCounts: (snapshotId: string) => Promise<LastingRecordCounts | null>,

@@ -29,7 +29,7 @@ export function findDepletedCounts(
   return judgedTypes
     .map((name) => {
       if (history[0]?.counts[name] === undefined) return null;
-      const lack = detectLack(toCountPoints(history, name), toCountPoints(refills, name), sinceMs);
+      const lack = detectDepletedCount(toCountPoints(history, name), toCountPoints(refills, name), sinceMs);
       return lack === null ? null : { name, ...lack };
     })
     .filter((lack) => lack !== null);
@@ -40,7 +40,7 @@ const toCountPoints = (history: readonly TimedCounts[], name: string): Point[] =
     .map(({ atMs, counts: { [name]: count } }) => (count === undefined ? null : { atMs, count }))
     .filter((point) => point !== null);
 
-function detectLack(
+function detectDepletedCount(
   points: readonly Point[],
   refills: readonly Point[],
   sinceMs: number,
@@ -51,10 +51,10 @@ function detectLack(
   const latestCount = latest.count;
   const peaks = findPeaksAbove(latestCount, points).filter(({ after }) => after.atMs >= sinceMs);
   const recurringPeaks = peaks.filter(
-    (peak) => hasRisenFrom(latestCount, peak) && !wasRestored(peak, refills),
+    (peak) => didPeakRiseFromSimilarCount(latestCount, peak) && !isPeakExplainedByRestores(peak, refills),
   );
   if (recurringPeaks.length >= rhythmPeaks) return null;
-  const lostPeak = peaks.find((peak) => !(recurringPeaks.includes(peak) && isBurst(peak, oldest)));
+  const lostPeak = peaks.find((peak) => !(recurringPeaks.includes(peak) && isShortLivedPeak(peak, oldest)));
   if (lostPeak === undefined) return null;
   const usual = countBeforeFall(lostPeak);
   const afterFull =
@@ -81,7 +81,7 @@ function findPeaksAbove(latestCount: number, points: readonly Point[]): Peak[] {
  * Whether the count was as low before the peak as it is now. A nearly empty start doesn't count: every datacenter has
  * one.
  */
-const hasRisenFrom = (latestCount: number, { before }: Peak): boolean =>
+const didPeakRiseFromSimilarCount = (latestCount: number, { before }: Peak): boolean =>
   before !== undefined &&
   Math.min(latestCount, before.count) >= lostRecordsMin &&
   !isLargeFall(latestCount, before.count);
@@ -90,7 +90,7 @@ const hasRisenFrom = (latestCount: number, { before }: Peak): boolean =>
  * Records that Snapkeep has restored were deleted by accident, however often that happens. A restore of a few other keys
  * during a burst doesn't count: it has to explain half of the rise.
  */
-function wasRestored({ points, before }: Peak, refills: readonly Point[]): boolean {
+function isPeakExplainedByRestores({ points, before }: Peak, refills: readonly Point[]): boolean {
   const first = points.at(-1);
   if (first === undefined || before === undefined) return false;
   const between = refills.filter(({ atMs }) => before.atMs <= atMs && atMs <= first.atMs);
@@ -101,7 +101,7 @@ function wasRestored({ points, before }: Peak, refills: readonly Point[]): boole
  * Whether the peak lasted at most a day. On a datacenter's first day, it could also be its real data, so it isn't a
  * burst.
  */
-const isBurst = ({ points, after }: Peak, oldest: Point): boolean =>
+const isShortLivedPeak = ({ points, after }: Peak, oldest: Point): boolean =>
   points.every(({ atMs }) => after.atMs - atMs <= burstMs) && after.atMs - oldest.atMs > burstMs;
 
 /** A deletion can span several snapshots, so this goes back for up to a day, as long as the count was falling. */

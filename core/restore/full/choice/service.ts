@@ -6,7 +6,7 @@ import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { chooseSnapshot, missedForMs, type RestoreCandidate } from "./choose.ts";
 import type { SnapshotChoice } from "./contract.ts";
 import { describeSnapshotChoice } from "./describe.ts";
-import { explainCounts } from "./explanations.ts";
+import { findCountChangeExplanations } from "./explanations.ts";
 import { burstMs } from "./lacks.ts";
 import type { ChoiceStore } from "./store.ts";
 
@@ -97,7 +97,7 @@ export function createSnapshotToRestoreFinder({
 
     const latest = { id: row.id, atMs, counts: await readOrEstimateCounts(row.id), isRestorable: true };
     const earlier = await readEarlierCandidates(dc, latest, since);
-    const explained = await explainCounts(decisions, [latest, ...earlier], readRecordCounts);
+    const explained = await findCountChangeExplanations(decisions, [latest, ...earlier], readRecordCounts);
     const choice = describeSnapshotChoice(chooseSnapshot(latest, earlier, { ...explained, sinceMs }));
     cache.set(cacheKey, { basis, choice });
     return choice;

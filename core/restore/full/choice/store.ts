@@ -1,4 +1,4 @@
-import { buildNotReplacedSql, isFoundCopySql } from "#core/backup/snapshots/index.ts";
+import { buildNotReplacedByRestoreSql, isFoundCopySql } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
 
@@ -7,7 +7,7 @@ export type ChoiceStore = ReturnType<typeof createChoiceStore>;
 /** A month of snapshots every minute fits. */
 const rowsMax = 50_000;
 const restorableSql = `FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified'
-  AND ("mode" <> 'file' OR ${isFoundCopySql}) AND ${buildNotReplacedSql('"id"')}`;
+  AND ("mode" <> 'file' OR ${isFoundCopySql}) AND ${buildNotReplacedByRestoreSql('"id"')}`;
 
 /** Reads what other features have stored about the snapshots and restores of a datacenter. */
 export function createChoiceStore({ prisma }: Database) {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { isCopyOrigin } from "#core/restore/origin/names.ts";
-import { type SeenServers, withSourceServers } from "./source-servers.ts";
+import { addSourceServerStatus, type SeenServers } from "./source-servers.ts";
 
 const source = { clusterId: "c-1", clusterName: "production", datacenter: "dc1" };
 const server = { id: "a", address: "10.0.0.1:8300" };
@@ -29,6 +29,6 @@ it.each<[string, boolean, Origin["sourceServers"], Partial<SeenServers>]>([
     { inTarget: [], datacenters: [{ ...source, datacenter: "dc2", state: "ok" }] },
   ],
 ])("a restore with %s is a copy: %s", (_, expected, sourceServers, change) => {
-  const origin = withSourceServers({ kind: "other", source }, { ...seen, ...change });
+  const origin = addSourceServerStatus({ kind: "other", source }, { ...seen, ...change });
   expect([isCopyOrigin(origin), origin.sourceServers]).toEqual([expected, sourceServers]);
 });

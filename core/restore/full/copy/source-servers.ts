@@ -14,7 +14,7 @@ export type SeenServers = {
  * Servers that get their own snapshot go back in time, under whichever name they are connected. An unavailable source
  * may be gone, or only out of Snapkeep's reach, so its restore stays a copy, with advice for both cases.
  */
-export function withSourceServers(
+export function addSourceServerStatus(
   origin: Origin,
   { inSnapshot, inTarget, datacenters }: SeenServers,
 ): Origin {

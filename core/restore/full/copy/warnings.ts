@@ -1,4 +1,4 @@
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { Origin } from "#core/restore/origin/contract.ts";
 import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import type { PreflightCheckView } from "../contract.ts";
@@ -31,7 +31,7 @@ export function describeCopyWarning(source: string, target: string, origin: Orig
  * Folds the warnings that only say that two datacenters differ, and rewords those that speak of going back in time. They
  * stay warnings, because scripts accept them by name.
  */
-export function foldForCopy(
+export function adaptWarningsForCopy(
   lines: readonly PreflightCheckResult[],
   role: CopyRole,
   target: string,
@@ -114,7 +114,7 @@ function describeFoldedWarning({ name, reason, extent }: PreflightCheckResult): 
     case "deleted_tokens":
       return {
         ...common,
-        title: `${pluralize(extent, "ACL token")} from the snapshot will be valid in the target`,
+        title: `${formatCountWithNoun(extent, "ACL token")} from the snapshot will be valid in the target`,
         accept: "The target gets the snapshot's ACL tokens",
       };
     default:

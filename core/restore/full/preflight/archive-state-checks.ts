@@ -1,7 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
 import type { ErrorReason } from "#core/kernel/errors.ts";
-import { formatCount, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { RestoreImpact } from "../contract.ts";
 import {
   createPassedCheck,
@@ -18,13 +18,13 @@ export function checkSnapshotSessions({ sessions, lockedKeys }: SnapshotFacts): 
   if (sessions === 0) return createPassedCheck("sessions", "The snapshot has no sessions");
   return createPreflightWarning(
     "sessions",
-    `${pluralize(sessions, "session")} will be restored with a full TTL`,
+    `${formatCountWithNoun(sessions, "session")} will be restored with a full TTL`,
     {
       reason: "sessions",
       detail:
         lockedKeys === 0
           ? "They don't lock any keys."
-          : `${pluralize(lockedKeys, "key stays locked", "keys stay locked")} until the sessions expire, even if the lock holders no longer exist.`,
+          : `${formatCountWithNoun(lockedKeys, "key stays locked", "keys stay locked")} until the sessions expire, even if the lock holders no longer exist.`,
       todo: "Clients may have to wait for a lock for up to one TTL. A session without a TTL keeps its locks until its node fails or someone ends it.",
       accept: "Old sessions and locks may be restored",
     },
@@ -57,7 +57,7 @@ export function checkSnapshotAge({
       : createPassedCheck(
           "age",
           "Nothing is reverted or removed",
-          `${pluralize(changes.comesBack, "deleted record")} will be restored`,
+          `${formatCountWithNoun(changes.comesBack, "deleted record")} will be restored`,
         );
   const [title, accept] = since.isForeign
     ? ["The target loses its current data", "I accept losing the target's current data"]
@@ -87,7 +87,7 @@ function describeWritesSince({ snapshotIndex, liveIndex, changes, isSameHistory 
     return `The snapshot is at raft index ${formatCount(snapshotIndex ?? 0)}, the target at ${formatCount(liveIndex ?? 0)}. The target is a different or newly created cluster.`;
   if (!isSameHistory && isOld) return "The restore replaces the target's own data.";
   if (!isSameHistory) return "After the restore, the target's own data exists only in the safety snapshot.";
-  const count = pluralize(entries, "raft entry has", "raft entries have");
+  const count = formatCountWithNoun(entries, "raft entry has", "raft entries have");
   if (isOld) return `At least ${count} been committed since.`;
   return `${count} been committed since. After the restore, they exist only in the safety snapshot.`;
 }

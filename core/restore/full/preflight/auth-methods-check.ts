@@ -1,10 +1,10 @@
 import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { oneAuthMethodText as fault, keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
+import { oneAuthMethodText as fault, mayKeepOnlyOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
 import { type ConsulClient, listAuthMethods } from "#core/engine/consul/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { createPassedCheck, createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
@@ -22,7 +22,7 @@ export async function checkMissingAuthMethods(question: {
 }): Promise<PreflightCheckResult[]> {
   const { client, index, snapshotVersion, targetVersion } = question;
   const mayLackMethods = [snapshotVersion, targetVersion].some((version) =>
-    keepsOneAuthMethod(parseConsulVersion(version)),
+    mayKeepOnlyOneAuthMethod(parseConsulVersion(version)),
   );
   if (!mayLackMethods) return [];
   const liveMethods = await listAuthMethods(client, question).catch(
@@ -53,7 +53,7 @@ export async function checkMissingAuthMethods(question: {
   return [
     createPreflightWarning(
       "auth_methods",
-      `${pluralize(lostNames.length, "auth method is", "auth methods are")} lost in the restore`,
+      `${formatCountWithNoun(lostNames.length, "auth method is", "auth methods are")} lost in the restore`,
       {
         reason: "lost",
         extent: lostNames.length,

@@ -12,7 +12,7 @@ import { checkCaProvider, checkRestoredPeerings } from "./external-system-checks
 import { checkRecordsLoadable, getLoadFaults } from "./load-check.ts";
 import { checkReplacedNodes } from "./new-servers-checks.ts";
 import { checkSnapshotOrigin } from "./origin-check.ts";
-import { findTokenBySecret, hasSnapshotToken, type SnapshotFacts } from "./snapshot-facts.ts";
+import { findAccessorBySecretFingerprint, hasSnapshotToken, type SnapshotFacts } from "./snapshot-facts.ts";
 import { checkRestoreToken, readTokenInUse, type TokenInUse } from "./token-access-checks.ts";
 import { checkVaultStorage, type VaultSearch } from "./vault.ts";
 import { checkEditionAndVersion, hasEnterpriseRecords } from "./version-checks.ts";
@@ -94,6 +94,7 @@ async function findAccessorInSnapshot(
   { accessorId, secretId }: TokenInUse,
   computeFingerprint: Fingerprinter,
 ) {
-  if (secretId !== null) return findTokenBySecret(index, computeFingerprint(Buffer.from(secretId)));
+  if (secretId !== null)
+    return findAccessorBySecretFingerprint(index, computeFingerprint(Buffer.from(secretId)));
   return accessorId !== null && (await hasSnapshotToken(index, accessorId)) ? accessorId : null;
 }

@@ -1,7 +1,7 @@
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 import { createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import { isEmptyDatacenter } from "./empty-target.ts";
@@ -43,14 +43,14 @@ export function checkDeletedTokens(
   ];
   const managementText =
     managementTokens.length > namedMax
-      ? ` ${pluralize(managementTokens.length, "token")} can manage ACLs.`
+      ? ` ${formatCountWithNoun(managementTokens.length, "token")} can manage ACLs.`
       : "";
   // If only the anonymous token is shared, the snapshot is from another cluster, so nobody has deleted these tokens.
   const hasSameTokens =
     getTokenRecords(snapshot).filter(({ identity }) => liveTokenIds.has(identity)).length > 1;
   const title = hasSameTokens
-    ? `${pluralize(tokens.length, "deleted ACL token becomes", "deleted ACL tokens become")} valid again`
-    : `${pluralize(tokens.length, "ACL token", "ACL tokens")} from the snapshot will be valid in the target`;
+    ? `${formatCountWithNoun(tokens.length, "deleted ACL token becomes", "deleted ACL tokens become")} valid again`
+    : `${formatCountWithNoun(tokens.length, "ACL token", "ACL tokens")} from the snapshot will be valid in the target`;
   return [
     createPreflightWarning("deleted_tokens", title, {
       reason: "deleted",

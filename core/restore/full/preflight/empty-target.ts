@@ -23,9 +23,9 @@ const builtInId = /^0{8}-0{4}-0{4}-0{4}-0{11}\d$/;
 
 /** Whether a datacenter only has what Consul writes when servers start, agents join and ACLs are bootstrapped. */
 export const isEmptyDatacenter = (live: ArchiveOutline): boolean =>
-  [...live.kinds].every(([kind, count]) => isWrittenByConsul(live, kind, count));
+  [...live.kinds].every(([kind, count]) => hasOnlyBuiltInRecords(live, kind, count));
 
-function isWrittenByConsul(live: ArchiveOutline, kind: RecordKind, count: number): boolean {
+function hasOnlyBuiltInRecords(live: ArchiveOutline, kind: RecordKind, count: number): boolean {
   switch (kind) {
     case "acl-token":
       // These are the anonymous token and the bootstrap token.
@@ -62,13 +62,13 @@ export function markExpectedWarnings(
   facts: TargetAndSnapshot,
 ): PreflightCheckResult[] {
   return lines.map((line) =>
-    facts.isTargetEmpty && line.result === "warning" && isExpected(line, facts)
+    facts.isTargetEmpty && line.result === "warning" && isExpectedOnEmptyTarget(line, facts)
       ? { ...line, isExpected: true }
       : line,
   );
 }
 
-function isExpected(
+function isExpectedOnEmptyTarget(
   { name, reason }: PreflightCheckResult,
   { origin, hasOwnToken, hasNewerSnapshot }: TargetAndSnapshot,
 ): boolean {

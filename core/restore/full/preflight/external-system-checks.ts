@@ -3,7 +3,7 @@
 
 import { type ArchiveOutline, readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
@@ -23,7 +23,7 @@ function getPeeringNamesById(outline: ArchiveOutline): Map<string, string> {
 export function checkRestoredPeerings(snapshot: ArchiveOutline, isInPlace: boolean): PreflightCheckResult[] {
   const names = [...getPeeringNamesById(snapshot).values()];
   if (names.length === 0) return [];
-  const title = `The snapshot has ${pluralize(names.length, "cluster peering")}: ${formatShortList(names)}`;
+  const title = `The snapshot has ${formatCountWithNoun(names.length, "cluster peering")}: ${formatShortList(names)}`;
   const deletedPeeringText = "A peering that was deleted after the snapshot is restored, but doesn't work.";
   if (isInPlace)
     return [
@@ -57,7 +57,7 @@ export function checkLostPeerings({
   return [
     createPreflightWarning(
       "lost_peering",
-      `The restore removes ${pluralize(names.length, "cluster peering")}: ${formatShortList(names)}`,
+      `The restore removes ${formatCountWithNoun(names.length, "cluster peering")}: ${formatShortList(names)}`,
       {
         reason: "removed",
         detail: "The snapshot lacks the current peering, so the clusters stop sharing their services.",

@@ -1,4 +1,4 @@
-import { compareRecords } from "#core/engine/archive/changes/index.ts";
+import { countRecordChanges } from "#core/engine/archive/changes/index.ts";
 import { differenceOrder, type KindCounts, kvTypeName } from "#core/engine/archive/compare/index.ts";
 import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-index/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
@@ -75,7 +75,7 @@ async function readFirstChangedKeys(
 }
 
 /** Like `readImpact`, for a target without keys. No values need comparing then, so the two indexes are enough. */
-export async function countImpact(
+export async function countImpactOnEmptyTarget(
   live: ContentsIndex,
   snapshot: ContentsIndex,
   postponedComparison: Comparison,
@@ -89,7 +89,11 @@ export async function countImpact(
       kinds.push({ kind, typeName: kvTypeName, added, changed: 0, removed: 0 });
     } else {
       const [first] = (await index.records(kind, { limit: 1 })).items;
-      kinds.push({ kind, typeName: first?.typeName ?? "", ...(await compareRecords(kind, live, snapshot)) });
+      kinds.push({
+        kind,
+        typeName: first?.typeName ?? "",
+        ...(await countRecordChanges(kind, live, snapshot)),
+      });
     }
   }
   const keys = ((await snapshot.kv.scan().next()).value ?? []).slice(0, shownKeys).map((entry) =>

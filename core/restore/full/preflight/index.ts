@@ -6,7 +6,7 @@ export { formatWarningWithName, type PreflightCheckResult } from "./check-result
 export { checkAclAccess, checkSnapshotContents } from "./compatibility-checks.ts";
 export { buildDeletedTokenSteps } from "./deleted-tokens-check.ts";
 export { decidePeeringAndCaSteps } from "./external-system-checks.ts";
-export { findLateImpact, withDeletedTokens } from "./late-impact.ts";
+export { findWorkloadAndTokenImpact, replaceDeletedTokenChecks } from "./late-impact.ts";
 export { checkAgainstLiveData } from "./live-data-checks.ts";
 export { otherTrustDomain } from "./origin-check.ts";
 export { checkReplicatedRecords } from "./primary-check.ts";

@@ -3,7 +3,7 @@ import { type ArchiveOutline, loadIndexOutline } from "#core/engine/archive/chan
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { PreflightCheckResult } from "./check-result.ts";
 import { checkDeletedTokens } from "./deleted-tokens-check.ts";
-import { findAdministrators } from "./snapshot-facts.ts";
+import { findValidManagementTokens } from "./snapshot-facts.ts";
 import { findWorkloadImpact, type WorkloadImpact } from "./workloads.ts";
 
 /** `deletedTokens` has the warning about tokens that are valid again, or is empty. */
@@ -12,7 +12,7 @@ export type LateImpact = { workloads: WorkloadImpact; deletedTokens: PreflightCh
 /** The user has to go through these tokens, so the list is longer than in the preflight. */
 const namedMax = 50;
 
-export async function findLateImpact(
+export async function findWorkloadAndTokenImpact(
   safety: ArchiveOutline,
   index: ContentsIndex,
   nowMs: number,
@@ -20,7 +20,7 @@ export async function findLateImpact(
   const sides = { live: safety, snapshot: await loadIndexOutline(index) };
   // Finding the management tokens reads all ACL records, and they only matter if a token was deleted.
   const hasDeletedTokens = checkDeletedTokens({ ...sides, administrators: [], nowMs }).length > 0;
-  const administrators = hasDeletedTokens ? await findAdministrators(index, nowMs) : [];
+  const administrators = hasDeletedTokens ? await findValidManagementTokens(index, nowMs) : [];
   return {
     workloads: findWorkloadImpact(sides, nowMs),
     deletedTokens: checkDeletedTokens({ ...sides, administrators, nowMs }, namedMax),
@@ -28,7 +28,7 @@ export async function findLateImpact(
 }
 
 /** The checks of a preflight, with these instead of its own warning about deleted tokens. */
-export const withDeletedTokens = (
+export const replaceDeletedTokenChecks = (
   lines: readonly PreflightCheckResult[],
   deletedTokens: readonly PreflightCheckResult[],
 ): PreflightCheckResult[] => [...lines.filter(({ name }) => name !== "deleted_tokens"), ...deletedTokens];

@@ -7,7 +7,7 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { assertArchiveUnchanged } from "#core/engine/consul/index.ts";
-import { waitForAll } from "#core/kernel/concurrency/wait-for-all.ts";
+import { settleAllThenThrowIfFailed } from "#core/kernel/concurrency/wait-for-all.ts";
 import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import type { AppError } from "#core/kernel/errors.ts";
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
@@ -18,7 +18,7 @@ import { createDamagedArchiveBlocker, createUnreadableTargetCheck } from "./arch
 import { createPassedCheck } from "./check-result.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { isEmptyDatacenter } from "./empty-target.ts";
-import { countImpact, readImpact } from "./impact.ts";
+import { countImpactOnEmptyTarget, readImpact } from "./impact.ts";
 import { checkAgainstLiveData } from "./live-data-checks.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
@@ -54,7 +54,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     context.onComparison(id);
     // The snapshot's outline is read while a thread compares the archives. An empty target has no workloads to lose.
     const compared = start(null);
-    const [impact, snapshot] = await waitForAll([
+    const [impact, snapshot] = await settleAllThenThrowIfFailed([
       compared.then(() => loadImpact(id, index, context.signal)),
       Promise.race([outlined, compared]).then(
         () =>
@@ -81,7 +81,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
       if (archive.state !== "verified") return null;
       // Its records were verified when it was stored, so the same bytes are enough.
       await assertArchiveUnchanged(archive, signal);
-      return countImpact(await contents.loadIndex(live), index, comparison);
+      return countImpactOnEmptyTarget(await contents.loadIndex(live), index, comparison);
     };
     // If counting fails, the full comparison runs instead. It needs no index, and reports the damage of an archive.
     const impact = await countFromIndexes().catch((error: unknown) => {

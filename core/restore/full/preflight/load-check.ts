@@ -1,6 +1,10 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Inspection, LoadFault } from "#core/engine/archive/contract.ts";
-import { describeLoadFaults, judgeLoad, judgeOwnLoad } from "#core/engine/archive/loadable/index.ts";
+import {
+  describeLoadFaults,
+  judgeLoad,
+  judgeLoadOnSourceVersion,
+} from "#core/engine/archive/loadable/index.ts";
 import {
   createPassedCheck,
   createPreflightBlocker,
@@ -55,7 +59,7 @@ export function checkRollbackPossible(
   liveFaults: readonly LoadFault[],
   targetVersion: string | null,
 ): PreflightCheckResult {
-  const { stops, mayStop } = judgeOwnLoad(liveFaults, targetVersion);
+  const { stops, mayStop } = judgeLoadOnSourceVersion(liveFaults, targetVersion);
   const faults = [...stops, ...mayStop];
   if (faults.length === 0)
     return createPassedCheck("way_back", "Nothing in the current data would prevent a rollback");

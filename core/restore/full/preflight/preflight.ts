@@ -2,8 +2,8 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { loadIndexOutline } from "#core/engine/archive/changes/index.ts";
 import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
-import { readReportedPrimary, readServerBuild } from "#core/engine/consul/index.ts";
-import { waitForAll } from "#core/kernel/concurrency/wait-for-all.ts";
+import { readServerBuild, tryReadPrimaryIfSecondary } from "#core/engine/consul/index.ts";
+import { settleAllThenThrowIfFailed } from "#core/kernel/concurrency/wait-for-all.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
@@ -26,7 +26,7 @@ import { createTokenChecks } from "./token-checks.ts";
 /** Runs all checks before a restore, without changing anything. */
 export function createPreflightChecks(deps: PreflightDeps) {
   const { snapshots, contents, clusters, health, clock } = deps;
-  const { checkTokenInUse, checkToken } = createTokenChecks(deps);
+  const { checkTokenInUse, checkTokenInSnapshot } = createTokenChecks(deps);
   const { checkSnapshot } = createSnapshotChecks(deps);
   const { checkArchiveAndImpact } = createArchiveChecks(deps);
 
@@ -48,7 +48,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const lines = checkTargetHealth(targetHealth, createLabelerForClusters(await clusters.list())(target));
     const primary =
       targetHealth.state === "ok"
-        ? await readReportedPrimary(await clusters.getClient(clusterId), datacenter)
+        ? await tryReadPrimaryIfSecondary(await clusters.getClient(clusterId), datacenter)
         : null;
     if (targetHealth.state === "ok") {
       const facts = knownFacts ?? (await loadSnapshotFacts(snapshotId));
@@ -109,7 +109,10 @@ export function createPreflightChecks(deps: PreflightDeps) {
     return isUseless ? undefined : suggested.takenAt;
   }
 
-  async function runAll(target: PreflightTarget, context: PreflightContext): Promise<PreflightFindings> {
+  async function runAllPreflightChecks(
+    target: PreflightTarget,
+    context: PreflightContext,
+  ): Promise<PreflightFindings> {
     const snapshot = await snapshots.get(target.snapshotId);
     context.onPhase("target");
     const facts = await loadSnapshotFacts(target.snapshotId).catch(async (error: unknown) => {
@@ -135,7 +138,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const servers = targetHealth.state === "ok" ? await readAnsweringServers(question) : [];
     context.signal.throwIfAborted();
     // The contents are checked while Consul writes its snapshot.
-    const [{ liveBytes, ...findings }] = await waitForAll([
+    const [{ liveBytes, ...findings }] = await settleAllThenThrowIfFailed([
       checkArchiveAndImpact(
         target,
         snapshot,
@@ -190,7 +193,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   }
 
   return {
-    runAll,
+    runAll: runAllPreflightChecks,
 
     /** Repeats the quick checks right before a restore, which is already running at that time. */
     async repeatQuickChecks(
@@ -213,6 +216,6 @@ export function createPreflightChecks(deps: PreflightDeps) {
       return [...lines, await checkDiskSpace(target, null, false)];
     },
 
-    checkToken,
+    checkToken: checkTokenInSnapshot,
   };
 }

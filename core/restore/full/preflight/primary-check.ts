@@ -1,5 +1,5 @@
 import type { ConsulPrimary } from "#core/engine/consul/index.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { createPassedCheck, createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 
 /**
@@ -28,7 +28,7 @@ export function checkReplicatedRecords(
       todo: `Fix the replication first. Check the replication token of ${target} and its connection to ${datacenter}.`,
       accept: `${target} may use outdated ACLs until replication works`,
     });
-  const count = differing === null ? "Changed records" : pluralize(differing, "record");
+  const count = differing === null ? "Changed records" : formatCountWithNoun(differing, "record");
   const tokens = acls === "tokens" ? " Until then, tokens deleted since the snapshot are valid again." : "";
   return createPreflightWarning("primary", `${recordsText} belong to ${datacenter}`, {
     reason: "differs",

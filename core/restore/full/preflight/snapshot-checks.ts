@@ -3,7 +3,7 @@ import { extractServers, type RaftServers } from "#core/kernel/consul/consul-ser
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { areServersOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
-import { withSourceServers } from "../copy/source-servers.ts";
+import { addSourceServerStatus } from "../copy/source-servers.ts";
 import { checkServiceAddresses, createSharedServersWarning } from "./address-checks.ts";
 import { checkDrillResult } from "./archive-state-checks.ts";
 import { checkSnapshotContents } from "./compatibility-checks.ts";
@@ -39,7 +39,7 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     const formatLabel = createLabelerForClusters(await clusters.list());
     const { name: clusterName, addresses } = await clusters.get(clusterId);
     const route = {
-      origin: withSourceServers(await findOrigin(deps, snapshot, target), {
+      origin: addSourceServerStatus(await findOrigin(deps, snapshot, target), {
         inSnapshot: extractServers(snapshot.meta),
         inTarget: servers,
         datacenters: deps.health.listLastStates(),

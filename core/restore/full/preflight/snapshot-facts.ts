@@ -1,4 +1,8 @@
-import { listAgentNodes, readIndexRecords, readManagementLinks } from "#core/engine/archive/changes/index.ts";
+import {
+  buildManagementTokenTest,
+  listAgentNodes,
+  readIndexRecords,
+} from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
   type DecodedFieldValue,
@@ -39,14 +43,17 @@ export async function readSnapshotFacts(index: ContentsIndex, nowMs: number): Pr
     sessions: counts.sessions,
     lockedKeys: kv.locked,
     tokens: counts.aclTokens,
-    administrators: await findAdministrators(index, nowMs),
+    administrators: await findValidManagementTokens(index, nowMs),
     agentNodes: (await listAgentNodes(index)).toSorted(compareNames),
     configKinds: configEntriesByKind.names.map(({ name }) => name),
   };
 }
 
 /** The accessor of the token with this fingerprint; null where the snapshot has no such token. */
-export async function findTokenBySecret(index: ContentsIndex, fingerprint: string): Promise<string | null> {
+export async function findAccessorBySecretFingerprint(
+  index: ContentsIndex,
+  fingerprint: string,
+): Promise<string | null> {
   for await (const { fields } of readIndexRecords(index, "acl-token")) {
     if (getRedactedFingerprint(fields.SecretID) === fingerprint) return toTextOrEmpty(fields.AccessorID);
   }
@@ -72,8 +79,11 @@ export async function hasValidToken(
   return false;
 }
 
-export async function findAdministrators(index: ContentsIndex, nowMs: number): Promise<AdministratorToken[]> {
-  const hasManagementLink = await readManagementLinks(index);
+export async function findValidManagementTokens(
+  index: ContentsIndex,
+  nowMs: number,
+): Promise<AdministratorToken[]> {
+  const hasManagementLink = await buildManagementTokenTest(index);
   const administrators: AdministratorToken[] = [];
   for await (const { fields } of readIndexRecords(index, "acl-token")) {
     const isByPolicy = hasManagementLink(fields);

@@ -5,7 +5,7 @@ import {
   readAgentNodes,
 } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCount, formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type DatacenterHealth, findRestoreObstacle } from "#core/platform/clusters/contract.ts";
 import { describeLeader } from "#core/platform/clusters/names.ts";
@@ -76,7 +76,7 @@ export function checkServerHealth(healthy: number | null, total: number | null):
     );
   return createPreflightWarning(
     "servers",
-    `${formatCount(total - healthy)} of ${pluralize(total, "server")} unhealthy`,
+    `${formatCount(total - healthy)} of ${formatCountWithNoun(total, "server")} unhealthy`,
     {
       reason: "unhealthy",
       // How many more servers can fail according to autopilot if every server votes.
@@ -122,16 +122,16 @@ export async function checkMissingNodes(
   // Without ACLs, Consul reports no permissions either, but it hides nothing.
   if (rights === null && (await readTokenInUse(client, datacenter, token)).acl)
     return createUnknownMembersWarning(
-      `Consul didn't list ${pluralize(missingNodes.length, "node")} in the snapshot: ${formatShortList(missingNodes)}. It didn't report whether the token can read ${missingNodes.length === 1 ? "that node" : "those nodes"}.`,
+      `Consul didn't list ${formatCountWithNoun(missingNodes.length, "node")} in the snapshot: ${formatShortList(missingNodes)}. It didn't report whether the token can read ${missingNodes.length === 1 ? "that node" : "those nodes"}.`,
       "run the checks again",
     );
   const hiddenNodes = missingNodes.filter((_, at) => rights?.[at] === false);
   const goneNodes = missingNodes.filter((_, at) => rights?.[at] !== false);
-  const hiddenNodesText = `The token can't read ${pluralize(hiddenNodes.length, "node")} in the snapshot: ${formatShortList(hiddenNodes)}.`;
+  const hiddenNodesText = `The token can't read ${formatCountWithNoun(hiddenNodes.length, "node")} in the snapshot: ${formatShortList(hiddenNodes)}.`;
   if (goneNodes.length === 0) return createUnknownMembersWarning(hiddenNodesText, otherToken);
   return createPreflightWarning(
     "nodes",
-    `${pluralize(goneNodes.length, "node")} in the snapshot ${goneNodes.length === 1 ? "is no longer a member" : "are no longer members"}`,
+    `${formatCountWithNoun(goneNodes.length, "node")} in the snapshot ${goneNodes.length === 1 ? "is no longer a member" : "are no longer members"}`,
     {
       reason: "gone",
       detail: `${formatShortList(goneNodes)}. Consul reaps ${goneNodes.length === 1 ? "it" : "them"} with all services after the restore.${hiddenNodes.length === 0 ? "" : ` ${hiddenNodesText}`}`,

@@ -11,7 +11,7 @@ import {
 import { shortenAccessorId } from "#core/kernel/consul/consul-token.ts";
 import { isOlder, parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import {
   aclsDisabledReason,
   createPassedCheck,
@@ -179,7 +179,7 @@ function checkManagementTokens({
     return createPassedCheck(
       "administrators",
       "The snapshot contains a management token",
-      `${usableTokens.length} of ${pluralize(tokens, "token")} ${usableTokens.length === 1 ? "is a management token" : "are management tokens"}`,
+      `${usableTokens.length} of ${formatCountWithNoun(tokens, "token")} ${usableTokens.length === 1 ? "is a management token" : "are management tokens"}`,
     );
   if (primary && primary.acls !== "none")
     return createPassedCheck("administrators", `Management tokens come from ${primary.datacenter}`);
@@ -196,7 +196,7 @@ function checkManagementTokens({
     detail:
       tokens === 0
         ? "The snapshot contains no ACL tokens."
-        : `None of the ${pluralize(tokens, "token")} in the snapshot is a management token.${legacyTokensText}`,
+        : `None of the ${formatCountWithNoun(tokens, "token")} in the snapshot is a management token.${legacyTokensText}`,
     todo: `Servers with acl.tokens.initial_management recreate that token. ${otherwise}`,
     accept: "I know how to get a management token after the restore",
   });

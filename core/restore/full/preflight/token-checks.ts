@@ -5,7 +5,12 @@ import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { TokenCheck } from "../contract.ts";
 import { checkAclAccess } from "./compatibility-checks.ts";
 import type { PreflightDeps, PreflightTarget } from "./deps.ts";
-import { findTokenBySecret, hasValidToken, readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
+import {
+  findAccessorBySecretFingerprint,
+  hasValidToken,
+  readSnapshotFacts,
+  type SnapshotFacts,
+} from "./snapshot-facts.ts";
 import { resolveSnapshotVersion } from "./snapshot-version.ts";
 
 /** Checks the token that sends the restore, and whether a token still works afterwards. */
@@ -38,9 +43,9 @@ export function createTokenChecks(deps: PreflightDeps) {
      * Whether a token is in the snapshot and is a management token. The token is compared by its fingerprint and not
      * stored.
      */
-    async checkToken(snapshotId: string, token: string): Promise<TokenCheck> {
+    async checkTokenInSnapshot(snapshotId: string, token: string): Promise<TokenCheck> {
       const index = await contents.loadIndex(await snapshots.findStoredArchive(snapshotId));
-      const accessorId = await findTokenBySecret(index, computeFingerprint(Buffer.from(token)));
+      const accessorId = await findAccessorBySecretFingerprint(index, computeFingerprint(Buffer.from(token)));
       if (accessorId === null) {
         const text = "This token isn't in the snapshot and won't work after the restore.";
         return { inSnapshot: false, accessorId: null, isManagement: false, text };

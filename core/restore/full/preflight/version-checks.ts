@@ -13,7 +13,7 @@ import {
   isOlder,
   parseConsulVersion,
 } from "#core/kernel/consul/consul-version.ts";
-import { formatCount, formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCount, formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import {
   createPassedCheck,
   createPreflightBlocker,
@@ -107,10 +107,10 @@ async function checkConsulVersion(question: VersionQuestion): Promise<PreflightC
         accept: `Consul ${targetVersion} can load this snapshot`,
       },
     );
-  return compareVersions(question, target, parseConsulVersion(snapshotVersion));
+  return checkVersionCompatibility(question, target, parseConsulVersion(snapshotVersion));
 }
 
-async function compareVersions(
+async function checkVersionCompatibility(
   { facts, index, snapshotVersion, targetVersion }: VersionQuestion,
   target: ConsulVersion,
   source: ConsulVersion | null,
@@ -141,7 +141,7 @@ async function compareVersions(
   const tokens =
     legacyTokenCount === 0
       ? ""
-      : ` ${pluralize(legacyTokenCount, "token from before Consul 1.4 loses its", "tokens from before Consul 1.4 lose their")} permissions, because Consul 1.15 and later ignore token rules and types.`;
+      : ` ${formatCountWithNoun(legacyTokenCount, "token from before Consul 1.4 loses its", "tokens from before Consul 1.4 lose their")} permissions, because Consul 1.15 and later ignore token rules and types.`;
   return createPreflightWarning(
     "version",
     `The snapshot is from Consul ${snapshotVersion}, the target runs ${targetVersion}`,
@@ -160,7 +160,7 @@ async function describeDroppedData(target: ConsulVersion, index: ContentsIndex):
   const ports =
     portless.length === 0
       ? ""
-      : ` This version supports only one port per service: ${pluralize(portless.length, "service with several ports loses them all", "services with several ports lose them all")} (${formatShortList(portless, 10)}).`;
+      : ` This version supports only one port per service: ${formatCountWithNoun(portless.length, "service with several ports loses them all", "services with several ports lose them all")} (${formatShortList(portless, 10)}).`;
   const reversed = reversesMatch
     ? " Inverted header matches of HTTP routes turn into their opposite, so requests go to the wrong service."
     : "";

@@ -1,4 +1,4 @@
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 import { createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import type { WorkloadImpact } from "./workloads.ts";
@@ -11,16 +11,16 @@ const namesInStep = 100;
 export function checkAffectedWorkloads(workloads: WorkloadImpact): PreflightCheckResult[] {
   const { cutOff, tokens, registrations, stopped } = workloads;
   if (cutOff.count + stopped.count === 0) return [];
-  const stoppedText = pluralize(
+  const stoppedText = formatCountWithNoun(
     stopped.count,
     "stopped service instance comes",
     "stopped service instances come",
   );
-  const cutOffText = `These workloads started after the snapshot: ${formatShortList(cutOff.names, namesInWarning)}. The restore removes ${pluralize(tokens, "token")} and ${pluralize(registrations, "registration")}.`;
+  const cutOffText = `These workloads started after the snapshot: ${formatShortList(cutOff.names, namesInWarning)}. The restore removes ${formatCountWithNoun(tokens, "token")} and ${formatCountWithNoun(registrations, "registration")}.`;
   const stoppedDetail = `${stoppedText} back, and lookups can return dead addresses for ${formatShortList(stopped.names, namesInWarning)}.`;
   const isCutOff = cutOff.count > 0;
   const title = isCutOff
-    ? `${pluralize(cutOff.count, "workload loses its", "workloads lose their")} ACL token or registration`
+    ? `${formatCountWithNoun(cutOff.count, "workload loses its", "workloads lose their")} ACL token or registration`
     : `${stoppedText} back`;
   const actionText = isCutOff ? "restart these workloads" : "deregister the stopped instances";
   const line = createPreflightWarning("workloads", title, {
@@ -42,11 +42,11 @@ export function buildWorkloadSteps(workloads: WorkloadImpact | undefined): Expla
   if (workloads === undefined) return [];
   const { cutOff, stopped } = workloads;
   const restart = {
-    title: `Restart ${pluralize(cutOff.count, "workload")} that started after the snapshot`,
+    title: `Restart ${formatCountWithNoun(cutOff.count, "workload")} that started after the snapshot`,
     text: `The snapshot lacks their ACL token or registration: ${formatShortList(cutOff.names, namesInStep)}. On Nomad, replace their allocations with "nomad job restart -reschedule". On Kubernetes, replace their pods with "kubectl rollout restart". Register external services again.`,
   };
   const remove = {
-    title: `Remove ${pluralize(stopped.count, "stopped service instance")} from the catalog`,
+    title: `Remove ${formatCountWithNoun(stopped.count, "stopped service instance")} from the catalog`,
     text: `No agent checks these instances, so lookups can return dead addresses for ${formatShortList(stopped.names, namesInStep)}. On Kubernetes, restart Consul's connect-injector, which compares the catalog with the pods. Deregister the instances that are left.`,
   };
   const steps = [...(cutOff.count > 0 ? [restart] : []), ...(stopped.count > 0 ? [remove] : [])];

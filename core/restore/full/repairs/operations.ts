@@ -37,7 +37,8 @@ export function createRepairOperations(
       audit: "read",
       auditAction: "restore.plan_node_repair",
       target: (_, input) => loadTarget(input.id),
-      run: async (_, input) => repairs.planNodes(await loadRecord(input.id), toRestoreSecrets(input).token),
+      run: async (_, input) =>
+        repairs.planNodeRepairs(await loadRecord(input.id), toRestoreSecrets(input).token),
     }),
     "restores.repairNodes": defineOperation({
       api: ["POST /restores/{id}/nodes/repair", "Update the IDs and addresses of replaced nodes"],
@@ -88,7 +89,9 @@ export function createRepairOperations(
         return { ...target, scopes: target.scopes.map((scope) => ({ ...scope, datacenter: null })) };
       },
       judge: ({ accessorId }) => ({ outcome: "ok", detail: describeSavedPreviousToken(accessorId) }),
-      run: async (_, input) => ({ accessorId: await repairs.usePreviousToken(await loadRecord(input.id)) }),
+      run: async (_, input) => ({
+        accessorId: await repairs.switchClusterToPreviousToken(await loadRecord(input.id)),
+      }),
     }),
   };
 }

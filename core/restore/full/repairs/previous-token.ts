@@ -25,7 +25,7 @@ export async function findRestoredSnapshotAccessor(
 }
 
 /** Reads that token's secret from the archive. Snapkeep never uses any other token from an archive. */
-export async function readPreviousToken(deps: Deps, row: RestoreRecord): Promise<string | null> {
+export async function readTokenThatTookSnapshot(deps: Deps, row: RestoreRecord): Promise<string | null> {
   const accessorId = await findRestoredSnapshotAccessor(deps, row);
   if (accessorId === null) return null;
   // A secondary datacenter's snapshot may not contain the token.

@@ -1,9 +1,9 @@
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { RepairedNodes } from "../contract.ts";
 
 export function describeRepairedNodes({ repaired, endedSessions }: RepairedNodes): string {
   const names = repaired.length === 0 ? "" : ` (${formatShortList(repaired, 20)})`;
-  return `Repaired ${pluralize(repaired.length, "node")}${names}, ended ${pluralize(endedSessions, "session")}`;
+  return `Repaired ${formatCountWithNoun(repaired.length, "node")}${names}, ended ${formatCountWithNoun(endedSessions, "session")}`;
 }
 
 export const describeSavedPreviousToken = (accessorId: string): string =>

@@ -5,7 +5,7 @@ import type { DatacenterAccess } from "#core/restore/new-servers/index.ts";
 import { assertSameServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RepairsDeps } from "./deps.ts";
-import { findRestoredSnapshotAccessor, readPreviousToken } from "./previous-token.ts";
+import { findRestoredSnapshotAccessor, readTokenThatTookSnapshot } from "./previous-token.ts";
 
 /** @returns null if Consul can't tell now. */
 export const isTokenRejectedByConsul = ({
@@ -19,11 +19,11 @@ export const isTokenRejectedByConsul = ({
   );
 
 /** Replaces a cluster's saved token after a restore has removed it from Consul. */
-export function createSavedToken(deps: RepairsDeps) {
+export function createSavedTokenRepair(deps: RepairsDeps) {
   const { db, store, clusters, snapshots } = deps;
 
   /** Whether the saved token has taken a snapshot since the restore. The comparison may have used another token. */
-  async function hasWorkedSince({
+  async function hasTokenWorkedSinceRestore({
     clusterId,
     datacenter,
     state,
@@ -84,11 +84,13 @@ export function createSavedToken(deps: RepairsDeps) {
   }
 
   return {
-    hasWorkedSince,
+    hasWorkedSince: hasTokenWorkedSinceRestore,
     findPreviousTokenObstacle,
     /** Saves the token that took the snapshot. */
     savePreviousToken: async (row: RestoreRecord): Promise<string> =>
-      replaceSavedToken(row, await findPreviousTokenObstacle(row), () => readPreviousToken(deps, row)),
+      replaceSavedToken(row, await findPreviousTokenObstacle(row), () =>
+        readTokenThatTookSnapshot(deps, row),
+      ),
     /** Saves a token that a user has entered. */
     saveToken: async (row: RestoreRecord, token: string): Promise<string> =>
       replaceSavedToken(row, await findFixedTokenReason(row), async () => token),

@@ -18,13 +18,13 @@ import {
   type RepairedNodes,
   type RestoreDetail,
 } from "../contract.ts";
-import { isOtherConsul, otherConsulText } from "../other-consul.ts";
+import { otherConsulText, wereClusterAddressesReplaced } from "../other-consul.ts";
 import { readArchivedNodeFacts } from "../preflight/new-servers-checks.ts";
 import { areOtherServersAnswering, assertSameServersAnswer, createRepairClient } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RepairsDeps } from "./deps.ts";
-import { readPreviousToken } from "./previous-token.ts";
-import { createSavedToken, isTokenRejectedByConsul } from "./saved-token.ts";
+import { readTokenThatTookSnapshot } from "./previous-token.ts";
+import { createSavedTokenRepair, isTokenRejectedByConsul } from "./saved-token.ts";
 
 const storedRepairs = defineStoredJson("the open repairs of a restore", openRepairs);
 
@@ -37,11 +37,12 @@ export const parseOpenRepairs = ({
 
 /** What is still wrong after a restore has succeeded: nodes with old addresses, and a rejected token of Snapkeep. */
 export function createRestoreRepairs(deps: RepairsDeps) {
-  const { hasWorkedSince, findPreviousTokenObstacle, savePreviousToken, saveToken } = createSavedToken(deps);
+  const { hasWorkedSince, findPreviousTokenObstacle, savePreviousToken, saveToken } =
+    createSavedTokenRepair(deps);
   const { store, clusters, snapshots, contents, clock, log } = deps;
   /** One change of a restore's repairs at a time, so that an older result can't replace a newer one. */
   const { inTurn } = createTurns();
-  const rounds = createRounds(checkEachOpen, {
+  const rounds = createRounds(refreshAllOpenRepairs, {
     name: "open repairs",
     everyMs: 30_000,
     firstAfterMs: 0,
@@ -83,7 +84,7 @@ export function createRestoreRepairs(deps: RepairsDeps) {
     // If snapshots have worked since the restore, a new rejection has another cause, such as replaced servers.
     const isTokenRejected = isRejectedNow && (!hasWorked || getLastKnownRepairs().isTokenRejected);
     const workingToken = isTokenRejected
-      ? (token ?? (await readPreviousToken(deps, row)) ?? undefined)
+      ? (token ?? (await readTokenThatTookSnapshot(deps, row)) ?? undefined)
       : undefined;
     const findStaleNodesWithToken = (usedToken: string | undefined) =>
       findStaleNodes({ ...savedAccess, token: usedToken }, replaced).catch(nullIfExpected);
@@ -107,7 +108,7 @@ export function createRestoreRepairs(deps: RepairsDeps) {
     };
   }
 
-  async function checkNow(id: string, token: string | undefined): Promise<void> {
+  async function refreshOpenRepairs(id: string, token: string | undefined): Promise<void> {
     const row = await store.find(id);
     if (row === null) return;
     const exists = (await clusters.list()).some((cluster) => cluster.id === row.clusterId);
@@ -118,7 +119,8 @@ export function createRestoreRepairs(deps: RepairsDeps) {
   }
 
   /** Saves the repairs that this restore still needs. */
-  const check = (id: string, token?: string): Promise<void> => inTurn(() => checkNow(id, token), id);
+  const queueOpenRepairsRefresh = (id: string, token?: string): Promise<void> =>
+    inTurn(() => refreshOpenRepairs(id, token), id);
 
   async function dismissOpenRepairs(id: string): Promise<void> {
     const row = await store.find(id);
@@ -131,7 +133,7 @@ export function createRestoreRepairs(deps: RepairsDeps) {
   async function assertRepairable(row: RestoreRecord): Promise<void> {
     if (row.state !== "succeeded" && row.state !== "unknown")
       throw createConflictError("This restore hasn't replaced any data, so there is nothing to repair.");
-    if (await isOtherConsul(clusters, row)) throw createConflictError(`${otherConsulText}.`);
+    if (await wereClusterAddressesReplaced(clusters, row)) throw createConflictError(`${otherConsulText}.`);
     if ((await store.countBusyRestores(row.clusterId ?? "", row.datacenter)) > 0)
       throw createConflictError("A restore is running. Wait until it finishes.");
   }
@@ -146,8 +148,8 @@ export function createRestoreRepairs(deps: RepairsDeps) {
     return { archived, replaced: await readReplacedNodes(row) };
   }
 
-  async function checkEachOpen(): Promise<void> {
-    for (const { id } of await store.listWithOpenRepairs()) if (!isStopped) await check(id);
+  async function refreshAllOpenRepairs(): Promise<void> {
+    for (const { id } of await store.listWithOpenRepairs()) if (!isStopped) await queueOpenRepairsRefresh(id);
   }
 
   async function writeNodes(
@@ -164,7 +166,7 @@ export function createRestoreRepairs(deps: RepairsDeps) {
   }
 
   return {
-    check,
+    check: queueOpenRepairsRefresh,
     dismiss: (id: string): Promise<void> => inTurn(() => dismissOpenRepairs(id), id),
     /** For the running restore. These skip `assertRepairable`, which would refuse because of that very restore. */
     withinRun: { findOpenRepairs, savePreviousToken, saveToken, writeNodes },
@@ -182,7 +184,7 @@ export function createRestoreRepairs(deps: RepairsDeps) {
       return open && { ...open, whyNoPreviousToken: await findPreviousTokenObstacle(row) };
     },
 
-    async planNodes(row: RestoreRecord, token: string | undefined): Promise<NodeRepairPlan> {
+    async planNodeRepairs(row: RestoreRecord, token: string | undefined): Promise<NodeRepairPlan> {
       await assertRepairable(row);
       await assertSameServersAnswer(deps, row, token);
       const { stale, unsynced, members, sessions } = await buildNodeRepairPlan(
@@ -210,14 +212,14 @@ export function createRestoreRepairs(deps: RepairsDeps) {
       try {
         return await writeNodes(row, token, { endSessions });
       } finally {
-        if (row.state === "succeeded") await check(row.id, token);
+        if (row.state === "succeeded") await queueOpenRepairsRefresh(row.id, token);
       }
     },
 
-    async usePreviousToken(row: RestoreRecord): Promise<string> {
+    async switchClusterToPreviousToken(row: RestoreRecord): Promise<string> {
       await assertRepairable(row);
       const accessorId = await savePreviousToken(row);
-      await check(row.id);
+      await queueOpenRepairsRefresh(row.id);
       return accessorId;
     },
   };

@@ -11,7 +11,7 @@ const pauseMsPerCheck = 20;
  * Counts the health checks of one datacenter again and again. A count downloads all of them from servers that are busy
  * after a restore, so it is only repeated after a check has changed, and the more there are, the later.
  */
-export function createCheckCounter(clock: Clock): CheckCounter {
+export function createCachedHealthCheckCounter(clock: Clock): CheckCounter {
   let last: { counts: CheckCounts; index: number | null; nextAtMs: number } | null = null;
   return async (client, where) => {
     const index = await readChecksIndex(client, where);

@@ -1,5 +1,5 @@
-import { readPrimary, type SendArchiveOutcome } from "#core/engine/consul/index.ts";
-import { waitForAll } from "#core/kernel/concurrency/wait-for-all.ts";
+import { readPrimaryIfSecondary, type SendArchiveOutcome } from "#core/engine/consul/index.ts";
+import { settleAllThenThrowIfFailed } from "#core/kernel/concurrency/wait-for-all.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 
 import {
@@ -13,21 +13,21 @@ import {
 } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
 import type { LateImpact } from "../preflight/late-impact.ts";
-import { readPreviousToken } from "../repairs/previous-token.ts";
+import { readTokenThatTookSnapshot } from "../repairs/previous-token.ts";
 import { toRestoreRow } from "../rows.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { CheckCounter } from "./check-counter.ts";
 import type { RestoreRunDeps, RestoreSecrets, RunningRestore } from "./deps.ts";
-import { withDoubts } from "./doubts.ts";
+import { mergeDoubtsIntoVerdictJson } from "./doubts.ts";
 import { endRestore } from "./end.ts";
-import { readLateImpact } from "./late-impact.ts";
+import { readWorkloadAndTokenImpact } from "./late-impact.ts";
 import { createMonitoring } from "./monitoring.ts";
 import {
   createNotComparedOutcome,
-  createStillProvenOutcome,
-  isProvenBefore,
+  createStillUnchangedOutcome,
   mayServersDiffer,
   toComparedOutcome,
+  wasAlreadyProvenUnchanged,
 } from "./outcome-text.ts";
 import {
   countRecordsRemovedByRestore,
@@ -35,25 +35,27 @@ import {
   summarizeRemovedRecords,
 } from "./removed.ts";
 import { repairAndStoreSnapshot } from "./repair.ts";
-import { createFreshSnapshots, createSnapshotSide, type FreshSnapshots } from "./sides.ts";
+import { createSnapshotSide, createVerificationSnapshotTaker, type FreshSnapshots } from "./sides.ts";
 import { recordTokenStep } from "./token-step.ts";
 import { fetchDatacenterSample } from "./watch.ts";
 
 /** A leader is usually elected within moments. If not, the comparison shows the problem, too. */
 const leaderForMs = 30_000;
-const withoutChecks: CheckCounter = async () => null;
+const skipHealthCheckCount: CheckCounter = async () => null;
 
 /** The second half of a restore, which also runs after a restart: compare, save the outcome, monitor. */
-export function createConclusion(deps: RestoreRunDeps) {
+export function createPostRestoreSteps(deps: RestoreRunDeps) {
   const { store, snapshots, clusters, clock, log } = deps;
   const watch = createMonitoring(deps, recordSample);
 
   /** Compares the datacenter, saves the outcome, and monitors the datacenter if it has the restored data. */
-  async function conclude(restoring: RunningRestore): Promise<void> {
+  async function verifyEndAndMonitorRestore(restoring: RunningRestore): Promise<void> {
     const { row, steps } = restoring;
     await waitForLeader(restoring);
-    const freshSnapshots = createFreshSnapshots(deps, row);
-    const { outcome, tokenAfter } = await compare(restoring, freshSnapshots).finally(freshSnapshots.discard);
+    const freshSnapshots = createVerificationSnapshotTaker(deps, row);
+    const { outcome, tokenAfter } = await verifyRestoreAndRepair(restoring, freshSnapshots).finally(
+      freshSnapshots.discard,
+    );
     // Before the outcome, so that the restore never looks finished while lookups return dead hosts.
     if (outcome.state === "succeeded")
       await restoring.job.write(() => deps.repairs.check(row.id, tokenAfter));
@@ -82,7 +84,7 @@ export function createConclusion(deps: RestoreRunDeps) {
     const untilMs = clock.monotonicMs() + leaderForMs;
     const work = steps.run("leader", `Waiting for a leader of ${row.datacenter}`, async (setText) => {
       for (;;) {
-        const health = await readSample(row, secrets.tokenAfter, withoutChecks);
+        const health = await readSample(row, secrets.tokenAfter, skipHealthCheckCount);
         const { problem, leader, leaderName, serversHealthy, serversTotal } = health;
         const servers = serversTotal === null ? "" : `, ${serversHealthy} of ${serversTotal} servers healthy`;
         if (problem === null) return setText(`Leader: ${leaderName ?? leader}${servers}`);
@@ -95,14 +97,14 @@ export function createConclusion(deps: RestoreRunDeps) {
   }
 
   /** @returns also the token for the monitoring. */
-  async function compare(
+  async function verifyRestoreAndRepair(
     restoring: RunningRestore,
     freshSnapshots: FreshSnapshots,
   ): Promise<{ outcome: SendArchiveOutcome; tokenAfter: string | undefined }> {
     const { row, job, secrets, steps } = restoring;
     const tokens = getCandidateTokens(secrets);
     let previous: Promise<string | null> | null = null;
-    const readPreviousTokenOnce = () => (previous ??= readPreviousToken(deps, row));
+    const readPreviousTokenOnce = () => (previous ??= readTokenThatTookSnapshot(deps, row));
     const question = {
       ...(await buildComparisonInput(row)),
       fresh: freshSnapshots,
@@ -112,11 +114,12 @@ export function createConclusion(deps: RestoreRunDeps) {
     const stepText = "Comparing a new snapshot with the restored one";
     const { result, outcome } = await steps.run("compared", stepText, async (setText) => {
       const { signal } = job;
-      const onFirstResult = (examination: RestoreComparison) => saveDoubt(restoring, examination);
+      const onFirstResult = (examination: RestoreComparison) =>
+        flagIfServersMayDiffer(restoring, examination);
       // The stored snapshots are read while Consul writes the new one.
-      const [result, lateImpact, removedCounts] = await waitForAll([
+      const [result, lateImpact, removedCounts] = await settleAllThenThrowIfFailed([
         verifyRestoredData(question, { clock, signal, printStep: steps.log, onFirstResult }),
-        readLateImpact(deps, row, job.progress.safetyOutline),
+        readWorkloadAndTokenImpact(deps, row, job.progress.safetyOutline),
         countRecordsRemovedByRestore(deps, restoring),
       ]);
       const outcome = await saveComparison(restoring, result, lateImpact, removedCounts);
@@ -143,7 +146,8 @@ export function createConclusion(deps: RestoreRunDeps) {
     // The comparison itself reports a missing snapshot. A database error says nothing about the snapshot.
     const snapshot = await snapshots.openArchive(row.snapshotId).catch(nullIfExpected);
     return {
-      readPrimary: async () => readPrimary(await clusters.getClient(row.clusterId ?? ""), row.datacenter),
+      readPrimary: async () =>
+        readPrimaryIfSecondary(await clusters.getClient(row.clusterId ?? ""), row.datacenter),
       sent: createSnapshotSide(deps, row.snapshotId),
       before: row.safetySnapshotId === null ? null : createSnapshotSide(deps, row.safetySnapshotId),
       liveIndex: row.liveIndex === null ? null : Number(row.liveIndex),
@@ -161,9 +165,14 @@ export function createConclusion(deps: RestoreRunDeps) {
   }
 
   /** Saved at once, because the second comparison can fail, and Snapkeep can stop before it. */
-  async function saveDoubt({ row, job }: RunningRestore, examination: RestoreComparison): Promise<void> {
+  async function flagIfServersMayDiffer(
+    { row, job }: RunningRestore,
+    examination: RestoreComparison,
+  ): Promise<void> {
     if (mayServersDiffer(row, examination))
-      await job.write(() => store.update(row.id, withDoubts(row, { mayServersDiffer: true })));
+      await job.write(() =>
+        store.update(row.id, mergeDoubtsIntoVerdictJson(row, { mayServersDiffer: true })),
+      );
   }
 
   async function saveComparison(
@@ -174,13 +183,13 @@ export function createConclusion(deps: RestoreRunDeps) {
   ): Promise<SendArchiveOutcome> {
     if ("problem" in result) {
       const resultText = `could not be compared: ${result.problem}`;
-      return isProvenBefore(row)
-        ? createStillProvenOutcome(row, resultText)
+      return wasAlreadyProvenUnchanged(row)
+        ? createStillUnchangedOutcome(row, resultText)
         : createNotComparedOutcome(row, result);
     }
     const { verdict, snapshot, safety } = result;
-    if (isProvenBefore(row) && verdict === "neither")
-      return createStillProvenOutcome(row, `has ${verdictDataTexts[verdict]}`);
+    if (wasAlreadyProvenUnchanged(row) && verdict === "neither")
+      return createStillUnchangedOutcome(row, `has ${verdictDataTexts[verdict]}`);
     const checkedAt = new Date(clock.nowMs());
     const outcome = toComparedOutcome(row, result);
     const removed = outcome.state === "succeeded" ? removedCounts : {};
@@ -212,7 +221,7 @@ export function createConclusion(deps: RestoreRunDeps) {
     return health;
   }
 
-  return { conclude, watch, recordSample };
+  return { conclude: verifyEndAndMonitorRestore, watch, recordSample };
 }
 
 /** In the order of use. undefined is the cluster's own token. */

@@ -16,7 +16,7 @@ type Column = Pick<RestoreRecord, "verdictJson">;
 export const parseRestoreDoubts = ({ verdictJson }: Column): Doubts => stored.readOr(verdictJson, {});
 
 /** Changes these doubts, and keeps the rest of the comparison. */
-export function withDoubts({ verdictJson }: Column, changed: Doubts): Column {
+export function mergeDoubtsIntoVerdictJson({ verdictJson }: Column, changed: Doubts): Column {
   const comparison = stored.readOr(verdictJson, { snapshot: null, safety: null });
   return { verdictJson: JSON.stringify({ ...comparison, ...changed }) };
 }

@@ -1,12 +1,16 @@
 import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
-import { createSaveEnd } from "#core/platform/jobs/index.ts";
+import { createJobOutcomeWriter } from "#core/platform/jobs/index.ts";
 import { formatStoredLabel, redactHiddenOrigin } from "#core/restore/origin/index.ts";
 import { describeOriginSource } from "#core/restore/origin/names.ts";
 import { findUnacceptedWarnings, formatWarningWithName } from "../preflight/check-result.ts";
 import { parseRestoreOrigin } from "../stored-origin.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
-import { parseRestoreDoubts, withDoubts } from "./doubts.ts";
-import { auditOutcomesByState, isProvenBefore, parseAcceptedWarningNames } from "./outcome-text.ts";
+import { mergeDoubtsIntoVerdictJson, parseRestoreDoubts } from "./doubts.ts";
+import {
+  auditOutcomesByState,
+  parseAcceptedWarningNames,
+  wasAlreadyProvenUnchanged,
+} from "./outcome-text.ts";
 
 type Deps = Pick<RestoreRunDeps, "db" | "store" | "snapshots" | "audit" | "clock" | "log" | "watchMs">;
 
@@ -31,17 +35,18 @@ export async function endRestore(
     state: outcome.state,
     phase,
     // If an earlier comparison proved that nothing was replaced, the row keeps that text. The audit log gets the new one.
-    ...(isProvenBefore(row) && outcome.state === "failed" ? {} : { outcomeText: outcome.text }),
+    ...(wasAlreadyProvenUnchanged(row) && outcome.state === "failed" ? {} : { outcomeText: outcome.text }),
     ...(outcome.consulStatus === null ? {} : { consulStatus: outcome.consulStatus }),
     ...(progress.bytesSent === 0 ? {} : { bytesSent: BigInt(progress.bytesSent) }),
     finishedAt,
     watchUntil: isWatched ? watchUntil : null,
     ...(isWatched ? {} : { runner: null }),
   } as const;
-  const saveEnd = createSaveEnd(deps);
+  const saveEnd = createJobOutcomeWriter(deps);
   await job.write(async () => {
     const text = `${describeDataSource(row)}${outcome.text}${await loadUnacceptedWarningsText(deps, row)}`;
-    const doubts = finalFields.outcomeText === undefined ? {} : await loadDoubtsUpdate(deps, row.id, outcome);
+    const doubts =
+      finalFields.outcomeText === undefined ? {} : await buildOtherServersFlagUpdate(deps, row.id, outcome);
     const previousPhase = progress.phase;
     // Set before the row, because readers of the row ask for this state immediately. Reverted if the write fails.
     progress.phase = phase;
@@ -65,12 +70,12 @@ export async function endRestore(
 }
 
 /** Stores the reason beside a new outcome's text, so that later versions can reword that text. */
-async function loadDoubtsUpdate({ store }: Deps, id: string, { reason }: SendArchiveOutcome) {
+async function buildOtherServersFlagUpdate({ store }: Deps, id: string, { reason }: SendArchiveOutcome) {
   const row = await store.find(id);
   if (row === null) return {};
   const hasMetOtherServers = reason === "other_servers";
   const isChanged = hasMetOtherServers !== (parseRestoreDoubts(row).hasMetOtherServers ?? false);
-  return isChanged ? withDoubts(row, { hasMetOtherServers }) : {};
+  return isChanged ? mergeDoubtsIntoVerdictJson(row, { hasMetOtherServers }) : {};
 }
 
 /**

@@ -8,7 +8,7 @@ export async function assertQuickChecksPass(
 ): Promise<void> {
   await steps.run("preflight", "Checking the leader, servers, token and disk space", async (setText) => {
     const { snapshotId, clusterId, datacenter, returnOf } = row;
-    const newProblems = await preflights.recheck(
+    const newProblems = await preflights.recheckForNewProblems(
       { snapshotId, clusterId: clusterId ?? "", datacenter },
       returnOf === null ? row.preflightId : null,
       secrets.token,
@@ -25,7 +25,7 @@ export async function assertQuickChecksPass(
 }
 
 /** Right before the first byte: is the safety snapshot still there? @throws AppError `conflict`. */
-export async function assertSafetySnapshot(
+export async function assertSafetySnapshotVerified(
   { store, snapshots }: Pick<RestoreRunDeps, "store" | "snapshots">,
   restoreId: string,
 ): Promise<void> {

@@ -3,7 +3,7 @@ import { type ArchiveOutline, loadIndexOutline } from "#core/engine/archive/chan
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type PreflightCheckResult, preflightCheckResult } from "../preflight/check-result.ts";
 import type { PreflightDeps } from "../preflight/deps.ts";
-import { findLateImpact, type LateImpact } from "../preflight/late-impact.ts";
+import { findWorkloadAndTokenImpact, type LateImpact } from "../preflight/late-impact.ts";
 import { workloadImpact } from "../preflight/workloads.ts";
 import { findWorkloadImpactInChecks } from "../preflight/workloads-check.ts";
 import type { RestoreRecord } from "../store.ts";
@@ -12,7 +12,7 @@ import type { RestoreRecord } from "../store.ts";
  * Compares the safety snapshot with the restored one, to find the affected workloads and tokens. undefined: the
  * snapshots can't be read.
  */
-export async function readLateImpact(
+export async function readWorkloadAndTokenImpact(
   { snapshots, contents, clock, log }: Pick<PreflightDeps, "snapshots" | "contents" | "clock" | "log">,
   { snapshotId, safetySnapshotId }: RestoreRecord,
   /** After a restart, it is read from the index. */
@@ -22,7 +22,7 @@ export async function readLateImpact(
   const loadSnapshotIndex = async (id: string) => contents.loadIndex(await snapshots.findStoredArchive(id));
   try {
     const safety = safetyOutline ?? (await loadIndexOutline(await loadSnapshotIndex(safetySnapshotId)));
-    return await findLateImpact(safety, await loadSnapshotIndex(snapshotId), clock.nowMs());
+    return await findWorkloadAndTokenImpact(safety, await loadSnapshotIndex(snapshotId), clock.nowMs());
   } catch (error) {
     log.warn({ err: error, snapshotId }, "workloads and tokens of a restore could not be compared");
     return undefined;
@@ -35,7 +35,10 @@ const stored = defineStoredJson(
 );
 
 /** The affected workloads and tokens as saved after the restore, or otherwise as the preflight predicted them. */
-export function resolveLateImpact({ verdictJson }: RestoreRecord, lines: readonly PreflightCheckResult[]) {
+export function resolveWorkloadAndTokenImpact(
+  { verdictJson }: RestoreRecord,
+  lines: readonly PreflightCheckResult[],
+) {
   const { workloads, deletedTokens } = stored.readOr(verdictJson, {});
   return {
     workloads: workloads ?? findWorkloadImpactInChecks(lines),

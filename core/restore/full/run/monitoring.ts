@@ -2,11 +2,11 @@ import { readLeader } from "#core/engine/consul/index.ts";
 import { createConflictError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { otherServersText } from "#core/platform/clusters/names.ts";
 import type { RestoreSample } from "../contract.ts";
-import { isOtherConsul, otherConsulText } from "../other-consul.ts";
+import { otherConsulText, wereClusterAddressesReplaced } from "../other-consul.ts";
 import { formatPreflightDuration } from "../preflight/check-result.ts";
 import { areOtherServersAnswering } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
-import { type CheckCounter, createCheckCounter } from "./check-counter.ts";
+import { type CheckCounter, createCachedHealthCheckCounter } from "./check-counter.ts";
 import type { RestoreProgress, RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { describeSampleState, monitorRestoredDatacenter } from "./watch.ts";
 
@@ -24,7 +24,7 @@ export function createMonitoring(deps: RestoreRunDeps, recordSample: RecordSampl
   async function findOutOfReachReason(row: RestoreRecord, token: string | undefined): Promise<string | null> {
     if (row.clusterId !== null && !(await clusters.exists(row.clusterId)))
       return "The cluster was removed from Snapkeep.";
-    if (await isOtherConsul(clusters, row)) return `${otherConsulText}.`;
+    if (await wereClusterAddressesReplaced(clusters, row)) return `${otherConsulText}.`;
     // Without a leader, Consul holds the request for its servers back, and the outage would be recorded late.
     const client = await clusters.getClient(row.clusterId ?? "");
     const leader = await readLeader(client, row.datacenter).catch(nullIfExpected);
@@ -37,7 +37,7 @@ export function createMonitoring(deps: RestoreRunDeps, recordSample: RecordSampl
     const remainingMs = (row.watchUntil?.getTime() ?? 0) - clock.nowMs();
     const forMs = Math.max(0, Math.min(deps.watchMs, remainingMs));
     const endStep = await steps.beginOrResume("watch");
-    const count = createCheckCounter(clock);
+    const count = createCachedHealthCheckCounter(clock);
     const lastSample = await monitorRestoredDatacenter({
       takeSample: async () => {
         const reason = await findOutOfReachReason(row, secrets.tokenAfter);

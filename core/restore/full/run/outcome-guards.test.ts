@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { identityReport } from "#testing/identity-report.ts";
 import type { RestoreRecord } from "../store.ts";
-import { isProvenBefore, toComparedOutcome, toFailedRunOutcome } from "./outcome-text.ts";
+import { toComparedOutcome, toFailedRunOutcome, wasAlreadyProvenUnchanged } from "./outcome-text.ts";
 
 const doubted = { verdictJson: JSON.stringify({ mayServersDiffer: true }) };
 
@@ -21,7 +21,7 @@ it.each([
     verdictJson: null,
     ...change,
   } as RestoreRecord;
-  expect(isProvenBefore(row)).toBe(isProven);
+  expect(wasAlreadyProvenUnchanged(row)).toBe(isProven);
 });
 
 it.each([

@@ -76,7 +76,7 @@ export function toComparedOutcome(row: RestoreRecord, examination: RestoreCompar
 }
 
 /** Whether an earlier comparison has proven that nothing was replaced. */
-export function isProvenBefore(row: RestoreRecord): boolean {
+export function wasAlreadyProvenUnchanged(row: RestoreRecord): boolean {
   const { finishedAt, verdict, consulStatus } = row;
   return finishedAt !== null && isProvenUnchanged(verdict, consulStatus) && !mayServersDiffer(row);
 }
@@ -91,14 +91,14 @@ export function mayServersDiffer(
 ): boolean {
   if (parseRestoreDoubts(row).mayServersDiffer) return true;
   if (!examination?.isMissingOnNewLeader || row.consulStatus === 200) return false;
-  return row.bytesSent >= row.bytesTotal && !isProvenBefore(row);
+  return row.bytesSent >= row.bytesTotal && !wasAlreadyProvenUnchanged(row);
 }
 
 /**
  * A later comparison without a result, or with newer changes, doesn't invalidate the proof.
  * @param resultText the result of this comparison, such as `has data that matches neither snapshot`.
  */
-export function createStillProvenOutcome(
+export function createStillUnchangedOutcome(
   { datacenter, checkedAt, consulStatus }: RestoreRecord,
   resultText: string,
 ): SendArchiveOutcome {

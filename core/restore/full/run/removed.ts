@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
-import { compareRecords } from "#core/engine/archive/changes/index.ts";
-import { readInThread } from "#core/engine/archive/thread/index.ts";
+import { countRecordChanges } from "#core/engine/archive/changes/index.ts";
+import { runArchiveJobInThread } from "#core/engine/archive/thread/index.ts";
 import { lossKinds } from "#core/inspect/changes/names.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
@@ -68,7 +68,7 @@ export async function countRecordsRemovedByRestore(
 }
 
 async function countInArchives([safety, restored]: Sides, signal: AbortSignal) {
-  const { result } = await readInThread(
+  const { result } = await runArchiveJobInThread(
     { kind: "compare", withoutCatalog: true },
     [() => safety.store.open(safety.id), () => restored.store.open(restored.id)],
     { signal },
@@ -89,7 +89,7 @@ async function countInIndexes({ contents }: Deps, [safety, restored]: Sides) {
   return Promise.all(
     kinds.map(async (kind) => {
       // Most added records are of other types, so a count of them would be too low.
-      const { removed, changed } = await compareRecords(kind, before, after);
+      const { removed, changed } = await countRecordChanges(kind, before, after);
       return { kind, removed, changed };
     }),
   );

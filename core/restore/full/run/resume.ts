@@ -1,4 +1,4 @@
-import type { createConclusion } from "./conclude.ts";
+import type { createPostRestoreSteps } from "./conclude.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { buildUnsentRestoreEnd, failedInternally, markInterrupted } from "./interruption.ts";
 
@@ -6,7 +6,7 @@ import { buildUnsentRestoreEnd, failedInternally, markInterrupted } from "./inte
  * Continues a run that failed because of a bug, as the next start would, until its row has an outcome. Nothing else can
  * write to the datacenter until then, so it shouldn't wait for a restart. It still has the typed tokens.
  */
-export function createResume(deps: RestoreRunDeps, conclusion: ReturnType<typeof createConclusion>) {
+export function createResume(deps: RestoreRunDeps, conclusion: ReturnType<typeof createPostRestoreSteps>) {
   return async function resume(restoring: RunningRestore): Promise<void> {
     const { job, steps, subject } = restoring;
     job.signal.throwIfAborted();

@@ -1,10 +1,10 @@
 import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { assertSafetyOfSameServers, assertSameServersAnswer } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
-import { createConclusion } from "./conclude.ts";
+import { createPostRestoreSteps } from "./conclude.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { endRestore } from "./end.ts";
-import { assertQuickChecksPass, assertSafetySnapshot } from "./final-checks.ts";
+import { assertQuickChecksPass, assertSafetySnapshotVerified } from "./final-checks.ts";
 import { toFailedRunOutcome } from "./outcome-text.ts";
 import { createResume } from "./resume.ts";
 import { takeRestoreSafetySnapshot } from "./safety.ts";
@@ -13,11 +13,11 @@ import { sendRestoreArchive, verifyArchiveInAdvance } from "./send.ts";
 /** Runs a restore: check, safety snapshot, send, compare, monitor. Always writes the outcome to the row. */
 export function createRestoreRun(deps: RestoreRunDeps) {
   const { store, clock } = deps;
-  const conclusion = createConclusion(deps);
+  const conclusion = createPostRestoreSteps(deps);
 
   async function run(restoring: RunningRestore): Promise<void> {
     const { row, job, steps } = restoring;
-    const outcome = await sendWithSafety(restoring).catch((error: unknown) =>
+    const outcome = await takeSafetySnapshotAndRestore(restoring).catch((error: unknown) =>
       toFailedRunOutcome(error, job.progress.firstByteSent, job.signal.aborted),
     );
     if (outcome.state !== "succeeded" && outcome.state !== "unknown")
@@ -30,7 +30,7 @@ export function createRestoreRun(deps: RestoreRunDeps) {
     await conclusion.conclude({ ...restoring, row: currentRow ?? row });
   }
 
-  async function sendWithSafety(restoring: RunningRestore): Promise<SendArchiveOutcome> {
+  async function takeSafetySnapshotAndRestore(restoring: RunningRestore): Promise<SendArchiveOutcome> {
     const { row, job, secrets, steps } = restoring;
     // Asked first, so that another cluster's data doesn't end up in this history as a safety snapshot.
     await assertSameServersAnswer(deps, row, secrets.token);
@@ -47,14 +47,15 @@ export function createRestoreRun(deps: RestoreRunDeps) {
     ]).finally(() => abortVerification.abort());
     job.signal.throwIfAborted();
     job.progress.phase = "sending";
-    if (sample === null) await saveLiveIndex(row.id, await conclusion.recordSample(row, secrets.token));
-    await assertSafetySnapshot(deps, row.id);
+    if (sample === null)
+      await saveLiveIndexIfNoSafetySnapshot(row.id, await conclusion.recordSample(row, secrets.token));
+    await assertSafetySnapshotVerified(deps, row.id);
     await assertSafetyOfSameServers(deps, row);
     return sendRestoreArchive(deps, restoring, checkedVersion);
   }
 
   /** Without a safety snapshot, the servers' own index must show which records were written later. */
-  async function saveLiveIndex(
+  async function saveLiveIndexIfNoSafetySnapshot(
     id: RestoreRecord["id"],
     { raftIndex }: { raftIndex: number | null },
   ): Promise<void> {

@@ -66,7 +66,7 @@ async function startSafetySnapshot(
   const reason = `safety snapshot of ${row.id}`;
   const takeSubject: AuditSubject = { ...subject, action: "snapshot.take", reason };
   const { id, start } = await deps.db.transaction(async (tx) => {
-    const prepared = await prepareTake(deps, { row, secrets, job }, tx);
+    const prepared = await prepareSafetySnapshot(deps, { row, secrets, job }, tx);
     await deps.store.update(row.id, { safetySnapshotId: prepared.id }, tx);
     await deps.audit.write(takeSubject, "intent", null, tx);
     return prepared;
@@ -78,7 +78,7 @@ async function startSafetySnapshot(
   return id;
 }
 
-function prepareTake(
+function prepareSafetySnapshot(
   { snapshots }: SafetyDeps,
   { row, secrets, job }: Pick<RunningRestore, "row" | "secrets" | "job">,
   tx: Tx,

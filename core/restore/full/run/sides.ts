@@ -8,8 +8,8 @@ import {
 import { extractServers } from "#core/kernel/consul/consul-servers.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { RestoreComparisonSide } from "#core/restore/verdict/index.ts";
-import { isOtherConsul, otherConsulText } from "../other-consul.ts";
-import { assertRestoreServers, type SameServersDeps } from "../same-servers.ts";
+import { otherConsulText, wereClusterAddressesReplaced } from "../other-consul.ts";
+import { assertSameServersAsChecked, type SameServersDeps } from "../same-servers.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RestoreRunDeps } from "./deps.ts";
 
@@ -38,10 +38,10 @@ export type ComparedSnapshot = {
   snapshot: Omit<TemporaryToKeep, "previousAccessorId">;
   token: string | undefined;
 };
-export type FreshSnapshots = ReturnType<typeof createFreshSnapshots>;
+export type FreshSnapshots = ReturnType<typeof createVerificationSnapshotTaker>;
 
 /** Snapshots of a restore's target, in a store of their own. The last one stays until `discard`. */
-export function createFreshSnapshots(
+export function createVerificationSnapshotTaker(
   deps: SameServersDeps & Pick<RestoreRunDeps, "checks" | "log">,
   row: RestoreRecord,
 ) {
@@ -59,7 +59,7 @@ export function createFreshSnapshots(
   return {
     async take(token: string | undefined, signal: AbortSignal): Promise<void> {
       if (last !== null) await discard();
-      if (await isOtherConsul(clusters, row))
+      if (await wereClusterAddressesReplaced(clusters, row))
         throw new AppError({ code: "conflict", userMessage: `${otherConsulText}.` });
       const target = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
       const file = { id, store: checks };
@@ -71,7 +71,7 @@ export function createFreshSnapshots(
         onBytes: () => undefined,
       });
       last = { snapshot: { ...taken, ...file }, token };
-      await assertRestoreServers(deps, row, extractServers(taken.report.meta));
+      await assertSameServersAsChecked(deps, row, extractServers(taken.report.meta));
     },
     open: () => checks.open(id),
     getLast: () => last,

@@ -18,7 +18,7 @@ export async function storeComparedSnapshot(
   restoring: RunningRestore,
   compared: ComparedSnapshot,
 ): Promise<void> {
-  await storeAndLog(deps, restoring, compared).catch((error: unknown) => {
+  await storeComparedSnapshotAndLog(deps, restoring, compared).catch((error: unknown) => {
     deps.log.warn(
       { err: error, restoreId: restoring.row.id },
       "snapshot after a restore could not be stored",
@@ -28,16 +28,16 @@ export async function storeComparedSnapshot(
 }
 
 /** Takes a new snapshot with the saved token. @returns whether it is stored. */
-export async function storeRepairedSnapshot(
+export async function takeSnapshotAfterRepairs(
   deps: RestoreRunDeps,
   restoring: RunningRestore,
 ): Promise<boolean> {
-  const { id, failureText } = await storeSnapshot(deps, restoring, {});
+  const { id, failureText } = await takeOrKeepPostRestoreSnapshot(deps, restoring, {});
   if (failureText === null) await restoring.steps.log(`The repaired data is saved as snapshot ${id}`);
   return failureText === null;
 }
 
-async function storeAndLog(
+async function storeComparedSnapshotAndLog(
   deps: RestoreRunDeps,
   restoring: RunningRestore,
   { snapshot, token }: ComparedSnapshot,
@@ -49,7 +49,7 @@ async function storeAndLog(
   if (token !== undefined) await deps.health.check(dc.clusterId, dc.datacenter);
   const isPrevious = ![undefined, secrets.token, secrets.tokenAfter].includes(token);
   const previousAccessorId = isPrevious ? await findRestoredSnapshotAccessor(deps, row) : null;
-  const { id, failureText } = await storeSnapshot(
+  const { id, failureText } = await takeOrKeepPostRestoreSnapshot(
     deps,
     restoring,
     { temporary: { ...snapshot, previousAccessorId } },
@@ -60,10 +60,10 @@ async function storeAndLog(
   );
   // Only an attempt with the saved token may end the alert about its failed snapshots.
   if (token !== undefined && lastAttempt?.failureCode === "consul_denied")
-    await storeSnapshot(deps, restoring, {});
+    await takeOrKeepPostRestoreSnapshot(deps, restoring, {});
 }
 
-async function storeSnapshot(
+async function takeOrKeepPostRestoreSnapshot(
   { db, snapshots, audit }: RestoreRunDeps,
   { row, subject: restoreSubject }: RunningRestore,
   from: { temporary?: TemporaryToKeep },

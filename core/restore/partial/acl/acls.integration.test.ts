@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { keepsOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
+import { mayKeepOnlyOneAuthMethod } from "#core/engine/archive/loadable/index.ts";
 import { isAtLeast, parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { type AppToken, aclWords } from "#testing/consul/consul-acls.ts";
 import { callConsul } from "#testing/consul-http.ts";
@@ -218,7 +218,7 @@ it("one of several auth methods comes back, or a warning says that Consul left i
   const snapshot = await take();
   await acl.remove("auth-method/method-b");
   const { counts, warnings } = await snapshot.plan([one("acl-auth-method", "method-b")]);
-  const isLost = keepsOneAuthMethod(parseConsulVersion(fixture.consul.server.version));
+  const isLost = mayKeepOnlyOneAuthMethod(parseConsulVersion(fixture.consul.server.version));
   expect([counts.create, warnings.map(({ name }) => name)]).toEqual(isLost ? [0, ["auth_methods"]] : [2, []]);
 });
 

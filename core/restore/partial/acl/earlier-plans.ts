@@ -20,7 +20,7 @@ export type EarlierPlans = {
   erased: Map<string, { index: number; ids: string[] }>;
 };
 
-export async function readEarlierPlans(
+export async function readAclHistoryFromPlans(
   { store, files, clock }: { store: PartialRestoreStore; files: PartialRestoreFiles; clock: Clock },
   dc: Pick<PartialRestoreRecord, "clusterId" | "datacenter">,
 ): Promise<EarlierPlans> {

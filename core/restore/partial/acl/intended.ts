@@ -9,7 +9,7 @@ import type { LiveAcls } from "./live-acls.ts";
  * Takes the policies and roles whose deletion was marked as intended out of a snapshot, unless they are selected or exist
  * again. A link to them is then like any other link to a deleted record, and isn't restored.
  */
-export function excludeIntendedAcls(
+export function excludeAclsDeletedOnPurpose(
   { acls, records }: SelectedSnapshotData,
   choice: PlanChoice,
   live: LiveAcls | null,
@@ -19,14 +19,15 @@ export function excludeIntendedAcls(
   for (const id of [...(live?.names.keys() ?? [])].flatMap(withOldIds)) intendedIds.delete(id);
   for (const { identity } of records) intendedIds.delete(identity);
   const allAcls = toAclSet(acls);
-  const isIntended = ({ identity }: WantedRecord): boolean => intendedIds.has(identity);
+  const wasDeletedOnPurpose = ({ identity }: WantedRecord): boolean => intendedIds.has(identity);
   return {
-    snapshot: intendedIds.size === 0 ? allAcls : toAclSet(acls.filter((record) => !isIntended(record))),
+    snapshot:
+      intendedIds.size === 0 ? allAcls : toAclSet(acls.filter((record) => !wasDeletedOnPurpose(record))),
     intendedIds,
     /** The labels of the intended policies and roles that a record had in the snapshot. */
     findIntendedDependencies: ({ kind, fields }: WantedRecord): string[] =>
       findAclDependencies(kind, getKindEndpoint(kind).toBody(fields, allAcls.names), allAcls)
-        .filter(isIntended)
+        .filter(wasDeletedOnPurpose)
         .map((dependency) => getKindEndpoint(dependency.kind).formatLabel(dependency.fields)),
   };
 }

@@ -75,9 +75,9 @@ export function findHoldersLosingLinks(
   { live, targets }: Linking,
   intendedIds: ReadonlySet<string>,
 ): string[] {
-  const isSettled = (id: string): boolean => targets.has(id) || intendedIds.has(id);
+  const isRestoredOrDeletedOnPurpose = (id: string): boolean => targets.has(id) || intendedIds.has(id);
   return written
-    .filter((holder) => live.findDeadLinks(holder).some((ids) => !ids.some(isSettled)))
+    .filter((holder) => live.findDeadLinks(holder).some((ids) => !ids.some(isRestoredOrDeletedOnPurpose)))
     .map(formatHolderLabel);
 }
 

@@ -1,5 +1,5 @@
 import { createArchiveVerifier, type OtherRecord } from "#core/engine/archive/index.ts";
-import { createTransfer } from "#core/engine/consul/index.ts";
+import { createSnapshotTransfer } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { isAclKind } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
@@ -65,7 +65,7 @@ async function fetchLiveAclRecords(
   const answer = await client.getSnapshot({ datacenter, stale: false, token, signal, ...times });
   const verifier = createArchiveVerifier({ visitor: { other: collectAcl } });
   try {
-    for await (const chunk of createTransfer(client, answer, token).streamBytes())
+    for await (const chunk of createSnapshotTransfer(client, answer, token).streamBytes())
       await verifier.write(chunk);
     const { ok, findings } = await verifier.end();
     if (ok) return records;

@@ -1,7 +1,7 @@
 import { findRecordOwner, toRecordName } from "#core/engine/archive/index.ts";
 import { readDatacenters } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected } from "#core/kernel/errors.ts";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { isAclKind } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import type { NewPlanItem } from "../plan-files/plan-item.ts";
@@ -18,7 +18,7 @@ import type { PlainFields } from "../records/kind.ts";
 import { describeMissingLocalAgent, findLocalAgent } from "../records/local-agent.ts";
 import { type PlanChoice, toKindAndIdentity } from "../selection/selection.ts";
 import { type AclSet, getAclName } from "./acl-set.ts";
-import { excludeIntendedAcls } from "./intended.ts";
+import { excludeAclsDeletedOnPurpose } from "./intended.ts";
 import { describeUnlinkedHolders, findHoldersLosingLinks, planAclLinks } from "./links.ts";
 import type { LiveAcls } from "./live-acls.ts";
 import { describeTokenPermissions, findTokenSkipReason, isManagementToken } from "./tokens.ts";
@@ -50,7 +50,11 @@ export async function createAclPlanner(
       })
     : null;
   const live = typeof liveAclsOrProblem === "string" ? null : liveAclsOrProblem;
-  const { snapshot, intendedIds, findIntendedDependencies } = excludeIntendedAcls(wanted, choice, live);
+  const { snapshot, intendedIds, findIntendedDependencies } = excludeAclsDeletedOnPurpose(
+    wanted,
+    choice,
+    live,
+  );
   const sets = live === null ? [snapshot] : [snapshot, live];
   const { names, liveNames, renameLinks } = findRenames(snapshot, live, choice);
   const hasAgent = !sets.some((set) => set.holders.some(isLocal)) || (await findLocalAgent(reading)) !== null;
@@ -85,7 +89,7 @@ export async function createAclPlanner(
     findIntendedDependencies,
 
     /** null: only Consul's API knows. Snapshots of some versions lack auth methods, and rules have no names. */
-    exists(record: WantedRecord): boolean | null {
+    isInLiveAcls(record: WantedRecord): boolean | null {
       if (live === null || (record.kind !== "acl-token" && !isLinkable(record))) return null;
       return live.findSame(record) !== undefined;
     },
@@ -100,7 +104,7 @@ export async function createAclPlanner(
     },
 
     /** The parts of an item that only ACL records have. */
-    describe({
+    describeTokenAndDeadLinks({
       kind,
       wanted: { body },
       live: liveRecord,
@@ -161,7 +165,7 @@ export async function createAclPlanner(
       );
       const neededLinks = planAclLinks(holders, linking, nowMs);
       const links = neededLinks.filter(({ holder }) => hasAgent || !isLocal(holder));
-      const leftOut = pluralize(
+      const leftOut = formatCountWithNoun(
         neededLinks.length - links.length,
         "local token doesn't get its",
         "local tokens don't get their",

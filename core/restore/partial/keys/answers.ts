@@ -7,7 +7,7 @@ import {
   stripForwardingPrefix,
 } from "#core/engine/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { OtherServersError } from "#core/platform/clusters/index.ts";
 import type { KeyChange } from "./key-changes.ts";
 import { isNameRefused } from "./keys.ts";
@@ -51,7 +51,7 @@ export function toConnectionFailureAnswer(error: unknown): KeyWriteAnswer {
 
 /** Interprets all statuses except 200 and 409. */
 export function toErrorStatusAnswer({ status, text }: { status: number; text: string }): KeyWriteAnswer {
-  const message = cleanText(text) || `Consul responded with ${status} and no message`;
+  const message = toShortPrintableLine(text) || `Consul responded with ${status} and no message`;
   if (status === 413 || isNameRefused(message)) return { kind: "apart", text: message };
   const isRefusal =
     (status >= 400 && status < 500 && status !== 429) || hasConsulErrorText("unknownDatacenter", message);

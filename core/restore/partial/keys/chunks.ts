@@ -1,6 +1,6 @@
 import { transactionOpsMax } from "../contract.ts";
 import type { KeyChange } from "./key-changes.ts";
-import { isTransactionKey, transactionValueBytesMax } from "./keys.ts";
+import { isKeyUsableInTransaction, transactionValueBytesMax } from "./keys.ts";
 
 /** Consul's `txn_max_req_len` is 512 KiB unless set, and counts the body. */
 const transactionBytesMax = 480 * 1024;
@@ -11,7 +11,7 @@ export function createKeyChunker() {
   let bytes = 0;
   return {
     /** Returns the previous chunk if this change doesn't fit into it. */
-    add(change: KeyChange): KeyChange[] {
+    addAndTakeFullChunk(change: KeyChange): KeyChange[] {
       const needsOwnChunk = needsOwnRequest(change);
       // Base64 turns three bytes into four, and JSON can need six bytes for one byte of a key.
       const changeBytes = Math.ceil((change.to?.value.length ?? 0) / 3) * 4 + change.key.length * 6 + 120;
@@ -36,5 +36,5 @@ export function createKeyChunker() {
 
 /** Whether a change has to use `/v1/kv/`, because its name or the size of its new value doesn't fit a transaction. */
 export function needsOwnRequest({ key, to }: KeyChange): boolean {
-  return !isTransactionKey(key) || (to?.value.length ?? 0) > transactionValueBytesMax;
+  return !isKeyUsableInTransaction(key) || (to?.value.length ?? 0) > transactionValueBytesMax;
 }

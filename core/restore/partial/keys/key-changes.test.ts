@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type KeyChange, settleTransaction } from "./key-changes.ts";
+import { inferTransactionResults, type KeyChange } from "./key-changes.ts";
 import type { LiveKvEntry } from "./kv-json.ts";
 
 const to = { value: Buffer.from("wanted"), flags: "0" };
@@ -17,8 +17,8 @@ describe("after a lost response", () => {
   const two = [change(1), change(2)];
 
   it("keys with the right values at one index were written by Snapkeep", () => {
-    expect(settleTransaction(two, [at(9), at(9)])).toEqual([done(9), done(9)]);
-    expect(settleTransaction([...two, change(3)], [at(9), "hidden", at(9)])).toEqual([
+    expect(inferTransactionResults(two, [at(9), at(9)])).toEqual([done(9), done(9)]);
+    expect(inferTransactionResults([...two, change(3)], [at(9), "hidden", at(9)])).toEqual([
       done(9),
       { kind: "hidden" },
       done(9),
@@ -26,18 +26,18 @@ describe("after a lost response", () => {
   });
 
   it("keys with the right values at several indexes may be another client's: no index is stored", () => {
-    expect(settleTransaction(two, [at(9), at(10)])).toEqual([done(0), done(0)]);
-    expect(settleTransaction(two, [at(9), at(5, "before")])).toEqual([done(0), { kind: "untouched" }]);
-    expect(settleTransaction(two, [at(9), at(9, "other")])).toEqual([done(0), { kind: "moved" }]);
-    expect(settleTransaction(two, [at(9), "absent"])).toEqual([done(0), { kind: "moved" }]);
+    expect(inferTransactionResults(two, [at(9), at(10)])).toEqual([done(0), done(0)]);
+    expect(inferTransactionResults(two, [at(9), at(5, "before")])).toEqual([done(0), { kind: "untouched" }]);
+    expect(inferTransactionResults(two, [at(9), at(9, "other")])).toEqual([done(0), { kind: "moved" }]);
+    expect(inferTransactionResults(two, [at(9), "absent"])).toEqual([done(0), { kind: "moved" }]);
   });
 
   it("a single key with the right value doesn't prove that Snapkeep wrote it", () => {
-    expect(settleTransaction([change(1)], [at(9)])).toEqual([done(0)]);
-    expect(settleTransaction(two, [at(9), "hidden"])).toEqual([done(0), { kind: "hidden" }]);
+    expect(inferTransactionResults([change(1)], [at(9)])).toEqual([done(0)]);
+    expect(inferTransactionResults(two, [at(9), "hidden"])).toEqual([done(0), { kind: "hidden" }]);
   });
 
   it("deleted keys count as done, regardless of who deleted them", () => {
-    expect(settleTransaction([{ ...change(1), to: null }], ["absent"])).toEqual([done(0)]);
+    expect(inferTransactionResults([{ ...change(1), to: null }], ["absent"])).toEqual([done(0)]);
   });
 });

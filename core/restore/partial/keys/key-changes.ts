@@ -38,7 +38,7 @@ export async function toUndoChange(
   return { n: item.n, key: decodeItemKey(item), index: applied.index, to };
 }
 
-export function settleKeyChange(change: KeyChange, liveKey: LiveKeyResult): SettledKeyState {
+export function inferKeyChangeResult(change: KeyChange, liveKey: LiveKeyResult): SettledKeyState {
   if (liveKey === "hidden" || liveKey === "refused") return { kind: "hidden" };
   if (liveKey === "absent") {
     if (change.to === null) return { kind: "done", index: 0 };
@@ -55,11 +55,11 @@ export function settleKeyChange(change: KeyChange, liveKey: LiveKeyResult): Sett
  * at least two keys, and all readable ones, have the wanted values with the same index, the write was ours. Otherwise,
  * equal values may be from someone else and must not be undone, so their index stays unknown.
  */
-export function settleTransaction(
+export function inferTransactionResults(
   changes: readonly KeyChange[],
   liveKeys: readonly LiveKeyResult[],
 ): SettledKeyState[] {
-  const results = changes.map((change, at) => settleKeyChange(change, liveKeys[at] ?? "hidden"));
+  const results = changes.map((change, at) => inferKeyChangeResult(change, liveKeys[at] ?? "hidden"));
   const readable = results.filter((result, at) => result.kind !== "hidden" && changes[at]?.to !== null);
   const indexes = new Set(readable.map((result) => (result.kind === "done" ? result.index : null)));
   const isOurs = readable.length > 1 && indexes.size === 1;

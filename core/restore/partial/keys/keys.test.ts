@@ -1,16 +1,25 @@
 import { expect, it } from "vitest";
 import { toPlanChoice } from "../selection/selection.ts";
-import { isPathKey, isTransactionKey, shortenKeyPrefix, toKeyPath, toListPath } from "./keys.ts";
+import {
+  isKeyUsableInTransaction,
+  isKeyUsableInUrlPath,
+  shortenKeyPrefix,
+  toKeyPath,
+  toListPath,
+} from "./keys.ts";
 
 const bytes = (text: string) => Buffer.from(text);
 
 it("knows which key names can be sent in a URL path", () => {
   for (const key of ["a", "a/", "a/b c", "ü", ".a/b.", "a/...", "%2F"])
-    expect(isPathKey(bytes(key)), key).toBe(true);
+    expect(isKeyUsableInUrlPath(bytes(key)), key).toBe(true);
   for (const key of ["", "/", "/a", "a//b", "a//", "a/../b", "./a", "a/."])
-    expect(isPathKey(bytes(key)), key).toBe(false);
-  expect(isPathKey(Buffer.from([0xff]))).toBe(true);
-  expect([isTransactionKey(Buffer.from([0xff])), isTransactionKey(bytes("a//b"))]).toEqual([false, true]);
+    expect(isKeyUsableInUrlPath(bytes(key)), key).toBe(false);
+  expect(isKeyUsableInUrlPath(Buffer.from([0xff]))).toBe(true);
+  expect([isKeyUsableInTransaction(Buffer.from([0xff])), isKeyUsableInTransaction(bytes("a//b"))]).toEqual([
+    false,
+    true,
+  ]);
 });
 
 it("encodes each byte for a path", () => {

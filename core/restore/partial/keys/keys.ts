@@ -17,7 +17,7 @@ export const transactionValueBytesMax = 350 * 1024;
 const dotSegment = /^\.{1,2}$/;
 
 /** Whether `/v1/kv/<key>` means exactly this key. */
-export function isPathKey(key: Buffer): boolean {
+export function isKeyUsableInUrlPath(key: Buffer): boolean {
   const segments = key.toString("latin1").split("/");
   return (
     key.length > 0 &&
@@ -26,12 +26,12 @@ export function isPathKey(key: Buffer): boolean {
   );
 }
 
-export function isTransactionKey(key: Buffer): boolean {
+export function isKeyUsableInTransaction(key: Buffer): boolean {
   return key.length > 0 && isUtf8(key);
 }
 
 /** Lists show bytes that aren't UTF-8 as U+FFFD, like keys that really contain it. These keys are read one by one. */
-export function isClearInLists(text: string): boolean {
+export function hasNoReplacementCharacter(text: string): boolean {
   return !text.includes("\ufffd");
 }
 

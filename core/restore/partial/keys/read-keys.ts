@@ -6,7 +6,7 @@ import {
 } from "#core/engine/consul/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { transactionOpsMax } from "../contract.ts";
-import { isNameRefused, isPathKey, isTransactionKey, toKeyPath } from "./keys.ts";
+import { isKeyUsableInTransaction, isKeyUsableInUrlPath, isNameRefused, toKeyPath } from "./keys.ts";
 import { formatGetOperation, type LiveKvEntry, parseFirstKvEntry, parseTransaction } from "./kv-json.ts";
 
 /** The size of 64 values of Consul's default maximum in base64. */
@@ -30,12 +30,13 @@ export async function readLiveKeys(
   keys: readonly Buffer[],
 ): Promise<LiveKeyResult[]> {
   const readings = new Map<string, LiveKeyResult>();
-  const inTransactions = keys.filter(isTransactionKey);
+  const inTransactions = keys.filter(isKeyUsableInTransaction);
   for (let from = 0; from < inTransactions.length; from += transactionOpsMax)
     await readBatch(reading, inTransactions.slice(from, from + transactionOpsMax), readings);
   for (const key of keys) {
     const name = key.toString("latin1");
-    if (!readings.has(name)) readings.set(name, isPathKey(key) ? await readByPath(reading, key) : "refused");
+    if (!readings.has(name))
+      readings.set(name, isKeyUsableInUrlPath(key) ? await readByPath(reading, key) : "refused");
   }
   return keys.map((key) => readings.get(key.toString("latin1")) ?? "hidden");
 }

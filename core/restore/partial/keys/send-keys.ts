@@ -2,7 +2,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type KeyChangeOutcome, toKeyChangeOutcome } from "./answers.ts";
-import { type KeyChange, settleTransaction } from "./key-changes.ts";
+import { inferTransactionResults, type KeyChange } from "./key-changes.ts";
 import { type PlanConnection, readLiveKeys } from "./read-keys.ts";
 import { sendKeysOnce } from "./send-once.ts";
 
@@ -23,7 +23,10 @@ export type KeySender = {
  * which is safe with check-and-set.
  * @returns null, or why there is no point in continuing.
  */
-export async function sendChunk(sender: KeySender, chunk: readonly KeyChange[]): Promise<string | null> {
+export async function sendKeyChunkWithRetries(
+  sender: KeySender,
+  chunk: readonly KeyChange[],
+): Promise<string | null> {
   let remaining = chunk;
   let wasResponseLost = false;
   for (let attempt = 0; remaining.length > 0; ) {
@@ -31,7 +34,7 @@ export async function sendChunk(sender: KeySender, chunk: readonly KeyChange[]):
     const answer = await sendKeysOnce(sender.reading, remaining);
     switch (answer.kind) {
       case "answered": {
-        const outcomes = await resolveStaleKeys(sender.reading, answer.outcomes, wasResponseLost);
+        const outcomes = await recheckKeysThatFailedCas(sender.reading, answer.outcomes, wasResponseLost);
         await sender.onOutcomes(outcomes);
         const settled = new Set(outcomes.map(({ change }) => change.n));
         remaining = remaining.filter((change) => !settled.has(change.n));
@@ -41,8 +44,8 @@ export async function sendChunk(sender: KeySender, chunk: readonly KeyChange[]):
         const half = Math.ceil(remaining.length / 2);
         if (remaining.length > 1)
           return (
-            (await sendChunk(sender, remaining.slice(0, half))) ??
-            (await sendChunk(sender, remaining.slice(half)))
+            (await sendKeyChunkWithRetries(sender, remaining.slice(0, half))) ??
+            (await sendKeyChunkWithRetries(sender, remaining.slice(half)))
           );
         await sender.onOutcomes(
           remaining.map((change) => toKeyChangeOutcome(change, "refused", answer.text)),
@@ -78,7 +81,7 @@ export async function sendChunk(sender: KeySender, chunk: readonly KeyChange[]):
 }
 
 /** A stale key can have the wanted value: from someone else, or after a lost response from our own write. */
-async function resolveStaleKeys(
+async function recheckKeysThatFailedCas(
   reading: PlanConnection,
   outcomes: KeyChangeOutcome[],
   wasLost: boolean,
@@ -89,7 +92,7 @@ async function resolveStaleKeys(
     reading,
     stale.map(({ change }) => change.key),
   ).catch(nullIfExpected);
-  const settled = settleTransaction(
+  const settled = inferTransactionResults(
     stale.map(({ change }) => change),
     liveKeys ?? [],
   );
@@ -120,7 +123,7 @@ async function resolveLostResponse(
     reading,
     remaining.map((change) => change.key),
   ).catch(nullIfExpected);
-  const settled = liveKeys === null ? null : settleTransaction(remaining, liveKeys);
+  const settled = liveKeys === null ? null : inferTransactionResults(remaining, liveKeys);
   const changesToResend: KeyChange[] = [];
   const outcomes: KeyChangeOutcome[] = [];
   for (const [at, change] of remaining.entries()) {

@@ -1,6 +1,6 @@
 import { hasConsulErrorText, stripForwardingPrefix } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import {
   type KeyWriteAnswer,
   toConnectionFailureAnswer,
@@ -8,8 +8,8 @@ import {
   toKeyChangeOutcome,
 } from "./answers.ts";
 import { needsOwnRequest } from "./chunks.ts";
-import { type KeyChange, settleKeyChange } from "./key-changes.ts";
-import { isPathKey, toKeyPath } from "./keys.ts";
+import { inferKeyChangeResult, type KeyChange } from "./key-changes.ts";
+import { isKeyUsableInUrlPath, toKeyPath } from "./keys.ts";
 import { formatCasOperation, parseTransaction } from "./kv-json.ts";
 import { type PlanConnection, readLiveKeys } from "./read-keys.ts";
 
@@ -28,7 +28,7 @@ export async function sendKeysOnce(
     const answer = toAnswer(chunk, await client.change(path, { method: "PUT", body, token }));
     const isRefusedAlone = answer.kind === "apart" && first !== undefined && chunk.length === 1;
     // Some Consul versions refuse a name in transactions but not by path.
-    return isRefusedAlone && isPathKey(first.key) ? sendByPath(reading, first) : answer;
+    return isRefusedAlone && isKeyUsableInUrlPath(first.key) ? sendByPath(reading, first) : answer;
   } catch (error) {
     return toConnectionFailureAnswer(error);
   }
@@ -44,7 +44,11 @@ function toAnswer(chunk: readonly KeyChange[], response: { status: number; text:
         const change = chunk[at];
         if (change === undefined) return null;
         const isStale = hasConsulErrorText("indexStale", what);
-        return toKeyChangeOutcome(change, isStale ? "stale" : "refused", isStale ? "" : cleanText(what));
+        return toKeyChangeOutcome(
+          change,
+          isStale ? "stale" : "refused",
+          isStale ? "" : toShortPrintableLine(what),
+        );
       })
       .filter((outcome) => outcome !== null);
     return outcomes.length > 0
@@ -80,7 +84,7 @@ async function sendByPath(reading: PlanConnection, change: KeyChange): Promise<K
     const responseText = response.text.trim();
     // An error about the path only concerns this key, and so does a missing permission.
     if (response.status === 400 || hasConsulErrorText("denied", response.text))
-      return { kind: "apart", text: cleanText(stripForwardingPrefix(response.text)) || pathText };
+      return { kind: "apart", text: toShortPrintableLine(stripForwardingPrefix(response.text)) || pathText };
     if (response.status !== 200 || (responseText !== "true" && responseText !== "false"))
       return toErrorStatusAnswer(response);
     if (responseText === "false")
@@ -96,6 +100,6 @@ const pathText = "Consul doesn't accept this name";
 
 async function fetchIndexAfterWrite(reading: PlanConnection, change: KeyChange): Promise<number> {
   const [liveKey = "hidden"] = (await readLiveKeys(reading, [change.key]).catch(nullIfExpected)) ?? [];
-  const settled = settleKeyChange(change, liveKey);
+  const settled = inferKeyChangeResult(change, liveKey);
   return settled.kind === "done" ? settled.index : 0;
 }

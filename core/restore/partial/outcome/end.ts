@@ -1,8 +1,8 @@
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { keyNamesLead } from "#core/platform/audit/names.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
-import { writeSourceEntry } from "#core/restore/origin/index.ts";
+import { writeAuditEntryForSource } from "#core/restore/origin/index.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
 import { loadPlanResults } from "../plan-files/results.ts";
@@ -56,7 +56,7 @@ export async function buildPartialRestoreEnd(
     row: async (tx) => {
       await store.update(row.id, data, tx);
       if (hasSentData)
-        await writeSourceEntry(
+        await writeAuditEntryForSource(
           audit,
           { kind: "Partial restore", row: requested, origin: facts.origin, subject },
           tx,
@@ -117,7 +117,7 @@ async function readKeyNamesText(
     const result = open.includes(n) ? "unknown" : byItem.get(n)?.result;
     if (kind !== "kv" || (result !== "unknown" && result !== (isUndo ? "undone" : "applied"))) continue;
     if (names.length === namedKeysMax) return "";
-    const name = cleanText(label, nameCharsMax);
+    const name = toShortPrintableLine(label, nameCharsMax);
     if (result === "unknown") names.push(`${name} (result unknown)`);
     else names.push(action === (isUndo ? "create" : "delete") ? `${name} (deleted)` : name);
   }

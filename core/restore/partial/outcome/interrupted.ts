@@ -60,7 +60,7 @@ export async function resolveInterruptedPartialRestore(
       subject,
     });
   }
-  await readTransactionResult(deps, { row, token }, stopping);
+  await tryResolveUnansweredWrites(deps, { row, token }, stopping);
   const counts = await deps.planCleanup.countStoredResults(row.id, facts.counts);
   const runEnd = {
     stoppedBy: isStop ? null : "Interrupted by an internal error in Snapkeep.",
@@ -86,7 +86,7 @@ export async function resolveInterruptedPartialRestore(
 const internalErrorText = "Snapkeep had an internal error";
 
 /** Changes that can't be read or saved stay open and count as unknown. */
-export async function readTransactionResult(
+export async function tryResolveUnansweredWrites(
   { files, openConnection, log }: Pick<Deps, "files" | "openConnection" | "log">,
   { row, token }: Pick<InterruptedAction, "row" | "token">,
   stopping: AbortSignal,

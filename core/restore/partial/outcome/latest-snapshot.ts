@@ -14,7 +14,7 @@ type Deps = { snapshots: SnapshotService; contents: ContentsService; files: Part
 const checkedItemsMax = 200;
 
 /** Finds out whether restoring the target's latest snapshot would bring back what a partial restore has replaced. */
-export async function checkLatestSnapshot(
+export async function checkLatestSnapshotOutdated(
   deps: Deps,
   plan: PartialRestoreRecord,
 ): Promise<LatestSnapshotCheck> {
@@ -29,7 +29,7 @@ export async function checkLatestSnapshot(
   const archive = await snapshots.findStoredArchiveUnchecked(snapshotId).catch(nullIfExpected);
   const index = archive && (await contents.openExisting(archive));
   let lacksKeys = false;
-  for (const item of await listWrittenItems(files, plan.id)) {
+  for (const item of await sampleAppliedItems(files, plan.id)) {
     // A record that was last written before the snapshot, and not again until the restore, is in the snapshot.
     let hasReplacedValue = item.before !== null && item.index > 0 && item.index <= (raftIndex ?? 0);
     if (item.kind === "kv" && index !== null) {
@@ -44,7 +44,7 @@ export async function checkLatestSnapshot(
 }
 
 /** The items that replaced a value come first. */
-async function listWrittenItems(files: PartialRestoreFiles, id: string): Promise<PlanItem[]> {
+async function sampleAppliedItems(files: PartialRestoreFiles, id: string): Promise<PlanItem[]> {
   const results = await loadPlanResults(files, id);
   const replacedItems: PlanItem[] = [];
   const createdItems: PlanItem[] = [];

@@ -19,7 +19,7 @@ const fileKinds: readonly PartialRestoreFile[] = ["items", "plan", "results"];
 const flushBytes = 1024 * 1024;
 
 export type PartialRestoreFiles = ReturnType<typeof createPartialRestoreFiles>;
-export type PlanFileAppender = Awaited<ReturnType<PartialRestoreFiles["append"]>>;
+export type PlanFileAppender = Awaited<ReturnType<PartialRestoreFiles["openAppender"]>>;
 export type PlanValueSink = Pick<PlanFileAppender, "add" | "isFull" | "flush">;
 export type PlanValueReader = Awaited<ReturnType<PartialRestoreFiles["openValues"]>>;
 
@@ -37,7 +37,7 @@ export function createPartialRestoreFiles(folder: string, box: SecretBox) {
     exists,
 
     /** Opens a file for adding at its end. `sync` returns once everything added is on the disk. */
-    async append(id: string, fileKind: PartialRestoreFile) {
+    async openAppender(id: string, fileKind: PartialRestoreFile) {
       await mkdir(folder, { recursive: true, mode: 0o700 });
       const handle = await open(buildFilePath(id, fileKind), "a", 0o600);
       const [{ size }] = await Promise.all([handle.stat(), syncFolder(folder)]).catch(

@@ -260,7 +260,10 @@ it("refuses a plan of more keys than it may have", async () => {
   const writer = await store.create("s-many");
   await writer.write(writeArchive({ state: Buffer.concat([encodeMsgpack({ LastIndex: 9 }), ...records]) }));
   await writer.commit();
-  const plan = await createPartialRestoreFiles(folder, createSecretBox("a key")).append("v-many", "plan");
+  const plan = await createPartialRestoreFiles(folder, createSecretBox("a key")).openAppender(
+    "v-many",
+    "plan",
+  );
   const archive = { id: "s-many", store, stateSha256: "" };
   const signal = new AbortController().signal;
   await expect(

@@ -19,7 +19,7 @@ export function createPlanCleanup(deps: {
 }) {
   const { store, files, clock, log } = deps;
 
-  async function sweep(): Promise<void> {
+  async function deleteExpiredPlanValues(): Promise<void> {
     const rows = await store.findAll(await files.listIdsWithValues());
     const expiredRows = rows.filter(
       (row) =>
@@ -30,7 +30,7 @@ export function createPlanCleanup(deps: {
       log.info({ recoveries: expiredRows.length }, "saved values of old partial restores deleted");
   }
 
-  const rounds = createRounds(sweep, {
+  const rounds = createRounds(deleteExpiredPlanValues, {
     name: "plan cleanup",
     firstAfterMs: 0,
     everyMs: sweepEveryMs,

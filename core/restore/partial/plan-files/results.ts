@@ -59,7 +59,7 @@ export type PlanJournal = Awaited<ReturnType<typeof openPlanJournal>>;
 /** Each result is saved to disk before the next request is sent to Consul. */
 export async function openPlanJournal(files: PartialRestoreFiles, id: string, isUndo: boolean) {
   const results = await loadPlanResults(files, id);
-  const file = await files.append(id, "results");
+  const file = await files.openAppender(id, "results");
   // The last line may be incomplete after a crash.
   if ((await files.readFileSize(id, "results")) > 0) file.add(Buffer.from("\n"));
   return {

@@ -4,7 +4,7 @@ import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import { createPartialRestoreFiles } from "../plan-files/files.ts";
-import { createListCheck } from "./list-check.ts";
+import { createChangedSinceListedCheck } from "./list-check.ts";
 import { planDeletions } from "./plan-deletions.ts";
 
 const consul = prepareConsul();
@@ -19,11 +19,11 @@ beforeAll(async () => {
 /** Plans to delete the key and the config entry. */
 async function plan(reading: PlanConnection, listedIndexes = new Map<string, number>()) {
   const box = createSecretBox("a key for tests, and for nothing else");
-  const values = await createPartialRestoreFiles(folderWith({}), box).append("p", "plan");
+  const values = await createPartialRestoreFiles(folderWith({}), box).openAppender("p", "plan");
   const deleted: string[] = [];
   const wanted = { keys: [Buffer.from("key")], configEntries: ["service-defaults/web"] };
   const { labels } = await planDeletions(
-    { reading, listCheck: createListCheck({ listedIndexes }) },
+    { reading, listCheck: createChangedSinceListedCheck({ listedIndexes }) },
     wanted,
     values,
     async (item) => void deleted.push(item.label),

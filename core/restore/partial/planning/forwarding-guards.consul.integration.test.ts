@@ -9,7 +9,7 @@ import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { createPartialRestoreFiles } from "../plan-files/files.ts";
 import { toPlanChoice } from "../selection/selection.ts";
-import { createListCheck } from "./list-check.ts";
+import { createChangedSinceListedCheck } from "./list-check.ts";
 import type { SelectedSnapshotData } from "./plan-archive.ts";
 import { planDeletions } from "./plan-deletions.ts";
 import { planRecords } from "./plan-records.ts";
@@ -17,7 +17,7 @@ import { planRecords } from "./plan-records.ts";
 type Name = "primary" | "secondary" | "independent" | "unfederated";
 
 const entry = { Kind: "service-defaults", Name: "web", Protocol: "http" };
-const listCheck = createListCheck({ listedIndexes: new Map() });
+const listCheck = createChangedSinceListedCheck({ listedIndexes: new Map() });
 const selection = { kind: "config-entry", identity: "service-defaults/web" } as const;
 const wanted: SelectedSnapshotData = {
   records: [{ ...selection, fields: { Kind: entry.Kind, Entry: { ...entry, Protocol: "grpc" } } }],
@@ -55,7 +55,7 @@ async function openPlans(datacenter: Name, address: string) {
   const client = connectTo(address);
   onTestFinished(() => client.close());
   const box = createSecretBox("a key for tests, and for nothing else");
-  const values = await createPartialRestoreFiles(folderWith({}), box).append("p", "plan");
+  const values = await createPartialRestoreFiles(folderWith({}), box).openAppender("p", "plan");
   onTestFinished(() => values.close());
   const reading = { client, datacenter, token: undefined, signal: new AbortController().signal };
   return {

@@ -5,7 +5,10 @@ import type { PlanConnection } from "../keys/read-keys.ts";
  * The other datacenter that would get this plan's config entries, intentions and global ACL records, or null.
  * @throws if a federation doesn't answer, because the plan could then change all of its datacenters.
  */
-export async function findForwarding({ client, datacenter }: PlanConnection): Promise<WriteTarget | null> {
+export async function findForwardedWriteTarget({
+  client,
+  datacenter,
+}: PlanConnection): Promise<WriteTarget | null> {
   try {
     const target = await readWriteTarget(client, datacenter);
     return target.datacenter === datacenter ? null : target;

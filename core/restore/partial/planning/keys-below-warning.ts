@@ -1,6 +1,6 @@
 // A large Terraform state is a key that names its chunks, which are below that key. Without them, it is unreadable.
 import { isUtf8 } from "node:buffer";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { prefixCharsMax, selectionsMax, transactionOpsMax } from "../contract.ts";
 import { ensureTrailingSlash } from "../keys/keys.ts";
 import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
@@ -11,7 +11,10 @@ import { streamLiveKeys } from "./plan-live.ts";
 import { formatQuotedNames } from "./plan-notes.ts";
 
 /** @param below only for the keys that are in the plan. */
-export async function checkKeysBelow(reading: PlanConnection, below: KeysBelow): Promise<PlanWarningTexts> {
+export async function checkMissingChildKeys(
+  reading: PlanConnection,
+  below: KeysBelow,
+): Promise<PlanWarningTexts> {
   const { missing, unreadable } = await findMissingKeysBelow(reading, below);
   const parents = [...below]
     .filter(
@@ -34,7 +37,7 @@ export async function checkKeysBelow(reading: PlanConnection, below: KeysBelow):
     title:
       missing.size === 0
         ? `Keys may be missing ${where}`
-        : `${pluralize(missing.size, "key is", "keys are")} missing ${where}`,
+        : `${formatCountWithNoun(missing.size, "key is", "keys are")} missing ${where}`,
     detail: sentences.filter(Boolean).join(" "),
     todo: "Restore them, too, unless they were deleted on purpose.",
     accept: "The missing keys aren't needed",

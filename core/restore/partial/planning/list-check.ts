@@ -6,13 +6,13 @@ import { formatQuotedNames } from "./plan-notes.ts";
 
 /** `index`: its ModifyIndex in the datacenter now, or 0 if it is missing. */
 type Write = Pick<NewPlanItem, "kind" | "id" | "label" | "index">;
-export type ListCheck = ReturnType<typeof createListCheck>;
+export type ListCheck = ReturnType<typeof createChangedSinceListedCheck>;
 
-export function createListCheck({ listedIndexes }: Pick<PlanChoice, "listedIndexes">) {
+export function createChangedSinceListedCheck({ listedIndexes }: Pick<PlanChoice, "listedIndexes">) {
   const skippedLabels: string[] = [];
   return {
     /** Whether the plan has to skip this write, because the key or record has changed since the list was made. */
-    shouldSkip({ kind, id, label, index }: Write): boolean {
+    skipIfChangedSinceListed({ kind, id, label, index }: Write): boolean {
       const hasChanged = (listedIndexes.get(toKindAndIdentity(kind, id)) ?? index) !== index;
       if (hasChanged) skippedLabels.push(label);
       return hasChanged;

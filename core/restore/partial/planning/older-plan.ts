@@ -27,14 +27,14 @@ const linksNote =
  * already held at the time of the plan, and only the archive knows those of the snapshot.
  * @throws AppError if the archive or the keys can't be read.
  */
-export async function updateOlderPlan(
+export async function upgradePlanOfOlderVersion(
   deps: Deps,
   selections: readonly PartialRestoreSelection[],
   facts: StoredPlanFacts,
 ) {
   const { files, id } = deps;
   const choice = toPlanChoice(selections);
-  const isLeftOut = choice.prefixes.length === 0 ? () => false : await readLocks(deps, choice);
+  const isLeftOut = choice.prefixes.length === 0 ? () => false : await buildLeftOutLockTest(deps, choice);
   const counts = { ...facts.counts };
   const remainingLines: string[] = [];
   const lockLabels: string[] = [];
@@ -53,7 +53,10 @@ export async function updateOlderPlan(
   return { ...facts, counts, notes: choice.hasAcls ? [linksNote, ...notes] : notes };
 }
 
-async function readLocks({ archive, reading }: Deps, choice: PlanChoice): Promise<(name: string) => boolean> {
+async function buildLeftOutLockTest(
+  { archive, reading }: Deps,
+  choice: PlanChoice,
+): Promise<(name: string) => boolean> {
   const discardingSink: PlanValueSink = {
     add: () => [0, 0],
     isFull: () => false,

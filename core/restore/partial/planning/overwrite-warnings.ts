@@ -1,6 +1,6 @@
 // The warnings about what is lost when a plan overwrites an existing record, or adds one whose surroundings have changed.
 import { groupBy } from "#core/kernel/collections/group-by.ts";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { isAclKind, type PlanWarning, warnedNamesMax } from "../contract.ts";
 import { findDeletedItemNames } from "../records/entry-items.ts";
 import { extractIntentions, isDeny } from "../records/wildcards.ts";
@@ -15,7 +15,7 @@ export function checkChangedAcls({ records }: Planned): PlanWarningTexts {
   if (changed.length === 0) return null;
   const names = changed.map(({ label, parts }) => `${label} (${parts.join(", ")})`);
   return {
-    title: `${pluralize(changed.length, "ACL record is", "ACL records are")} reset to the snapshot`,
+    title: `${formatCountWithNoun(changed.length, "ACL record is", "ACL records are")} reset to the snapshot`,
     detail: `${formatShortList(names, warnedNamesMax)}. Permissions that were revoked since then come back, and newer ones are removed.`,
     todo: "Find out why they were changed, or create a plan without them.",
     accept: "None of these records was changed on purpose",
@@ -38,7 +38,7 @@ function checkChangedSettings(records: PlannedRecords): PlanWarningTexts {
   const names = [...groupChangesByItem(records, "setting")].map(([item, fields]) => `${item} (${fields})`);
   if (names.length === 0) return null;
   return {
-    title: `${pluralize(names.length, "intention or service comes", "intentions or services come")} back with other settings`,
+    title: `${formatCountWithNoun(names.length, "intention or service comes", "intentions or services come")} back with other settings`,
     detail: `${formatShortList(names, warnedNamesMax)}. These fields of the config entry have changed since the snapshot, and stay as they are now.`,
     todo: "Find out why these fields were changed. To restore them too, select the whole config entry in the snapshot.",
     accept: "I accept restoring them with the current settings",
@@ -65,7 +65,7 @@ export function checkDeletedEntryItems({ records }: Planned): PlanWarningTexts {
   );
   if (names.length === 0) return null;
   return {
-    title: `${pluralize(names.length, "newer intention or service is", "newer intentions or services are")} deleted`,
+    title: `${formatCountWithNoun(names.length, "newer intention or service is", "newer intentions or services are")} deleted`,
     detail: `${formatShortList(names, warnedNamesMax)}. A selected config entry is restored as a whole.`,
     todo: "Add them again afterwards, or create a plan without their config entry.",
     accept: "These intentions and services may be deleted",
@@ -90,7 +90,7 @@ export function checkLiftedDenies({ records }: Planned): PlanWarningTexts {
   ];
   if (names.length === 0) return null;
   return {
-    title: `${pluralize(names.length, "denied connection is", "denied connections are")} allowed again`,
+    title: `${formatCountWithNoun(names.length, "denied connection is", "denied connections are")} allowed again`,
     detail: `${formatShortList(names, warnedNamesMax)}. Someone added the deny after the snapshot.`,
     todo: "Find out why these intentions were changed, or create a plan without them.",
     accept: "None of these connections was denied on purpose",

@@ -168,9 +168,9 @@ async function visitArchive(
 ): Promise<void> {
   // A plan never uses the catalog, which takes the longest to decode. The checksum below proves that these are the
   // records that were decoded when the archive was stored.
-  const recognizes = (raw: Uint8Array): boolean => raw[0] === registerType;
+  const isCatalogRecord = (raw: Uint8Array): boolean => raw[0] === registerType;
   const verifier = createArchiveVerifier({
-    visitor: { ...visitor, recognizes },
+    visitor: { ...visitor, recognizes: isCatalogRecord },
     values: visitor.kv !== undefined,
     freesOutput: true,
   });

@@ -3,7 +3,7 @@ import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
-import { isPathKey, transactionValueBytesMax } from "../keys/keys.ts";
+import { isKeyUsableInUrlPath, transactionValueBytesMax } from "../keys/keys.ts";
 import { isLock } from "../keys/locks.ts";
 import {
   isPermissionDenied,
@@ -15,7 +15,7 @@ import type { PlanFileAppender } from "../plan-files/files.ts";
 import type { NewPlanItem } from "../plan-files/plan-item.ts";
 import { getKindEndpoint, getLiveRecordVersion } from "../records/index.ts";
 import type { Deletions } from "../selection/selection.ts";
-import { findForwarding } from "./forwarding.ts";
+import { findForwardedWriteTarget } from "./forwarding.ts";
 import type { ListCheck } from "./list-check.ts";
 import { createSelectionTooLargeError } from "./plan-archive.ts";
 
@@ -63,7 +63,9 @@ export function findKeyDeletionObstacle(key: Buffer, live: Exclude<LiveKeyResult
   if (live === "hidden") return unreadable;
   if (live === "refused") return "Consul rejects its name";
   if (isLock(live)) return "it is a lock";
-  return live.value.length > transactionValueBytesMax && !isPathKey(key) ? "an undo can't write it" : null;
+  return live.value.length > transactionValueBytesMax && !isKeyUsableInUrlPath(key)
+    ? "an undo can't write it"
+    : null;
 }
 
 async function* planKeyDeletions(
@@ -83,7 +85,7 @@ async function* planKeyDeletions(
       if (obstacle !== null) yield { label, why: obstacle };
       else if (
         typeof live === "object" &&
-        !listCheck.shouldSkip({ kind: "kv", id, label, index: live.index })
+        !listCheck.skipIfChangedSinceListed({ kind: "kv", id, label, index: live.index })
       )
         yield {
           ...deletion,
@@ -106,7 +108,7 @@ async function* planEntryDeletions(
   plan: PlanFileAppender,
 ): AsyncGenerator<NewPlanItem | KeptItem> {
   const endpoint = getKindEndpoint("config-entry");
-  const forwarding = identities.length === 0 ? null : await findForwarding(reading);
+  const forwarding = identities.length === 0 ? null : await findForwardedWriteTarget(reading);
   for (const id of identities) {
     const slash = id.indexOf("/");
     const name = { Kind: id.slice(0, slash), Name: id.slice(slash + 1) };
@@ -118,7 +120,7 @@ async function* planEntryDeletions(
     if (live === null) continue;
     if (forwarding !== null) yield { label, why: `Consul would delete it in ${forwarding.datacenter}` };
     else if (live === "hidden") yield { label, why: unreadable };
-    else if (!listCheck.shouldSkip({ kind: endpoint.kind, id, label, index: live.index })) {
+    else if (!listCheck.skipIfChangedSinceListed({ kind: endpoint.kind, id, label, index: live.index })) {
       const record = { body: live.body, ref: live.ref };
       yield {
         ...deletion,

@@ -1,5 +1,5 @@
 import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
-import { isClearInLists, shortenKeyPrefix, toListPath } from "../keys/keys.ts";
+import { hasNoReplacementCharacter, shortenKeyPrefix, toListPath } from "../keys/keys.ts";
 import { type LiveKvEntry, parseKvEntry } from "../keys/kv-json.ts";
 import { isLock } from "../keys/locks.ts";
 import { isPathRefused, isPermissionDenied, type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
@@ -60,7 +60,11 @@ export async function readSelectedLiveKeys(
     liveOnly: 0,
   };
   let plannedBytes = 0;
-  const compareKey = (name: string, snapshotKey: SnapshotKeyToRestore, live: LiveKvEntry): void => {
+  const compareKeyAndSaveLiveValue = (
+    name: string,
+    snapshotKey: SnapshotKeyToRestore,
+    live: LiveKvEntry,
+  ): void => {
     if (!choice.mayChange(name)) {
       liveKeys.left.add(name);
       return;
@@ -85,7 +89,7 @@ export async function readSelectedLiveKeys(
   for (const prefix of choice.prefixes) {
     for await (const { name, live } of streamLiveKeys(reading, prefix)) {
       const snapshotKey = wanted.keys.get(name);
-      if (snapshotKey !== undefined) compareKey(name, snapshotKey, live);
+      if (snapshotKey !== undefined) compareKeyAndSaveLiveValue(name, snapshotKey, live);
       else if (choice.wantsKey(name) && !deleted.has(name)) liveKeys.liveOnly += 1;
       if (plan.isFull()) await plan.flush();
     }
@@ -101,7 +105,8 @@ export async function readSelectedLiveKeys(
       const snapshotKey = wanted.keys.get(name);
       if (live === "hidden") liveKeys.hidden.add(name);
       else if (live === "refused") liveKeys.refused.add(name);
-      else if (live !== "absent" && snapshotKey !== undefined) compareKey(name, snapshotKey, live);
+      else if (live !== "absent" && snapshotKey !== undefined)
+        compareKeyAndSaveLiveValue(name, snapshotKey, live);
     }
     await plan.flush();
   }
@@ -116,7 +121,7 @@ export async function* streamLiveKeys(reading: PlanConnection, prefix: string) {
       for await (const text of client.getItems(path, { token, signal, ...listing })) {
         const { key, live } = parseKvEntry(text);
         const name = keyToLatin1(Buffer.from(key));
-        if (isClearInLists(key) && name.startsWith(prefix)) yield { name, live };
+        if (hasNoReplacementCharacter(key) && name.startsWith(prefix)) yield { name, live };
       }
       return;
     } catch (error) {

@@ -16,7 +16,7 @@ import { getPlainText, omitFields, type PlainFields } from "../records/kind.ts";
 import { findUnwrittenFields } from "../records/unknown-fields.ts";
 import { appendMissingAclRules } from "./missing-rules.ts";
 import type { SelectedSnapshotData, WantedRecord } from "./plan-archive.ts";
-import { compareSurroundings } from "./surroundings.ts";
+import { compareDeniesAndSettings } from "./surroundings.ts";
 
 /** A record as it should be and as it is. */
 export type ComparedPlanRecord = Omit<WantedRecord, "fields"> & {
@@ -102,7 +102,7 @@ export async function compareRecord(
   if ("refusal" in adapted) return toLeftOutRecord(adapted.refusal);
   const body = omitFields(adapted.body, new Set(Object.keys(atCreation)));
   const parts = live === null ? [] : findDifferingFields(body, live.body);
-  const surroundings = await compareSurroundings(reading, selected, body, options.wildcards).catch(
+  const surroundings = await compareDeniesAndSettings(reading, selected, body, options.wildcards).catch(
     explainUnreadableRecord,
   );
   if (surroundings !== null && "why" in surroundings) return surroundings;

@@ -7,7 +7,7 @@ import {
 import type { WriteTarget } from "#core/engine/consul/index.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { findAclDependencies, findLostPolicies } from "../acl/dependencies.ts";
 import { type AclPlanner, type AclSources, createAclPlanner } from "../acl/plan-acls.ts";
 import { isAclKind } from "../contract.ts";
@@ -20,7 +20,7 @@ import { filterEntryItemsByName } from "../records/entry-items.ts";
 import { findDifferingFields, getKindEndpoint, getWriteOrder } from "../records/index.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { type PlanChoice, toKindAndIdentity } from "../selection/selection.ts";
-import { describeForwardingReason, findForwarding } from "./forwarding.ts";
+import { describeForwardingReason, findForwardedWriteTarget } from "./forwarding.ts";
 import type { ListCheck } from "./list-check.ts";
 import type { SelectedSnapshotData, WantedRecord } from "./plan-archive.ts";
 import {
@@ -54,7 +54,7 @@ export async function planRecords(
 ) {
   const { reading, listCheck } = sources;
   const acls = await createAclPlanner(sources, choice, wanted);
-  const forwarding = wanted.records.length === 0 ? null : await findForwarding(reading);
+  const forwarding = wanted.records.length === 0 ? null : await findForwardedWriteTarget(reading);
   const {
     records,
     compared,
@@ -62,7 +62,7 @@ export async function planRecords(
     leftOut,
     withheld,
     existing: existingCount,
-  } = await compareAll({ reading, choice, acls, forwarding, listCheck }, wanted);
+  } = await compareRecordsAndDependencies({ reading, choice, acls, forwarding, listCheck }, wanted);
   const { links, losing, unlinked, notes } = await acls.planLinks(records, compared, forwarding !== null);
   const linked = new Set(links.map(({ kind, identity }) => toKindAndIdentity(kind, identity)));
   const withoutLinked = compared.filter(
@@ -70,7 +70,7 @@ export async function planRecords(
   );
   const items: NewPlanItem[] = [];
   for (const change of [...withoutLinked, ...links]) {
-    items.push({ ...toRecordItem(change, plan), ...acls.describe(change) });
+    items.push({ ...toRecordItem(change, plan), ...acls.describeTokenAndDeadLinks(change) });
     if (plan.isFull()) await plan.flush();
   }
   const inSnapshot = new Set(wanted.records.flatMap(toSelectionKeys));
@@ -95,7 +95,8 @@ export async function planRecords(
       ...countNotes
         .filter(([count]) => count > 0)
         .map(
-          ([count, singular, plural]) => `${pluralize(count, `record ${singular}`, `records ${plural}`)}.`,
+          ([count, singular, plural]) =>
+            `${formatCountWithNoun(count, `record ${singular}`, `records ${plural}`)}.`,
         ),
       ...toSentences(remarks),
       ...notes,
@@ -103,7 +104,7 @@ export async function planRecords(
   };
 }
 
-async function compareAll(planning: Planning, wanted: SelectedSnapshotData) {
+async function compareRecordsAndDependencies(planning: Planning, wanted: SelectedSnapshotData) {
   const { acls, choice, reading, listCheck } = planning;
   const compared: ComparedPlanRecord[] = [];
   const remarks: Remark[] = [];
@@ -136,7 +137,12 @@ async function compareAll(planning: Planning, wanted: SelectedSnapshotData) {
       leaveOut(label, result);
     } else if (
       needsRecordWrite(result) &&
-      listCheck.shouldSkip({ kind: record.kind, id: record.identity, label, index: result.live?.index ?? 0 })
+      listCheck.skipIfChangedSinceListed({
+        kind: record.kind,
+        id: record.identity,
+        label,
+        index: result.live?.index ?? 0,
+      })
     ) {
       // It gets no links either.
       queue.delete(record);
@@ -204,7 +210,7 @@ async function compareSelectedRecord(
 ): Promise<ComparedPlanRecord | LeftOutRecord | null> {
   const { kind, identity } = record;
   const mayChange = choice.mayChangeRecord(kind, identity);
-  const exists = acls.exists(record);
+  const exists = acls.isInLiveAcls(record);
   const owner = findRecordOwner(record);
   if (!mayChange && (exists === true || owner === "consul")) return null;
   if (forwarding !== null && !isLocal(record))

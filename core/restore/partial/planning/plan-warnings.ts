@@ -1,10 +1,10 @@
-import { keepsOneAuthMethod, oneAuthMethodText } from "#core/engine/archive/loadable/index.ts";
+import { mayKeepOnlyOneAuthMethod, oneAuthMethodText } from "#core/engine/archive/loadable/index.ts";
 import { formatAclTokenLabel, shortenTokenDescription } from "#core/engine/archive/names.ts";
 import { createUnknownAgentWarning, createVaultWarning, isVaultActive } from "#core/engine/consul/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import {
   createArchivedFactsCollector,
   createDatacenterNameWarning,
@@ -18,7 +18,7 @@ import { fetchRecord } from "../records/consul-requests.ts";
 import { getPlainText } from "../records/kind.ts";
 import type { PlanChoice } from "../selection/selection.ts";
 import type { KeysBelow } from "./keys-below.ts";
-import { checkKeysBelow } from "./keys-below-warning.ts";
+import { checkMissingChildKeys } from "./keys-below-warning.ts";
 import {
   checkChangedAcls,
   checkDeletedEntryItems,
@@ -56,14 +56,14 @@ async function checkVaultWrites(facts: {
       createVaultWarning(path, await isVaultActive(reading.client, reading.datacenter, path, reading.token)),
     );
   if (warnings[0] === undefined) return null;
-  const tableTexts = paths.flatMap((path) => describeTables(path, keys));
+  const tableTexts = paths.flatMap((path) => describeVaultMountTableRisks(path, keys));
   return { ...warnings[0], detail: [...warnings.map(({ detail }) => detail), ...tableTexts].join(" ") };
 }
 
 const hasWritesInFolder = (folder: string, { written }: PlannedKeys): boolean =>
   written.some((key) => key.startsWith(folder));
 
-function describeTables(path: string, keys: PlannedKeys): string[] {
+function describeVaultMountTableRisks(path: string, keys: PlannedKeys): string[] {
   const texts: string[] = [];
   const omittedTables: string[] = [];
   for (const { folder, table, mounts } of mountTables) {
@@ -109,14 +109,14 @@ const checks: readonly (readonly [
   ["datacenter_name", checkDatacenterName],
   ["auth_methods", checkLackingAuthMethods],
   ["unknown_agent", checkUnknownAgent],
-  ["token", checkOwnToken],
+  ["token", checkChangesToTokenInUse],
   ["deleted_tokens", checkRevivedTokens],
   ["links", checkAclLinks],
   ["changed_acls", checkChangedAcls],
   ["dropped_fields", checkDroppedFields],
   ["deleted_items", checkDeletedEntryItems],
   ["lifted_denies", checkLiftedDenies],
-  ["keys_below", ({ reading, keys }) => checkKeysBelow(reading, keys.below)],
+  ["keys_below", ({ reading, keys }) => checkMissingChildKeys(reading, keys.below)],
 ];
 
 export async function findPlanWarnings(facts: PlanFacts): Promise<PlanWarning[]> {
@@ -131,7 +131,7 @@ export async function findPlanWarnings(facts: PlanFacts): Promise<PlanWarning[]>
 function checkWrittenLocks({ keys: { writtenLocks } }: PlanFacts): PlanWarningTexts {
   if (writtenLocks.length === 0) return null;
   return {
-    title: `${pluralize(writtenLocks.length, "selected key is a lock", "selected keys are locks")}`,
+    title: `${formatCountWithNoun(writtenLocks.length, "selected key is a lock", "selected keys are locks")}`,
     detail: `${formatQuotedNames(writtenLocks)}. Only the value is restored, not the session. A current holder may give up its role, and a key without a session never expires.`,
     todo: "Leave the lock out, because its applications create it again. Otherwise, stop them first.",
     accept: "I want to write the old value into the lock",
@@ -176,7 +176,7 @@ function checkLackingAuthMethods({
     .map((rule) => ({ rule, method: getPlainText(rule.fields, "AuthMethod") }))
     .filter(({ rule, method }) => isWanted(method) || choice.wantsRecord(rule))
     .filter(({ method }) => snapshot.findByName("acl-auth-method", method) === undefined);
-  if (rulesWithoutMethod.length === 0 || !keepsOneAuthMethod(parseConsulVersion(snapshotVersion)))
+  if (rulesWithoutMethod.length === 0 || !mayKeepOnlyOneAuthMethod(parseConsulVersion(snapshotVersion)))
     return null;
   return {
     title: "The snapshot lacks auth methods",
@@ -198,7 +198,10 @@ async function checkUnknownAgent({ reading, records }: PlanFacts): Promise<PlanW
   };
 }
 
-async function checkOwnToken({ reading, records: { restored, acls } }: PlanFacts): Promise<PlanWarningTexts> {
+async function checkChangesToTokenInUse({
+  reading,
+  records: { restored, acls },
+}: PlanFacts): Promise<PlanWarningTexts> {
   const changed = restored.filter(
     ({ kind, live }) => live !== null && acls.live?.get(kind, live.ref) !== undefined,
   );
@@ -230,7 +233,7 @@ function checkRevivedTokens({ records }: PlanFacts): PlanWarningTexts {
   if (tokens.length === 0) return null;
   const labels = tokens.map(({ accessorId, description }) => formatAclTokenLabel(accessorId, description));
   return {
-    title: `${pluralize(tokens.length, "deleted token becomes", "deleted tokens become")} valid again`,
+    title: `${formatCountWithNoun(tokens.length, "deleted token becomes", "deleted tokens become")} valid again`,
     detail: `${formatShortList(labels, 10)}. Everyone who has the old secret gets access. A token may have been deleted because it leaked.`,
     todo: "Leave out each token that was revoked on purpose.",
     accept: "None of these tokens was revoked on purpose",
@@ -248,7 +251,7 @@ function checkAclLinks({ records: { acls, items, losingLinks } }: PlanFacts): Pl
     };
   if (losingLinks.length === 0) return null;
   return {
-    title: `${pluralize(losingLinks.length, "token or role also links", "tokens and roles also link")} to other deleted records`,
+    title: `${formatCountWithNoun(losingLinks.length, "token or role also links", "tokens and roles also link")} to other deleted records`,
     detail: `${formatShortList(losingLinks, 10)}. Consul erases these links when the token or role is written.`,
     todo: "If those policies or roles are needed, too, select them in the same plan.",
     accept: "The links to other deleted policies and roles may be erased",

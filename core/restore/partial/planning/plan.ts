@@ -1,19 +1,19 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { OriginContext } from "#core/restore/origin/index.ts";
 import { countWrites, isAclKind, type PlanWarning } from "../contract.ts";
-import { isPathKey, isTransactionKey, transactionValueBytesMax } from "../keys/keys.ts";
+import { isKeyUsableInTransaction, isKeyUsableInUrlPath, transactionValueBytesMax } from "../keys/keys.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import { toUnrestoredItems, type UnrestoredCause } from "../outcome/missing.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import type { NewPlanItem } from "../plan-files/plan-item.ts";
 import type { StoredPlanFacts } from "../rows.ts";
-import { toListedBytes } from "../selection/listed-choice.ts";
+import { serializeListedChoice } from "../selection/listed-choice.ts";
 import { formatLatin1KeyLabel, latin1ToKey, type PlanChoice } from "../selection/selection.ts";
 import type { KeysBelow } from "./keys-below.ts";
-import { createListCheck, type ListCheck } from "./list-check.ts";
+import { createChangedSinceListedCheck, type ListCheck } from "./list-check.ts";
 import { readSelectedSnapshotData, type SelectedSnapshotData } from "./plan-archive.ts";
 import { planDeletions } from "./plan-deletions.ts";
 import { type LiveKeys, readSelectedLiveKeys } from "./plan-live.ts";
@@ -43,8 +43,8 @@ type PlanDeps = RecordSources & {
  */
 export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Planned> {
   const { files, id, archive, reading, nowMs, readLiveAcls, route, snapshotVersion } = deps;
-  const plan = await files.append(id, "plan");
-  const items = await files.append(id, "items").catch(async (error: unknown) => {
+  const plan = await files.openAppender(id, "plan");
+  const items = await files.openAppender(id, "items").catch(async (error: unknown) => {
     await plan.abandon();
     throw error;
   });
@@ -56,7 +56,7 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
   };
   try {
     const wanted = await readSelectedSnapshotData(archive, choice, plan, reading.signal);
-    const listCheck = createListCheck(choice);
+    const listCheck = createChangedSinceListedCheck(choice);
     const live = await readSelectedLiveKeys(reading, choice, wanted, plan);
     const keys = await planKeys({ choice, wanted, live, listCheck }, addItem);
     const keptDeletions = await planDeletions({ reading, listCheck }, choice.deletions, plan, addItem);
@@ -72,7 +72,7 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
       records,
     });
     const listedChoiceBytes = warnings.some(({ folders }) => folders !== undefined)
-      ? toListedBytes(choice)
+      ? serializeListedChoice(choice)
       : null;
     const listedAt = listedChoiceBytes && plan.add(listedChoiceBytes);
     await plan.close();
@@ -122,7 +122,8 @@ function groupMissingByCause(
   { elsewhere }: SelectedSnapshotData,
 ): [UnrestoredCause, string[]][] {
   const prefixes = keys.emptyPrefixes.map((prefix) => (prefix === "" ? "All keys" : prefix));
-  const lostKeys = keys.absentLostKeys > 0 ? [`${pluralize(keys.absentLostKeys, "key")} of the loss`] : [];
+  const lostKeys =
+    keys.absentLostKeys > 0 ? [`${formatCountWithNoun(keys.absentLostKeys, "key")} of the loss`] : [];
   return [
     ["leftOut", [...records.leftOut, ...keys.refused]],
     ["withheld", records.withheld],
@@ -153,8 +154,8 @@ async function planKeys(
     const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
     if (isLock && !choice.isNamed(name)) locks.push(formatLatin1KeyLabel(name));
     else if (item === null)
-      (isPathKey(latin1ToKey(name)) ? refused : unreachable).push(formatLatin1KeyLabel(name));
-    else if (item.want === null || !listCheck.shouldSkip(item)) {
+      (isKeyUsableInUrlPath(latin1ToKey(name)) ? refused : unreachable).push(formatLatin1KeyLabel(name));
+    else if (item.want === null || !listCheck.skipIfChangedSinceListed(item)) {
       await addItem(item);
       const keysBelow = wanted.below.get(name);
       if (keysBelow !== undefined) below.set(name, keysBelow);
@@ -186,8 +187,8 @@ function toKeyItem(name: string, wanted: SelectedSnapshotData, live: LiveKeys): 
   const snapshotKey = wanted.keys.get(name);
   const key = latin1ToKey(name);
   if (snapshotKey === undefined) return null;
-  const fits = isTransactionKey(key) && snapshotKey.bytes <= transactionValueBytesMax;
-  if (!fits && !isPathKey(key)) return null;
+  const fits = isKeyUsableInTransaction(key) && snapshotKey.bytes <= transactionValueBytesMax;
+  if (!fits && !isKeyUsableInUrlPath(key)) return null;
   const match = live.matches.get(name);
   const text = formatLatin1KeyLabel(name);
   const common = {

@@ -43,7 +43,7 @@ async function fetchChangedSettings(
   }));
 }
 
-async function findChanges(
+async function findNewDeniesAndSettings(
   reading: PlanConnection,
   body: PlainFields,
   { entry, wildcards }: Omit<Surroundings, "changes">,
@@ -66,7 +66,7 @@ async function findChanges(
  * @param olderWildcards all wildcard intentions of the snapshot.
  * @returns null for a record that has none.
  */
-export async function compareSurroundings(
+export async function compareDeniesAndSettings(
   reading: PlanConnection,
   { fields, isEntryItem }: WantedRecord,
   body: PlainFields,
@@ -80,18 +80,18 @@ export async function compareSurroundings(
       intentions.some((intention) => findOverriddenConnections(intention, other) !== null),
     ),
   };
-  return { ...older, changes: await findChanges(reading, body, older) };
+  return { ...older, changes: await findNewDeniesAndSettings(reading, body, older) };
 }
 
 /** Whether the record's surroundings have changed in a way that the plan didn't warn about. A plan can be a day old. */
-export async function hasNewSurroundings(
+export async function hasUnwarnedDeniesOrSettings(
   reading: PlanConnection,
   { body, surroundings }: StoredRecord,
 ): Promise<boolean> {
   if (surroundings === undefined) return false;
   const toChangeKey = ({ item, type, name }: SurroundingsChange): string => `${item}\n${type}\n${name}`;
   const warnedKeys = new Set(surroundings.changes.map(toChangeKey));
-  return (await findChanges(reading, body, surroundings)).some(
+  return (await findNewDeniesAndSettings(reading, body, surroundings)).some(
     (change) => !warnedKeys.has(toChangeKey(change)),
   );
 }

@@ -1,7 +1,7 @@
-import { hasConsulErrorText, sendAuthMethod } from "#core/engine/consul/index.ts";
+import { hasConsulErrorText, tryCreateAuthMethod } from "#core/engine/consul/index.ts";
 import { fetchRecordIfExists, getAclWriteRights } from "./acl.ts";
 import { buildBindingRulesPath } from "./acl-binding-rule.ts";
-import { getOrCreateAuthRoute, sendRouted, withRouteChecks } from "./auth-writes.ts";
+import { getOrCreateAuthRoute, sendViaAuthRoute, withRouteChecks } from "./auth-writes.ts";
 import { fetchRecordList, getModifyIndex } from "./consul-requests.ts";
 import {
   acceptedResponse,
@@ -48,13 +48,18 @@ export const aclAuthMethod: KindEndpoint = withRouteChecks({
   },
   // Consul checks the fields before the name, and creates no method without one.
   testWrite: async (reading, body) => {
-    const response = await sendAuthMethod(getOrCreateAuthRoute(reading), { ...body, Name: "", Config: {} });
+    const response = await tryCreateAuthMethod(getOrCreateAuthRoute(reading), {
+      ...body,
+      Name: "",
+      Config: {},
+    });
     return hasConsulErrorText("authMethodWithoutName", response.text) ? acceptedResponse : response;
   },
-  put: (reading, body, live) => sendAuthMethod(getOrCreateAuthRoute(reading), { ...live?.unknown, ...body }),
+  put: (reading, body, live) =>
+    tryCreateAuthMethod(getOrCreateAuthRoute(reading), { ...live?.unknown, ...body }),
   remove: async (reading, live) =>
     (await fetchRecordList(reading, buildBindingRulesPath(live.ref))).length === 0
-      ? sendRouted(reading, "DELETE", buildAuthMethodPath(live.ref))
+      ? sendViaAuthRoute(reading, "DELETE", buildAuthMethodPath(live.ref))
       : { status: 409, text: "It still has binding rules, which Consul would delete with it." },
   newIdText: "",
 });

@@ -1,5 +1,5 @@
 import { getAclWriteRights, toVariables } from "./acl.ts";
-import { sendRouted, withRouteChecks } from "./auth-writes.ts";
+import { sendViaAuthRoute, withRouteChecks } from "./auth-writes.ts";
 import { generateUnusedId, getModifyIndex } from "./consul-requests.ts";
 import { fetchMatchingRecord } from "./find-same.ts";
 import { getPlainText, type KindEndpoint, type PlainFields, pickSetFields } from "./kind.ts";
@@ -32,12 +32,12 @@ export const aclBindingRule: KindEndpoint = withRouteChecks({
   },
   testWrite: (reading, body) => {
     const ID = generateUnusedId();
-    return sendRouted(reading, "PUT", buildRulePath(ID), { ...body, ID });
+    return sendViaAuthRoute(reading, "PUT", buildRulePath(ID), { ...body, ID });
   },
   put: (reading, body, live) =>
     live === null
-      ? sendRouted(reading, "PUT", "/v1/acl/binding-rule", body)
-      : sendRouted(reading, "PUT", buildRulePath(live.ref), { ...live.unknown, ...body, ID: live.ref }),
-  remove: (reading, live) => sendRouted(reading, "DELETE", buildRulePath(live.ref)),
+      ? sendViaAuthRoute(reading, "PUT", "/v1/acl/binding-rule", body)
+      : sendViaAuthRoute(reading, "PUT", buildRulePath(live.ref), { ...live.unknown, ...body, ID: live.ref }),
+  remove: (reading, live) => sendViaAuthRoute(reading, "DELETE", buildRulePath(live.ref)),
   newIdText: "",
 });

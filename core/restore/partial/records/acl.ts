@@ -32,7 +32,7 @@ export function toPermissions(fields: PlainFields, names?: ReadonlyMap<string, s
       .filter((name) => name !== undefined);
     return [field, toLinks(linkedNames)];
   });
-  const TemplatedPolicies = getPlainList(fields, "TemplatedPolicies").map(toTemplated);
+  const TemplatedPolicies = getPlainList(fields, "TemplatedPolicies").map(toTemplatedPolicyBody);
   return pickSetFields({ ...fields, ...Object.fromEntries(links), TemplatedPolicies }, permissionFields);
 }
 
@@ -45,7 +45,7 @@ export function toVariables(fields: PlainFields, field: string): PlainFields {
   return name === "" ? {} : { [field]: { name } };
 }
 
-function toTemplated(fields: PlainFields): PlainFields {
+function toTemplatedPolicyBody(fields: PlainFields): PlainFields {
   const { TemplateVariables: _, ...rest } = pickSetFields(fields, Object.keys(fields));
   return { ...rest, ...toVariables(fields, "TemplateVariables") };
 }

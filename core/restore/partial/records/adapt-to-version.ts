@@ -5,7 +5,7 @@ import {
   stripForwardingPrefix,
   toConsulResponseError,
 } from "#core/engine/consul/index.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import {
   type ConsulResponse,
@@ -31,18 +31,18 @@ export async function adaptToConsulVersion(
   const removedPaths = paths.filter((path) => removeEmptyField(reducedBody, path.split(/[.[\]]+/)));
   if (removedPaths.length > 0 || (name !== undefined && removeEmptyFieldsByName(reducedBody, name)))
     return adaptToConsulVersion(endpoint, reading, reducedBody);
-  if (isAcceptable(response)) return { body };
+  if (didTestWritePass(response)) return { body };
   const unknownFields = name === undefined ? paths : [name];
   return {
     refusal:
       unknownFields.length > 0
         ? `this Consul version doesn't support ${unknownFields.sort().join(", ")}`
-        : `this Consul rejects it: ${cleanText(stripForwardingPrefix(response.text))}`,
+        : `this Consul rejects it: ${toShortPrintableLine(stripForwardingPrefix(response.text))}`,
   };
 }
 
 /** @throws AppError if the response isn't about the record. */
-function isAcceptable(response: ConsulResponse): boolean {
+function didTestWritePass(response: ConsulResponse): boolean {
   if (response.status === 200 || hasConsulErrorText("nothingToUpdate", response.text)) return true;
   const error = toConsulResponseError(response);
   // Another token may be used for applying the plan.

@@ -1,6 +1,10 @@
 // What the endpoints of auth methods and binding rules have in common: an old agent writes them into its own datacenter.
 
-import { type AuthRoute, createAuthRoute, describeWriteNotArrived } from "#core/engine/consul/index.ts";
+import {
+  type AuthRoute,
+  createAuthMethodWriteRoute,
+  describeWriteNotArrived,
+} from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import {
@@ -14,12 +18,12 @@ import {
 const routes = new WeakMap<PlanConnection, AuthRoute>();
 
 export function getOrCreateAuthRoute(reading: PlanConnection): AuthRoute {
-  const route = routes.get(reading) ?? createAuthRoute(reading.client, reading);
+  const route = routes.get(reading) ?? createAuthMethodWriteRoute(reading.client, reading);
   routes.set(reading, route);
   return route;
 }
 
-export const sendRouted = (
+export const sendViaAuthRoute = (
   reading: PlanConnection,
   method: "PUT" | "DELETE",
   path: string,

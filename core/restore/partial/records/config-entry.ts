@@ -3,9 +3,9 @@ import type { PlanConnection } from "../keys/read-keys.ts";
 import { fetchRecord, getModifyIndex, sendRecordRequest } from "./consul-requests.ts";
 import {
   type ConsulResponse,
-  computeRecordMark,
   getPlainList,
   getPlainText,
+  hashRecordAsVersion,
   isPlainFields,
   type KindEndpoint,
   omitFields,
@@ -15,11 +15,11 @@ import {
 } from "./kind.ts";
 import {
   extractOldApiFacts,
-  putOldIntentions,
+  moveLegacyMetaToEntry,
+  putIntentionsViaLegacyApi,
   shouldUseOldApi,
+  stripLegacyIntentionFields,
   toWritableEntry,
-  withoutOldApi,
-  withSharedMeta,
 } from "./old-intentions.ts";
 
 /** Set by Consul, and refused or pointless when sent. */
@@ -28,7 +28,7 @@ const consulFields = new Set(["CreateIndex", "ModifyIndex", "RaftIndex", "Enterp
 const embeddedFields = new Set(["EnterpriseMeta", "RaftIndex"]);
 const consulSourceFields = new Set(["LegacyID", "LegacyCreateTime", "LegacyUpdateTime", "Precedence"]);
 
-function toSource(fields: PlainFields): PlainFields {
+function toIntentionSourceBody(fields: PlainFields): PlainFields {
   const { LegacyMeta, ...source } = omitFields(fields, consulSourceFields);
   return isPlainFields(LegacyMeta) && Object.keys(LegacyMeta).length > 0 ? { ...source, LegacyMeta } : source;
 }
@@ -42,7 +42,7 @@ export const unwrapSnapshotEntry = (fields: PlainFields): PlainFields => ({
 function toEntry(kind: string, fields: PlainFields): PlainFields {
   const entry = withoutNulls(omitFields(fields, consulFields), embeddedFields);
   const body: PlainFields = isPlainFields(entry) ? { ...entry, Kind: kind } : { Kind: kind };
-  if (kind === "service-intentions") body.Sources = getPlainList(body, "Sources").map(toSource);
+  if (kind === "service-intentions") body.Sources = getPlainList(body, "Sources").map(toIntentionSourceBody);
   if (kind === "mesh") body.Name = "mesh";
   // Consul reads it from Config, and its API doesn't accept it.
   if (kind === "proxy-defaults") delete body.Protocol;
@@ -57,7 +57,9 @@ const highestIndex = "18446744073709551615";
 function putEntry(reading: PlanConnection, body: PlainFields, cas: string): Promise<ConsulResponse> {
   // The `mesh` entry is sent without its name, which Consul rejects.
   const requestBody =
-    getPlainText(body, "Kind") === "mesh" ? omitFields(body, new Set(["Name"])) : withoutOldApi(body);
+    getPlainText(body, "Kind") === "mesh"
+      ? omitFields(body, new Set(["Name"]))
+      : stripLegacyIntentionFields(body);
   return sendRecordRequest(reading, "PUT", `/v1/config?cas=${cas}`, requestBody);
 }
 
@@ -75,10 +77,20 @@ function listEntryWriteRights(body: PlainFields): AclPermission[] {
   const kind = getPlainText(body, "Kind");
   const Segment = getPlainText(body, "Name");
   if (kind === "service-intentions") return [{ Resource: "intention", Segment, Access: "write" }];
-  const toRead = (name: string): AclPermission => ({ Resource: "service", Segment: name, Access: "read" });
+  const toServiceReadPermission = (name: string): AclPermission => ({
+    Resource: "service",
+    Segment: name,
+    Access: "read",
+  });
   if (kind.startsWith("service-"))
-    return [{ Resource: "service", Segment, Access: "write" }, ...collectServiceNames(body).map(toRead)];
-  return [{ Resource: "operator", Access: "write" }, ...(kind.endsWith("-gateway") ? [toRead(Segment)] : [])];
+    return [
+      { Resource: "service", Segment, Access: "write" },
+      ...collectServiceNames(body).map(toServiceReadPermission),
+    ];
+  return [
+    { Resource: "operator", Access: "write" },
+    ...(kind.endsWith("-gateway") ? [toServiceReadPermission(Segment)] : []),
+  ];
 }
 
 /** Config entries, identified by kind and name. They support check-and-set. */
@@ -99,17 +111,17 @@ export const configEntry: KindEndpoint = {
         ...extractOldApiFacts(stored),
       };
       // Consul updates the status of gateways and routes whenever another one changes.
-      return "Status" in stored ? { ...live, mark: computeRecordMark(entry) } : live;
+      return "Status" in stored ? { ...live, mark: hashRecordAsVersion(entry) } : live;
     } catch (error) {
       if (hasConsulErrorText("configEntryNotFound", error)) return null;
       throw error;
     }
   },
-  toWritable: async (_, body, live) => toWritableEntry(withSharedMeta(body, live), live),
+  toWritable: async (_, body, live) => toWritableEntry(moveLegacyMetaToEntry(body, live), live),
   testWrite: (reading, body) => putEntry(reading, body, highestIndex),
   put: (reading, body, live) =>
     shouldUseOldApi(body, live)
-      ? putOldIntentions(reading, body, live)
+      ? putIntentionsViaLegacyApi(reading, body, live)
       : putEntry(reading, body, String(live?.index ?? 0)),
   // Consul supports check-and-set for deletions since 1.12. Older versions ignore the parameter.
   remove: (reading, live) => sendRecordRequest(reading, "DELETE", `${live.ref}?cas=${live.index}`),

@@ -7,8 +7,8 @@ import {
   type ConsulResponse,
   casAttemptsMax,
   casFailed,
-  computeRecordMark,
   getPlainList,
+  hashRecordAsVersion,
   isCasFailure,
   type KindEndpoint,
   type LiveRecord,
@@ -34,7 +34,7 @@ export const toEntryItem = ({ identity, fields }: WantedRecord, name: string): W
 function extractLiveItem(entry: LiveRecord | null, name: string): LiveRecord | null {
   if (entry === null || !listEntryItemNames(entry.body).includes(name)) return null;
   const body = narrowToItem(entry.body, name);
-  return { body, index: entry.index, mark: computeRecordMark(body), ref: entry.ref };
+  return { body, index: entry.index, mark: hashRecordAsVersion(body), ref: entry.ref };
 }
 
 /** Adds the listener's settings, which are needed if the listener was deleted with the service. */

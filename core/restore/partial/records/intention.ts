@@ -8,9 +8,9 @@ import {
   sendRecordRequest,
 } from "./consul-requests.ts";
 import {
-  computeRecordMark,
   getPlainList,
   getPlainText,
+  hashRecordAsVersion,
   type KindEndpoint,
   type PlainFields,
   pickSetFields,
@@ -35,7 +35,7 @@ const toBody = (fields: PlainFields): PlainFields => ({
     "DefaultPort",
   ]),
 });
-const toEndpoints = (fields: PlainFields): string =>
+const toSourceAndDestinationKey = (fields: PlainFields): string =>
   endpointFields
     .map((name) => getPlainText(fields, name) || (name.endsWith("NS") ? "default" : ""))
     .join("\n");
@@ -60,17 +60,18 @@ export const intention: KindEndpoint = {
     { Resource: "intention", Segment: getPlainText(body, "DestinationName"), Access: "write" },
   ],
   find: async (reading, body) => {
-    const isSame = (candidate: PlainFields) => toEndpoints(candidate) === toEndpoints(body);
+    const isSame = (candidate: PlainFields) =>
+      toSourceAndDestinationKey(candidate) === toSourceAndDestinationKey(body);
     const [match] = await fetchRecordList(reading, "/v1/connect/intentions", isSame);
     if (match === undefined) {
-      await assertNotHidden(reading, body);
+      await assertTokenCanReadIntention(reading, body);
       return null;
     }
     // From 1.9 on the index is that of all intentions with this destination.
     const common = {
       body: toBody(match),
       index: getModifyIndex(match),
-      mark: computeRecordMark(toBody(match)),
+      mark: hashRecordAsVersion(toBody(match)),
     };
     return { ...common, ref: getPlainText(match, "ID") || buildExactIntentionPath(body) };
   },
@@ -102,7 +103,7 @@ export const intention: KindEndpoint = {
  * which a request for all intentions of that end shows.
  * @throws AppError `consul_denied`
  */
-async function assertNotHidden(reading: PlanConnection, body: PlainFields): Promise<void> {
+async function assertTokenCanReadIntention(reading: PlanConnection, body: PlainFields): Promise<void> {
   const fetchMatches = (by: string, name: string) =>
     fetchRecord(reading, `/v1/connect/intentions/match?by=${by}&name=${encodeURIComponent(name)}`);
   try {

@@ -4,12 +4,7 @@ import type { RestorableKind } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 
 export type PlainJsonValue =
-  | null
-  | boolean
-  | number
-  | string
-  | PlainJsonValue[]
-  | { [name: string]: PlainJsonValue };
+  null | boolean | number | string | PlainJsonValue[] | { [name: string]: PlainJsonValue };
 export type PlainFields = { [name: string]: PlainJsonValue };
 
 /** A current or previous record of a datacenter. */
@@ -75,7 +70,7 @@ export type KindEndpoint = {
   newIdText: string;
 };
 
-export const computeRecordMark = (body: PlainFields): number =>
+export const hashRecordAsVersion = (body: PlainFields): number =>
   -1 - createHash("sha256").update(JSON.stringify(body)).digest().readUIntBE(0, 6);
 
 /** The record's ModifyIndex, or its `mark`. A later read has another version if the record has changed. */

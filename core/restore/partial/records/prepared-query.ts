@@ -24,7 +24,7 @@ export const preparedQuery: KindEndpoint = {
   find: async (reading, body, ref) => {
     const query = await fetchMatchingRecord(reading, "/v1/query", { kind: "prepared-query", body, ref });
     if (query === undefined) {
-      await assertNotHidden(reading, [ref, getPlainText(body, "Name")]);
+      await assertTokenCanReadQuery(reading, [ref, getPlainText(body, "Name")]);
       return null;
     }
     // Writing back the redacted text when undoing would destroy the query's token.
@@ -67,7 +67,10 @@ export const preparedQuery: KindEndpoint = {
  * Consul's list leaves out queries that the token can't read. A request by ID or name returns an error instead.
  * @throws AppError `consul_denied`
  */
-async function assertNotHidden(reading: PlanConnection, idsOrNames: readonly string[]): Promise<void> {
+async function assertTokenCanReadQuery(
+  reading: PlanConnection,
+  idsOrNames: readonly string[],
+): Promise<void> {
   for (const idOrName of idsOrNames.filter((text) => text !== ""))
     await fetchRecord(reading, `/v1/query/${encodeURIComponent(idOrName)}/explain`).catch(
       (error: unknown) => {

@@ -14,7 +14,7 @@ const listedChoice = z.object({
 const storedChoice = defineStoredJson("the selection of a partial restore", listedChoice);
 
 /** Returns null if the choice isn't from a list. */
-export function toListedBytes({ listed, deletions, listedIndexes }: PlanChoice): Buffer | null {
+export function serializeListedChoice({ listed, deletions, listedIndexes }: PlanChoice): Buffer | null {
   if (listed === null) return null;
   const stored: z.infer<typeof listedChoice> = {
     selections: listed,

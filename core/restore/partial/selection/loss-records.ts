@@ -4,7 +4,7 @@ import { listEntryItemNames, type OtherRecord } from "#core/engine/archive/index
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { PartialRestore, PartialRestoreSelection, PlannedSelection } from "../contract.ts";
 
 type ExactRecords = {
@@ -69,7 +69,7 @@ const inexactNote =
 
 /** A loss only tracks names. A key that exists again may have an application's default instead of its old value. */
 const describeRewrittenRecords = (count: number): string =>
-  `The plan leaves out ${pluralize(count, "key or record that was", "keys and records that were")} written again. Snapkeep hasn't compared the values, which may be an application's defaults. To check them, open the snapshot and choose Compare with now.`;
+  `The plan leaves out ${formatCountWithNoun(count, "key or record that was", "keys and records that were")} written again. Snapkeep hasn't compared the values, which may be an application's defaults. To check them, open the snapshot and choose Compare with now.`;
 
 function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords {
   const { hasEnded, missing, intendedAcls } = loss;
@@ -116,7 +116,7 @@ const collectLossIds = (selections: readonly PlannedSelection[]): Set<string> =>
  * @param readCreatedAcls the labels of the ACL records that the plan creates, by their ID in the snapshot.
  * @throws AppError `conflict` if a user has since marked one of its losses as intended, or a policy or role that it creates.
  */
-export async function assertNotIntended(
+export async function assertLossNotMarkedIntended(
   { selections, plannedAt }: Pick<PartialRestore, "selections" | "plannedAt">,
   findLoss: FindLoss,
   readCreatedAcls: () => Promise<ReadonlyMap<string, string>>,

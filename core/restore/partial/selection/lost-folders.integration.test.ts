@@ -8,7 +8,7 @@ import {
   writeKeys,
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { isTransactionKey, toKeyPath } from "../keys/keys.ts";
+import { isKeyUsableInTransaction, toKeyPath } from "../keys/keys.ts";
 
 const consul = prepareConsul();
 const dc = { clusterId, datacenter: "dc1" };
@@ -23,7 +23,8 @@ afterAll(() => snapkeep?.remove());
 async function writeFolder(folder: Buffer): Promise<void> {
   for (let at = 0; at < keyCount; at += 1) {
     const key = Buffer.concat([folder, Buffer.from(`setting-${at}`)]);
-    if (isTransactionKey(key)) await writeKeys(consul.target(), [{ key: key.toString(), value: "old" }]);
+    if (isKeyUsableInTransaction(key))
+      await writeKeys(consul.target(), [{ key: key.toString(), value: "old" }]);
     else await callConsul(consul.target(), "PUT", toKeyPath(key), "old");
   }
 }

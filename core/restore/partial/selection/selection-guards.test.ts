@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { createNameSet } from "#core/engine/archive/changes/index.ts";
 import { refusal } from "#testing/refusal.ts";
 import { type PartialRestoreSelection, selection } from "../contract.ts";
-import { assertNotIntended, readSelectedLosses, type StoredLossRecords } from "./loss-records.ts";
+import { assertLossNotMarkedIntended, readSelectedLosses, type StoredLossRecords } from "./loss-records.ts";
 import { type PlanChoice, toPlanChoice } from "./selection.ts";
 
 const dc = { clusterId: "c-1", datacenter: "dc1" };
@@ -126,7 +126,7 @@ it.each<[string, Partial<StoredLossRecords>, RegExp]>([
   const plan = { selections: [{ prefix: "", lossId: "l-1" }], plannedAt: new Date(1_000).toISOString() };
   const findLoss = async () => ({ ...openLoss, ...loss });
   const readCreatedAcls = async () => new Map([["p-1", "ACL policy wide"]]);
-  expect(await refusal(assertNotIntended(plan, findLoss, readCreatedAcls))).toMatch(expected);
+  expect(await refusal(assertLossNotMarkedIntended(plan, findLoss, readCreatedAcls))).toMatch(expected);
 });
 
 it("a loss names its locks, but selects no token individually", async () => {

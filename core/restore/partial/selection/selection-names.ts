@@ -1,16 +1,19 @@
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { PlannedSelection } from "../contract.ts";
 
 /** What was selected, for the audit log and reports. */
 export function formatSelectionNames(selections: readonly PlannedSelection[]): string[] {
   return selections.map((selection) => {
-    if ("differences" in selection) return cleanText(selection.differences);
-    if ("keyId" in selection) return cleanText(Buffer.from(selection.keyId, "base64url").toString("utf8"));
+    if ("differences" in selection) return toShortPrintableLine(selection.differences);
+    if ("keyId" in selection)
+      return toShortPrintableLine(Buffer.from(selection.keyId, "base64url").toString("utf8"));
     if ("prefix" in selection)
-      return selection.prefix === "" ? "all keys" : `${cleanText(selection.prefix)}*`;
-    if ("identity" in selection) return `${selection.kind} ${cleanText(selection.identity)}`;
-    const except = selection.except?.length ? ` except ${cleanText(selection.except.join(", "))}` : "";
+      return selection.prefix === "" ? "all keys" : `${toShortPrintableLine(selection.prefix)}*`;
+    if ("identity" in selection) return `${selection.kind} ${toShortPrintableLine(selection.identity)}`;
+    const except = selection.except?.length
+      ? ` except ${toShortPrintableLine(selection.except.join(", "))}`
+      : "";
     return `every ${selection.lossId === undefined ? "missing" : "lost"} ${selection.kind}${except}`;
   });
 }
@@ -31,7 +34,7 @@ export function formatPartialRestoreLabel({
   clusterName,
   selections,
 }: LabelParts): string {
-  const names = formatSelectionNames(selections).map((name) => cleanText(name, 120));
+  const names = formatSelectionNames(selections).map((name) => toShortPrintableLine(name, 120));
   return `part of ${snapshotId} (${formatShortList(names, labelNamesMax)}) into ${datacenter} in ${clusterName}`;
 }
 

@@ -1,5 +1,5 @@
 import {
-  decodeKeyId,
+  decodeKvKeyId,
   isLongKey,
   shortenLongKey,
   toKeyName,
@@ -85,10 +85,10 @@ export function toPlanChoice(
   losses: ReadonlyMap<string, LossRecords> = new Map(),
 ): PlanChoice {
   const filterByLoss = (id: string | undefined) => selections.filter(({ lossId }) => lossId === id);
-  const plainPart = toPart(filterByLoss(undefined), allRecords);
-  const lossParts = [...losses].map(([id, loss]) => toPart(filterByLoss(id), loss));
+  const plainPart = toMatchersForLoss(filterByLoss(undefined), allRecords);
+  const lossParts = [...losses].map(([id, loss]) => toMatchersForLoss(filterByLoss(id), loss));
   const parts = [plainPart, ...lossParts];
-  const keys = toKeys(selections);
+  const keys = toKeySelection(selections);
   return {
     ...keys,
     hasKeys: keys.prefixes.length + keys.keys.size > 0,
@@ -140,10 +140,10 @@ const getSelectedRecordKeys = ({ selected, loss }: Part): string[] =>
       toKindAndIdentity(kind, isItem ? (names.at(-1) ?? "") : identity),
     );
 
-type Part = ReturnType<typeof toPart>;
+type Part = ReturnType<typeof toMatchersForLoss>;
 
 /** The selections of one loss, or those without a loss. */
-function toPart(selections: readonly PartialRestoreSelection[], loss: LossRecords) {
+function toMatchersForLoss(selections: readonly PartialRestoreSelection[], loss: LossRecords) {
   const changing = selections.filter(({ onlyMissing }) => onlyMissing !== true);
   return { loss, selected: toMatcher(selections), changing: toMatcher(changing) };
 }
@@ -165,7 +165,7 @@ function toMatcher(selections: readonly PartialRestoreSelection[]) {
   const hasLostIntentions = wholeKinds.some(
     ({ kind, lossId }) => kind === "intention" && lossId !== undefined,
   );
-  const { prefixes, keys, wantsKey } = toKeys(selections);
+  const { prefixes, keys, wantsKey } = toKeySelection(selections);
   return {
     records,
     hasKeys: prefixes.length + keys.size > 0,
@@ -191,7 +191,7 @@ export function toBulkChoice(
   };
 }
 
-function toKeys(
+function toKeySelection(
   selections: readonly PartialRestoreSelection[],
 ): Pick<PlanChoice, "prefixes" | "keys" | "isNamed" | "wantsKey"> {
   const selectedPrefixes = selections
@@ -204,14 +204,14 @@ function toKeys(
   const selectedKeyNames = new Set(
     selections
       .filter((selection) => "keyId" in selection)
-      .map(({ keyId }) => toListedKeyName(keyToLatin1(toKey(keyId)))),
+      .map(({ keyId }) => toListedKeyName(keyToLatin1(decodeSelectedKeyId(keyId)))),
   );
   const keys = new Set([...selectedKeyNames].filter((name) => !isBelow(name)));
   const isNamed = (name: string) => selectedKeyNames.has(toListedKeyName(name));
   return { prefixes, keys, isNamed, wantsKey: (name) => isNamed(name) || isBelow(name) };
 }
 
-function toKey(keyId: string): Buffer {
+function decodeSelectedKeyId(keyId: string): Buffer {
   if (isNamespacedKeyId(keyId))
     throw new AppError({
       code: "invalid_input",
@@ -220,7 +220,7 @@ function toKey(keyId: string): Buffer {
         "This key exists in several namespaces or partitions. Partial restores don't support such keys.",
     });
   try {
-    return decodeKeyId(keyId);
+    return decodeKvKeyId(keyId);
   } catch (cause) {
     const userMessage = "Invalid key ID.";
     throw new AppError({ code: "invalid_input", field: "selections", userMessage, cause });

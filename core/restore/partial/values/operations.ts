@@ -1,5 +1,9 @@
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
-import { chooseDisclosure, formatKeyLabel, judgeValueRead } from "#core/inspect/contents/index.ts";
+import {
+  chooseSecretDisclosure,
+  formatKeyLabel,
+  toAuditOutcomeIfDisclosed,
+} from "#core/inspect/contents/index.ts";
 import { itemValues, itemValuesInput, plannedValues, revealItemInput } from "../contract.ts";
 import { createPlanTargetLoaders, type PlanTargetDeps } from "../targets.ts";
 
@@ -31,12 +35,12 @@ export function createValueOperations(deps: PlanTargetDeps) {
       audit: "read",
       auditAction: "snapshot.values",
       judge: ({ before, after, fields }) =>
-        fields === null ? judgeValueRead(before, after) : { outcome: "ok" },
+        fields === null ? toAuditOutcomeIfDisclosed(before, after) : { outcome: "ok" },
       run: async ({ caller }, { id, item, masked }) =>
         partialRestores.values.read(
           await partialRestores.loadRecord(id),
           item,
-          chooseDisclosure(caller, masked),
+          chooseSecretDisclosure(caller, masked),
         ),
     }),
     "recoveries.reveal": defineOperation({

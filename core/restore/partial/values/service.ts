@@ -23,7 +23,7 @@ import {
   type RestorableKind,
 } from "../contract.ts";
 import type { createPartialRestoreGuard } from "../guard.ts";
-import { type SettledKeyState, settleKeyChange, toApplyChange } from "../keys/key-changes.ts";
+import { inferKeyChangeResult, type SettledKeyState, toApplyChange } from "../keys/key-changes.ts";
 import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
 import type { PartialRestoreFiles, PlanValueReader } from "../plan-files/files.ts";
 import { findPlanItem } from "../plan-files/items.ts";
@@ -162,7 +162,7 @@ async function readLiveItem(
   const change = await toApplyChange(item, values);
   if (change === null) throw new Error("Not a key to write.");
   const [live = "hidden"] = await readLiveKeys(reading, [change.key]);
-  return keyStates[settleKeyChange(change, live).kind];
+  return keyStates[inferKeyChangeResult(change, live).kind];
 }
 
 /** The fields that a plan changes. It stores records with their secrets, so they are redacted here, as in an index. */

@@ -43,7 +43,7 @@ beforeEach(async () => {
     data: partialRestoreRow(id, { state: "applied", appliedAt: at(0) }),
   });
   const files = createPartialRestoreFiles(path.join(fixture.folder, "recoveries"), fixture.services.box);
-  const values = await files.append(id, "plan");
+  const values = await files.openAppender(id, "plan");
   const key = { at: values.add(Buffer.from("hunter2")), flags: "0" };
   const record = { at: values.addRecord({ body: { Token: "hunter2" }, ref: "" }), flags: "0" };
   await values.close();
@@ -75,7 +75,7 @@ function run(name: "get" | "value" | "reveal", item = plain) {
   const unused = () => expect.unreachable();
   const operations = createPartialRestoreOperations({
     ...services,
-    approvals: { holdForApproval: unused, listPlanRequests: async () => [] },
+    approvals: { requestApprovalIfRequired: unused, listPlanRequests: async () => [] },
     findLoss: unused,
   });
   const execute = createExecute({

@@ -4,7 +4,7 @@ import { toApplyChange } from "../keys/key-changes.ts";
 import { needsWrite, type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
 import { type ItemResult, openPlanJournal, type PlanJournal } from "../plan-files/results.ts";
 import { createPlanWriter } from "./plan-writer.ts";
-import { putRecord } from "./put-record.ts";
+import { applyRecordItem } from "./put-record.ts";
 import {
   changedSincePlanText,
   matchedText,
@@ -40,13 +40,14 @@ export async function applyPlan(
         continue;
       }
       const change = await toApplyChange(item, values);
-      const stoppedBy = change === null ? null : await writer.writeKeys(chunks.add(change));
+      const stoppedBy = change === null ? null : await writer.writeKeys(chunks.addAndTakeFullChunk(change));
       if (stoppedBy !== null) return { stoppedBy };
     }
     const keysStoppedBy = isStopping() ? null : await writer.writeKeys(chunks.takeRest());
     return {
       stoppedBy:
-        keysStoppedBy ?? (await writer.writeRecords(records, (item) => putRecord(reading, item, values))),
+        keysStoppedBy ??
+        (await writer.writeRecords(records, (item) => applyRecordItem(reading, item, values))),
     };
   } finally {
     await journal.close().finally(values.close);

@@ -1,6 +1,6 @@
 import type { KeyChangeOutcome } from "../keys/answers.ts";
 import type { KeyChange } from "../keys/key-changes.ts";
-import { type KeySender, sendChunk } from "../keys/send-keys.ts";
+import { type KeySender, sendKeyChunkWithRetries } from "../keys/send-keys.ts";
 import type { PlanItem } from "../plan-files/plan-item.ts";
 import type { ItemResult, PlanJournal } from "../plan-files/results.ts";
 import { appendAclRules } from "../planning/missing-rules.ts";
@@ -19,7 +19,9 @@ export function createPlanWriter(
     isStopping,
     recordSent: journal.recordSent,
     onOutcomes: (outcomes) =>
-      journal.recordResults(outcomes.map((outcome) => toResult(addRequiredRules(outcome), journal))),
+      journal.recordResults(
+        outcomes.map((outcome) => toResult(appendNeededAclRuleIfRefused(outcome), journal)),
+      ),
   };
   let doneCount = 0;
   const reportProgress = async (items: number): Promise<void> => {
@@ -31,7 +33,7 @@ export function createPlanWriter(
     /** @returns null, or why there is no point in continuing. */
     async writeKeys(chunk: readonly KeyChange[]): Promise<string | null> {
       if (chunk.length === 0) return null;
-      const stoppedBy = await sendChunk(sender, chunk);
+      const stoppedBy = await sendKeyChunkWithRetries(sender, chunk);
       await reportProgress(chunk.length);
       return stoppedBy;
     },
@@ -66,7 +68,7 @@ export function createPlanWriter(
   };
 }
 
-function addRequiredRules(outcome: KeyChangeOutcome): KeyChangeOutcome {
+function appendNeededAclRuleIfRefused(outcome: KeyChangeOutcome): KeyChangeOutcome {
   if (outcome.kind !== "refused") return outcome;
   const Segment = outcome.change.key.toString("utf8");
   return { ...outcome, text: appendAclRules(outcome.text, [{ Resource: "key", Segment, Access: "write" }]) };

@@ -1,9 +1,9 @@
 import type { ConsulClient } from "#core/engine/consul/index.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import {
-  areOtherThanChecked,
   type ClusterService,
   type HealthMonitor,
+  haveServersChangedSinceCheck,
   OtherServersError,
   readAnsweringServers,
   withAddressCheck,
@@ -25,7 +25,7 @@ export async function createPlanClient(
   const client = await clusters.getClient(checked.clusterId);
   async function assertAddress(address?: string): Promise<void> {
     const answering = await readAnsweringServers({ client, datacenter: row.datacenter, token, address });
-    if (await areOtherThanChecked(health, checked, answering))
+    if (await haveServersChangedSinceCheck(health, checked, answering))
       throw new OtherServersError(isUndo ? "change the values back manually" : "create a new plan");
   }
   // A record is read before it is written, and another cluster's would be skipped as changed.

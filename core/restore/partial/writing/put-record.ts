@@ -1,13 +1,13 @@
 import { hasConsulErrorText, stripForwardingPrefix } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { OtherServersError } from "#core/platform/clusters/index.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import type { PlanValueReader } from "../plan-files/files.ts";
 import type { PlanItem, StoredRecord } from "../plan-files/plan-item.ts";
 import type { ItemResult } from "../plan-files/results.ts";
 import { appendMissingAclRules } from "../planning/missing-rules.ts";
-import { hasNewSurroundings } from "../planning/surroundings.ts";
+import { hasUnwarnedDeniesOrSettings } from "../planning/surroundings.ts";
 import {
   type ConsulResponse,
   findDifferingFields,
@@ -26,7 +26,7 @@ export type RecordResult = ItemResult & {
   isRefused?: boolean;
 };
 
-async function readItemRecords(reading: PlanConnection, item: PlanItem, values: PlanValueReader) {
+async function prepareRecordWrite(reading: PlanConnection, item: PlanItem, values: PlanValueReader) {
   // A record to delete is looked up by its previous contents.
   const stored = item.want ?? item.before;
   if (item.kind === "kv" || stored === null) throw new Error("Not a record to write.");
@@ -39,7 +39,7 @@ async function readItemRecords(reading: PlanConnection, item: PlanItem, values: 
     find: (ref = wanted.ref) => endpoint.find(reading, wanted.body, ref),
 
     /** If Consul refuses to show the record or is unreachable, nothing was written. */
-    async runOrRefuse(work: () => Promise<ItemResult>): Promise<RecordResult> {
+    async runAndReportErrorAsRefusal(work: () => Promise<ItemResult>): Promise<RecordResult> {
       const result = await work().catch((error: unknown): RecordResult => {
         // Any other error may come after the write. It ends the run, which then reads the result from Consul.
         if (!isAppError(error)) throw error;
@@ -58,15 +58,16 @@ async function readItemRecords(reading: PlanConnection, item: PlanItem, values: 
   };
 }
 
-/** What `putRecord` would find now. */
+/** What `applyRecordItem` would find now. */
 export async function readRecordState(
   reading: PlanConnection,
   item: PlanItem,
   values: PlanValueReader,
 ): Promise<"unchanged" | "changed" | "matched"> {
-  const { wanted, find } = await readItemRecords(reading, item, values);
+  const { wanted, find } = await prepareRecordWrite(reading, item, values);
   const live = await find();
-  if (hasVersion(live, item.index) && !(await hasNewSurroundings(reading, wanted))) return "unchanged";
+  if (hasVersion(live, item.index) && !(await hasUnwarnedDeniesOrSettings(reading, wanted)))
+    return "unchanged";
   const isDone = item.action === "delete" ? live === null : isAlreadyRestored(live, wanted);
   return isDone ? "matched" : "changed";
 }
@@ -76,16 +77,22 @@ export async function readRecordState(
  * transactions, and only config entries have check-and-set. If someone else writes between the check and our write,
  * that write is lost.
  */
-export async function putRecord(
+export async function applyRecordItem(
   reading: PlanConnection,
   item: PlanItem,
   values: PlanValueReader,
 ): Promise<RecordResult> {
-  const { endpoint, wanted, find, runOrRefuse } = await readItemRecords(reading, item, values);
+  const { endpoint, wanted, find, runAndReportErrorAsRefusal } = await prepareRecordWrite(
+    reading,
+    item,
+    values,
+  );
   if (item.action === "delete")
-    return runOrRefuse(() => deleteIfUnchanged(item.index, find, (live) => endpoint.remove(reading, live)));
-  return runOrRefuse(async () => {
-    if (await hasNewSurroundings(reading, wanted))
+    return runAndReportErrorAsRefusal(() =>
+      deleteIfUnchanged(item.index, find, (live) => endpoint.remove(reading, live)),
+    );
+  return runAndReportErrorAsRefusal(async () => {
+    if (await hasUnwarnedDeniesOrSettings(reading, wanted))
       return isAlreadyRestored(await find(), wanted)
         ? matchedResult
         : { ...skippedResult, text: newSurroundingsText };
@@ -145,9 +152,13 @@ export async function undoRecord(
   applied: ItemResult,
   values: PlanValueReader,
 ): Promise<RecordResult> {
-  const { endpoint, before, find, runOrRefuse } = await readItemRecords(reading, item, values);
+  const { endpoint, before, find, runAndReportErrorAsRefusal } = await prepareRecordWrite(
+    reading,
+    item,
+    values,
+  );
   const findOurs = () => find(applied.ref);
-  const result = await runOrRefuse(async () => {
+  const result = await runAndReportErrorAsRefusal(async () => {
     if (before === null && (await findOurs()) === null) return toUndoneResult(applied, null);
     const written = await writeIfUnchanged(applied.index, findOurs, (live) => {
       if (before !== null) return endpoint.put(reading, { ...before.body, ...before.atCreation }, live);
@@ -167,7 +178,7 @@ export async function undoRecord(
   return result.result === "refused" ? { ...result, ...applied, text: result.text } : result;
 }
 
-/** Keeps the record's ID and new index, with which `readEarlierPlans` finds the links that the undo has erased. */
+/** Keeps the record's ID and new index, with which `readAclHistoryFromPlans` finds the links that the undo has erased. */
 const toUndoneResult = (applied: ItemResult, liveRecord: LiveRecord | null): ItemResult => ({
   ...applied,
   result: "undone",
@@ -179,13 +190,13 @@ const toUndoneResult = (applied: ItemResult, liveRecord: LiveRecord | null): Ite
  * Finds the result of a write without a response. null: nothing was written.
  * @param applied the result of applying, if the write was to undo it.
  */
-export async function settleRecord(
+export async function inferRecordWriteResult(
   reading: PlanConnection,
   item: PlanItem,
   values: PlanValueReader,
   applied: ItemResult | undefined,
 ): Promise<ItemResult | null> {
-  const { wanted, before, find } = await readItemRecords(reading, item, values);
+  const { wanted, before, find } = await prepareRecordWrite(reading, item, values);
   const liveRecord = await find(applied?.ref);
   if (applied !== undefined) {
     if (hasVersion(liveRecord, applied.index)) return { ...applied, result: "applied", text: "" };
@@ -240,7 +251,8 @@ function toLostResponse(error: unknown): ConsulResponse {
 /** Consul also responds with 500 to invalid records. Without a response from the leader, the result is unknown. */
 function toFailedResult({ status, text }: ConsulResponse, otherwise: "unknown"): ItemResult {
   if (status === 0 || hasConsulErrorText("serverLost", text))
-    return { result: otherwise, index: 0, text: cleanText(text) };
-  const message = cleanText(stripForwardingPrefix(text)) || `Consul responded with ${status} and no message`;
+    return { result: otherwise, index: 0, text: toShortPrintableLine(text) };
+  const message =
+    toShortPrintableLine(stripForwardingPrefix(text)) || `Consul responded with ${status} and no message`;
   return { result: "refused", index: 0, text: message };
 }

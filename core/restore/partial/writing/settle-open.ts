@@ -1,10 +1,10 @@
 import { describeWriteNotArrived } from "#core/engine/consul/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
-import { cleanText } from "#core/kernel/text/clean-text.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import {
+  inferTransactionResults,
   type KeyChange,
   type SettledKeyState,
-  settleTransaction,
   toApplyChange,
   toUndoChange,
 } from "../keys/key-changes.ts";
@@ -12,7 +12,7 @@ import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
 import type { PlanValueReader } from "../plan-files/files.ts";
 import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
 import { type ItemResult, openPlanJournal, type PlanJournal } from "../plan-files/results.ts";
-import { settleRecord } from "./put-record.ts";
+import { inferRecordWriteResult } from "./put-record.ts";
 import {
   changedSincePlanText,
   changedSinceRestoreText,
@@ -36,8 +36,8 @@ export async function settleUnansweredWrites(deps: SettleDeps): Promise<PlanJour
     if (open.length > 0) {
       const values = await files.openValues(id);
       const undone = new Set(openIsUndo ? open : []);
-      await settleItems(deps, { journal, values }, { all: new Set(open), undone }).finally(() =>
-        values.close(),
+      await checkAndJournalItemResults(deps, { journal, values }, { all: new Set(open), undone }).finally(
+        () => values.close(),
       );
       await journal.recordSent([]);
     }
@@ -60,9 +60,13 @@ export async function settleUnknownResults(
   const before = new Map(unknownNumbers.map((n) => [n, byItem.get(n)]));
   // An unknown result of an undo keeps the index of the original write.
   const undone = unknownNumbers.filter((n) => (before.get(n)?.index ?? 0) !== 0);
-  await settleItems(deps, { journal, values }, { all: new Set(unknownNumbers), undone: new Set(undone) });
+  await checkAndJournalItemResults(
+    deps,
+    { journal, values },
+    { all: new Set(unknownNumbers), undone: new Set(undone) },
+  );
   // Reading this datacenter says nothing about a write that may have gone to another one.
-  const elsewhereText = cleanText(describeWriteNotArrived(deps.reading.datacenter));
+  const elsewhereText = toShortPrintableLine(describeWriteNotArrived(deps.reading.datacenter));
   const unwritten = unknownNumbers.filter(
     (n) => byItem.get(n) === before.get(n) && byItem.get(n)?.text !== elsewhereText,
   );
@@ -70,7 +74,7 @@ export async function settleUnknownResults(
   await journal.recordResults(unwritten.map((n) => ({ n, result: "refused", index: 0, text })));
 }
 
-async function settleItems(
+async function checkAndJournalItemResults(
   { files, id, reading }: SettleDeps,
   { journal, values }: { journal: PlanJournal; values: PlanValueReader },
   { all, undone }: { all: ReadonlySet<number>; undone: ReadonlySet<number> },
@@ -81,7 +85,7 @@ async function settleItems(
     if (!all.has(item.n)) continue;
     const before = undone.has(item.n) ? journal.results.byItem.get(item.n) : undefined;
     if (item.kind === "kv") (before === undefined ? keys.apply : keys.undo).push(item);
-    else await saveResults([item], async () => [await settleRecord(reading, item, values, before)]);
+    else await saveResults([item], async () => [await inferRecordWriteResult(reading, item, values, before)]);
   }
   await saveResults(keys.apply, () => readAppliedResults(reading, keys.apply, values));
   await saveResults(keys.undo, () => readUndoneResults(reading, keys.undo, values, journal));
@@ -121,7 +125,7 @@ async function readAppliedResults(
     const change = await toApplyChange(item, values);
     if (change !== null) changes.push(change);
   }
-  const settled = await readSettledChanges(reading, changes);
+  const settled = await readKeyChangeResults(reading, changes);
   return items.map(({ n, want }): KnownResult => {
     const state = settled.get(n);
     switch (state?.kind) {
@@ -155,7 +159,7 @@ async function readUndoneResults(
     const applied = results.byItem.get(item.n);
     if (applied !== undefined) changes.push(await toUndoChange(item, applied, values));
   }
-  const settled = await readSettledChanges(reading, changes);
+  const settled = await readKeyChangeResults(reading, changes);
   return items.map(({ n }): KnownResult => {
     const state = settled.get(n);
     const applied = results.byItem.get(n);
@@ -176,7 +180,7 @@ async function readUndoneResults(
   });
 }
 
-async function readSettledChanges(
+async function readKeyChangeResults(
   reading: PlanConnection,
   changes: readonly KeyChange[],
 ): Promise<Map<number, SettledKeyState>> {
@@ -184,7 +188,7 @@ async function readSettledChanges(
     reading,
     changes.map(({ key }) => key),
   );
-  const settled = settleTransaction(changes, liveKeys);
+  const settled = inferTransactionResults(changes, liveKeys);
   return new Map(
     changes
       .map(({ n }, at) => (settled[at] ? ([n, settled[at]] as const) : null))

@@ -45,7 +45,9 @@ export async function undoPlan(
           { n: item.n, result: "undo_conflict", index: 0, text: unknownIndexText },
         ]);
       } else if (item.kind === "kv") {
-        const stoppedBy = await writer.writeKeys(chunks.add(await toUndoChange(item, applied, values)));
+        const stoppedBy = await writer.writeKeys(
+          chunks.addAndTakeFullChunk(await toUndoChange(item, applied, values)),
+        );
         if (stoppedBy !== null) return { stoppedBy };
       } else records.push({ ...item, applied });
     }

@@ -75,7 +75,7 @@ function newPolicy(): Subject {
 async function plan(subject: Subject, before: string | null) {
   await subject.write(before);
   const id = randomUUID();
-  const [values, items] = [await files.append(id, "plan"), await files.append(id, "items")];
+  const [values, items] = [await files.openAppender(id, "plan"), await files.openAppender(id, "items")];
   const store = (text: string) => ({ at: values.add(subject.encode(text)), flags: "0" });
   items.addLine({
     n: 0,

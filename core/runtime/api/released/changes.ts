@@ -3,7 +3,7 @@ import { changesPage } from "#core/inspect/changes/contract.ts";
 import {
   type ChangeStore,
   type createChangeOperations,
-  findSingleDatacenter,
+  findDatacenterOnFirstPage,
   type LossReports,
   parseKindChanges,
   parseSince,
@@ -42,7 +42,7 @@ export const createReleasedChangeOperations = (
       const { clusterId, datacenter } = input;
       const page = await today.run(context, input);
       const [large = null] = await losses.listOpenLarge({ clusterId, datacenter, reach });
-      const dc = findSingleDatacenter(input, reach);
+      const dc = findDatacenterOnFirstPage(input, reach);
       const since = parseSince(input.since, clock.nowMs());
       const bars = dc === null ? [] : toBars(await changeStore.listKindChanges({ ...dc, reach, since }));
       return { ...page, removal: large && toRemoval(large), bars };

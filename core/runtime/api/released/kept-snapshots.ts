@@ -34,7 +34,7 @@ export const createReleasedRetentionOperations = (
       scopes: [everywhere],
     }),
     run: async (context, { id }) => {
-      await destinationService.accept(id, context.tx);
+      await destinationService.acceptUnknownSnapshots(id, context.tx);
       return { id };
     },
   }),

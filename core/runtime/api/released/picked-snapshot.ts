@@ -3,7 +3,7 @@ import type { ChangedPath } from "#core/engine/archive/changes/index.ts";
 import { isBuiltInRecord } from "#core/engine/archive/names.ts";
 import { formatLossCounts } from "#core/inspect/changes/contract.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { groupNamesMax, type PickGroup, pickGroup } from "#core/monitoring/datacenters/contract.ts";
 import {
   buildPhrase,
@@ -38,7 +38,7 @@ function toChangedKeyGroup({ keyId, text, isUtf8, isFolder, count, names }: Chan
     id: `changed:${keyId}`,
     title: toNamePhrase(text),
     count,
-    countText: pluralize(count, "key"),
+    countText: formatCountWithNoun(count, "key"),
     note: "",
     names: isFolder ? stripFolderPrefix(text, names) : [],
     isPreselected: false,

@@ -48,7 +48,11 @@ export function buildSchedulesAnswer(
   now: number,
 ): SchedulesAnswer {
   const labelDatacenter = createDatacenterLabeler(datacenters);
-  const { names, onTime, next } = buildScheduleTexts(datacenters, labelDatacenter, now);
+  const {
+    names: formatDatacenterNames,
+    onTime,
+    next,
+  } = buildScheduleTexts(datacenters, labelDatacenter, now);
   const open = alerts.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
   const findOpenAlert = (dc: ScheduledDatacenter): AlertView | null =>
     open.find((alert) => alert.clusterId === dc.clusterId && alert.datacenter === dc.datacenter) ?? null;
@@ -92,13 +96,13 @@ export function buildSchedulesAnswer(
     schedules.some((schedule) => schedule.id === dc.scheduleId && !schedule.enabled),
   );
   if (off.length > 0) {
-    const title = `Snapshots of ${names(off)} are paused`;
+    const title = `Snapshots of ${formatDatacenterNames(off)} are paused`;
     const detail = joinDetail(["The schedule is disabled.", next]);
     return { ...nothing, tone: "warn", title, detail };
   }
   const poor = filterByLastRun("stale", "missed", "skipped");
   if (poor.length > 0) {
-    const title = `The last run of ${names(poor)} left no good snapshot`;
+    const title = `The last run of ${formatDatacenterNames(poor)} left no good snapshot`;
     return { ...nothing, tone: "warn", title, detail: joinDetail([onTime, next]) };
   }
   const waiting = datacenters.filter(({ lastRun }) => lastRun === null);
@@ -106,12 +110,12 @@ export function buildSchedulesAnswer(
     const title =
       datacenters.length === 0
         ? "No datacenters yet"
-        : `${names(waiting)} ${waiting.length === 1 ? "waits" : "wait"} for the first run`;
+        : `${formatDatacenterNames(waiting)} ${waiting.length === 1 ? "waits" : "wait"} for the first run`;
     return { ...nothing, tone: "idle", title, detail: next };
   }
   const title =
     datacenters.length === 1
-      ? `${names(datacenters)} is backed up on schedule`
+      ? `${formatDatacenterNames(datacenters)} is backed up on schedule`
       : `${datacenters.length === 2 ? "Both" : `All ${datacenters.length}`} datacenters are backed up on schedule`;
   return { ...nothing, tone: "good", title, detail: next };
 }
@@ -123,7 +127,7 @@ function buildScheduleTexts(
   labelDatacenter: DatacenterLabeler,
   now: number,
 ) {
-  const names = (some: readonly ScheduledDatacenter[]): string =>
+  const formatDatacenterNames = (some: readonly ScheduledDatacenter[]): string =>
     (some.length > namesMax ? formatShortList : formatAndList)(some.map(labelDatacenter));
   const fine = datacenters.filter(({ lastRun }) => lastRun?.state === "verified");
   const coming = datacenters
@@ -132,8 +136,8 @@ function buildScheduleTexts(
     .slice(0, 2)
     .map((dc) => `${labelDatacenter(dc)} at ${formatUtcShort(dc.nextAt, now)}`);
   return {
-    names,
-    onTime: fine.length === 0 ? "" : `${names(fine)} ran on time.`,
+    names: formatDatacenterNames,
+    onTime: fine.length === 0 ? "" : `${formatDatacenterNames(fine)} ran on time.`,
     next: coming.length === 0 ? "" : `Next: ${coming.join(", ")}.`,
   };
 }

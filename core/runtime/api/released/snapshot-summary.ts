@@ -3,7 +3,7 @@ import { type SnapshotSummary, snapshotRow, snapshotSummary } from "#core/backup
 import { defineOperation } from "#core/engine/db/index.ts";
 import { findLastGoodSnapshot } from "#core/monitoring/datacenters/index.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import { canReadForeignMessages } from "#core/platform/access/contract.ts";
+import { canReadExternalErrorTexts } from "#core/platform/access/contract.ts";
 import type { Services } from "../../services.ts";
 
 type Deps = Pick<Services, "losses" | "proxy" | "snapshots">;
@@ -33,7 +33,7 @@ export const createSummaryOperations = (deps: Deps) => ({
     target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
     run: async (context) => ({
       ...(await readSummary(deps, context.reach)),
-      proxyFault: canReadForeignMessages(context.caller) ? await deps.proxy.readProblem() : null,
+      proxyFault: canReadExternalErrorTexts(context.caller) ? await deps.proxy.readProblem() : null,
     }),
   }),
 });

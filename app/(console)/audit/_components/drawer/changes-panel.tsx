@@ -4,7 +4,7 @@ import { useMemo, useState } from "react";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import diff from "#app/_ui/values/text-diff.module.css";
 import { TextDiffViewer } from "#app/_ui/values/text-diff.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { diffAuditFields } from "../../_lib/change-diff.ts";
 import css from "./entry-drawer.module.css";
@@ -57,7 +57,7 @@ function describeChangedFields(
   { before, after }: NonNullable<AuditEntryDetail["changes"]>,
   changed: number,
 ): string {
-  const fields = pluralize(changed, "field");
+  const fields = formatCountWithNoun(changed, "field");
   if (before === null) return `new, ${fields}`;
   return after === null ? `deleted, ${fields}` : fields;
 }

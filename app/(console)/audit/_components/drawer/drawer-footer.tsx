@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { type Icon, IconCheck, IconCopy, IconLink } from "@tabler/icons-react";
-import { useCopy } from "#app/_ui/controls/copy-button.tsx";
+import { useCopyToClipboard } from "#app/_ui/controls/copy-button.tsx";
 import { formatActor } from "#app/_ui/text/actor-name.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { emptyAuditFilters } from "../../_lib/filters.ts";
@@ -47,7 +47,7 @@ type CopyProps = { label: string; icon: Icon; text: () => string };
 
 /** Shows a confirmation for two seconds, also for screen readers. */
 function CopyAction({ label, icon: Picture, text }: CopyProps) {
-  const [copied, copy] = useCopy();
+  const [copied, copy] = useCopyToClipboard();
   return (
     <Button
       leftSection={

@@ -9,7 +9,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { formatActor } from "#app/_ui/text/actor-name.ts";
 import { toMidSentenceCase } from "#app/_ui/text/format.ts";
-import { Ago, useTimes } from "#app/_ui/text/time.tsx";
+import { Ago, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
@@ -52,7 +52,7 @@ export function EntryBody({ detail, onOpen }: Props) {
 
 /** Who did what, when, and with which outcome. */
 function Headline({ detail }: { detail: AuditEntryDetail }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   return (
     <div className={css.sentence}>
       <span className={css.avatar} aria-hidden>

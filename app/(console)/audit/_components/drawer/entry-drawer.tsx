@@ -32,7 +32,7 @@ export function EntryDrawer({ entry, page, url, wide }: Props) {
   // While the next entry loads, the previous one is still shown and must not be used.
   const detail = query.isPlaceholderData ? undefined : query.data;
   const { goNewer, goOlder } = useAdjacentEntries({ page, entry, neighbours: detail?.neighbours, url });
-  useStepKeys(goNewer, goOlder);
+  useAdjacentEntryShortcuts(goNewer, goOlder);
   useEffect(() => () => returnFocusToRow(entry), [entry]);
   return (
     <Drawer.Root
@@ -101,15 +101,15 @@ function describeEntryPosition(page: AuditPage | undefined, entry: number): stri
 }
 
 /** `[` and `]` open the adjacent entries, unless the focus is in a field. */
-function useStepKeys(goNewer: (() => void) | null, goOlder: (() => void) | null): void {
+function useAdjacentEntryShortcuts(goNewer: (() => void) | null, goOlder: (() => void) | null): void {
   useEffect(() => {
     function onKey(event: KeyboardEvent) {
       if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
       if (event.target instanceof Element && event.target.closest("input, textarea, select") !== null) return;
-      const openAdjacentEntry = event.key === "[" ? goNewer : event.key === "]" ? goOlder : null;
-      if (openAdjacentEntry === null) return;
+      const createEntryOpener = event.key === "[" ? goNewer : event.key === "]" ? goOlder : null;
+      if (createEntryOpener === null) return;
       event.preventDefault();
-      openAdjacentEntry();
+      createEntryOpener();
     }
     window.addEventListener("keydown", onKey);
     return () => window.removeEventListener("keydown", onKey);
@@ -148,7 +148,7 @@ function useAdjacentEntries({ page, entry, neighbours, url }: Input): { goNewer:
     if (row !== undefined) url.open(row.entry, cursor);
   }
 
-  function openAdjacentEntry(step: EntryStep): Go {
+  function createEntryOpener(step: EntryStep): Go {
     if (step === null) return null;
     return () => {
       if ("entry" in step) url.open(step.entry);
@@ -158,7 +158,7 @@ function useAdjacentEntries({ page, entry, neighbours, url }: Input): { goNewer:
   }
 
   return {
-    goNewer: openAdjacentEntry(findAdjacentEntry(page, entry, -1, neighbours)),
-    goOlder: openAdjacentEntry(findAdjacentEntry(page, entry, 1, neighbours)),
+    goNewer: createEntryOpener(findAdjacentEntry(page, entry, -1, neighbours)),
+    goOlder: createEntryOpener(findAdjacentEntry(page, entry, 1, neighbours)),
   };
 }

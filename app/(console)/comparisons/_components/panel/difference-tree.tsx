@@ -80,7 +80,7 @@ export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle
     show(current, entries[current - 1]?.type === "section" ? (heights[current - 1] ?? 0) : 0);
   }, [currentId, current, entries, heights, show]);
 
-  function open(entry: DifferenceListEntry): void {
+  function activateEntry(entry: DifferenceListEntry): void {
     if (entry.type === "folder") list.setOpen(entry.folder, !entry.isOpen);
     if (entry.type === "more") list.retry();
     onPick(entry, true);
@@ -98,12 +98,12 @@ export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle
     if (step !== undefined) moveTo(step(current, entries.length));
     else if (entry === undefined) return;
     else if (event.key === " " || event.key === "x") onToggle(entry);
-    else if (event.key === "Enter") open(entry);
+    else if (event.key === "Enter") activateEntry(entry);
     else if (event.key === "ArrowRight") {
-      if (entry.type === "folder" && !entry.isOpen) open(entry);
+      if (entry.type === "folder" && !entry.isOpen) activateEntry(entry);
       else if (entry.type !== "row") moveTo(current + 1);
     } else if (event.key === "ArrowLeft") {
-      if (entry.type === "folder" && entry.isOpen) open(entry);
+      if (entry.type === "folder" && entry.isOpen) activateEntry(entry);
       else if (entry.parent !== -1) moveTo(entry.parent);
     } else return;
     event.preventDefault();
@@ -133,7 +133,7 @@ export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle
               height={linePx}
               isCurrent={position === current}
               check={findCheck(entry)}
-              onOpen={() => open(entry)}
+              onOpen={() => activateEntry(entry)}
               onToggle={() => {
                 onToggle(entry);
                 ref.current?.focus({ preventScroll: true });

@@ -37,11 +37,11 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
   const wide = useIsWideScreen();
   const tree = useRef<HTMLDivElement>(null);
   const linkedKind = params.keyKind ?? params.kind ?? "kv";
-  const isLinked = ({ id, kind }: OutlineRow) => id === params.key && kind === linkedKind;
-  const list = useDifferenceEntries(differences, isLinked);
+  const isRowNamedInUrl = ({ id, kind }: OutlineRow) => id === params.key && kind === linkedKind;
+  const list = useDifferenceEntries(differences, isRowNamedInUrl);
   const { entries } = list;
   const [pickedId, setPickedId] = useState<string | null>(null);
-  const current = findCurrentEntryIndex(entries, pickedId, params.key === null ? null : isLinked);
+  const current = findCurrentEntryIndex(entries, pickedId, params.key === null ? null : isRowNamedInUrl);
   const entry = entries[current];
   const selectable = restore?.isAllowed ? restore : null;
 
@@ -51,7 +51,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
     const row = next.type === "row" && (wide || opens) ? next.row : null;
     onChange({ key: row?.id ?? null, keyKind: row === null || row.kind === "kv" ? null : row.kind });
   }
-  function toggle(toggled: DifferenceListEntry): void {
+  function toggleEntrySelection(toggled: DifferenceListEntry): void {
     if (selectable === null) return;
     const { choice, groups, setChoice } = selectable;
     if (toggled.type === "section" || toggled.type === "folder")
@@ -63,7 +63,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
     setPickedId(null);
     onChange({ ...next, key: null, keyKind: null }, historyMode);
   };
-  function goBack(): void {
+  function closeValueAndFocusTree(): void {
     flushSync(() => {
       setPickedId(entry?.id ?? null);
       onChange({ key: null, keyKind: null });
@@ -89,7 +89,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
               current={current}
               findCheck={(listedEntry) => selectable && getEntryCheckboxState(listedEntry, selectable.choice)}
               onPick={pickEntry}
-              onToggle={toggle}
+              onToggle={toggleEntrySelection}
             />
           ) : (
             <NoRows differences={differences} />
@@ -111,7 +111,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
                   restore={selectable}
                   address={address}
                   entry={rowEntry}
-                  onBack={goBack}
+                  onBack={closeValueAndFocusTree}
                 />
               </LazyControl>
             )}

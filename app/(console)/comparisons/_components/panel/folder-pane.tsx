@@ -1,7 +1,7 @@
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import { describeDifferenceFolder, formatFolderChangeCounts } from "../../_lib/difference-text.ts";
 import { countFolderRows, type DifferenceListEntry } from "../../_lib/entries.ts";
@@ -15,11 +15,16 @@ type Summary = { title: string; counts: string; lines: { name: string; note: str
 
 const linesMax = 100;
 
-function summarize({ entry, groups }: Props): Summary {
+function summarizeFolderOrSection({ entry, groups }: Props): Summary {
   if (entry.type === "section") {
     const { title, folders } = entry.section;
     const lines = folders.map((folder) => ({ name: folder.title, note: describeDifferenceFolder(folder) }));
-    return { title, counts: pluralize(countFolderRows(folders), "difference"), lines, total: folders.length };
+    return {
+      title,
+      counts: formatCountWithNoun(countFolderRows(folders), "difference"),
+      lines,
+      total: folders.length,
+    };
   }
   const { folder, rows } = entry;
   const names = rows.slice(0, linesMax).map(({ label }) => label);
@@ -31,7 +36,7 @@ function summarize({ entry, groups }: Props): Summary {
 
 /** The counts and first names of a folder, or the folders of a section. */
 export function DifferenceFolderPane(props: Props) {
-  const { title, counts, lines, total } = summarize(props);
+  const { title, counts, lines, total } = summarizeFolderOrSection(props);
   const visibleLines = lines.slice(0, linesMax);
   return (
     <>

@@ -1,7 +1,7 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
@@ -49,7 +49,9 @@ export function KeyDifferencePane({ comparison: { id, a, b }, keyId, name, colum
         headings={columns.headings}
         absent={["Doesn't exist", "Doesn't exist"]}
         scopes={[a, b]}
-        onReveal={async (reason) => orderSides(await unwrapAsync(revealDifference({ id, keyId, reason })))}
+        onReveal={async (reason) =>
+          orderSides(await awaitActionData(revealDifference({ id, keyId, reason })))
+        }
       />
     </>
   );

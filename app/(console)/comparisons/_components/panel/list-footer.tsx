@@ -2,7 +2,7 @@
 
 import { Tip } from "#app/_ui/popups/tip.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { countSelectedDifferences, countVisibleSelectedDifferences } from "../../_lib/difference-choice.ts";
 import { countFolderRows } from "../../_lib/entries.ts";
 import { churnText, describeRewrittenKeys } from "../../_lib/kinds.ts";
@@ -31,7 +31,7 @@ export function ListFooter({
   const filteredOut =
     restore === null ? 0 : selected - countVisibleSelectedDifferences(restore.choice, folders);
   const matching = countFolderRows(folders);
-  const counted = `${matching < outline.total ? `${formatNumber(matching)} of ` : ""}${pluralize(outline.total, "difference")}`;
+  const counted = `${matching < outline.total ? `${formatNumber(matching)} of ` : ""}${formatCountWithNoun(outline.total, "difference")}`;
   const selection =
     selected === 0
       ? "Select what to restore"
@@ -42,7 +42,9 @@ export function ListFooter({
       <p className={css.summary} role="status">
         <span className="med">{restore === null ? counted : selection}</span>{" "}
         {filteredOut > 0 && (
-          <span className="c-warn">{pluralize(filteredOut, "selected is", "selected are")} filtered out</span>
+          <span className="c-warn">
+            {formatCountWithNoun(filteredOut, "selected is", "selected are")} filtered out
+          </span>
         )}
       </p>
       {outline.churn > 0 && (

@@ -9,7 +9,7 @@ import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Popup } from "#app/_ui/popups/popup.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { changeTitles } from "../../_lib/difference-text.ts";
 import { sumDifferences } from "../../_lib/kinds.ts";
 import {
@@ -67,7 +67,7 @@ export function DifferencesToolbar({
             className={`t3 fs12 trunc from-768 ${css.identical}`}
             title={`Identical: ${identical.map(formatKindTitle).join(", ")}`}
           >
-            {pluralize(identical.length, "other type is", "other types are")} identical
+            {formatCountWithNoun(identical.length, "other type is", "other types are")} identical
           </span>
         )}
         <div className={css.end}>
@@ -83,7 +83,7 @@ function ChangeFilter({ params, onChange }: FilterProps) {
   const id = useId();
   const anchor = useRef<HTMLButtonElement>(null);
   const visibleChanges = params.changes ?? listedChanges;
-  function toggle(toggled: ListedChange): void {
+  function toggleChangeFilter(toggled: ListedChange): void {
     const next = listedChanges.filter((change) => visibleChanges.includes(change) !== (change === toggled));
     onChange({ changes: next.length === listedChanges.length ? null : next });
   }
@@ -108,7 +108,7 @@ function ChangeFilter({ params, onChange }: FilterProps) {
               <PlainCheckbox
                 key={change}
                 checked={visibleChanges.includes(change)}
-                onToggle={() => toggle(change)}
+                onToggle={() => toggleChangeFilter(change)}
               >
                 {changeTitles[change]}
               </PlainCheckbox>

@@ -3,7 +3,7 @@
 import { useQueries, useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { FolderRows, OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
 import { type DifferenceListEntry, toDifferenceEntries } from "../../_lib/entries.ts";
 import { toDifferenceSections, toGroupSections } from "../../_lib/sections.ts";
@@ -46,7 +46,7 @@ export function useDifferenceEntries(
   const pages = useMemo(() => requested.filter((page) => page.filter === filter), [requested, filter]);
   const queries = pages.map(({ folder, from }) => folderRowsQuery({ ...input, folder, from }));
   const loaded = useQueries({ queries, combine: combinePages });
-  const changeName = useChangeName(focus.changedIn);
+  const changeName = useChangeTimeLabel(focus.changedIn);
   const { within, changedIn, view } = focus;
 
   const entries = useMemo(() => {
@@ -92,8 +92,8 @@ export function useDifferenceEntries(
   };
 }
 
-function useChangeName(changedIn: string | undefined): string {
-  const times = useTimes();
+function useChangeTimeLabel(changedIn: string | undefined): string {
+  const times = useTimeFormatters();
   const { data } = useQuery({ ...snapshotDetailQuery(changedIn ?? ""), enabled: changedIn !== undefined });
   return data === undefined ? "this change" : `the ${formatMinute(data.takenAt, times)} change`;
 }

@@ -3,7 +3,7 @@
 import { IconArrowBackUp, IconHistory } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
 import { useLocalStorageValue } from "#app/_client/browser/use-local-storage-value.ts";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import { buildTimelineHref } from "#app/_client/url/datacenter-url.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -12,7 +12,7 @@ import panes from "#app/_ui/layout/two-panes.module.css";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import type { TextDiffView } from "#app/_ui/values/text-diff.tsx";
 import { TextDiffSwitch } from "#app/_ui/values/text-diff-switch.tsx";
@@ -36,7 +36,7 @@ type Props = {
 };
 
 const settleMs = 120;
-const readView = (stored: unknown): TextDiffView => (stored === "unified" ? "unified" : "split");
+const parseStoredDiffView = (stored: unknown): TextDiffView => (stored === "unified" ? "unified" : "split");
 
 /** One difference with its name, values and indexes. Another one needs another React `key`. */
 export function ValuePane({
@@ -46,10 +46,10 @@ export function ValuePane({
   entry,
   onBack,
 }: Props) {
-  const [view, setView] = useLocalStorageValue("snapkeep.compare.view", readView);
-  const columns = buildValueColumnHeadings(comparison, isForRestore, useTimes());
-  const mayRead = useCanAll("snapshot.values", [comparison.a, comparison.b]);
-  const isSettled = useHasSettled();
+  const [view, setView] = useLocalStorageValue("snapkeep.compare.view", parseStoredDiffView);
+  const columns = buildValueColumnHeadings(comparison, isForRestore, useTimeFormatters());
+  const mayRead = useCanInAllScopes("snapshot.values", [comparison.a, comparison.b]);
+  const isSettled = useHasMountDelayPassed();
   const row = entry?.row;
   const isKey = address.kind === "kv";
   const name = row?.label ?? (isKey ? decodeKeyId(address.id) : address.id);
@@ -166,7 +166,7 @@ function decodeKeyId(keyId: string): string {
 }
 
 /** False for a moment, so that holding an arrow key doesn't read and audit every value. */
-function useHasSettled(): boolean {
+function useHasMountDelayPassed(): boolean {
   const [isSettled, setSettled] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setSettled(true), settleMs);

@@ -10,7 +10,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { unknownText } from "#app/_ui/text/format.ts";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import { Ago, useTimes } from "#app/_ui/text/time.tsx";
+import { Ago, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { shortWeekdayNames } from "#app/_ui/text/times.ts";
 import { renderSnapshotLeader, renderSnapshotStaleness } from "#app/(console)/snapshots/index.ts";
 import type { DatacenterCard, FleetRow, Week } from "#core/monitoring/datacenters/contract.ts";
@@ -142,7 +142,7 @@ function renderSafeguardText({ name, state, title, short, at }: FleetRow["facts"
 
 /** How the snapshots of the last seven days went. */
 function WeekStrip({ week: { blocks, blocksPerDay }, label }: { week: Week; label: string }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const cells = blocks.map((block) => ({
     key: block.from,
     at: block.from,

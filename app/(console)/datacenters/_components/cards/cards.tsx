@@ -7,14 +7,14 @@ import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { LatestSnapshots, TakeHost } from "#app/(console)/snapshots/index.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
-import { cardsQuery } from "../../queries.ts";
+import { datacenterCardsQuery } from "../../queries.ts";
 import { ApprovalsWaitingForUser } from "../approvals.tsx";
 import { AlertGroups } from "../fleet/alert-groups.tsx";
-import { groupLinesByDatacenter, isSharedAlertGroup } from "../fleet/alert-lines.ts";
+import { groupLinesByDatacenter, isNotAboutOneDatacenter } from "../fleet/alert-lines.ts";
 import { KeyNote } from "../fleet/key-note.tsx";
 import { SilencedLink } from "../fleet/silenced-link.tsx";
 import { LazyTryIt } from "../lazy-try-it.tsx";
@@ -24,9 +24,9 @@ import css from "./cards.module.css";
 /** The overview of a few datacenters: the shared alerts, their cards with the worst first, and the latest snapshots. */
 export function DatacenterCardsOverview({ list, demo }: { list: FleetOverviewData; demo: string | null }) {
   const [{ key, since }] = useUrlState(datacenterParams);
-  const cards = useQuery(cardsQuery(useTimes().timeZone));
+  const cards = useQuery(datacenterCardsQuery(useTimeFormatters().timeZone));
   const error = pickPanelError(cards);
-  const shared = list.groups.filter(isSharedAlertGroup);
+  const shared = list.groups.filter(isNotAboutOneDatacenter);
   const lines = groupLinesByDatacenter(list.groups);
   return (
     <>

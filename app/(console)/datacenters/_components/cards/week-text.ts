@@ -23,17 +23,17 @@ export function findWorstOutcome(block: WeekBlock): DayOutcome {
   return block.good === "none" ? "none" : "good";
 }
 
-const describeTroubles = (blocks: readonly WeekBlock[]): string[] =>
+const formatProblemCounts = (blocks: readonly WeekBlock[]): string[] =>
   weekTroubles
     .map((name) => ({ name, count: blocks.reduce((sum, block) => sum + block[name], 0) }))
     .filter(({ count }) => count !== 0)
     .map(({ name, count }) => `${formatCount(count)} ${name}`);
 
 export const describeWeekBlock = (block: WeekBlock): string =>
-  [goodSnapshotTexts[block.good], ...describeTroubles([block])].join(", ");
+  [goodSnapshotTexts[block.good], ...formatProblemCounts([block])].join(", ");
 
 export function describeWeek(blocks: readonly WeekBlock[]): string {
-  const troubles = describeTroubles(blocks);
+  const troubles = formatProblemCounts(blocks);
   if (troubles.length > 0) return troubles.join(", ");
   return blocks.some(({ good }) => good !== "none") ? "None stale or failed" : "No snapshots";
 }

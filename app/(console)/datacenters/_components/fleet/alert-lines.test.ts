@@ -4,7 +4,7 @@ import type { AlertGroup, FleetRow } from "#core/monitoring/datacenters/contract
 import {
   groupLinesByDatacenter,
   isAlertCoveredByStatus,
-  isSharedAlertGroup,
+  isNotAboutOneDatacenter,
   needsStatusLine,
   type OverviewAlertLine,
 } from "./alert-lines.ts";
@@ -42,7 +42,7 @@ it.each<[string, AlertGroup, boolean, string[]]>([
   "an alert group %s is shown above the table or in its rows, without repeating a text or button",
   (_, group, isAbove, inRows) => {
     const lines = [...groupLinesByDatacenter([group]).values()].flat();
-    expect(isSharedAlertGroup(group)).toBe(isAbove);
+    expect(isNotAboutOneDatacenter(group)).toBe(isAbove);
     expect(
       lines.map((line) => `${line.datacenter}: ${line.detail} ${line.action?.label ?? ""}`.trim()),
     ).toEqual(inRows);

@@ -7,7 +7,7 @@ import type { AlertGroup, DatacenterStatusKind, FleetRow } from "#core/monitorin
 export type OverviewAlertLine = AlertView & { alerts: readonly AlertView[] };
 
 /** Whether a cause goes above the table: it has no datacenter, or several. */
-export const isSharedAlertGroup = ({ datacenters, alerts }: AlertGroup): boolean =>
+export const isNotAboutOneDatacenter = ({ datacenters, alerts }: AlertGroup): boolean =>
   datacenters.length !== 1 || alerts[0]?.datacenter === null;
 
 /** A group has at least one alert. */
@@ -38,7 +38,9 @@ export const groupLinesByDatacenter = (
   groups: readonly AlertGroup[],
 ): ReadonlyMap<string, OverviewAlertLine[]> =>
   groupBy(
-    groups.flatMap((group) => (isSharedAlertGroup(group) ? splitByDatacenter(group) : [toAlertLine(group)])),
+    groups.flatMap((group) =>
+      isNotAboutOneDatacenter(group) ? splitByDatacenter(group) : [toAlertLine(group)],
+    ),
     toScopeKey,
   );
 

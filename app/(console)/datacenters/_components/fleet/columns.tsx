@@ -5,7 +5,7 @@ import { DatacenterLabel } from "#app/_ui/clusters/datacenter-label.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
-import { Ago, useTicking } from "#app/_ui/text/time.tsx";
+import { Ago, useTextUpdatedEverySecond } from "#app/_ui/text/time.tsx";
 import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
 import type { FleetRow } from "#core/monitoring/datacenters/contract.ts";
 import { statusTones } from "#core/monitoring/datacenters/names.ts";
@@ -81,7 +81,7 @@ export const buildFleetColumns = (
 
 /** Without seconds beside minutes, which would make hundreds of rows render every second. */
 function Age({ at }: { at: string }) {
-  const text = useTicking((now) => formatElapsedTime(now - Date.parse(at)));
+  const text = useTextUpdatedEverySecond((now) => formatElapsedTime(now - Date.parse(at)));
   return <time dateTime={at}>{text}</time>;
 }
 

@@ -7,7 +7,7 @@ import { ApprovalsWaitingForUser } from "../approvals.tsx";
 import { LazyTryIt } from "../lazy-try-it.tsx";
 import { StatusHead } from "../status-head.tsx";
 import { AlertGroups } from "./alert-groups.tsx";
-import { isSharedAlertGroup } from "./alert-lines.ts";
+import { isNotAboutOneDatacenter } from "./alert-lines.ts";
 import { FleetTable } from "./fleet-table.tsx";
 import { SilencedLink } from "./silenced-link.tsx";
 
@@ -16,7 +16,7 @@ type Props = { list: FleetOverviewData; demo: string | null };
 /** One status for several datacenters, the shared alerts, and a table with everything else. */
 export function FleetOverview({ list, demo }: Props) {
   const { tone, headline, sentence } = list.summary;
-  const shared = list.groups.filter(isSharedAlertGroup);
+  const shared = list.groups.filter(isNotAboutOneDatacenter);
   return (
     <>
       <StatusHead tone={tone} headline={<LocalTimes text={headline} />} sentence={sentence}>

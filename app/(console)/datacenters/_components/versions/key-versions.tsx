@@ -9,10 +9,10 @@ import { Panel } from "#app/_ui/layout/panel.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { getErrorMessage } from "#app/_ui/status/error-panel.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import { markUtc } from "#app/_ui/text/server-times.ts";
+import { appendUtcToTimes } from "#app/_ui/text/server-times.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { LiveKeyComparison, KeyVersionList as Versions } from "#core/monitoring/datacenters/contract.ts";
-import { liveKeyQuery } from "../../queries.ts";
+import { liveKeyComparisonQuery } from "../../queries.ts";
 import { VersionList } from "./version-list.tsx";
 import { toVersionRows } from "./version-rows.ts";
 import css from "./versions.module.css";
@@ -46,7 +46,7 @@ export function KeyVersionsPanel({
   onSelect,
   onClear,
 }: Props) {
-  const live = useLiveKey(dc, name, { isEnabled: !isOutdated, existsNow });
+  const live = useLiveKeyComparison(dc, name, { isEnabled: !isOutdated, existsNow });
   const rows = isOutdated ? [] : toVersionRows(versions.rows, live);
   // An ID is `change:snapshot`, and the change can become another one if the snapshot before is damaged or deleted.
   const selected = rows.find(({ id }) => id.split(":").at(-1) === selectedId?.split(":").at(-1));
@@ -65,7 +65,7 @@ export function KeyVersionsPanel({
           </header>
           <VersionList rows={rows} selected={selected} onSelect={onSelect} />
           <p className={css.foot} role="status">
-            {isOutdated ? "Searching…" : <LocalTimes text={markUtc(versions.note)} />}
+            {isOutdated ? "Searching…" : <LocalTimes text={appendUtcToTimes(versions.note)} />}
           </p>
         </section>
         <section className={panes.detail} aria-label="Selected version">
@@ -96,12 +96,12 @@ type Options = {
 };
 
 /** What Consul has now, or null until that is known. After an error, the previous answer no longer counts. */
-function useLiveKey(
+function useLiveKeyComparison(
   dc: Datacenter,
   name: string,
   { isEnabled, existsNow }: Options,
 ): LiveKeyComparison | null {
-  const { data, error } = useQuery({ ...liveKeyQuery(dc, name), enabled: isEnabled, gcTime: 0 });
+  const { data, error } = useQuery({ ...liveKeyComparisonQuery(dc, name), enabled: isEnabled, gcTime: 0 });
   if (error !== null) return { state: "unknown", versionId: null, text: getErrorMessage(error) };
   return data ?? (existsNow === false ? { state: "missing", versionId: null, text: "" } : null);
 }

@@ -10,12 +10,12 @@ import panes from "#app/_ui/layout/two-panes.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { RemoteArchiveNote } from "#app/_ui/status/remote-archive-note.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
-import { markUtc } from "#app/_ui/text/server-times.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { appendUtcToTimes } from "#app/_ui/text/server-times.ts";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { KeyVersion, LiveKeyComparison } from "#core/monitoring/datacenters/contract.ts";
-import { usePlanPartialRestore } from "../../_lib/use-plan-partial-restore.ts";
+import { usePlanAndOpenPartialRestore } from "../../_lib/use-plan-partial-restore.ts";
 import type { VersionRow } from "./version-rows.ts";
 import { VersionValue } from "./version-value.tsx";
 import css from "./versions.module.css";
@@ -39,8 +39,8 @@ const liveTitles: Record<LiveKeyComparison["state"] | "checking", string> = {
 
 /** The time, the value and the plan all come from one snapshot, so the button restores what the page shows. */
 export function SelectedVersion({ dc, keyId, row: { version, earlierId }, live, onSelect }: Props) {
-  const times = useTimes();
-  const plan = usePlanPartialRestore();
+  const times = useTimeFormatters();
+  const plan = usePlanAndOpenPartialRestore();
   const backButton = <PaneBack label="Back to the versions" onClick={() => onSelect(null)} />;
   if (version === null || version.change === "removed") {
     return (
@@ -56,7 +56,7 @@ export function SelectedVersion({ dc, keyId, row: { version, earlierId }, live, 
         <div className={`${panes.hint} ${css.hint}`}>
           {version === null && live !== null && (
             <p>
-              <LocalTimes text={markUtc(live.text)} />
+              <LocalTimes text={appendUtcToTimes(live.text)} />
             </p>
           )}
           {earlierId !== null && (

@@ -4,7 +4,7 @@ import { IconMinus } from "@tabler/icons-react";
 import type { KeyboardEvent } from "react";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { VersionRow } from "./version-rows.ts";
 import css from "./versions.module.css";
 
@@ -15,7 +15,7 @@ type Props = {
 };
 
 export function VersionList({ rows, selected, onSelect }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const minutes = new Set(rows.map(({ version }) => version && times.short(version.takenAt)));
   const timeOf = minutes.size < rows.length ? times.time : times.minute;
   const formatDay = (at: string): string =>
@@ -29,7 +29,7 @@ export function VersionList({ rows, selected, onSelect }: Props) {
         {rows.map(({ id, version, label, tone, isLive }) => (
           <button
             key={id}
-            ref={id === selected?.id ? showSelected : null}
+            ref={id === selected?.id ? focusSelectedRow : null}
             type="button"
             role="option"
             className={css.row}
@@ -63,7 +63,7 @@ export function VersionList({ rows, selected, onSelect }: Props) {
 }
 
 /** A link or a deleted row can select a version that is out of view. */
-function showSelected(row: HTMLElement | null): void {
+function focusSelectedRow(row: HTMLElement | null): void {
   row?.focus();
 }
 

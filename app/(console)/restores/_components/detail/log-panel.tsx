@@ -2,10 +2,10 @@
 
 import { Button } from "@mantine/core";
 import { IconCheck, IconCopy } from "@tabler/icons-react";
-import { useCopy } from "#app/_ui/controls/copy-button.tsx";
+import { useCopyToClipboard } from "#app/_ui/controls/copy-button.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { formatRestoreLog } from "../../_lib/log-text.ts";
 import classes from "../restores.module.css";
@@ -15,7 +15,7 @@ type Props = { row: Pick<RestoreDetail, "log" | "logTotal"> };
 /** Every step with its response, for a later investigation. */
 export function LogPanel({ row }: Props) {
   if (row.log.length === 0) return null;
-  const totalLinesText = pluralize(row.logTotal, "line");
+  const totalLinesText = formatCountWithNoun(row.logTotal, "line");
   return (
     <Panel>
       <PanelHeader
@@ -40,7 +40,7 @@ export function LogPanel({ row }: Props) {
 }
 
 function CopyAll({ text }: { text: string }) {
-  const [copied, copy] = useCopy();
+  const [copied, copy] = useCopyToClipboard();
   return (
     <Button
       size="xs"

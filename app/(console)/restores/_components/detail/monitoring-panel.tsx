@@ -7,7 +7,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { formatNumber, unknownText } from "#app/_ui/text/format.ts";
-import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import { Time, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail, RestoreSample } from "#core/restore/full/contract.ts";
 import { buildChecksChart, type ChecksChart, chartHeight, chartWidth } from "../../_lib/checks-chart.ts";
 import { findAppliedTime } from "../../_lib/step-phases.tsx";
@@ -15,7 +15,7 @@ import classes from "../restores.module.css";
 
 /** How leader, servers, index and service checks changed after the restore. */
 export function RestoreMonitoringPanel({ row }: { row: RestoreDetail }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const first = row.samples[0];
   const last = row.samples.at(-1);
   if (first === undefined || last === undefined) return null;

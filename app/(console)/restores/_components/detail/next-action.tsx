@@ -1,7 +1,7 @@
 "use client";
 
 import { IconCamera, IconCheck, IconPlayerStop, IconRestore } from "@tabler/icons-react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { isRestoreMonitored } from "#app/_client/shared-data/restore-state.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -56,7 +56,7 @@ function TryAgain({ row }: Props) {
 
 /** Shown until the first byte is sent to Consul, because the restore can't be cancelled after that. */
 function CancelRestoreButton({ row }: Props) {
-  const cancel = useAction(cancelRestore);
+  const cancel = useActionAndRefresh(cancelRestore);
   return (
     <>
       {row.cancellable && (
@@ -76,7 +76,7 @@ function CancelRestoreButton({ row }: Props) {
 }
 
 function EndMonitoring({ row }: Props) {
-  const finish = useAction(finishWatch);
+  const finish = useActionAndRefresh(finishWatch);
   return (
     <>
       <GuardedButton

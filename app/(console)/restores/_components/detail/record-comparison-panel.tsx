@@ -10,7 +10,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
-import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatAndList, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts";
 import classes from "../restores.module.css";
 
@@ -94,7 +94,7 @@ function Kinds({ comparison }: { comparison: IdentityView }) {
     .filter((kind) => kind.unexplained > 0)
     .map((kind) => {
       const { one, many } = getRecordKindLabels(kind.kind, kind.typeName);
-      return pluralize(kind.unexplained, one, many);
+      return formatCountWithNoun(kind.unexplained, one, many);
     });
   if (words.length === 0) return null;
   return (

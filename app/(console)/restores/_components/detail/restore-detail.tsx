@@ -1,7 +1,7 @@
 "use client";
 
 import { useQuery } from "@tanstack/react-query";
-import { isGoneError } from "#app/_client/requests/api.ts";
+import { isNotFoundError } from "#app/_client/requests/api.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { isRestoreInProgress } from "#app/_client/shared-data/restore-state.ts";
 import { Crumbs } from "#app/_ui/layout/crumbs.tsx";
@@ -11,11 +11,11 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StepsAfterRestore } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { RestoreSkeleton } from "#app/_ui/restores/restore-skeleton.tsx";
-import { getRestoreStage, restoreStages } from "#app/_ui/restores/restore-text.ts";
+import { getRestoreStepNumber, restoreStages } from "#app/_ui/restores/restore-text.ts";
 import { LoadError } from "#app/_ui/status/load-error.tsx";
 import { Phases } from "#app/_ui/status/phases.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
-import { Time, useNow, useTimes } from "#app/_ui/text/time.tsx";
+import { Time, useNow, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail as Detail } from "#core/restore/full/contract.ts";
 import { listRestorePhases } from "../../_lib/step-phases.tsx";
 import { restoreDetailQuery } from "../../queries.ts";
@@ -36,7 +36,7 @@ import { TargetStatePanel } from "./target-state-panel.tsx";
 /** A restore in progress or after its end. All state is on the server, so the page can be reloaded. */
 export function RestoreDetailView({ id }: { id: string }) {
   const query = useQuery(restoreDetailQuery(id));
-  const row = isGoneError(query.error) ? undefined : query.data;
+  const row = isNotFoundError(query.error) ? undefined : query.data;
   return (
     <>
       <Crumbs
@@ -72,7 +72,7 @@ export function RestoreDetailView({ id }: { id: string }) {
             }
             actions={
               isRestoreInProgress(row) ? (
-                <Stepper steps={restoreStages} active={getRestoreStage(row)} />
+                <Stepper steps={restoreStages} active={getRestoreStepNumber(row)} />
               ) : undefined
             }
           />
@@ -127,7 +127,7 @@ function needsReview({ state, steps, isRolledBack }: Detail): boolean {
 }
 
 function Steps({ row }: { row: Detail }) {
-  const times = { ...useTimes(), now: useNow() };
+  const times = { ...useTimeFormatters(), now: useNow() };
   return (
     <Panel>
       <PanelHeader title="Steps" actions={<span className="t3 fs12 mono">{row.id}</span>} />

@@ -11,7 +11,7 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatRestorePoint } from "#app/_ui/restores/restore-text.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
-import { Ago, useTimes } from "#app/_ui/text/time.tsx";
+import { Ago, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail, TokenPlan } from "#core/restore/full/contract.ts";
 import { approveRestore, cancelRestore, declineRestore } from "../../actions.ts";
 import { UsedPreflight } from "../preflight/used-preflight.tsx";
@@ -33,7 +33,7 @@ const tokenPlanTexts: Record<TokenPlan, (cluster: string) => string> = {
 export function RestoreRequestView({ row }: { row: RestoreDetail }) {
   const { id, byName, approval } = row;
   const name = formatDatacenterLabel(row);
-  const time = formatRestorePoint(row.snapshotTakenAt, useTimes());
+  const time = formatRestorePoint(row.snapshotTakenAt, useTimeFormatters());
   const { allowed } = useCan("restore.approve", row);
   // With the permission, only the requester can't approve.
   const isOwn = allowed && approval?.mayApprove !== true;

@@ -10,7 +10,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { describeRestoreResult } from "../../_lib/result-text.ts";
 import { relabelOutcomeDatacenter } from "../../_lib/stored-text.ts";
@@ -21,7 +21,7 @@ import { NextAction } from "./next-action.tsx";
 
 /** Shows the state of the restore, what that means for the data, and what the user can do next. */
 export function RestoreResultPanel({ row }: { row: RestoreDetail }) {
-  const { title, meaning, ...state } = describeRestoreResult(row, useTimes(), useOutageAlert(row));
+  const { title, meaning, ...state } = describeRestoreResult(row, useTimeFormatters(), useOutageAlert(row));
   return (
     <>
       <ResultPanel

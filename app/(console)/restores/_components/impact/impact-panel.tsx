@@ -9,7 +9,7 @@ import { formatRestorePoint } from "#app/_ui/restores/restore-text.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PreflightView } from "#core/restore/full/contract.ts";
@@ -30,7 +30,7 @@ type Props = {
 
 /** What a full restore does to the target. It is red even without differences, because all data is replaced. */
 export function ImpactPanel({ preflight, name, takenAt, isStarting }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const source = describeForeignSource(preflight?.origin);
   const time = formatRestorePoint(takenAt, times);
   const from = source === null ? time : `${source}, as of ${time}`;
@@ -58,7 +58,7 @@ export function ImpactPanel({ preflight, name, takenAt, isStarting }: Props) {
           <IconAlertTriangle aria-hidden />
         </span>
         <div className="grow">
-          <h2>{isChecking ? "Checking the impact…" : describeHeading(preflight, times)}</h2>
+          <h2>{isChecking ? "Checking the impact…" : formatImpactHeading(preflight, times)}</h2>
           <p>
             <b>A restore replaces all data in {name}.</b> KV, catalog, ACLs, sessions, prepared queries and
             config entries are all {source === null ? "reset to" : "replaced by those from"} {from}.
@@ -71,7 +71,7 @@ export function ImpactPanel({ preflight, name, takenAt, isStarting }: Props) {
       {isChecking && <Progress preflight={preflight} />}
       {!isChecking && impact === null && (
         <footer className={classes.footer}>
-          <span className="t2">{explainUnknown(preflight)}</span>
+          <span className="t2">{explainUnknownImpact(preflight)}</span>
           {comparison}
         </footer>
       )}
@@ -84,7 +84,7 @@ export function ImpactPanel({ preflight, name, takenAt, isStarting }: Props) {
   );
 }
 
-function describeHeading(preflight: PreflightView | undefined, times: Times): string {
+function formatImpactHeading(preflight: PreflightView | undefined, times: Times): string {
   if (!preflight?.impact) return "The impact is unknown";
   return (
     describeImpact(preflight.impact, preflight.isCopy) ||
@@ -92,7 +92,7 @@ function describeHeading(preflight: PreflightView | undefined, times: Times): st
   );
 }
 
-function explainUnknown(preflight: PreflightView | undefined): string {
+function explainUnknownImpact(preflight: PreflightView | undefined): string {
   if (preflight === undefined) return "The preflight hasn't run yet.";
   const { lines, failureText } = preflight;
   const cause =

@@ -1,22 +1,22 @@
 "use client";
 
 import { lazy, type ReactNode, useState } from "react";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { ChangeRow } from "#app/_ui/restores/change-row.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { ChangeSymbol } from "#app/_ui/values/change-symbol.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { PreflightView, RestoreImpact } from "#core/restore/full/contract.ts";
 import {
   changesOnlyKeys,
-  describeHiddenLosses,
+  describeUnlistedKeyLosses,
   formatSizes,
   type ImpactKey,
   keyChanges,
-  sortKeys,
+  sortKeysByChangeType,
 } from "../../_lib/impact-text.ts";
 import { buildPreflightComparisonHref } from "../../_lib/preflight-text.ts";
 import classes from "./impact.module.css";
@@ -38,11 +38,11 @@ export function ImpactRows({ preflight, impact, children }: Props & { children: 
   const [isByType, setByType] = useState(false);
   const [isExpanded, setExpanded] = useState(false);
   const { isCopy } = preflight;
-  const keys = sortKeys(impact.keys).slice(0, isExpanded ? undefined : firstRowCount);
+  const keys = sortKeysByChangeType(impact.keys).slice(0, isExpanded ? undefined : firstRowCount);
   const hiddenCount = impact.keysTotal - keys.length;
   const listedCount = impact.keys.length - keys.length;
-  const losses = describeHiddenLosses(impact, keys, isCopy);
-  const hiddenKeys = `${pluralize(hiddenCount, "more key")}${losses}`;
+  const losses = describeUnlistedKeyLosses(impact, keys, isCopy);
+  const hiddenKeys = `${formatCountWithNoun(hiddenCount, "more key")}${losses}`;
   const lossMark = { "data-losses": losses !== "" || undefined };
   return (
     <>
@@ -87,7 +87,7 @@ export function ImpactRows({ preflight, impact, children }: Props & { children: 
 }
 
 function KeyRow({ preflight: { valueScopes, isCopy }, impact, item }: Props & { item: ImpactKey }) {
-  const { allowed } = useCanAll("snapshot.values", valueScopes ?? undefined);
+  const { allowed } = useCanInAllScopes("snapshot.values", valueScopes ?? undefined);
   const { sign, tone, word, copyWord, className } = keyChanges[item.change];
   const { keyId, label } = item;
   return (

@@ -37,7 +37,7 @@ function toImpactRows(impact: RestoreImpact, byType: boolean): Row[] {
   return rows.filter((row) => countChanges(row) > 0);
 }
 
-const count = (
+const createCountColumn = (
   head: string,
   countName: "comesBack" | "reverts" | "disappears",
   tone: string,
@@ -50,7 +50,7 @@ const count = (
 
 const buildColumns = (isCopy: boolean): TableColumn<Row>[] => [
   { head: "Records", cell: ({ label }) => label },
-  count(isCopy ? "Added" : "Restored", "comesBack", "c-good"),
-  count(isCopy ? "Replaced" : "Reverted", "reverts", "c-warn"),
-  count("Removed", "disappears", "c-bad"),
+  createCountColumn(isCopy ? "Added" : "Restored", "comesBack", "c-good"),
+  createCountColumn(isCopy ? "Replaced" : "Reverted", "reverts", "c-warn"),
+  createCountColumn("Removed", "disappears", "c-bad"),
 ];

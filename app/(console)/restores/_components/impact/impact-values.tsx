@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { ValueView } from "#app/_ui/values/value-view.tsx";
@@ -34,7 +34,7 @@ export function ImpactValues({ comparisonId, keyId, label, scopes }: Props) {
         layout="split"
         headings={["Before the restore", "After the restore"]}
         scopes={scopes}
-        onReveal={(reason) => unwrapAsync(revealImpactValue({ id: comparisonId, keyId, reason }))}
+        onReveal={(reason) => awaitActionData(revealImpactValue({ id: comparisonId, keyId, reason }))}
       />
     </div>
   );

@@ -10,7 +10,7 @@ import { formatTimeLeft } from "#app/_ui/restores/job-text.ts";
 import { formatRestorePoint, rolledBackBadge, toRestoreBadge } from "#app/_ui/restores/restore-text.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
-import { useNow, useTimes } from "#app/_ui/text/time.tsx";
+import { useNow, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 
 /** The state of a row. Only a request for approval has a filled badge. */
@@ -31,7 +31,7 @@ export function RestoreStateCell({ row }: { row: RestoreRow }) {
 
 /** The point in time that is restored, with its source if that isn't the target. */
 export function RestorePointCell({ row }: { row: RestoreRow }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   return (
     <>
       {formatRestorePoint(row.snapshotTakenAt, times)}

@@ -13,8 +13,8 @@ import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
-import { mergePages } from "../../_lib/merge-pages.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { mergePagesNewestFirst } from "../../_lib/merge-pages.ts";
 import { WaitingRequestAction } from "./restore-cells.tsx";
 import {
   getRestoreCreationTime,
@@ -59,18 +59,18 @@ type PageProps = {
   onCursor: (cursor: string | null) => void;
 };
 
-const isWaiting = (row: ListedRestore): boolean =>
+const isAwaitingApproval = (row: ListedRestore): boolean =>
   (isPartialRestoreRow(row) ? row.requestState : row.state) === "waiting";
 
 function Page({ lists, cursor, onCursor }: PageProps) {
-  const page = mergePages(lists, getRestoreCreationTime);
-  const waitingCount = page.rows.filter(isWaiting).length;
+  const page = mergePagesNewestFirst(lists, getRestoreCreationTime);
+  const waitingCount = page.rows.filter(isAwaitingApproval).length;
   return (
     <>
       {waitingCount > 0 && (
         <Note
           tone="warn"
-          title={`${pluralize(waitingCount, "restore is", "restores are")} waiting for approval.`}
+          title={`${formatCountWithNoun(waitingCount, "restore is", "restores are")} waiting for approval.`}
         >
           Nothing is sent to Consul until someone else approves.
         </Note>
@@ -87,7 +87,7 @@ function Page({ lists, cursor, onCursor }: PageProps) {
             ? (row) => !isPartialRestoreRow(row) && <WaitingRequestAction row={row} />
             : undefined
         }
-        look={(row) => ({ tone: isWaiting(row) ? "waiting" : undefined })}
+        look={(row) => ({ tone: isAwaitingApproval(row) ? "waiting" : undefined })}
         empty={
           <EmptyJobList title="No restores yet">
             To restore a datacenter or single keys, open a snapshot. To test a snapshot without touching a

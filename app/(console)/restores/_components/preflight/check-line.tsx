@@ -8,7 +8,7 @@ import { runDrillHash } from "#app/_ui/restores/run-drill-hash.ts";
 import { describeAcceptance, takeFirstSentence, WarningLine } from "#app/_ui/restores/warning-line.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { LocalTimes, WrittenAtContext } from "#app/_ui/text/local-times.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { buildManualCheckHref } from "#core/kernel/text/manual-links.ts";
 import type { PreflightCheckView } from "#core/restore/full/contract.ts";
 import { isExpandedByDefault, needsUserDecision, suggestCheckAction } from "../../_lib/preflight-text.ts";
@@ -77,7 +77,7 @@ function Explanation({ line }: { line: PreflightCheckView }) {
 
 function CheckText({ text }: { text: string }) {
   return (
-    <WrittenAtContext value={useTimes().now}>
+    <WrittenAtContext value={useTimeFormatters().now}>
       <LocalTimes text={text} />
     </WrittenAtContext>
   );

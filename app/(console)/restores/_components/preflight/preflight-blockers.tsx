@@ -4,7 +4,7 @@ import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { useNow } from "#app/_ui/text/time.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PreflightView } from "#core/restore/full/contract.ts";
 import { isPreflightOutdated } from "../../_lib/preflight-text.ts";
@@ -34,7 +34,7 @@ export function PreflightBlockers({
       )}
       {blockers.length > 0 && (
         <Panel className={classes.blockers}>
-          <PanelHeader title={pluralize(blockers.length, "blocker")} />
+          <PanelHeader title={formatCountWithNoun(blockers.length, "blocker")} />
           <ul className={`lines ${classes.checks}`} aria-label="Blockers">
             {blockers.map((line) => (
               <CheckLine

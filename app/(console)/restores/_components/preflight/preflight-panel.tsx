@@ -90,7 +90,7 @@ export function PreflightPanel({ preflight, again, onToken, starting = false, ac
 
 function PassedChecks({ preflight: { lines, snapshot, target } }: { preflight: PreflightView }) {
   const expectedLines = lines.filter((line) => line.isExpected === true && !line.isFolded);
-  const toList = (label: string, listedLines: typeof lines) => (
+  const renderCheckList = (label: string, listedLines: typeof lines) => (
     <ul className={`lines ${classes.checks}`} aria-label={label}>
       {listedLines.map((line) => (
         <CheckLine key={line.name} line={line} snapshotId={snapshot.id} again={null} onToken={null} />
@@ -102,14 +102,14 @@ function PassedChecks({ preflight: { lines, snapshot, target } }: { preflight: P
       <p className="fs12 t2">
         Snapshot: {formatRestoreSourceFacts(snapshot)}. Target: {formatRestoreTargetFacts(target)}.
       </p>
-      {toList(
+      {renderCheckList(
         "Passed checks",
         lines.filter(({ result }) => result === "pass"),
       )}
       {expectedLines.length > 0 && (
         <>
           <p className="med">Expected on empty servers</p>
-          {toList("Expected on empty servers", expectedLines)}
+          {renderCheckList("Expected on empty servers", expectedLines)}
         </>
       )}
     </div>

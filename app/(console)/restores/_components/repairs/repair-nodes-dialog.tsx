@@ -3,20 +3,20 @@
 import { Checkbox } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { formatShortList, pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { NodeRepairPlan, RestoreDetail } from "#core/restore/full/contract.ts";
 import { restoreReasonCharsMin } from "#core/restore/full/names.ts";
 import { planNodeRepair, repairNodes } from "../../actions.ts";
 import classes from "../restores.module.css";
 import { RestoreReasonField } from "../review/restore-confirmation-fields.tsx";
-import { useRunOnce } from "../review/use-review.ts";
+import { useRunWhenTurnsTrue } from "../review/use-review.ts";
 import { RejectedTokenNote } from "../tokens/rejected-token-note.tsx";
 import { OneTimeToken } from "../tokens/token-action-dialog.tsx";
 
@@ -29,9 +29,9 @@ export function RepairNodesDialog({ row, ...common }: Props) {
   const [endSessions, setEndSessions] = useState(false);
   const input = { id: row.id, token: token.trim() };
   // Not cached, because the input can contain a token.
-  const list = useMutation({ gcTime: 0, mutationFn: () => unwrapAsync(planNodeRepair(input)) });
-  useRunOnce(true, list.mutate);
-  const repair = useAction(repairNodes, common.onClose);
+  const list = useMutation({ gcTime: 0, mutationFn: () => awaitActionData(planNodeRepair(input)) });
+  useRunWhenTurnsTrue(true, list.mutate);
+  const repair = useActionAndRefresh(repairNodes, common.onClose);
   const plan = list.data;
   const step =
     plan === undefined
@@ -62,8 +62,8 @@ export function RepairNodesDialog({ row, ...common }: Props) {
 }
 
 function formatButtonLabel({ nodes, sessions }: NodeRepairPlan, endSessions: boolean): string {
-  if (nodes.length > 0) return `Repair ${pluralize(nodes.length, "node")}`;
-  return endSessions ? `End ${pluralize(sessions.length, "session")}` : "Repair nodes";
+  if (nodes.length > 0) return `Repair ${formatCountWithNoun(nodes.length, "node")}`;
+  return endSessions ? `End ${formatCountWithNoun(sessions.length, "session")}` : "Repair nodes";
 }
 
 function explainRepairBlocker(
@@ -117,7 +117,7 @@ function Sessions({ sessions, checked, onChange }: SessionsProps) {
   return (
     <div className="stack" style={{ gap: 8 }}>
       <Checkbox
-        label={`End ${pluralize(sessions.length, "session")} of the old hosts`}
+        label={`End ${formatCountWithNoun(sessions.length, "session")} of the old hosts`}
         description="They have no TTL, so they keep their locks until someone ends them. Their locks are released 15 seconds after that."
         checked={checked}
         onChange={(event) => onChange(event.currentTarget.checked)}

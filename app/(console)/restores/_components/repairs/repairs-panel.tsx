@@ -2,7 +2,7 @@
 
 import { IconKey, IconTool } from "@tabler/icons-react";
 import { lazy } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
@@ -11,7 +11,7 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { uncheckedRepairsText } from "#core/restore/full/names.ts";
 import { oldIdsText, unsyncedText } from "#core/restore/new-servers/names.ts";
@@ -45,7 +45,7 @@ export function RepairsPanel({ row }: { row: RestoreDetail }) {
 }
 
 function OtherServers({ row }: { row: RestoreDetail }) {
-  const mutation = useAction(dismissRepairs);
+  const mutation = useActionAndRefresh(dismissRepairs);
   const button = (
     <GuardedButton
       permission="restore.run"
@@ -67,7 +67,7 @@ function OtherServers({ row }: { row: RestoreDetail }) {
 }
 
 function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | null }) {
-  const mutation = useAction(restorePreviousToken);
+  const mutation = useActionAndRefresh(restorePreviousToken);
   const button = (
     <GuardedButton
       permission="cluster.manage"
@@ -120,14 +120,15 @@ function Nodes({ row }: { row: RestoreDetail }) {
           title={hasMoved ? "Lookups can return hosts that no longer exist." : oldIdsText}
           action={button}
         >
-          The snapshot contained {pluralize(staleNodes, "old node")}, and Consul rejects new nodes with the
-          same names. {row.steps.find(({ step, state }) => step === "nodes" && state === "failed")?.text}
+          The snapshot contained {formatCountWithNoun(staleNodes, "old node")}, and Consul rejects new nodes
+          with the same names.{" "}
+          {row.steps.find(({ step, state }) => step === "nodes" && state === "failed")?.text}
         </Note>
       ) : (
         <Note action={button}>No node repairs are open. You can still end the sessions of old hosts.</Note>
       )}
       {unsyncedNodes > 0 && (
-        <Note tone="warn" title={`Waiting for ${pluralize(unsyncedNodes, "agent")}.`}>
+        <Note tone="warn" title={`Waiting for ${formatCountWithNoun(unsyncedNodes, "agent")}.`}>
           {unsyncedText}
         </Note>
       )}

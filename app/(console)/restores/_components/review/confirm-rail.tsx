@@ -3,7 +3,7 @@
 import { IconUsers } from "@tabler/icons-react";
 import { useRouter } from "next/navigation";
 import { lazy, type Ref, Suspense, useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -27,7 +27,7 @@ import { estimateSafetySnapshotBytes, hasBlocker, hasTokenBlocker } from "../../
 import { requestRestore, startRestore } from "../../actions.ts";
 import classes from "../restores.module.css";
 import { SaveTokenCheckbox } from "../tokens/save-token-checkbox.tsx";
-import { useTokenCluster } from "../tokens/use-token-cluster.ts";
+import { useClusterForTokenChange } from "../tokens/use-token-cluster.ts";
 import { RestoreConfirmationFields, SafetySnapshotField } from "./restore-confirmation-fields.tsx";
 import { StartRestoreButtons } from "./start-restore-buttons.tsx";
 import type { ReviewState } from "./use-review.ts";
@@ -50,10 +50,10 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
   const { preflight } = review;
   const name = review.target === null ? "" : formatDatacenterLabel(review.target);
   const needsApproval = preflight?.target.needsApproval ?? false;
-  const start = useStartRestore(needsApproval);
-  const missing = useMissingInputText(review, draft, confirmedId, name);
+  const start = useStartOrRequestRestore(needsApproval);
+  const missing = useRestoreBlockerText(review, draft, confirmedId, name);
   const isBlocked = hasBlocker(preflight);
-  const { whyNot: whyNoToken } = useTokenCluster(review.target?.clusterId ?? null);
+  const { whyNot: whyNoToken } = useClusterForTokenChange(review.target?.clusterId ?? null);
   const losesToken = preflight !== undefined && needsSourceToken(preflight, draft);
   const hasTokenChoice = losesToken && whyNoToken === null;
   return (
@@ -154,7 +154,7 @@ function describeEstimatedTime(preflight: PreflightView | undefined, withSafety:
   return `Estimated time: ${formatDuration(Math.max(1_000, ms))}. `;
 }
 
-function useMissingInputText(
+function useRestoreBlockerText(
   review: ReviewState,
   draft: RestoreConfirmationDraft,
   confirmedId: string | null,
@@ -173,10 +173,10 @@ function useMissingInputText(
 }
 
 /** Sends a request if the policy needs an approval. The restore starts when it is approved. */
-function useStartRestore(needsApproval: boolean) {
+function useStartOrRequestRestore(needsApproval: boolean) {
   const router = useRouter();
   // The address of the form now leads to the restore, so the back button would be stuck there.
-  return useAction(needsApproval ? requestRestore : startRestore, ({ id }) =>
+  return useActionAndRefresh(needsApproval ? requestRestore : startRestore, ({ id }) =>
     router.replace(`/restores/${id}`),
   );
 }

@@ -3,7 +3,7 @@
 import { Button, InputBase } from "@mantine/core";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useEffect, useEffectEvent, useRef, useState } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { clustersQuery, datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
@@ -21,7 +21,7 @@ import { testConnection, useAddressChangeBlocker } from "#app/(console)/clusters
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { ClusterInput, ClusterView, DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { toAddressChange } from "../../_lib/address-change.ts";
-import { findMoveObstacle, type MoveObstacle } from "../../_lib/address-change-obstacle.ts";
+import { findAddressChangeObstacle, type MoveObstacle } from "../../_lib/address-change-obstacle.ts";
 import classes from "../restores.module.css";
 import { type ServerTls, ServerTlsFields } from "./server-tls.tsx";
 
@@ -59,7 +59,7 @@ function Fields({
   const [typedTls, setTls] = useState<ServerTls | null>(null);
   const tls = typedTls ?? { caPem: cluster.caPem, tlsServerName: cluster.tlsServerName };
   const whyFixed = useAddressChangeBlocker(cluster);
-  const move = useMoveCluster(cluster, health.datacenter, onConnected);
+  const move = useTestAndSaveAddresses(cluster, health.datacenter, onConnected);
   const input = draftToClusterInput({
     ...toClusterDraft(cluster),
     addresses: addresses.replace(/\s+/g, "\n"),
@@ -74,14 +74,14 @@ function Fields({
   useEffect(() => {
     if (startsAtAddresses) focusAddresses();
   }, [startsAtAddresses]);
-  function connect(event: FormEvent) {
+  function saveChangedAddressesAndContinue(event: FormEvent) {
     event.preventDefault();
     move.reset();
     if (hasMoved) move.mutate({ ...typedTls, ...changes });
     else onConnected();
   }
   return (
-    <form className={layout.confirm} onSubmit={connect}>
+    <form className={layout.confirm} onSubmit={saveChangedAddressesAndContinue}>
       {health.state === "unreachable" && (
         <Note title="If Snapkeep is connected to a client agent, enter the address of a server.">
           With auto_encrypt, new servers reject the clients until the restore. For an address with https://,
@@ -148,7 +148,7 @@ const approval: MoveObstacle = {
 };
 
 /** Saves new addresses, but only if they work: saving also replaces the cluster's token. Its data is the obstacle, if any. */
-function useMoveCluster(cluster: ClusterView, datacenter: string, onMoved: () => void) {
+function useTestAndSaveAddresses(cluster: ClusterView, datacenter: string, onMoved: () => void) {
   const client = useQueryClient();
   return useMutation({
     // The input contains a token.
@@ -159,13 +159,17 @@ function useMoveCluster(cluster: ClusterView, datacenter: string, onMoved: () =>
         ...changes,
         id: cluster.id,
       };
-      const { checks, datacenters } = await unwrapAsync(testConnection(input));
+      const { checks, datacenters } = await awaitActionData(testConnection(input));
       const blocker = checks.find(({ result }) => result === "block");
       if (blocker !== undefined) return blocker;
       const saved = await client.fetchQuery({ ...datacentersQuery, networkMode: "always" });
-      const obstacle = findMoveObstacle({ clusterId: input.id, datacenter }, datacenters, saved.datacenters);
+      const obstacle = findAddressChangeObstacle(
+        { clusterId: input.id, datacenter },
+        datacenters,
+        saved.datacenters,
+      );
       if (obstacle !== null) return obstacle;
-      return (await unwrapAsync(updateCluster(input))).waiting ? approval : null;
+      return (await awaitActionData(updateCluster(input))).waiting ? approval : null;
     },
     onSuccess(obstacle) {
       if (obstacle === null) onMoved();

@@ -91,11 +91,11 @@ function Body({ review, facts, name }: BodyProps) {
   const { clusterId, datacenter } = review.snapshot ?? {};
   const isOutOfReach =
     health?.tokenProblem !== undefined || (health !== undefined && findRestoreObstacle(health) !== null);
-  function checkNewServers() {
+  function runPreflightOnNewServers() {
     review.run(undefined, draft.token.trim());
     reason.current?.focus({ preventScroll: true });
   }
-  function changeTarget(to: DatacenterChoice) {
+  function changeTargetAndRunPreflight(to: DatacenterChoice) {
     setDraft({ ...draft, typed: "", token: "", tokenAfter: "", savesToken: false });
     review.run(to);
   }
@@ -124,7 +124,7 @@ function Body({ review, facts, name }: BodyProps) {
         )}
         <RestoreSourceAndTarget
           review={review}
-          onTarget={review.can.allowed || review.target === null ? changeTarget : null}
+          onTarget={review.can.allowed || review.target === null ? changeTargetAndRunPreflight : null}
         />
         {clusterId && datacenter && (
           <SnapshotChoiceNote
@@ -143,7 +143,7 @@ function Body({ review, facts, name }: BodyProps) {
               takesFocus={review.hasNewServers}
               token={draft.token}
               onToken={(token) => setDraft({ ...draft, token })}
-              onConnected={checkNewServers}
+              onConnected={runPreflightOnNewServers}
             />
           </Suspense>
         )}

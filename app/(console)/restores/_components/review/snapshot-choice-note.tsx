@@ -6,7 +6,7 @@ import { datacenterPageQuery } from "#app/_client/shared-data/status-queries.ts"
 import { Link } from "#app/_ui/controls/link.tsx";
 import { formatRestorePoint } from "#app/_ui/restores/restore-text.ts";
 import { Note } from "#app/_ui/status/note.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { NewerStaleSnapshot } from "#core/monitoring/datacenters/contract.ts";
 import type { PreflightView } from "#core/restore/full/contract.ts";
@@ -23,12 +23,14 @@ type Props = {
 
 /** Says why the form doesn't have the latest snapshot, or that another one may be better. */
 export function SnapshotChoiceNote({ dc, snapshot, target, hasNewServers, preflight }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const { toRestore: choice, newerStale: stale } = useQuery(datacenterPageQuery(dc)).data ?? {};
-  const buildSnapshotHref = (snapshotId: string) =>
+  const buildRestoreFormHref = (snapshotId: string) =>
     buildNewRestoreHref({ clusterId: null, datacenter: dc.datacenter, ...target, snapshotId }, hasNewServers);
   if (stale && (stale.isComplete || stale.id === snapshot.id))
-    return <StaleNote stale={stale} isChosen={stale.id === snapshot.id} href={buildSnapshotHref(stale.id)} />;
+    return (
+      <StaleNote stale={stale} isChosen={stale.id === snapshot.id} href={buildRestoreFormHref(stale.id)} />
+    );
   if (!choice) return null;
   const { latest, complete } = choice;
   // With data in the target, the preflight shows what an older snapshot would lose.
@@ -47,7 +49,7 @@ export function SnapshotChoiceNote({ dc, snapshot, target, hasNewServers, prefli
           : `This ${isComplete ? "is" : "isn't"} the last complete snapshot.`
       }
       action={
-        <Button size="xs" component={Link} href={buildSnapshotHref(other.id)}>
+        <Button size="xs" component={Link} href={buildRestoreFormHref(other.id)}>
           Use the {name} snapshot
         </Button>
       }
@@ -61,7 +63,7 @@ export function SnapshotChoiceNote({ dc, snapshot, target, hasNewServers, prefli
 type StaleProps = { stale: NewerStaleSnapshot; isChosen: boolean; href: string };
 
 function StaleNote({ stale, isChosen, href }: StaleProps) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   return (
     <Note
       tone={isChosen && stale.isComplete ? "idle" : "warn"}

@@ -13,7 +13,7 @@ import { StateText } from "#app/_ui/status/state-text.tsx";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { formatSnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { PreflightView } from "#core/restore/full/contract.ts";
 import { formatRestoreSourceFacts, formatRestoreTargetFacts } from "../../_lib/source-and-target-text.ts";
 import classes from "../restores.module.css";
@@ -43,7 +43,7 @@ export function RestoreSourceAndTarget({ review, onTarget }: Props) {
 }
 
 function From({ review }: Pick<Props, "review">) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const snapshot = review.preflight?.snapshot ?? review.snapshot;
   if (snapshot === undefined) return null;
   // The archive can contradict its label.

@@ -6,7 +6,7 @@ import { useRouter } from "next/navigation";
 import { useEffect, useRef } from "react";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { formatRestoreSentence } from "#app/_ui/restores/restore-text.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 
 type Props = {
   facts: { id: string; takenAt: string };
@@ -33,7 +33,7 @@ export function StartRestoreButtons({
   takesFocus,
   onRestore,
 }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const router = useRouter();
   const backButtonRef = useRef<HTMLButtonElement>(null);
   useEffect(() => {

@@ -2,9 +2,9 @@
 
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { useStreamedResults } from "#app/_client/server-actions/use-streamed-results.ts";
-import { useCanAll } from "#app/_client/session/use-can-all.ts";
+import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import type { DatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
@@ -77,13 +77,13 @@ export function useRestoreReview({
       ? null
       : chooseDefaultTarget(linkedTarget, detail.data, datacenters.data?.datacenters ?? []));
   // Needs the role on both sides, because a restore can copy secrets from one datacenter to another.
-  const can = useCanAll("restore.run", listInvolvedScopes(detail.data, target));
+  const can = useCanInAllScopes("restore.run", listInvolvedScopes(detail.data, target));
   const isStarting = useRef(false);
-  // Unlike useAction, this doesn't reload the page's data: a preflight changes none of it.
+  // Unlike useActionAndRefresh, this doesn't reload the page's data: a preflight changes none of it.
   const start = useMutation({
     // The input can contain a token.
     gcTime: 0,
-    mutationFn: (input: Parameters<typeof startPreflight>[0]) => unwrapAsync(startPreflight(input)),
+    mutationFn: (input: Parameters<typeof startPreflight>[0]) => awaitActionData(startPreflight(input)),
     onSuccess: (started, input) => {
       void follow(started);
       onPreflight(input.snapshotId, started.id, input);
@@ -92,7 +92,7 @@ export function useRestoreReview({
       isStarting.current = false;
     },
   });
-  function run(to = target ?? undefined, token = "") {
+  function runPreflight(to = target ?? undefined, token = "") {
     if (id === null || to === undefined) return;
     const dc = { clusterId: to.clusterId, datacenter: to.datacenter };
     setChosen(dc);
@@ -102,10 +102,10 @@ export function useRestoreReview({
   const health = datacenters.data?.datacenters.find(
     (dc) => dc.clusterId === target?.clusterId && dc.datacenter === target.datacenter,
   );
-  useRunOnce(
+  useRunWhenTurnsTrue(
     !hasNewServers && preflightId === null && detail.data !== undefined && target !== null && can.allowed,
     // Choosing the first target has already started a preflight.
-    () => isStarting.current || run(),
+    () => isStarting.current || runPreflight(),
   );
   return {
     snapshot: detail.data,
@@ -119,12 +119,12 @@ export function useRestoreReview({
     error: preflightId === null ? getInitialLoadError(detail) : getInitialLoadError(read),
     startError: start.error,
     starting: start.isPending,
-    run,
+    run: runPreflight,
   };
 }
 
 /** Runs once until `wanted` is false again: an effect that ran twice would ask Consul for two snapshots. */
-export function useRunOnce(wanted: boolean, run: () => void): void {
+export function useRunWhenTurnsTrue(wanted: boolean, run: () => void): void {
   const done = useRef(false);
   useEffect(() => {
     const isFirst = wanted && !done.current;

@@ -4,14 +4,14 @@ import { Button } from "@mantine/core";
 import { useTimeout } from "@mantine/hooks";
 import { useRouter } from "next/navigation";
 import { useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { formatRestorePoint } from "#app/_ui/restores/restore-text.ts";
 import { Note } from "#app/_ui/status/note.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
-import { formatAndList, pluralize } from "#core/kernel/text/format-text.ts";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
+import { formatAndList, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PreflightView, RestoreDetail } from "#core/restore/full/contract.ts";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
@@ -31,7 +31,7 @@ import { ImpactPanel } from "../impact/impact-panel.tsx";
 import { RestoreConfirmationFields, SafetySnapshotField } from "../review/restore-confirmation-fields.tsx";
 import { useRestoreReview } from "../review/use-review.ts";
 import { RejectedTokenNote } from "../tokens/rejected-token-note.tsx";
-import { useTokenCluster } from "../tokens/use-token-cluster.ts";
+import { useClusterForTokenChange } from "../tokens/use-token-cluster.ts";
 
 type Props = {
   row: RestoreDetail;
@@ -44,14 +44,14 @@ type Props = {
 };
 
 export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...common }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const router = useRouter();
   const [draft, setDraft] = useState({ ...emptyConfirmationDraft, reason });
-  const rollBack = useAction(returnToSafety, ({ id }) => {
+  const rollBack = useActionAndRefresh(returnToSafety, ({ id }) => {
     common.onClose();
     router.push(`/restores/${id}`);
   });
-  const check = useRollbackCheck(snapshotId);
+  const check = useRollbackPreflight(snapshotId);
   const checkAgain = () => check.run(draft.token.trim());
   const blockers = check.preflight?.lines.filter(({ result }) => result === "block") ?? [];
   const lacksToken = row.openRepairs?.isTokenRejected === true && draft.token.trim() === "";
@@ -125,7 +125,7 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
 
 /** @param isSavedToken the token that stops working is the cluster's, and not one that was entered for the rollback */
 function TokenAfterRollback({ row, isSavedToken }: { row: RestoreDetail; isSavedToken: boolean }) {
-  const { whyNot } = useTokenCluster(row.clusterId);
+  const { whyNot } = useClusterForTokenChange(row.clusterId);
   if (whyNot === null)
     return (
       <p className="fs12 t3">
@@ -159,7 +159,7 @@ function summarizeRollbackImpact({ preflight, problem }: RollbackCheck): string 
     restores: total.comesBack,
   })
     .filter(([, count]) => count > 0)
-    .map(([verb, count]) => `${verb} ${pluralize(count, "record")}`);
+    .map(([verb, count]) => `${verb} ${formatCountWithNoun(count, "record")}`);
   return `The rollback ${effects.length === 0 ? "changes no records" : formatAndList(effects)}.`;
 }
 
@@ -202,7 +202,7 @@ type RollbackCheck = {
 const waitMs = 30_000;
 
 /** Runs a preflight of the safety snapshot. */
-function useRollbackCheck(snapshotId: string): RollbackCheck {
+function useRollbackPreflight(snapshotId: string): RollbackCheck {
   const [preflightId, setPreflightId] = useState<string | null>(null);
   const [isOverdue, setOverdue] = useState(false);
   const timer = useTimeout(() => setOverdue(true), waitMs, { autoInvoke: true });
@@ -215,11 +215,11 @@ function useRollbackCheck(snapshotId: string): RollbackCheck {
       ? (preflight.failureText ?? preflight.lines.find(({ name }) => name === "impact")?.detail ?? "")
       : (review.error ?? review.startError)?.message;
   const problem = failure ?? (review.can.allowed ? null : "");
-  function run(token: string): void {
+  function rerunPreflight(token: string): void {
     setOverdue(false);
     timer.clear();
     timer.start();
     review.run(undefined, token);
   }
-  return { preflight, problem, isRunning: problem === null && !hasEnded, isOverdue, run };
+  return { preflight, problem, isRunning: problem === null && !hasEnded, isOverdue, run: rerunPreflight };
 }

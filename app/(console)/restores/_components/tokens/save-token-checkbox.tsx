@@ -1,13 +1,13 @@
 "use client";
 
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
-import { useTokenCluster } from "./use-token-cluster.ts";
+import { useClusterForTokenChange } from "./use-token-cluster.ts";
 
 type Props = { clusterId: string | null; isOn: boolean; onChange: (isOn: boolean) => void };
 
 /** The choice to keep a typed token. Only users who can change the cluster's token in the console get it. */
 export function SaveTokenCheckbox({ clusterId, isOn, onChange }: Props) {
-  const { cluster, whyNot } = useTokenCluster(clusterId);
+  const { cluster, whyNot } = useClusterForTokenChange(clusterId);
   if (whyNot !== null || !cluster?.hasToken) return null;
   return (
     <PlainCheckbox checked={isOn} onToggle={(event) => onChange(event.currentTarget.checked)}>

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from "react";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { SaveTokenCheckbox } from "./save-token-checkbox.tsx";
@@ -26,7 +26,7 @@ type Props = {
 export function TokenActionDialog({ id, act, savesFor, children, note, ...common }: Props) {
   const [token, setToken] = useState("");
   const [saveToken, setSaveToken] = useState(false);
-  const run = useAction(act, common.onClose);
+  const run = useActionAndRefresh(act, common.onClose);
   return (
     <ActionDialog
       {...common}

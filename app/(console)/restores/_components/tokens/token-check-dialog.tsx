@@ -2,7 +2,7 @@
 
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { unwrapAsync } from "#app/_client/server-actions/action-result.ts";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -22,7 +22,7 @@ export function TokenCheckDialog({ preflightId, onFound, ...common }: Props) {
   // The check changes nothing, so the page's data isn't reloaded.
   const check = useMutation({
     gcTime: 0,
-    mutationFn: (secret: string) => unwrapAsync(checkToken({ id: preflightId, token: secret })),
+    mutationFn: (secret: string) => awaitActionData(checkToken({ id: preflightId, token: secret })),
     onSuccess: ({ inSnapshot, isManagement }, secret) => {
       if (inSnapshot) onFound?.(secret);
       // Any other answer is a warning, which the user has to read.

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { findEffectiveEntry, type ScheduleSettingsTarget } from "../../_lib/settings-draft.ts";
+import { findEffectiveSetting, type ScheduleSettingsTarget } from "../../_lib/settings-draft.ts";
 
 type Props = {
   title: string;
@@ -21,7 +21,7 @@ const scrollToPanel = (panel: HTMLElement | null): void => void panel?.scrollInt
 
 /** One part of the form. It says where its values come from, and why they can't be changed. */
 export function PartPanel({ title, whyLocked, dc, target, entries, isWanted, children }: Props) {
-  const effectiveEntry = findEffectiveEntry(entries, target);
+  const effectiveEntry = findEffectiveSetting(entries, target);
   const label = dc.datacenter && formatDatacenterLabel({ ...dc, datacenter: dc.datacenter });
   const isInherited = effectiveEntry !== null && effectiveEntry.datacenter !== target.datacenter;
   return (
@@ -40,7 +40,7 @@ export function PartPanel({ title, whyLocked, dc, target, entries, isWanted, chi
               to {label}.
             </p>
           )}
-          {findEffectiveEntry(entries, dc) !== effectiveEntry && (
+          {findEffectiveSetting(entries, dc) !== effectiveEntry && (
             <Note tone="warn" title={`This doesn't apply to ${label}, which has its own settings.`}>
               To change its settings, select “Only {label}”.
             </Note>

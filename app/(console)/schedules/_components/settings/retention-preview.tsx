@@ -5,7 +5,7 @@ import { retentionRuleLabels } from "#app/_ui/retention/rule-text.ts";
 import { formatAge, formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { RetentionPreview } from "#core/backup/retention/contract.ts";
 import { ruleNames } from "#core/backup/retention/names.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import css from "../retention.module.css";
 
@@ -79,7 +79,8 @@ function Year({ year: { runs, keptRuns, kept }, archiveBytes }: YearProps) {
         <div>
           <dt className="t3">Snapshots kept</dt>
           <dd>
-            <b className="med">{pluralize(keptRuns, "snapshot")}</b> of {formatNumber(runs)} taken per year
+            <b className="med">{formatCountWithNoun(keptRuns, "snapshot")}</b> of {formatNumber(runs)} taken
+            per year
           </dd>
         </div>
         <div>

@@ -2,7 +2,7 @@
 import { Switch } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
-import { type TimetableQueryInput, useTimetable } from "#app/_client/shared-data/use-timetable.ts";
+import { type TimetableQueryInput, useSchedulePreview } from "#app/_client/shared-data/use-timetable.ts";
 import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { formatRpo } from "#app/_ui/text/format.ts";
@@ -21,18 +21,22 @@ type Props = {
 /** When snapshots are taken. It shows the next runs before the user saves. */
 export function ScheduleFields({ value, target, onChange }: Props) {
   const isWhole = target.datacenter === null;
-  const set = (change: Partial<ScheduleDraft>) => onChange({ ...value, ...change });
+  const updateScheduleDraft = (change: Partial<ScheduleDraft>) => onChange({ ...value, ...change });
   const { mode, staleWithoutLeader = true, spreadSeconds = 0 } = value;
   return (
     <>
       <Switch
         label={<b className="med">Take snapshots automatically</b>}
         checked={value.enabled}
-        onChange={(event) => set({ enabled: event.currentTarget.checked })}
+        onChange={(event) => updateScheduleDraft({ enabled: event.currentTarget.checked })}
       />
       {value.enabled && (
         <>
-          <TimetableFields value={value} onChange={set} choices={["quarter", "hourly", "daily", "weekly"]} />
+          <TimetableFields
+            value={value}
+            onChange={updateScheduleDraft}
+            choices={["quarter", "hourly", "daily", "weekly"]}
+          />
           <NextTimes table={value} />
           <DraftRpoNote target={target} table={value} />
           <Fold
@@ -45,13 +49,15 @@ export function ScheduleFields({ value, target, onChange }: Props) {
               label={<b className="med">Take a stale snapshot if there is no leader</b>}
               description="Uses any server that responds. The snapshot is marked Stale and doesn't count as a good snapshot."
               checked={staleWithoutLeader}
-              onChange={(event) => set({ staleWithoutLeader: event.currentTarget.checked })}
+              onChange={(event) => updateScheduleDraft({ staleWithoutLeader: event.currentTarget.checked })}
             />
             <Switch
               label={<b className="med">Always use stale mode</b>}
               description="Any server can respond, which reduces load on the leader. The data may lag slightly behind the leader."
               checked={mode === "stale"}
-              onChange={(event) => set({ mode: event.currentTarget.checked ? "stale" : "consistent" })}
+              onChange={(event) =>
+                updateScheduleDraft({ mode: event.currentTarget.checked ? "stale" : "consistent" })
+              }
             />
             {isWhole && (
               <WholeNumberInput
@@ -61,7 +67,7 @@ export function ScheduleFields({ value, target, onChange }: Props) {
                 min={0}
                 max={spreadSecondsMax / 60}
                 suffix=" min"
-                onChange={(minutes) => set({ spreadSeconds: minutes * 60 })}
+                onChange={(minutes) => updateScheduleDraft({ spreadSeconds: minutes * 60 })}
               />
             )}
           </Fold>
@@ -74,7 +80,7 @@ export function ScheduleFields({ value, target, onChange }: Props) {
 /** What a schedule that isn't saved yet means for the RPO. */
 function DraftRpoNote({ target, table }: { target: ScheduleSettingsTarget; table: TimetableQueryInput }) {
   const cluster = useQuery(clustersQuery).data?.clusters.find(({ id }) => id === target.clusterId);
-  const scheduleGapMinutes = useTimetable(table)?.gapMinutes;
+  const scheduleGapMinutes = useSchedulePreview(table)?.gapMinutes;
   if (cluster === undefined || scheduleGapMinutes === undefined) return null;
   if (cluster.objectiveFollows) {
     const objective = formatRpo(scheduleGapMinutes + runAllowanceMinutes);

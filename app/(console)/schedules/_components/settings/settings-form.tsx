@@ -1,17 +1,17 @@
 "use client";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { findConflict } from "#app/_client/forms/outdated-form.ts";
+import { findConcurrentEditConflict } from "#app/_client/forms/outdated-form.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { type SettingsPart, settingsParts } from "#app/_client/url/settings-url.ts";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
-import { pluralize } from "#core/kernel/text/format-text.ts";
-import { saveSettings } from "../../_lib/save-settings.ts";
-import { fetchSavedLists, type SavedLists } from "../../_lib/saved-lists.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { saveScheduleRetentionAndDrills } from "../../_lib/save-settings.ts";
+import { fetchSchedulesAndRetentions, type SavedLists } from "../../_lib/saved-lists.ts";
 import {
-  findEffectiveEntry,
+  findEffectiveSetting,
   findSharedTimeZone,
   pickChangedParts,
   type ScheduleSettingsTarget,
@@ -45,7 +45,7 @@ type Props = SettingsRequest & SavedLists;
 export function SettingsForm({ start, part, schedules, retentions, drills, onClose, ...request }: Props) {
   const mayEditCluster = useCan("schedule.manage", { clusterId: start.clusterId, datacenter: null }).allowed;
   const isInherited =
-    findEffectiveEntry<ScheduleSettingsTarget>(part === "retention" ? retentions : schedules, start)
+    findEffectiveSetting<ScheduleSettingsTarget>(part === "retention" ? retentions : schedules, start)
       ?.datacenter === null;
   const [dc, setDc] = useState<ScheduleSettingsTarget>({
     clusterId: start.clusterId,
@@ -62,9 +62,9 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
   const target = isWhole ? { ...dc, datacenter: null } : dc;
   const toSavedDraft = (saved: SavedLists) =>
     toSettingsDraft({
-      schedule: findEffectiveEntry(saved.schedules, target),
-      retention: findEffectiveEntry(saved.retentions, target),
-      drill: findEffectiveEntry(saved.drills, dc),
+      schedule: findEffectiveSetting(saved.schedules, target),
+      retention: findEffectiveSetting(saved.retentions, target),
+      drill: findEffectiveSetting(saved.drills, dc),
     });
   const before = toSavedDraft(lists);
   const suggested = request.turnsOn ? { ...before, [part]: { ...before[part], enabled: true } } : before;
@@ -86,14 +86,14 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
   const client = useQueryClient();
   const save = useMutation({
     async mutationFn() {
-      const saved = await fetchSavedLists();
-      const conflict = findConflict({
+      const saved = await fetchSchedulesAndRetentions();
+      const conflict = findConcurrentEditConflict({
         opened: before,
         typed: { ...before, ...changes },
         saved: toSavedDraft(saved),
       });
       if (conflict === null)
-        return saveSettings(target, changes, dc.datacenter === null ? [] : [dc.datacenter]);
+        return saveScheduleRetentionAndDrills(target, changes, dc.datacenter === null ? [] : [dc.datacenter]);
       setOpened(saved);
       setTyped(
         Object.fromEntries(
@@ -123,7 +123,7 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
       verb="Save"
       failed="Could not save all settings."
       blocked={hasNewRules && !preview.isCurrent ? "Waiting for the retention preview" : null}
-      hint={deleted > 0 && `Retention will delete ${pluralize(deleted, "snapshot")}.`}
+      hint={deleted > 0 && `Retention will delete ${formatCountWithNoun(deleted, "snapshot")}.`}
     >
       <TargetFields
         dc={dc}

@@ -3,7 +3,7 @@
 import { useRef } from "react";
 import { useWidth } from "#app/_client/browser/use-width.ts";
 import { computeTimeTicks, createLinearScale, findMinMax } from "#app/_ui/text/chart-math.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { isDayStart } from "#app/_ui/text/time-range.ts";
 import type { Measure } from "#core/backup/snapshots/names.ts";
 import { formatUtcMinute } from "#core/kernel/text/time-text.ts";
@@ -11,7 +11,7 @@ import { minuteMs } from "#core/kernel/time/durations.ts";
 import classes from "./charts.module.css";
 import { LanePlot } from "./lane-plot.tsx";
 import { type ChartLane, measures } from "./lanes.ts";
-import { computeValueTicks, createCompactScale } from "./value-axis.ts";
+import { computeValueTicks, createLogSizeScale } from "./value-axis.ts";
 
 /** `untilMs` is the end of the filter's period, or now. The axis runs on to it, so that a lack of snapshots shows. */
 type Props = { lanes: readonly ChartLane[]; measure: Measure; untilMs: number; isExpanded: boolean };
@@ -25,7 +25,7 @@ const targetHeight = 24;
 
 /** One lane for each datacenter, with its own scale, above a shared time axis. */
 export function SnapshotTrendChart({ lanes, measure, untilMs, isExpanded }: Props) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const axis = useRef<HTMLDivElement>(null);
   const width = useWidth(axis) || usualWidth;
   const height = isExpanded ? 48 + 132 / lanes.length : Math.max(targetHeight, 48 / lanes.length);
@@ -43,7 +43,7 @@ export function SnapshotTrendChart({ lanes, measure, untilMs, isExpanded }: Prop
         const ticks = isExpanded ? computeValueTicks(lane.points, measure) : [];
         const y = isExpanded
           ? createLinearScale(findMinMax(ticks.map(({ value }) => value)), [height - 6, 16])
-          : createCompactScale(lane.points, [height - 4, 5]);
+          : createLogSizeScale(lane.points, [height - 4, 5]);
         const grid = [
           ...moments.map((atMs) => `M${x(atMs).toFixed(1)} 0V${height}`),
           ...ticks.map(({ value }) => `M0 ${y(value).toFixed(1)}H${width}`),

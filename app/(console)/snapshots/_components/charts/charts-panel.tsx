@@ -10,7 +10,7 @@ import { type Measure, measureNames } from "#core/backup/snapshots/names.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { SnapshotTrendChart } from "./chart.tsx";
 import classes from "./charts.module.css";
-import { measures, toLane } from "./lanes.ts";
+import { measures, toDatacenterChartSeries } from "./lanes.ts";
 import { ChartLegend } from "./marks.tsx";
 
 const ValuesTable = lazy(() =>
@@ -34,7 +34,10 @@ export function ChartsPanel({ answer: { trends, matching }, isStale, toMs, expan
   const nowMs = useNow(minuteMs);
   const measure = expanded ?? "size";
   const isExpanded = expanded !== null;
-  const lanes = useMemo(() => trends.map((trend) => toLane(trend, measure)), [trends, measure]);
+  const lanes = useMemo(
+    () => trends.map((trend) => toDatacenterChartSeries(trend, measure)),
+    [trends, measure],
+  );
   return (
     <Panel
       className={isExpanded ? classes.expanded : classes.compact}

@@ -4,7 +4,7 @@ import { useRouter } from "next/navigation";
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useRef, useState } from "react";
 import { handleSliderKey } from "#app/_ui/controls/slider-step.ts";
 import { buildLinePath, findNearestMark, type Scale } from "#app/_ui/text/chart-math.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import classes from "./charts.module.css";
 import type { ChartLane } from "./lanes.ts";
 import { ChartMarks } from "./marks.tsx";
@@ -26,7 +26,7 @@ const noValueY = 5;
 /** A line with its marks. As a slider, it is one tab stop: arrows choose a mark, and Enter opens it. */
 export function LanePlot({ lane, label, x, y, width, height, children }: Props) {
   const router = useRouter();
-  const times = useTimes();
+  const times = useTimeFormatters();
   const pointerType = useRef("");
   const [chosenHref, choose] = useState<string>();
   const marks = lane.marks.map((mark) => ({

@@ -44,7 +44,7 @@ const titles: Record<MarkKind, string> = {
   restore: "Restore",
 };
 
-export function toLane(trend: Trend, measure: Measure): ChartLane {
+export function toDatacenterChartSeries(trend: Trend, measure: Measure): ChartLane {
   const toPoints = (snapshots: readonly TrendPoint[]): Point[] =>
     snapshots
       .map(({ takenAt, [measure]: value }) => (value === null ? null : { atMs: Date.parse(takenAt), value }))

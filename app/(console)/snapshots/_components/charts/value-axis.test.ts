@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { computeValueTicks, createCompactScale } from "./value-axis.ts";
+import { computeValueTicks, createLogSizeScale } from "./value-axis.ts";
 
 it.each([
   ["size", [9_000, 58_000], "0 B, 20 KB, 40 KB, 60 KB"],
@@ -19,6 +19,6 @@ it.each([
 
 it("an eightfold growth fills most of a compact lane that also has a peak", () => {
   const points = [6_000, 120_000, 48_000].map((value) => ({ atMs: 0, value }));
-  const share = createCompactScale(points, [0, 1]);
+  const share = createLogSizeScale(points, [0, 1]);
   expect(share(48_000) - share(6_000)).toBeGreaterThan(2 / 3);
 });

@@ -23,7 +23,7 @@ function computeDomain(points: readonly Point[], measure: Measure): [number, num
 }
 
 /** For sizes in a low lane. It is logarithmic, so that one peak doesn't flatten the growth around it. */
-export function createCompactScale(points: readonly Point[], range: readonly [number, number]): Scale {
+export function createLogSizeScale(points: readonly Point[], range: readonly [number, number]): Scale {
   const [low, high] = computeDomain(points, "size");
   const scale = createLinearScale([Math.log1p(low), Math.log1p(high)], range);
   return (value) => scale(Math.log1p(value));

@@ -10,7 +10,7 @@ import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote, getErrorMessage } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatActor } from "#app/_ui/text/actor-name.ts";
-import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import { Time, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { ActivityEvent } from "#core/platform/audit/contract.ts";
 import { activityQuery } from "../../queries.ts";
@@ -73,7 +73,7 @@ function Unreadable({ error, onRetry }: { error: Error; onRetry: () => void }) {
 
 /** The events below the heading of their day. */
 function Events({ events, id }: { events: readonly ActivityEvent[]; id: string }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   return (
     <ol className={classes.events}>
       {events.map((event, index) => {

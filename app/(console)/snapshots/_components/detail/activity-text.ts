@@ -51,8 +51,8 @@ function formatStoredDatacenter(stored: string): string {
 /** The datacenter in `dc1 in prod-us from s-1`. */
 const formatTargetDatacenter = ({ target }: ActivityEvent): string =>
   formatStoredDatacenter(target.split(" from ", 1)[0] ?? target);
-const toTarget = (event: ActivityEvent): string => `to ${formatTargetDatacenter(event)}`;
-const describeForTarget = (event: ActivityEvent): string => `for ${formatTargetDatacenter(event)}`;
+const formatToDatacenter = (event: ActivityEvent): string => `to ${formatTargetDatacenter(event)}`;
+const formatForDatacenter = (event: ActivityEvent): string => `for ${formatTargetDatacenter(event)}`;
 /** The datacenter in `part of s-1 (app/*) into dc1 in prod-us`. Older entries lack the selection. */
 const describePartialRestoreTarget = ({ target }: ActivityEvent): string | null => {
   const [, into] = /^part of \S+ (?:\(.*\) )?into (.*)$/.exec(target) ?? [];
@@ -106,32 +106,32 @@ const kinds: Readonly<Record<string, Kind>> = {
   "snapshot.pin": { icon: IconPinned, done: "Pinned", act: "Pinning" },
   "snapshot.note": { icon: IconPencil, done: "Note changed", act: "Note change" },
   "snapshot.delete": { icon: IconTrash, done: "Deleted", act: "Deletion" },
-  "restore.run": { icon: IconRestore, done: "Restored", act: "Restore", about: toTarget },
+  "restore.run": { icon: IconRestore, done: "Restored", act: "Restore", about: formatToDatacenter },
   "restore.cancel": { icon: IconRestore, done: "Restore cancelled", act: "Restore cancellation" },
   "restore.preflight": {
     icon: IconClipboardCheck,
     done: "Preflight run",
     act: "Preflight",
-    about: describeForTarget,
+    about: formatForDatacenter,
   },
   "restore.check_token": { icon: IconClipboardCheck, done: "Token checked", act: "Token check" },
   "restore.request": {
     icon: IconUsers,
     done: "Restore requested",
     act: "Restore request",
-    about: describeForTarget,
+    about: formatForDatacenter,
   },
   "restore.approve": {
     icon: IconUsers,
     done: "Restore approved",
     act: "Restore approval",
-    about: describeForTarget,
+    about: formatForDatacenter,
   },
   "restore.decline": {
     icon: IconUsers,
     done: "Restore declined",
     act: "Declining the restore request",
-    about: describeForTarget,
+    about: formatForDatacenter,
   },
   "restore.check": {
     icon: IconClipboardCheck,

@@ -9,11 +9,11 @@ import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
-import { Time, useTimes } from "#app/_ui/text/time.tsx";
+import { Time, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { formatSnapshotTitle } from "../../_lib/snapshot-title.ts";
-import { useDownload } from "../../_lib/use-snapshot-actions.tsx";
+import { useDownloadSnapshot } from "../../_lib/use-snapshot-actions.tsx";
 import { whyKeptQuery } from "../../queries.ts";
 import classes from "./detail.module.css";
 import { DetailMenu } from "./detail-menu.tsx";
@@ -23,8 +23,8 @@ const NoteForm = lazy(() => import("./note-form.tsx").then((module) => ({ defaul
 type Props = { row: SnapshotDetail; onDelete: () => void };
 
 export function DetailHead({ row, onDelete }: Props) {
-  const times = useTimes();
-  const download = useDownload();
+  const times = useTimeFormatters();
+  const download = useDownloadSnapshot();
   const [isEditing, setEditing] = useState(false);
   useReturnFocus(isEditing);
   return (

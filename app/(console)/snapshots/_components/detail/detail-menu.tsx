@@ -21,13 +21,13 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import { buildNewCopyHref } from "#core/restore/full/names.ts";
 import { useCopyRestoreBlocker } from "../../_lib/use-copy-restore-blocker.ts";
-import { usePin } from "../../_lib/use-snapshot-actions.tsx";
+import { usePinSnapshot } from "../../_lib/use-snapshot-actions.tsx";
 
 type Props = { row: SnapshotDetail; onNote: () => void; onDelete: () => void };
 
 export function DetailMenu({ row, onNote, onDelete }: Props) {
   const decide = useAccessDecider();
-  const pin = usePin();
+  const pin = usePinSnapshot();
   const whyNoCopy = useCopyRestoreBlocker(row);
   function explainDisabled(permission: Permission, reason: string | null): string | null {
     const decision = decide(permission, row);

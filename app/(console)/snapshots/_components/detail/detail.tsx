@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { IsRestoringProvider, useQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { lazy, useState } from "react";
-import { isGoneError } from "#app/_client/requests/api.ts";
+import { isNotFoundError } from "#app/_client/requests/api.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import {
@@ -19,7 +19,7 @@ import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { useContentsUrl } from "#app/(console)/_contents/index.ts";
 import { SelectionTray } from "#app/(console)/_selection/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
@@ -47,13 +47,13 @@ const DeleteDialog = lazy(() =>
 );
 
 export function SnapshotDetailView({ id }: { id: string }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const router = useRouter();
   const [deleting, setDeleting] = useState(false);
   // No requests while the snapshot is being deleted: they would return 404.
   const query = useQuery({ ...snapshotDetailQuery(id), enabled: !deleting });
   const row = query.data;
-  const hasNotes = useHasNotes(row);
+  const hasNotes = useHasSnapshotNotices(row);
   useReturnFocus(deleting);
   const trail = [
     { label: "Snapshots", href: "/snapshots" },
@@ -70,11 +70,11 @@ export function SnapshotDetailView({ id }: { id: string }) {
   return (
     <>
       <Crumbs items={trail} />
-      {(row === undefined || isGoneError(query.error)) && query.isError && (
+      {(row === undefined || isNotFoundError(query.error)) && query.isError && (
         <Unreadable id={id} error={query.error} onRetry={() => void query.refetch()} />
       )}
       {row === undefined && !query.isError && <SnapshotDetailSkeleton />}
-      {row !== undefined && !isGoneError(query.error) && (
+      {row !== undefined && !isNotFoundError(query.error) && (
         <IsRestoringProvider value={deleting}>
           <DetailHead row={row} onDelete={() => setDeleting(true)} />
           {hasNotes && (
@@ -100,7 +100,7 @@ export function SnapshotDetailView({ id }: { id: string }) {
   );
 }
 
-function useHasNotes(row: SnapshotDetail | undefined): boolean {
+function useHasSnapshotNotices(row: SnapshotDetail | undefined): boolean {
   const { data } = useQuery(datacentersQuery);
   const dc = data?.datacenters.find(
     (candidate) => candidate.clusterId === row?.clusterId && candidate.datacenter === row.datacenter,
@@ -111,7 +111,7 @@ function useHasNotes(row: SnapshotDetail | undefined): boolean {
 function Body({ row }: { row: SnapshotDetail }) {
   const running = isSnapshotInProgress(row);
   const url = useContentsUrl();
-  const times = useTimes();
+  const times = useTimeFormatters();
   const drill = useDrillRequest(() => url.showTab("details", "replace"));
   return (
     <>
@@ -142,7 +142,7 @@ function Body({ row }: { row: SnapshotDetail }) {
 }
 
 function Unreadable({ id, error, onRetry }: { id: string; error: Error; onRetry: () => void }) {
-  if (isGoneError(error))
+  if (isNotFoundError(error))
     return (
       <LazyContent fallback={<SnapshotDetailSkeleton />}>
         <DeletedSnapshotView id={id} error={error} />

@@ -13,7 +13,7 @@ import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { describeSnapshotSource } from "#app/_ui/text/snapshot-name.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { ContentsPanel, type ContentsUrl } from "#app/(console)/_contents/index.ts";
 import { DrillPanel } from "#app/(console)/drills/index.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
@@ -74,7 +74,7 @@ function IdPanel({ row }: { row: SnapshotDetail }) {
 
 /** Consul's response headers, and what they say about the archive. */
 function HeadersPanel({ row }: { row: SnapshotDetail }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   if (row.responseHeaders.length === 0) return null;
   const facts = row.responseHeaders.map(([name, value], index) => ({
     key: `${index}-${name}`,

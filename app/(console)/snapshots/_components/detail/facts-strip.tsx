@@ -19,8 +19,8 @@ import { formatBytes, formatDuration, formatNumber, unknownText } from "#app/_ui
 import { describeSnapshotSource } from "#app/_ui/text/snapshot-name.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { isTakenForLoss } from "#core/backup/snapshots/names.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { isTakenByLossCheck } from "#core/backup/snapshots/names.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { drillMarks } from "../../_lib/drill-marks.ts";
 import { getOriginalFileName } from "../../_lib/original-file-name.ts";
 import { formatStalenessBadge } from "../../_lib/staleness-badge.ts";
@@ -31,7 +31,7 @@ type Props = { row: SnapshotDetail; onDrill: () => void };
 
 /** The most important facts. Those that Consul reported have its header below them. */
 export function FactsStrip({ row, onDrill }: Props) {
-  const isAutomatic = row.source === "schedule" || isTakenForLoss(row);
+  const isAutomatic = row.source === "schedule" || isTakenByLossCheck(row);
   return (
     <Panel aria-label="Summary">
       <dl className={classes.strip}>
@@ -147,7 +147,7 @@ function OffHostCopies({ id }: { id: string }) {
   const copies = useQuery(snapshotCopiesQuery(id)).data?.rows.filter(({ isElsewhere }) => isElsewhere);
   if (copies === undefined) return null;
   const verified = copies.filter(({ state }) => state === "good").length;
-  if (verified > 0) return pluralize(verified, "off-host copy", "off-host copies");
+  if (verified > 0) return formatCountWithNoun(verified, "off-host copy", "off-host copies");
   return copies.length === 0 ? "no off-host copy" : "no verified off-host copy";
 }
 

@@ -7,7 +7,7 @@ import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { getStateSpec, toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { isMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
+import { isArchiveMissing, isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { reopenTakeDialog, showTakeProgress } from "../../_lib/take-store.ts";
 import { FailureLines } from "../failure-lines.tsx";
@@ -66,7 +66,7 @@ function Again({ row }: { row: SnapshotDetail }) {
 
 function formatFailureTitle(row: SnapshotDetail): string {
   if (row.state === "cancelled") return "This snapshot was cancelled";
-  if (isMissing(row)) return "The archive of this snapshot is missing";
+  if (isArchiveMissing(row)) return "The archive of this snapshot is missing";
   if (row.state === "corrupt") return "This archive failed verification";
   if (row.failureCode === "consul_no_leader") return `No cluster leader in ${formatSnapshotDatacenter(row)}`;
   return row.mode === "file" ? "This archive was rejected" : "This snapshot failed";
@@ -75,9 +75,9 @@ function formatFailureTitle(row: SnapshotDetail): string {
 function explainArchiveState(row: SnapshotDetail): string {
   // This message is Snapkeep's own, because the request to Consul had succeeded.
   const failureSentence = ensureFullStop(row.failureText ?? "");
-  if (isMissing(row) && !isRemoteOnly(row))
+  if (isArchiveMissing(row) && !isRemoteOnly(row))
     return `${failureSentence} Put ${row.id}.snap back into the archive folder. Snapkeep then verifies it automatically.`;
-  if (isMissing(row)) return `${failureSentence} It can't be restored until a copy is available.`;
+  if (isArchiveMissing(row)) return `${failureSentence} It can't be restored until a copy is available.`;
   if (row.state === "corrupt")
     return `${failureSentence} The archive is kept for inspection but can't be restored.`;
   return "Nothing was stored. Other snapshots are not affected.";

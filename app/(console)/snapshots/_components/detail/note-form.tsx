@@ -3,8 +3,8 @@
 import { Button, TextInput } from "@mantine/core";
 import { type FormEvent, useState } from "react";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
-import { fetchSaved } from "#app/_client/requests/fetch-saved.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { fetchFreshBeforeSave } from "#app/_client/requests/fetch-saved.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
@@ -14,12 +14,12 @@ import { noteSnapshot } from "../../actions.ts";
 export function NoteForm({ row, onClose }: { row: SnapshotDetail; onClose: () => void }) {
   const [note, setNote] = useState(row.note);
   const { assertUnchanged } = useConflictCheck(row, {
-    fetchCurrent: ({ id }) => fetchSaved(snapshotDetailQuery(id)),
+    fetchCurrent: ({ id }) => fetchFreshBeforeSave(snapshotDetailQuery(id)),
     toFormValues: (saved) => ({ note: saved.note }),
     typed: { note },
     onMerged: (merged) => setNote(merged.note),
   });
-  const save = useAction(() => noteSnapshot({ id: row.id, note }), onClose, assertUnchanged);
+  const save = useActionAndRefresh(() => noteSnapshot({ id: row.id, note }), onClose, assertUnchanged);
   function submit(event: FormEvent) {
     event.preventDefault();
     save.mutate();

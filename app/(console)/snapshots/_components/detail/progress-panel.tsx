@@ -1,7 +1,7 @@
 "use client";
 
 import { IconPlayerStop } from "@tabler/icons-react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -14,7 +14,7 @@ import classes from "./detail.module.css";
 
 /** The progress of a snapshot or an upload, the same for every user. */
 export function ProgressPanel({ row }: { row: SnapshotDetail }) {
-  const cancel = useAction(() => cancelTake({ id: row.id }));
+  const cancel = useActionAndRefresh(() => cancelTake({ id: row.id }));
   if (row.state === "deleting") return null;
   const cancellable = row.progress?.cancellable === true;
   return (

@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -29,7 +29,7 @@ export function RareNotes({ row }: { row: SnapshotDetail }) {
 
 /** Downloads an archive from its destination before it is needed. */
 function FetchButton({ row }: { row: SnapshotDetail }) {
-  const fetching = useAction(() => fetchArchive({ id: row.id }));
+  const fetching = useActionAndRefresh(() => fetchArchive({ id: row.id }));
   return (
     <GuardedButton
       permission="snapshot.read"

@@ -7,7 +7,7 @@ import { formatDuration } from "#app/_ui/text/format.ts";
 import { describeSnapshotSource } from "#app/_ui/text/snapshot-name.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { isTakenForLoss, lossCheckLabel } from "#core/backup/snapshots/names.ts";
+import { isTakenByLossCheck, lossCheckLabel } from "#core/backup/snapshots/names.ts";
 import { getOriginalFileName } from "../../_lib/original-file-name.ts";
 import classes from "./detail.module.css";
 
@@ -55,7 +55,7 @@ export function SnapshotRequestPanel({ row }: { row: SnapshotDetail }) {
     <Panel>
       <PanelHeader
         title={row.mode === "file" ? describeSnapshotSource(row) : "Request"}
-        sub={`by ${isTakenForLoss(row) ? lossCheckLabel : row.byName}`}
+        sub={`by ${isTakenByLossCheck(row) ? lossCheckLabel : row.byName}`}
       />
       <FactList className={classes.facts} facts={facts} />
     </Panel>

@@ -5,7 +5,7 @@ import { IconDownload, IconGitCompare, IconPinned, IconTrash } from "@tabler/ico
 import { isArchiveExpected, isSnapshotInProgress } from "#app/_client/shared-data/snapshot-state.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { buildSnapshotComparisonHref, explainNotComparable } from "../../_lib/compare-link.ts";
 import { describeSelectedSnapshots } from "../../_lib/selection-text.ts";
 import classes from "./bulk-bar.module.css";
@@ -14,7 +14,7 @@ import type { SnapshotRowSelection } from "./use-selection.ts";
 
 /** Shows the number of selected rows and the actions for them, without moving the list. */
 export function BulkBar({ selection, acts }: { selection: SnapshotRowSelection; acts: SnapshotRowHandlers }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const { rows } = selection;
   const [only] = rows;
   if (only === undefined) return null;

@@ -18,9 +18,9 @@ import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatBytes, formatBytesChange, formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import { describeSnapshotSource, formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { SnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
-import { Ago, Time, useTimes } from "#app/_ui/text/time.tsx";
+import { Ago, Time, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow, SnapshotSource } from "#core/backup/snapshots/contract.ts";
-import { isMissing, isRemoteOnly, snapshotMeasures } from "#core/backup/snapshots/names.ts";
+import { isArchiveMissing, isRemoteOnly, snapshotMeasures } from "#core/backup/snapshots/names.ts";
 import { snapshotModeLabels } from "../../_lib/modes-and-states.ts";
 import { formatStalenessBadge } from "../../_lib/staleness-badge.ts";
 import { DrillMark } from "../drill-mark.tsx";
@@ -92,7 +92,7 @@ function renderStateDetail(row: SnapshotRow): ReactNode {
 }
 
 function TakenCell({ row, hasDay }: { row: SnapshotRow; hasDay: boolean }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const name = `Open snapshot of ${formatSnapshotDatacenter(row)}, ${times.title(row.takenAt)}`;
   return (
     <>
@@ -155,7 +155,7 @@ function CreatorCell({ row }: { row: SnapshotRow }) {
 }
 
 function renderVerification(row: SnapshotRow): ReactNode {
-  if (isMissing(row)) return null;
+  if (isArchiveMissing(row)) return null;
   if (row.state === "corrupt") return <StateText state="failed" word="mismatch" />;
   if (row.verifiedAt === null) return null;
   return <StateText state="verified" word={<Time at={row.verifiedAt} as="short" />} />;

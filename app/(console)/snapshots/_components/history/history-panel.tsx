@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import type { UseQueryResult } from "@tanstack/react-query";
 import { lazy, type RefObject, Suspense, useEffect, useRef } from "react";
-import { isTyping } from "#app/_client/browser/is-typing.ts";
+import { shouldIgnoreShortcut } from "#app/_client/browser/is-typing.ts";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import type { SnapshotPage, SnapshotRow, SnapshotSort } from "#core/backup/snapshots/contract.ts";
@@ -36,7 +36,7 @@ export function HistoryPanel(props: Props) {
   const area = useRef<HTMLElement>(null);
   const page = list.data;
   const rows = page?.rows ?? [];
-  useRowKeys({ area, rows, onSelect: (row) => selection.toggle(row, false), onOpen });
+  useRowShortcuts({ area, rows, onSelect: (row) => selection.toggle(row, false), onOpen });
   if (page === undefined) return list.isError ? null : <HistoryRowsSkeleton />;
   if (page.total === 0) return <NoMatch onClear={onClear} />;
   const edges = { hasPrevious: page.previousCursor !== null, hasNext: page.nextCursor !== null };
@@ -87,10 +87,17 @@ type Input = {
 };
 
 /** `j` and `k` move the focus between rows, `x` selects the focused row, and Enter opens it. */
-function useRowKeys({ area, rows, onSelect, onOpen }: Input): void {
+function useRowShortcuts({ area, rows, onSelect, onOpen }: Input): void {
   useEffect(() => {
     function onKey(event: KeyboardEvent) {
-      if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || isTyping(event)) return;
+      if (
+        event.defaultPrevented ||
+        event.ctrlKey ||
+        event.metaKey ||
+        event.altKey ||
+        shouldIgnoreShortcut(event)
+      )
+        return;
       const current = findFocusedRow(area.current);
       if (event.key === "j" || event.key === "k") {
         moveRowFocus(area.current, current, event.key === "j" ? 1 : -1);

@@ -8,7 +8,7 @@ import type { TableColumn } from "#app/_ui/table/column.ts";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { withSortHeading } from "#app/_ui/table/sort-heading.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow, SnapshotSort } from "#core/backup/snapshots/contract.ts";
 import { describeDayGroup, groupSnapshotsByDay } from "../../_lib/day-groups.ts";
@@ -41,7 +41,7 @@ type Props = {
 export function HistoryTable({ rows, edges, sort, onSort, choices, selection, acts, wide, stale }: Props) {
   const ref = useRef<HTMLDivElement>(null);
   const width = useWidth(ref);
-  const times = useTimes();
+  const times = useTimeFormatters();
   const sortKey = sort.replace("-", "");
   const direction = sort === sortKey ? "ascending" : "descending";
   // While the next order loads, the rows still have the last one.

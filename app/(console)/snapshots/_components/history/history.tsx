@@ -28,7 +28,7 @@ import {
   toSnapshotListInput,
 } from "../../_lib/filters.ts";
 import { parseHistoryTimeRange } from "../../_lib/range.ts";
-import { useDownload, usePin } from "../../_lib/use-snapshot-actions.tsx";
+import { useDownloadSnapshot, usePinSnapshot } from "../../_lib/use-snapshot-actions.tsx";
 import { trendsQuery } from "../../queries.ts";
 import { LazyChartsPanel } from "../charts/lazy-charts-panel.tsx";
 import { TakeHost } from "../take/take-host.tsx";
@@ -155,8 +155,8 @@ function Rows({ list, filters, wide, nowMs, onChange }: RowsProps) {
 }
 
 function useRowHandlers(remove: (rows: readonly SnapshotRow[]) => void): SnapshotRowHandlers {
-  const { mutate: download } = useDownload();
-  const { mutate: pin } = usePin();
+  const { mutate: download } = useDownloadSnapshot();
+  const { mutate: pin } = usePinSnapshot();
   return useMemo(
     () => ({ download, pin: (row, pinned) => pin({ row, pinned }), remove }),
     [download, pin, remove],

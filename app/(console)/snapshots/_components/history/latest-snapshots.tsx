@@ -9,7 +9,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { assumedWidth, listVisibleColumns } from "./columns.ts";
 import classes from "./history-table.module.css";
 import { toColumn } from "./to-column.ts";
@@ -17,7 +17,7 @@ import { toColumn } from "./to-column.ts";
 /** The first rows of the history, for the overview. */
 export function LatestSnapshots() {
   const list = useQuery(latestSnapshotsQuery);
-  const times = useTimes();
+  const times = useTimeFormatters();
   const ref = useRef<HTMLElement>(null);
   const width = useWidth(ref);
   const shownColumns = listVisibleColumns({ duration: false }, (useIsWideScreen() && width) || assumedWidth);

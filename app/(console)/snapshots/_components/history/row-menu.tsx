@@ -3,7 +3,7 @@
 import { lazy } from "react";
 import { MenuButton } from "#app/_ui/popups/menu-button.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { SnapshotRowHandlers } from "./row-actions.tsx";
 
@@ -12,7 +12,7 @@ export type { SnapshotRowHandlers };
 const RowActions = lazy(() => import("./row-actions.tsx").then((module) => ({ default: module.RowActions })));
 
 export function RowMenu({ row, acts }: { row: SnapshotRow; acts: SnapshotRowHandlers }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   return (
     <MenuButton label={`Actions for ${formatSnapshotDatacenter(row)} ${times.exact(row.takenAt)}`}>
       {(close) => <RowActions row={row} acts={acts} close={close} />}

@@ -5,7 +5,7 @@ import { IconCamera, IconCircleX, IconHourglassLow, IconRefresh } from "@tabler/
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { apiPath, apiQuery } from "#app/_client/requests/api-query.ts";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -14,7 +14,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
-import { useTimes } from "#app/_ui/text/time.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { ServerAnswer, ServerAnswers } from "#core/platform/clusters/contract.ts";
 import { closeTakeDialog, showTakeProgress } from "../../_lib/take-store.ts";
@@ -22,7 +22,7 @@ import { takeSnapshot } from "../../actions.ts";
 import { FailureLines } from "../failure-lines.tsx";
 import { ServersTable } from "./servers-table.tsx";
 import classes from "./take.module.css";
-import { useLastGood } from "./use-last-good.ts";
+import { useLatestGoodSnapshot } from "./use-last-good.ts";
 
 type Mode = "consistent" | "stale";
 
@@ -47,9 +47,9 @@ export function NoLeaderPanel({ row }: { row: SnapshotDetail }) {
   const datacenter = row.datacenter ?? "";
   const servers = useQuery({ ...serversQuery(clusterId, datacenter), enabled: clusterId !== "" });
   const [picked, setPicked] = useState<string | null>(null);
-  const lastGood = useLastGood(clusterId === "" ? null : { clusterId, datacenter });
+  const lastGood = useLatestGoodSnapshot(clusterId === "" ? null : { clusterId, datacenter });
   const server = chooseServer(servers.data, picked);
-  const take = useTakeAgain(row, server?.httpAddress ?? null);
+  const take = useRetakeSnapshot(row, server?.httpAddress ?? null);
   return (
     <>
       <Head datacenter={formatSnapshotDatacenter(row)} />
@@ -153,8 +153,8 @@ function Footer({ row, server, pending, onTake }: FooterProps) {
 }
 
 /** Takes the snapshot again with the same note and pin; a stale one from the selected server. */
-function useTakeAgain(row: SnapshotDetail, address: string | null) {
-  return useAction(
+function useRetakeSnapshot(row: SnapshotDetail, address: string | null) {
+  return useActionAndRefresh(
     (mode: Mode) =>
       takeSnapshot({
         clusterId: row.clusterId ?? "",
@@ -185,7 +185,7 @@ function StaleSnapshotBenefit({
   server: ServerAnswer;
   lastGood: SnapshotRow | null | undefined;
 }) {
-  const times = useTimes();
+  const times = useTimeFormatters();
   const entriesAhead =
     lastGood?.raftIndex == null || server.index === null ? null : server.index - lastGood.raftIndex;
   const contact =

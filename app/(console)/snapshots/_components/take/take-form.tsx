@@ -4,7 +4,7 @@ import { Button, Checkbox, Radio, Select, TextInput } from "@mantine/core";
 import { IconCamera } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { useCan, useScopePermissionCheck } from "#app/_client/session/viewer.tsx";
 import { clustersQuery, datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
@@ -22,7 +22,7 @@ import { buildConsulSaveCommand, buildCurlSaveCommand } from "../../_lib/command
 import { closeTakeDialog, showTakeProgress, type TakeDialogDefaults } from "../../_lib/take-store.ts";
 import { takeSnapshot } from "../../actions.ts";
 import classes from "./take.module.css";
-import { useLastGood } from "./use-last-good.ts";
+import { useLatestGoodSnapshot } from "./use-last-good.ts";
 
 type Mode = "consistent" | "stale";
 
@@ -40,11 +40,11 @@ const staleOptions = [
 
 /** The options of a snapshot. The rare ones are collapsed, so that the form fits a laptop's screen. */
 export function TakeForm({ seed }: { seed: TakeDialogDefaults }) {
-  const [target, setTarget] = useTarget(seed);
+  const [target, setTarget] = useTargetDatacenter(seed);
   const [options, setOptions] = useState<Options>({ ...usual, mode: seed.mode ?? "consistent" });
   const [token, setToken] = useState("");
   const can = useCan("snapshot.take", target ?? undefined);
-  const take = useAction(takeSnapshot, ({ id }) => showTakeProgress(id));
+  const take = useActionAndRefresh(takeSnapshot, ({ id }) => showTakeProgress(id));
   const updateOptions = (next: Partial<Options>) => setOptions({ ...options, ...next });
 
   function submit(event: FormEvent) {
@@ -178,7 +178,7 @@ function ModeCard({ value, title, children }: { value: Mode; title: string; chil
  * The datacenter given by the opener, or else the first one that has a leader and that the user may take snapshots of.
  * It doesn't change if that datacenter loses its leader while the form is open.
  */
-function useTarget(
+function useTargetDatacenter(
   seed: TakeDialogDefaults,
 ): [DatacenterChoice | null, (next: DatacenterChoice | null) => void] {
   const { data } = useQuery(datacentersQuery);
@@ -202,7 +202,7 @@ function useTarget(
 
 /** `Latest snapshot: 212.4 MB in 7 s, 42 min ago`, as an estimate for the next. */
 function LatestSnapshotEstimate({ target }: { target: DatacenterChoice | null }) {
-  const last = useLastGood(target);
+  const last = useLatestGoodSnapshot(target);
   if (last === undefined || target === null) return null;
   if (last === null) return <>No good snapshot of {formatDatacenterLabel(target)} yet</>;
   const durationSuffix = last.durationMs === null ? "" : ` in ${formatDuration(last.durationMs)}`;

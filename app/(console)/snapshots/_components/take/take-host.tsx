@@ -1,7 +1,7 @@
 "use client";
 
 import { lazy, Suspense, useEffect } from "react";
-import { isTyping } from "#app/_client/browser/is-typing.ts";
+import { shouldIgnoreShortcut } from "#app/_client/browser/is-typing.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { openTakeDialog, useTakeDialog } from "../../_lib/take-store.ts";
@@ -12,8 +12,8 @@ const TakeDialog = lazy(() => import("./take-dialog.tsx").then((module) => ({ de
 export function TakeHost() {
   const dialog = useTakeDialog();
   const { allowed } = useCan("snapshot.take");
-  useTakeKey(allowed);
-  useTakeLink(allowed);
+  useTakeSnapshotShortcut(allowed);
+  useOpenTakeDialogFromUrl(allowed);
   useReturnFocus(dialog.kind !== "closed");
   if (dialog.kind === "closed") return null;
   return (
@@ -23,12 +23,12 @@ export function TakeHost() {
   );
 }
 
-function useTakeKey(allowed: boolean): void {
+function useTakeSnapshotShortcut(allowed: boolean): void {
   useEffect(() => {
     if (!allowed) return;
     function onKey(event: KeyboardEvent) {
       if (event.key !== "t" || event.ctrlKey || event.metaKey || event.altKey) return;
-      if (event.defaultPrevented || isTyping(event)) return;
+      if (event.defaultPrevented || shouldIgnoreShortcut(event)) return;
       event.preventDefault();
       openTakeDialog();
     }
@@ -38,7 +38,7 @@ function useTakeKey(allowed: boolean): void {
 }
 
 /** Opens the dialog for a link and removes the parameter, so that reloading doesn't open it again. */
-function useTakeLink(allowed: boolean): void {
+function useOpenTakeDialogFromUrl(allowed: boolean): void {
   useEffect(() => {
     const url = new URL(window.location.href);
     const linkedDatacenter = url.searchParams.get("take");

@@ -5,7 +5,7 @@ import { IconFolderOpen, IconPlayerStop, IconRefresh } from "@tabler/icons-react
 import { useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { useEffect } from "react";
-import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { isSnapshotInProgress } from "#app/_client/shared-data/snapshot-state.ts";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { FactList } from "#app/_ui/layout/facts.tsx";
@@ -16,7 +16,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { formatAge, formatBytes, formatNumber, unknownText } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
-import { useTicking } from "#app/_ui/text/time.tsx";
+import { useTextUpdatedEverySecond } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatConsulHeader } from "../../_lib/headers.ts";
@@ -49,7 +49,9 @@ export function TakeProgressTitle({ row }: { row: Row }) {
 }
 
 function Elapsed({ since }: { since: string }) {
-  const words = useTicking((now) => formatAge(Math.max(0, now - Date.parse(since)), { units: 2 }));
+  const words = useTextUpdatedEverySecond((now) =>
+    formatAge(Math.max(0, now - Date.parse(since)), { units: 2 }),
+  );
   return <StateBadge state="running" word={words} />;
 }
 
@@ -105,7 +107,7 @@ function Body({ row }: { row: SnapshotDetail }) {
 }
 
 function RunningFooter({ id, row }: { id: string; row: Row }) {
-  const cancel = useAction(() => cancelTake({ id }));
+  const cancel = useActionAndRefresh(() => cancelTake({ id }));
   const cancellable = row?.progress?.cancellable ?? false;
   return (
     <>
@@ -133,13 +135,13 @@ function EndFooter({ row }: { row: Row }) {
   const router = useRouter();
   if (row === undefined) return null;
   const canRetry = row.state === "failed" || row.state === "cancelled";
-  function open() {
+  function closeDialogAndOpenSnapshot() {
     closeTakeDialog();
     router.push(`/snapshots/${row?.id ?? ""}`);
   }
   return (
     <ModalFooter hint={<span className="mono">{row.id}</span>}>
-      <Button onClick={open} leftSection={<IconFolderOpen aria-hidden />}>
+      <Button onClick={closeDialogAndOpenSnapshot} leftSection={<IconFolderOpen aria-hidden />}>
         Open
       </Button>
       {canRetry && (

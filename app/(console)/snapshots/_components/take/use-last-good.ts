@@ -5,7 +5,7 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 
 /** The latest good snapshot of a datacenter. null: it has none. undefined: that is unknown. */
-export function useLastGood(dc: Datacenter | null): SnapshotDetail | null | undefined {
+export function useLatestGoodSnapshot(dc: Datacenter | null): SnapshotDetail | null | undefined {
   const page = useQuery({
     ...datacenterPageQuery(dc ?? { clusterId: "", datacenter: "" }),
     enabled: dc !== null,

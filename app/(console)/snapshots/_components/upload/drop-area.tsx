@@ -4,7 +4,7 @@ import { IconUpload } from "@tabler/icons-react";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
-import { addFiles, useUploads } from "../../_lib/upload-store.ts";
+import { addFilesAndOpenDialog, useUploads } from "../../_lib/upload-store.ts";
 import classes from "./upload.module.css";
 
 const UploadDialog = lazy(() =>
@@ -38,13 +38,13 @@ export function DropArea() {
   );
 }
 
-function addDropped({ files, items }: DataTransfer): void {
+function addDroppedFiles({ files, items }: DataTransfer): void {
   const entries = [...items].map((item) => item.webkitGetAsEntry());
   const folderNames = entries
     .filter((entry) => entry != null)
     .filter((entry) => entry.isDirectory)
     .map((entry) => entry.name);
-  addFiles([...files], folderNames);
+  addFilesAndOpenDialog([...files], folderNames);
 }
 
 /** Whether files are being dragged over the window. Also stops the browser from opening dropped files. */
@@ -65,7 +65,7 @@ function useFileDrop(allowed: boolean): boolean {
       if (!hasFiles(event)) return;
       event.preventDefault();
       setDragDepth(0);
-      if (allowed && event.dataTransfer !== null) addDropped(event.dataTransfer);
+      if (allowed && event.dataTransfer !== null) addDroppedFiles(event.dataTransfer);
     };
     const pairs = [
       ["dragenter", onEnter],

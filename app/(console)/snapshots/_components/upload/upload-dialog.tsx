@@ -11,10 +11,10 @@ import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { pluralize } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { startUploads } from "../../_lib/upload-runner.ts";
 import {
-  addFiles,
+  addFilesAndOpenDialog,
   closeUploadDialog,
   isReadyToUpload,
   isUploadInProgress,
@@ -41,19 +41,19 @@ export function UploadDialog() {
     setNote("");
   }
 
-  function close() {
+  function clearFieldsAndClose() {
     clearFields();
     closeUploadDialog();
   }
 
-  function start() {
+  function startUploadsAndClearFields() {
     const facts = { clusterId: from?.clusterId ?? null, datacenter: from?.datacenter ?? null, note };
     startUploads(facts, () => void client.invalidateQueries({ queryKey: ["snapshots"] }));
     clearFields();
   }
 
   return (
-    <Modal opened={opened} onClose={close} title="Upload archives">
+    <Modal opened={opened} onClose={clearFieldsAndClose} title="Upload archives">
       <div className="stack" style={{ gap: 16 }}>
         {choosing && <DropTarget hasFiles={items.length > 0} />}
         {items.length > 0 && (
@@ -65,14 +65,22 @@ export function UploadDialog() {
         )}
         {choosing && <FactFields from={from} onFrom={setFrom} note={note} onNote={setNote} />}
         <p className="sr-only" role="status" aria-live="polite">
-          {describeUploadProgress(items)}
+          {describeCurrentFileProgress(items)}
         </p>
       </div>
       <ModalFooter
         hint={choosing && refusal !== null ? refusal : describeUploadStatus(items, moving, finished)}
       >
-        <Button onClick={close}>{moving ? "Run in background" : finished ? "Done" : "Cancel"}</Button>
-        {choosing && <UploadButton count={chosen.length} refused={refusal !== null} onClick={start} />}
+        <Button onClick={clearFieldsAndClose}>
+          {moving ? "Run in background" : finished ? "Done" : "Cancel"}
+        </Button>
+        {choosing && (
+          <UploadButton
+            count={chosen.length}
+            refused={refusal !== null}
+            onClick={startUploadsAndClearFields}
+          />
+        )}
       </ModalFooter>
     </Modal>
   );
@@ -145,7 +153,7 @@ function DropTarget({ hasFiles }: { hasFiles: boolean }) {
     <div className={classes.target} data-small={hasFiles || undefined}>
       {!hasFiles && <IconUpload size={20} aria-hidden className="t3" />}
       <span className="t2">{hasFiles ? "Drop more files here, or" : "Drop snapshot archives here, or"}</span>
-      <FileButton multiple onChange={addFiles} inputProps={{ "aria-label": "Archives" }}>
+      <FileButton multiple onChange={addFilesAndOpenDialog} inputProps={{ "aria-label": "Archives" }}>
         {(props) => (
           <Button {...props} size="xs">
             Choose files
@@ -161,17 +169,17 @@ function describeUploadStatus(items: readonly UploadItem[], moving: boolean, fin
   if (finished) {
     const stored = items.filter((item) => item.phase === "stored").length;
     return stored === items.length
-      ? `${pluralize(stored, "archive")} stored`
+      ? `${formatCountWithNoun(stored, "archive")} stored`
       : `${stored} of ${items.length} stored`;
   }
   const files = items.filter(isReadyToUpload);
   if (files.length === 0) return "Archives are stored only after their checksums are verified.";
   const bytes = files.reduce((sum, item) => sum + item.file.size, 0);
-  return `${pluralize(files.length, "file")}, ${formatBytes(bytes)}`;
+  return `${formatCountWithNoun(files.length, "file")}, ${formatBytes(bytes)}`;
 }
 
 /** Only quarters, so that screen readers don't announce every percent. */
-function describeUploadProgress(items: readonly UploadItem[]): string {
+function describeCurrentFileProgress(items: readonly UploadItem[]): string {
   const item = items.find(isUploadInProgress);
   if (!item) return "";
   if (item.phase === "checking") return `${item.file.name}: verifying checksums`;

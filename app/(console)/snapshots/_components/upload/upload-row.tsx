@@ -13,7 +13,7 @@ import { formatBytes, formatRate } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { describeOriginSource } from "#core/restore/origin/names.ts";
 import { describeTransferTimeLeft } from "../../_lib/snapshot-text.ts";
-import { dropUpload } from "../../_lib/upload-runner.ts";
+import { cancelOrRemoveUpload } from "../../_lib/upload-runner.ts";
 import { closeUploadDialog, isReadyToUpload, type UploadItem } from "../../_lib/upload-store.ts";
 import { originQuery } from "../../queries.ts";
 import classes from "./upload.module.css";
@@ -68,7 +68,7 @@ function Chosen({ item }: { item: UploadItem }) {
       <ActionIcon
         size="xs"
         aria-label={`Remove ${item.file.name} from the list`}
-        onClick={() => dropUpload(item.key)}
+        onClick={() => cancelOrRemoveUpload(item.key)}
       >
         <IconX size={14} aria-hidden />
       </ActionIcon>
@@ -114,7 +114,7 @@ function Stop({ item }: { item: UploadItem }) {
       size="xs"
       variant="ghost"
       aria-label={`Cancel ${item.file.name}`}
-      onClick={() => dropUpload(item.key)}
+      onClick={() => cancelOrRemoveUpload(item.key)}
     >
       Cancel
     </Button>

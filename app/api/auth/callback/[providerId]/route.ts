@@ -1,5 +1,5 @@
 import { headers } from "next/headers";
-import { handleApiRequest } from "#app/_server/route.ts";
+import { runWithProblemResponse } from "#app/_server/route.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 
 type Params = { params: Promise<{ providerId: string }> };
@@ -9,7 +9,7 @@ type Params = { params: Promise<{ providerId: string }> };
  * library.
  */
 export const GET = (request: Request, { params }: Params) =>
-  handleApiRequest(async (context) => {
+  runWithProblemResponse(async (context) => {
     if ((await params).providerId !== "oidc") return new Response(null, { status: 404 });
     const query = new URL(request.url).search.slice(1);
     const { to, setCookies } = await getRuntime().sessions.finishProvider(
