@@ -1,7 +1,7 @@
 // npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
-// --only a,b         of accidents, accidents-tenfold, usual, tenfold, gigabyte, crowd, memory, keys, search, audit,
-//                    take-over, losses, live, load, pages, fleet (all)
-// --runs N           rounds per figure (5, but 1 at ten times the size and for gigabyte)
+// --only a,b         of accidents, accidents-tenfold, snapshots, usual, tenfold, gigabyte, crowd, memory, keys, search,
+//                    audit, take-over, losses, live, load, pages, fleet (all)
+// --runs N           rounds per figure (5, but 20 for snapshots, and 1 at ten times the size and for gigabyte)
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
 // --quick            a tenth of the sizes: only for work on the benchmark itself
@@ -25,6 +25,7 @@ import { measureLosses } from "./bench/loss-figures.mjs";
 import { measureManyKeys, measureMemory, toMemoryFigures } from "./bench/memory.mjs";
 import { measureRestores } from "./bench/restore-figures.mjs";
 import { measureSearch } from "./bench/search-figures.mjs";
+import { measureSnapshots } from "./bench/snapshot-figures.mjs";
 import { openStage } from "./bench/stage.mjs";
 import { toTable } from "./bench/statistics.mjs";
 import { measureTakeOver } from "./bench/take-over-figures.mjs";
@@ -42,6 +43,7 @@ const findPostgresql = async () => (await findProgram("postgresql", { fetch: tru
 const names = [
   "accidents",
   "accidents-tenfold",
+  "snapshots",
   "usual",
   "tenfold",
   "gigabyte",
@@ -62,6 +64,7 @@ const names = [
 const timedStates = [
   { name: "accidents", sizeName: "usual", kind: "usual", rounds: 5, measure: measureAccidents },
   { name: "accidents-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureAccidents },
+  { name: "snapshots", sizeName: "usual", kind: "usual", rounds: 20, measure: measureSnapshots },
   { name: "usual", kind: "usual", rounds: 5 },
   { name: "tenfold", kind: "usual", rounds: 1 },
   { name: "gigabyte", kind: "text", rounds: 1 },

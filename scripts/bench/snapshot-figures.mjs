@@ -1,0 +1,28 @@
+import path from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { timed } from "./commands.mjs";
+import { alternate } from "./rounds.mjs";
+import { toFigure } from "./statistics.mjs";
+
+/** A little longer than core/engine/archive/thread/pool.ts keeps an idle thread. */
+const pauseMs = 10_500;
+
+/**
+ * Measures only snapshots, because their ratio varies so much that it takes many rounds. Most snapshots are minutes
+ * apart, so each one here has to start its archive thread, too.
+ */
+export async function measureSnapshots({ stage, runs, folder, consulBinary }, step) {
+  const env = { CONSUL_HTTP_ADDR: stage.consul.address };
+  const takeAfterPause = async () => {
+    await sleep(pauseMs);
+    const { ms } = await stage.take();
+    await stage.finishBackgroundWork();
+    return ms;
+  };
+  const save = async () =>
+    (await timed(consulBinary, ["snapshot", "save", path.join(folder, "saved.snap")], { env })).ms;
+  const { ours, rival } = await alternate(runs, Object.entries({ ours: takeAfterPause, rival: save }), step);
+  return [
+    toFigure({ name: "snapshot after a pause", ours, against: "consul snapshot save", rival, target: 1 }),
+  ];
+}
