@@ -4,8 +4,10 @@ import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { storedCurrentRpos } from "#core/backup/schedules/current-rpos.ts";
+import { storedRpoHistory } from "#core/backup/schedules/rpo-history.ts";
 import { storedCounts } from "#core/inspect/changes/count-store.ts";
 import { storedLesson, storedRestored } from "#core/inspect/changes/losses/ages-store.ts";
+import { storedEarlierSnapshots } from "#core/inspect/changes/losses/earlier-store.ts";
 import { storedMissing, toMissingJson } from "#core/inspect/changes/losses/missing.ts";
 import { storedDeletionCheck } from "#core/inspect/changes/losses/search-store.ts";
 import { storedLostCounts, storedParts } from "#core/inspect/changes/losses/store.ts";
@@ -72,6 +74,8 @@ function released(source: string): string[] {
 it.each<[string, (text: string) => unknown]>([
   ["Setting.alerts.silences", storedSilences.read],
   ["Setting.schedules.objectives", storedCurrentRpos.read],
+  ["Setting.schedules.objectiveHistory", storedRpoHistory.read],
+  ["Setting.losses.earlierSnapshots", storedEarlierSnapshots.read],
   ["Alarm.actionJson", storedAlertAction.read],
   [
     "Alarm.toldJson",

@@ -7,7 +7,10 @@ const rpoRecord = z.object({ sinceMs: z.number(), minutes: z.number() });
 export type RpoRecord = z.infer<typeof rpoRecord>;
 /** By `toScopeKey`, in the order of writing. Removed datacenters stay, because reports still cover them. */
 export type RpoHistory = Readonly<Record<string, readonly RpoRecord[]>>;
-const storedHistory = defineStoredJson("the history of RPOs", z.record(z.string(), z.array(rpoRecord)));
+export const storedRpoHistory = defineStoredJson(
+  "the history of RPOs",
+  z.record(z.string(), z.array(rpoRecord)),
+);
 
 /** The RPOs that alerts have used, so that a report can judge the past by them. */
 export function createRpoHistory(db: Database) {
@@ -16,7 +19,7 @@ export function createRpoHistory(db: Database) {
   return {
     async read(): Promise<RpoHistory> {
       const text = await readSetting(db.prisma, settingKey);
-      if (text !== parsed.text) parsed = { text, history: storedHistory.readOr(text, {}) };
+      if (text !== parsed.text) parsed = { text, history: storedRpoHistory.readOr(text, {}) };
       return parsed.history;
     },
 

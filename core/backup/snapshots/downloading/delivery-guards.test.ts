@@ -8,13 +8,13 @@ import { createClientDelivery } from "./delivery.ts";
 
 const archive = Buffer.from("an archive");
 
-it.each<[string, string, ("release" | "fail" | "endDelivery")[]]>([
-  ["the archive is verified", "ok", ["release"]],
-  ["it can't be stored after its verification", "ok", ["release", "fail"]],
+it.each<[string, string, ("releaseFinalBytes" | "fail" | "endDelivery")[]]>([
+  ["the archive is verified", "ok", ["releaseFinalBytes"]],
+  ["it can't be stored after its verification", "ok", ["releaseFinalBytes", "fail"]],
   ["it isn't verified yet", "cancelled", []],
   ["the snapshot has failed", "conflict", ["fail"]],
-  ["the snapshot failed before its verification", "conflict", ["fail", "release"]],
-  ["the client has left", "cancelled", ["release", "endDelivery"]],
+  ["the snapshot failed before its verification", "conflict", ["fail", "releaseFinalBytes"]],
+  ["the client has left", "cancelled", ["releaseFinalBytes", "endDelivery"]],
 ])("if %s, the delivery of the last bytes ends with %s", async (_, outcome, steps) => {
   const delivery = createClientDelivery();
   await delivery.sendUnstored(archive);

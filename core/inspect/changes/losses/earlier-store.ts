@@ -3,7 +3,7 @@ import { type Database, readSetting, writeSetting } from "#core/engine/db/index.
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 
 const settingKey = "losses.earlierSnapshots";
-const storedOffers = defineStoredJson(
+export const storedEarlierSnapshots = defineStoredJson(
   "the earlier snapshots of losses",
   z.record(z.string(), z.array(z.string())),
 );
@@ -12,7 +12,7 @@ const storedOffers = defineStoredJson(
 export function createEarlierOfferStore({ prisma }: Database) {
   /** The IDs of the snapshots, by the ID of the loss. */
   const read = async (): Promise<Record<string, string[]>> =>
-    storedOffers.readOr(await readSetting(prisma, settingKey), {});
+    storedEarlierSnapshots.readOr(await readSetting(prisma, settingKey), {});
   return {
     read,
     /** Also drops the losses that are forgotten. */
