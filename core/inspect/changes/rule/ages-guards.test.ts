@@ -40,7 +40,7 @@ async function judge({
     survives: (folder) => surviving.includes(folder),
     added: [Array(added).fill({ kind: record.kind, name: "config/next/url" })],
   });
-  return { ...answer, isExpectedDeletion: answer.isExpectedDeletion(record) };
+  return { ...answer, isExcused: answer.isExpectedDeletion(record) };
 }
 
 const expiring = { isYoung: true, wasRestored: true, lessons: lost("config/ restored", 0, 0, 0) };
