@@ -18,14 +18,14 @@ const password = noteSecret("a pass phrase for every role");
 let server: ServerProcess;
 const cookies = new Map<string, string>();
 
-/** `export const takeSnapshot = action("snapshots.take")`, in every file with actions. */
+/** `export const takeSnapshot = createServerAction("snapshots.take")`, in every file with actions. */
 function actionsInSource(): { file: string; exportedName: string; operation: OperationName }[] {
   const files = readdirSync(appFolder, { recursive: true, encoding: "utf8" }).filter(
     (file) => path.basename(file) === "actions.ts",
   );
   return files.flatMap((file) => {
     const source = readFileSync(path.join(appFolder, file), "utf8");
-    return [...source.matchAll(/export const (\w+) = action\("([\w.]+)"\)/g)].map((found) => ({
+    return [...source.matchAll(/export const (\w+) =\s+createServerAction\(\s*"([\w.]+)"/g)].map((found) => ({
       file: `app/${file.split(path.sep).join("/")}`,
       exportedName: found[1] ?? "",
       operation: found[2] as OperationName,

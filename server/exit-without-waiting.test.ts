@@ -12,8 +12,8 @@ it.each([
   blockAt(pipe);
   const program = `
     import { readFile } from "node:fs/promises";
-    import { exitWithoutWaiting } from "#server/exit-without-waiting.ts";
-    process.on("SIGTERM", () => {}).on("exit", exitWithoutWaiting);
+    import { killOwnProcess } from "#server/exit-without-waiting.ts";
+    process.on("SIGTERM", () => {}).on("exit", killOwnProcess);
     readFile(${JSON.stringify(pipe)});
     setImmediate(() => process.exit(${exitCode}));`;
   const ended = spawnSync(process.execPath, ["--import=tsx", "--input-type=module", "--eval", program], {

@@ -100,7 +100,7 @@ const inUse =
 const freeBytes =
   (bytes: number): Step<Fixture> =>
   (r) =>
-    Object.assign(r.disk, { freeBytes: async () => bytes });
+    Object.assign(r.disk, { readFreeBytes: async () => bytes });
 
 describe("a snapshot that no rule keeps", () => {
   const old = { takenAt: daysAgo(2) };
@@ -334,7 +334,9 @@ describe("on a full disk", () => {
     [
       "a restore starts while the disk is checked",
       [],
-      inTurn(fail, (r) => Object.assign(r.disk, { freeBytes: async () => r.restoring.add("c/dc1") && 0 })),
+      inTurn(fail, (r) =>
+        Object.assign(r.disk, { readFreeBytes: async () => r.restoring.add("c/dc1") && 0 }),
+      ),
     ],
   ])("if %s, %j are deleted early", async (_, deleted, change) => {
     const fixture = await fixtureWith(three);

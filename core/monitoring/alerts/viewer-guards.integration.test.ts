@@ -18,7 +18,7 @@ async function openFixture() {
   await addAlert({ id: "a" });
   const store = createAlertStore(db);
   const facts = async (): Promise<object> => ({ datacenters: [status] });
-  const supervisor: object = { states: () => [] };
+  const supervisor: object = { listWorkerStates: () => [] };
   const deps = { store, clock, facts, supervisor } as Parameters<typeof createAlertService>[0];
   const silences = createSilenceService(deps);
   await store.putSilences(

@@ -336,10 +336,10 @@ async function startHanging(): Promise<ReturnType<typeof spawn>> {
   const file = path.join(folder, "archive.snap");
   writeFileSync(file, withAcl);
   const script = `import { createReadStream } from "node:fs";
-    import { runTempConsul } from "#core/restore/temp-consul/index.ts";
+    import { runDrillInTempConsul } from "#core/restore/temp-consul/index.ts";
     process.on("SIGTERM", () => process.exit(143));
     let opened = 0;
-    await runTempConsul({
+    await runDrillInTempConsul({
       binary: ${JSON.stringify(binary)}, parent: ${JSON.stringify(parent)}, name: "l-hangs", datacenter: null,
       timeLimitMs: 60_000, signal: new AbortController().signal, inThread: false, onPhase: () => undefined,
       open: async () => {

@@ -70,7 +70,7 @@ export function describeRestoreResult(
 }
 
 function describeRolledBack(row: RestoreResultInput, times: Times): ResultText {
-  const { noun } = chooseRestoreOrRollbackWords(row);
+  const { noun } = chooseRestoreOrRollbackText(row);
   return {
     name: rolledBackBadge.name,
     tone: rolledBackBadge.tone,
@@ -93,14 +93,14 @@ function describeRemainingProblems({ openRepairs: open }: RestoreResultInput): s
 
 const restoreTerms = { noun: "restore", doing: "Restoring", done: "restored" };
 const rollbackTerms = { noun: "rollback", doing: "Rolling back", done: "rolled back" };
-const chooseRestoreOrRollbackWords = ({ returnOf }: RestoreResultInput) =>
+const chooseRestoreOrRollbackText = ({ returnOf }: RestoreResultInput) =>
   returnOf === null ? restoreTerms : rollbackTerms;
 
 type Sentences = { title: string; meaning: string };
 
 function describeState(row: RestoreResultInput, times: Times): Sentences {
   const dc = formatDatacenterLabel(row);
-  const { noun, done } = chooseRestoreOrRollbackWords(row);
+  const { noun, done } = chooseRestoreOrRollbackText(row);
   switch (row.state) {
     case "waiting":
       return { title: `The restore of ${dc} is waiting for approval`, meaning: explainWaiting(row, times) };
@@ -148,7 +148,7 @@ function explainWaiting(row: RestoreResultInput, times: Times): string {
 /** While the restore runs, mentions only completed steps. */
 function describeRunning(row: RestoreResultInput, times: Times): Sentences {
   const dc = formatDatacenterLabel(row);
-  const { noun, doing } = chooseRestoreOrRollbackWords(row);
+  const { noun, doing } = chooseRestoreOrRollbackText(row);
   const title = row.isCopy
     ? `Replacing ${dc} with ${describeCopySource(row, times)}`
     : `${doing} ${dc} to ${describeRestorePoint(row, times)}`;
@@ -190,7 +190,7 @@ function describeInterrupted(row: RestoreResultInput): Sentences {
   const others =
     row.safetySnapshot === null ? "the restored snapshot" : "the restored snapshot and the safety snapshot";
   return {
-    title: `The ${chooseRestoreOrRollbackWords(row).noun} of ${dc} was interrupted`,
+    title: `The ${chooseRestoreOrRollbackText(row).noun} of ${dc} was interrupted`,
     meaning: `Part of the archive had already been sent to Consul. Snapkeep is comparing ${dc} with ${others} to find out which data it has. Don't change anything in ${dc} until this page shows the result.`,
   };
 }
@@ -198,7 +198,7 @@ function describeInterrupted(row: RestoreResultInput): Sentences {
 function explainSuccess(row: RestoreResultInput, times: Times): string {
   const parts = [describeDataMatch(row)];
   if (row.verdict === "both")
-    parts.push(`The data was the same before the ${chooseRestoreOrRollbackWords(row).noun}.`);
+    parts.push(`The data was the same before the ${chooseRestoreOrRollbackText(row).noun}.`);
   if (row.outages.length > 0) parts.push(describeOutage(row, times));
   else if (row.watch === "unsettled") parts.push("The leader or the servers aren't stable yet.");
   parts.push(...describeFailingChecks(row));
@@ -230,7 +230,7 @@ function describeChecksBeforeRestore(row: RestoreResultInput, failingNow: number
   const { checksPassing, checksTotal } = first;
   if (checksPassing === null || !checksTotal || row.samples.length === 1) return [];
   const failing = checksTotal - checksPassing;
-  const { noun } = chooseRestoreOrRollbackWords(row);
+  const { noun } = chooseRestoreOrRollbackText(row);
   if (failing === failingNow) return [`That is the same number as before the ${noun}.`];
   const before = `Before the ${noun}`;
   if (failing === 0) return [`${before}, all checks were passing.`];
@@ -289,7 +289,7 @@ function describeUnknownOutcome(row: RestoreResultInput, times: Times): Sentence
   const afterRestore =
     row.safetySnapshot === null ? "restore again" : "roll back to the safety snapshot or restore again";
   const remedyText = row.returnOf === null ? afterRestore : "roll back again";
-  const unknownTitle = `It is unknown whether ${dc} was ${chooseRestoreOrRollbackWords(row).done}`;
+  const unknownTitle = `It is unknown whether ${dc} was ${chooseRestoreOrRollbackText(row).done}`;
   if (row.hasMetOtherServers)
     return {
       title: unknownTitle,
@@ -319,7 +319,7 @@ function describeUnknownOutcome(row: RestoreResultInput, times: Times): Sentence
     case "snapshot":
       return {
         title: unknownTitle,
-        meaning: `A comparison found all data from the snapshot. Consul didn't confirm the ${chooseRestoreOrRollbackWords(row).noun}${row.safetySnapshot === null ? " and there is no safety snapshot" : ""}, so the current data may have been there before.`,
+        meaning: `A comparison found all data from the snapshot. Consul didn't confirm the ${chooseRestoreOrRollbackText(row).noun}${row.safetySnapshot === null ? " and there is no safety snapshot" : ""}, so the current data may have been there before.`,
       };
     case "safety":
       return {

@@ -26,7 +26,7 @@ export async function recordExistingCopies(deps: Deps): Promise<void> {
   const searches = (await deps.store.listDestinations())
     .filter(({ enabled }) => enabled)
     .map((destination) =>
-      recordCopiesFoundIn(deps, destination, signal).catch((error: unknown) =>
+      recordFoundCopies(deps, destination, signal).catch((error: unknown) =>
         deps.log.warn(
           { destination: destination.name, reason: formatFullMessage(toAppError(error)) },
           "destination unavailable",
@@ -36,7 +36,7 @@ export async function recordExistingCopies(deps: Deps): Promise<void> {
   await Promise.all(searches);
 }
 
-async function recordCopiesFoundIn(
+async function recordFoundCopies(
   deps: Deps,
   destination: DestinationRecord,
   signal: AbortSignal,

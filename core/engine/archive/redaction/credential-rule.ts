@@ -11,7 +11,7 @@ import {
   type WordRule,
   wordRules,
 } from "./credential-rules.ts";
-import { splitIntoLowercaseWords } from "./split-name.ts";
+import { splitIntoLowercaseParts } from "./split-name.ts";
 
 /**
  * Returns the pattern that redacts the value of a KV key by default, like `*_key` or `secrets/*`, or null if the name
@@ -32,14 +32,14 @@ export function findCredentialRule(name: string): string | null {
 export function findCredentialNameRule(name: string): string | null {
   const lower = name.toLowerCase();
   if (secretFileNames.includes(lower)) return lower;
-  const words = splitIntoLowercaseWords(name);
+  const words = splitIntoLowercaseParts(name);
   const ending = secretFileEndings.find((extension) => lower.endsWith(`.${extension}`));
   if (ending !== undefined) return words.some(isPublic) ? null : `*.${ending}`;
   if (harmlessEndings.includes(words.at(-1) ?? "")) return null;
   const isUrl = ["url", "uri"].includes(words.at(-1) ?? "") && secretUrlOwners.includes(words.at(-2) ?? "");
   if (isUrl) return `*${words.at(-2)}_${words.at(-1)}`;
   // Names with capitals are split in two ways, because "APIkey" can be two words or one.
-  const together = splitIntoLowercaseWords(lower);
+  const together = splitIntoLowercaseParts(lower);
   return wordRules.find((rule) => matchesRule(rule, words) || matchesRule(rule, together))?.glob ?? null;
 }
 
@@ -47,7 +47,7 @@ export function findCredentialNameRule(name: string): string | null {
 function findFolderRule(segments: readonly string[]): string | null {
   if (segments.length < 2) return null;
   // Vault's storage backend. Its values are encrypted and useless to readers, and its own keys are among them.
-  if (splitIntoLowercaseWords(segments[0] ?? "").includes("vault")) return `${segments[0]}/*`;
+  if (splitIntoLowercaseParts(segments[0] ?? "").includes("vault")) return `${segments[0]}/*`;
   const folder = segments.slice(0, -1).find((segment) => secretFolders.includes(segment));
   if (folder !== undefined) return `${folder}/*`;
   const [parent = "", name = ""] = segments.slice(-2);

@@ -2,7 +2,7 @@
 import { BoundedMemo } from "./bounded-memo.ts";
 import { findCredentialNameRule } from "./credential-rule.ts";
 import { harmlessEndings } from "./credential-rules.ts";
-import { splitIntoLowercaseWords } from "./split-name.ts";
+import { splitIntoLowercaseParts } from "./split-name.ts";
 
 /**
  * What a name says about its value. `group`: it is secret, and so are the values below it, as in `credentials:`.
@@ -35,7 +35,7 @@ const describingEndings: ReadonlySet<string> = new Set([
 const secretSettings: readonly string[] = ["pass", "encrypt", "requirepass", "masterauth"];
 
 const labelKinds = new BoundedMemo((label: string): LabelKind => {
-  if (describingEndings.has(splitIntoLowercaseWords(label).at(-1) ?? "")) return "description";
+  if (describingEndings.has(splitIntoLowercaseParts(label).at(-1) ?? "")) return "description";
   // `spring.datasource.password`, `Smtp:Password` and `SMTP__PASSWORD` are paths.
   const [name = "", parent = ""] = label.split(/[.:]|__/).reverse();
   if (isSecretGroupName(name)) return "group";
@@ -47,7 +47,7 @@ const labelKinds = new BoundedMemo((label: string): LabelKind => {
 });
 
 function isSecretGroupName(name: string): boolean {
-  const lastWord = splitIntoLowercaseWords(name).at(-1) ?? "";
+  const lastWord = splitIntoLowercaseParts(name).at(-1) ?? "";
   return (
     findCredentialNameRule(name) !== null &&
     (lastWord === "keys" || findCredentialNameRule(lastWord) !== null)

@@ -85,10 +85,10 @@ it("entries stay in the database until they are sent, in requests of a limited s
 
 it("on standard output, the log cuts no entry, and a reader that is gone doesn't end the process", async () => {
   const program = `
-    import { createLogger, sharedOutput } from "#core/kernel/logger.ts";
-    import { auditReceivers } from "#core/runtime/services/audit-receivers.ts";
-    const log = createLogger("info", sharedOutput());
-    const [{ send }] = auditReceivers({ SNAPKEEP_AUDIT_STDOUT: true });
+    import { createLogger, getSharedStdout } from "#core/kernel/logger.ts";
+    import { createAuditReceivers } from "#core/runtime/services/audit-receivers.ts";
+    const log = createLogger("info", getSharedStdout());
+    const [{ send }] = createAuditReceivers({ SNAPKEEP_AUDIT_STDOUT: true });
     const logging = setInterval(() => log.info("a request"), 1);
     const line = JSON.stringify({ log: "audit", text: "x".repeat(100_000) }) + "\\n";
     while (await send(line.repeat(5)).then(() => true, () => false));
