@@ -35,7 +35,7 @@ export async function takeAndSendSnapshot(
       sentBytes += length;
     }
   }
-  res.writeHead(200, buildResponseHeaders(delivery.getHeaders()));
+  res.writeHead(200, buildConsulSnapshotHeaders(delivery.getHeaders()));
   res.setTimeout(idleMs, () => res.destroy());
   try {
     await pipeline(
@@ -52,7 +52,7 @@ export async function takeAndSendSnapshot(
 }
 
 /** Consul's own headers, which clients read: the index, and the staleness of the state. */
-function buildResponseHeaders(
+function buildConsulSnapshotHeaders(
   sent: readonly (readonly [string, string])[],
 ): Parameters<ServerResponse["writeHead"]>[1] {
   const consulHeaders = sent.filter(([name]) => /^x-consul-/i.test(name));

@@ -10,7 +10,7 @@ import type {
 import type { Operations } from "#core/runtime/index.ts";
 import { createServerAction } from "./action.ts";
 import { loadQuery, type QueryToLoad } from "./load-query.ts";
-import { isCallerUnchanged } from "./session.ts";
+import { hasSameSessionAndRoles } from "./session.ts";
 
 const everyMs = 250;
 
@@ -46,7 +46,7 @@ async function* streamQueryResults<State extends { state: string }>(
   { query, next }: Follow<State>,
 ): AsyncGenerator<StreamedQueryResults> {
   // Otherwise the browser requests the rest, with its current permissions.
-  while (await isCallerUnchanged()) {
+  while (await hasSameSessionAndRoles()) {
     const client = new QueryClient();
     const { queryKey } = query(id);
     await loadQuery(client, { queryKey });

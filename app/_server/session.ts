@@ -20,7 +20,7 @@ const readCaller = async () => getRuntime().sessions.authenticate(new Headers(aw
 export const getCurrentCaller = cache(readCaller);
 
 /** For a long response: whether the session still exists, with the same roles. */
-export const isCallerUnchanged = async (): Promise<boolean> =>
+export const hasSameSessionAndRoles = async (): Promise<boolean> =>
   isDeepStrictEqual(await readCaller(), await getCurrentCaller());
 
 /** The user as shown on pages. */

@@ -1,14 +1,14 @@
 "use client";
 import { useTextUpdatedEverySecond, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { useZoneChoice } from "#app/_ui/text/zone-choice.ts";
-import { formatUtcTime } from "#core/kernel/text/time-text.ts";
+import { formatUtcTimeOfDay } from "#core/kernel/text/time-text.ts";
 import css from "./clock.module.css";
 
 /** `Thu 23 Jul 03:14:22 CEST`. It switches all pages between the browser's zone and UTC. */
 export function TopBarClock() {
   const times = useTimeFormatters();
   const { own, toggle } = useZoneChoice();
-  const time = useTextUpdatedEverySecond((now) => formatUtcTime(times.zone.toLocal(now)));
+  const time = useTextUpdatedEverySecond((now) => formatUtcTimeOfDay(times.zone.toLocal(now)));
   const other = times.timeZone === "UTC" ? "your time zone" : "UTC";
   return (
     <button

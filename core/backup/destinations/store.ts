@@ -4,7 +4,7 @@ import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pa
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { badCopyStates, type ListedCopyState } from "./names.ts";
 import { copyBatchSize, newestCopiesFirst } from "./queries/copy-sql.ts";
-import { buildBadCopiesSql, createCoverageStore } from "./queries/coverage-store.ts";
+import { buildBadCopiesSql, createCopyCoverageStore } from "./queries/coverage-store.ts";
 import { createDestinationStore, type DestinationRecord } from "./queries/destination-store.ts";
 import { createExpiryStore } from "./queries/expiry-store.ts";
 import { createLocationStore } from "./queries/location-store.ts";
@@ -17,7 +17,7 @@ export type CopyStore = ReturnType<typeof createCopyStore>;
 
 export function createCopyStore({ prisma, dialect }: Database) {
   return {
-    ...createCoverageStore({ prisma, dialect }),
+    ...createCopyCoverageStore({ prisma, dialect }),
     ...createDestinationStore({ prisma }),
     ...createExpiryStore({ prisma, dialect }),
     ...createLocationStore({ prisma }),

@@ -71,7 +71,7 @@ export async function prepareSeriesRestore(
   const {
     candidates,
     wanted: wantedInstallation,
-    describeSkippedSeries,
+    describeSkippedNewerBackups,
   } = selectCandidateSeries(allSeries, criteria);
   const faults: string[] = [];
   const createNoUsableBackupError = (): AppError => {
@@ -82,7 +82,7 @@ export async function prepareSeriesRestore(
         ? `No backup${installationText} in ${where} is complete.`
         : `${where} has no backup${installationText}${timeText}.`;
     return createInvalidInputError(
-      [title, ...faults, ...describeSkippedSeries(null), ...describeOtherOwners(allSeries, null)].join(" "),
+      [title, ...faults, ...describeSkippedNewerBackups(null), ...describeOtherOwners(allSeries, null)].join(" "),
     );
   };
   if (candidates.length === 0) throw createNoUsableBackupError();
@@ -134,7 +134,7 @@ export async function prepareSeriesRestore(
             selectCandidateSeries(byFileTime, criteria).candidates,
           ),
           ...describeOtherOwners(allSeries, series),
-          ...describeSkippedSeries(series),
+          ...describeSkippedNewerBackups(series),
           ...faults,
           ...read.faults,
           ...files.faults,

@@ -11,7 +11,7 @@ import type { ChangeStore } from "./store.ts";
  * with Vault's keys. It calls none empty if that is unknown: without a snapshot, with an unreadable index, or with a role
  * for only one datacenter.
  */
-export function createWatchedFolderCheck(deps: IndexAccess & { store: ChangeStore }) {
+export function createEmptyOrVaultFolderFinder(deps: IndexAccess & { store: ChangeStore }) {
   const { store } = deps;
 
   return async (clusterId: string, folders: readonly string[], reach: Reach): Promise<FolderCheck> => {

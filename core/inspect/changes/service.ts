@@ -3,7 +3,7 @@ import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
-import { createWatchedFolderCheck } from "./check-folders.ts";
+import { createEmptyOrVaultFolderFinder } from "./check-folders.ts";
 import type { ChangesPage, changesInput, SnapshotChange } from "./contract.ts";
 import { createKeyFinder } from "./key-search/find-keys.ts";
 import { toSnapshotChange } from "./rows.ts";
@@ -35,7 +35,7 @@ export function createChangeService(
 
   return {
     findKeys,
-    checkFolders: createWatchedFolderCheck(deps),
+    checkFolders: createEmptyOrVaultFolderFinder(deps),
     suggestFolders: createFolderSuggestions(deps),
     async get(id: string): Promise<SnapshotChange | null> {
       const changeRecord = await store.find(id);

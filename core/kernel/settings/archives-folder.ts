@@ -7,7 +7,7 @@ const resolvePathFile = (env: Env): string => path.resolve(env.SNAPKEEP_DATA, "a
 export const resolveArchivesFolder = (env: Env): string =>
   path.resolve(env.SNAPKEEP_ARCHIVES ?? path.join(env.SNAPKEEP_DATA, "archives"));
 
-function readSavedFolder(env: Env): string | undefined {
+function readSavedArchivesFolder(env: Env): string | undefined {
   try {
     return readFileSync(resolvePathFile(env), "utf8").trim() || undefined;
   } catch {
@@ -19,14 +19,14 @@ function readSavedFolder(env: Env): string | undefined {
 export function saveArchivesFolderPath(env: Env): void {
   const folder = resolveArchivesFolder(env);
   if (folder === path.resolve(env.SNAPKEEP_DATA, "archives")) rmSync(resolvePathFile(env), { force: true });
-  else if (folder !== readSavedFolder(env))
+  else if (folder !== readSavedArchivesFolder(env))
     writeFileSync(resolvePathFile(env), `${folder}\n`, { mode: 0o600 });
 }
 
 /** Without SNAPKEEP_ARCHIVES, a command uses the archive folder of the server's last start. */
 export const applySavedArchivesFolder = (env: Env): Env => ({
   ...env,
-  SNAPKEEP_ARCHIVES: env.SNAPKEEP_ARCHIVES ?? readSavedFolder(env),
+  SNAPKEEP_ARCHIVES: env.SNAPKEEP_ARCHIVES ?? readSavedArchivesFolder(env),
 });
 
 /** The settings of a command. */

@@ -31,7 +31,7 @@ export function toDate(at: TimeInput): Date | null {
 const padTwoDigits = (value: number) => String(value).padStart(2, "0");
 
 /** `02:32:04`, UTC. */
-export function formatUtcTime(at: TimeInput): string {
+export function formatUtcTimeOfDay(at: TimeInput): string {
   const date = toDate(at);
   if (date === null) return unknownText;
   return `${padTwoDigits(date.getUTCHours())}:${padTwoDigits(date.getUTCMinutes())}:${padTwoDigits(date.getUTCSeconds())}`;
@@ -39,7 +39,7 @@ export function formatUtcTime(at: TimeInput): string {
 
 /** `02:32`, UTC. */
 export function formatUtcMinute(at: TimeInput): string {
-  const text = formatUtcTime(at);
+  const text = formatUtcTimeOfDay(at);
   return text === unknownText ? text : text.slice(0, 5);
 }
 
@@ -52,7 +52,7 @@ export function formatUtcDate(at: TimeInput, now: number): string {
   return year === new Date(now).getUTCFullYear() ? day : `${day} ${year}`;
 }
 
-/** Only the time for today, else `22 Jul 23:32`. @param formatTime use formatUtcTime to include seconds */
+/** Only the time for today, else `22 Jul 23:32`. @param formatTime use formatUtcTimeOfDay to include seconds */
 export function formatUtcShort(at: TimeInput, now: number, formatTime = formatUtcMinute): string {
   if (toDate(at) === null) return unknownText;
   return toUtcDayKey(at) === toUtcDayKey(now)

@@ -1,7 +1,7 @@
 import { createRestoreAuditTargetLoader, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import { formatUtcTime, toUtcDayKey } from "#core/kernel/text/time-text.ts";
+import { formatUtcTimeOfDay, toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import { evaluateAccess, formatNeededRoles } from "#core/platform/access/contract.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
@@ -214,7 +214,7 @@ export function createPartialRestoreOperations(deps: {
         const snapshot =
           takenAt === null
             ? snapshotId
-            : `the snapshot of ${toUtcDayKey(takenAt)} ${formatUtcTime(takenAt)} UTC`;
+            : `the snapshot of ${toUtcDayKey(takenAt)} ${formatUtcTimeOfDay(takenAt)} UTC`;
         const text = `restore ${changes} from ${snapshot}${acls}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
         const approvalRequestId = await approvals.requestApprovalIfRequired(context, {
           operation: "recoveries.apply",

@@ -3,14 +3,14 @@
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { ErrorManualLink } from "#app/_ui/controls/manual-link.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { formatUtcTime } from "#core/kernel/text/time-text.ts";
+import { formatUtcTimeOfDay } from "#core/kernel/text/time-text.ts";
 import classes from "./take/take.module.css";
 
 /** The unchanged request and response, for copying into a ticket. */
 export function FailureLines({ row }: { row: SnapshotDetail }) {
   const [method, ...rest] = (row.requestLine ?? "").split(" ");
   const status = row.responseStatus === null ? "" : String(row.responseStatus);
-  const when = [`${formatUtcTime(row.takenAt)} UTC`, row.requestId].filter(Boolean).join(", ");
+  const when = [`${formatUtcTimeOfDay(row.takenAt)} UTC`, row.requestId].filter(Boolean).join(", ");
   const text = [row.requestLine, [status, row.failureText].filter(Boolean).join(" "), when]
     .filter(Boolean)
     .join("\n");

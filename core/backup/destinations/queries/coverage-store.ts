@@ -41,7 +41,7 @@ export const buildBadCopiesSql = ({ indexedBy }: SqlDialect, waiting: string): s
       OR ("leftAt" IS NULL AND ("state" IN ('damaged', 'gone') OR ("state" = 'waiting' AND ${waiting}))))`;
 
 /** Counts archives and copies per datacenter. */
-export function createCoverageStore({ prisma, dialect }: Pick<Database, "prisma" | "dialect">) {
+export function createCopyCoverageStore({ prisma, dialect }: Pick<Database, "prisma" | "dialect">) {
   return {
     /**
      * Good snapshots by datacenter. They are counted in an index, and only the latest is read, for its cluster's name.

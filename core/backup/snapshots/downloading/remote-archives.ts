@@ -85,7 +85,7 @@ export function createRemoteArchives(deps: {
     }
     const row = await store.find(id);
     if (row === null || !isRemoteOnly(row)) return false;
-    const startDownload = (): Promise<void> => {
+    const startDownloadFromCopies = (): Promise<void> => {
       faults.delete(id);
       const done = downloadFromCopies(id, Number(row.archiveBytes ?? 0n)).finally(() => fetches.delete(id));
       done.catch((error: unknown) => faults.set(id, toAppError(error).userMessage));
@@ -93,7 +93,7 @@ export function createRemoteArchives(deps: {
       return done;
     };
     // The end of the download is saved after the caller's transaction, which therefore can't wait for it.
-    const done = outsideTransaction.runInAsyncScope(startDownload);
+    const done = outsideTransaction.runInAsyncScope(startDownloadFromCopies);
     if (deps.isInTransaction())
       throw new AppError({
         code: "conflict",

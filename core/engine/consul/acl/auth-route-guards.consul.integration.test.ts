@@ -51,13 +51,13 @@ it.each<[string[], string, number[]]>([
   [["dc2 1.8.7", "hidden"], "wrong", []],
 ])("with the agents %j, the route to dc1 is %s, and a write goes to %j", async (agents, state, receivers) => {
   const { route, send } = await openRoute(agents);
-  expect(await route.findWriteDestination()).toMatchObject({ state });
+  expect(await route.findAuthWriteAgent()).toMatchObject({ state });
   expect(await send()).toEqual(receivers);
 });
 
 it("passes over an old agent of another datacenter when the chosen agent stops", async () => {
   const { route, proxies, send } = await openRoute(["dc1 1.8.7", "dc2 1.8.7", "dc1 1.8.7"]);
-  await route.findWriteDestination();
+  await route.findAuthWriteAgent();
   await proxies[0]?.stop();
   // The client notices the closed connections meanwhile.
   await consul.call("GET", "/v1/status/leader");

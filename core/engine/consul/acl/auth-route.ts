@@ -46,21 +46,21 @@ async function findAgentForAuthWrites(client: ConsulClient, where: DatacenterAnd
 /** Sends the writes of auth methods and binding rules for one datacenter. */
 export function createAuthMethodWriteRoute(client: ConsulClient, where: DatacenterAndToken) {
   let cachedDestination: Promise<Destination> | null = null;
-  const findWriteDestination = (): Promise<Destination> =>
+  const findAuthWriteAgent = (): Promise<Destination> =>
     (cachedDestination ??= findAgentForAuthWrites(client, where));
 
   async function sendOnce(
     path: string,
     request: ConsulChangeRequest,
   ): Promise<{ status: number; text: string }> {
-    const to = await findWriteDestination();
+    const to = await findAuthWriteAgent();
     if (to.state === "wrong") return { status: 409, text: `Not sent, because ${to.reason}.` };
     const url = `${path}?dc=${encodeURIComponent(where.datacenter)}`;
     return client.change(url, { ...request, address: to.address, token: where.token });
   }
 
   return {
-    findWriteDestination,
+    findAuthWriteAgent,
     /** If the agent is gone, another one is chosen. The client's next address could be in any datacenter. */
     send: (path: string, request: Pick<ConsulChangeRequest, "method" | "body" | "signal">) =>
       sendOnce(path, request).catch((error: unknown) => {

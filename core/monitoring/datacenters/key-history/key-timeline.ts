@@ -3,7 +3,7 @@ import type { ChangeService, LossService } from "#core/inspect/changes/index.ts"
 import type { HistoryStep, KeyHistory } from "#core/inspect/contents/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { formatByteSize, formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import { formatUtcShort, formatUtcTime } from "#core/kernel/text/time-text.ts";
+import { formatUtcShort, formatUtcTimeOfDay } from "#core/kernel/text/time-text.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { formatWithinParameter } from "#core/restore/differences/index.ts";
 import type { KeyVersionList, Phrase, TimelinePage, TimelineRow, timelineInput } from "../contract.ts";
@@ -25,7 +25,7 @@ const truncateToMinute = (at: string): string => at.slice(0, "2026-12-18T14:02".
 
 /** `between 14:02 and 15:02`, with seconds where minutes would be the same. */
 function formatTimeSpan(from: string, to: string, nowMs: number): string {
-  const formatTime = truncateToMinute(from) === truncateToMinute(to) ? formatUtcTime : undefined;
+  const formatTime = truncateToMinute(from) === truncateToMinute(to) ? formatUtcTimeOfDay : undefined;
   return `between ${formatUtcShort(from, nowMs, formatTime)} and ${formatUtcShort(to, nowMs, formatTime)}`;
 }
 

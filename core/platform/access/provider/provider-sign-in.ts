@@ -82,14 +82,14 @@ export function createProviderSignIn(deps: {
     const provider = toProviderConfig(
       { ...settings, clientSecret },
       await fetchDiscoveryDocument(settings.issuer, deps.proxies),
-      applyClaimsToSignInAttempt,
+      grantOrRevokeAccessByClaims,
     );
     created = { auth: deps.createAuth(provider), clientSecret };
     return created.auth;
   }
 
   /** Stores the groups' roles in the attempt. The user gets them when the session starts. */
-  async function applyClaimsToSignInAttempt(claims: Claims, isPartial: boolean): Promise<boolean> {
+  async function grantOrRevokeAccessByClaims(claims: Claims, isPartial: boolean): Promise<boolean> {
     const attempt = getCurrentSignInAttempt() as ProviderAttempt | null;
     if (attempt === null) return false;
     attempt.who = deriveProviderUserName(claims, settings.issuer);

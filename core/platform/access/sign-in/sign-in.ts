@@ -194,7 +194,7 @@ export function createLocalSignIn(deps: {
               returnHeaders: true,
             });
       const { headers: answer } = await withSignInAttempt(attempt, verifyCode).catch((error: unknown) => {
-        throw attempt.refusal ?? (isRefusal(error) ? toRejectedCodeError(error, input) : error);
+        throw attempt.refusal ?? (isRefusal(error) ? toTwoFactorCodeError(error, input) : error);
       });
       markSucceeded();
       return finalizeSession(answer.getSetCookie(), address, input.newPassword);
@@ -226,7 +226,7 @@ function isRefusal(error: unknown): boolean {
 }
 
 /** Five wrong codes end the sign-in, ten in a row lock it for a while. */
-function toRejectedCodeError(error: unknown, input: CodeAttempt): AppError {
+function toTwoFactorCodeError(error: unknown, input: CodeAttempt): AppError {
   const { code } = (error as { body?: { code?: unknown } }).body ?? {};
   if (code === "ACCOUNT_TEMPORARILY_LOCKED") {
     const userMessage = "Too many wrong codes. Try again in 15 min.";

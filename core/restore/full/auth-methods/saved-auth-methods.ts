@@ -30,7 +30,7 @@ const storedMethods = defineStoredJson("the saved auth methods", authMethod.arra
 const toEncryptionContext = encryptedColumns.Restore.sealedAuthMethods;
 
 async function findAuthMethodRecreationWarning(route: AuthRoute, datacenter: string): Promise<string | null> {
-  const destination = await route.findWriteDestination();
+  const destination = await route.findAuthWriteAgent();
   if (destination.state === "safe") return null;
   if (destination.state === "wrong")
     return `Snapkeep can't recreate auth methods, because ${destination.reason}.`;
@@ -135,7 +135,7 @@ export function createAuthMethodBackupService(deps: {
       const route = createAuthMethodWriteRoute(client, where);
       const warning =
         missing.length === 0 ? null : await findAuthMethodRecreationWarning(route, row.datacenter);
-      if (warning !== null && (await route.findWriteDestination()).state === "wrong")
+      if (warning !== null && (await route.findAuthWriteAgent()).state === "wrong")
         throw createConflictError(warning);
       const written: string[] = [];
       const refused: string[] = [];

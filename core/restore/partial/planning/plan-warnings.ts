@@ -190,7 +190,7 @@ async function checkUnknownAgent({ reading, records }: PlanFacts): Promise<PlanW
   const isRouted = records.restored.some(
     ({ kind }) => kind === "acl-auth-method" || kind === "acl-binding-rule",
   );
-  if (!isRouted || (await getOrCreateAuthRoute(reading).findWriteDestination()).state !== "unknown")
+  if (!isRouted || (await getOrCreateAuthRoute(reading).findAuthWriteAgent()).state !== "unknown")
     return null;
   return {
     ...createUnknownAgentWarning(reading.datacenter),

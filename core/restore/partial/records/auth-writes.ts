@@ -45,7 +45,7 @@ export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
   ): Promise<ConsulResponse> {
     if (
       response.status !== 200 ||
-      (await getOrCreateAuthRoute(reading).findWriteDestination()).state === "safe"
+      (await getOrCreateAuthRoute(reading).findAuthWriteAgent()).state === "safe"
     )
       return response;
     const isUnchanged = await endpoint
@@ -57,7 +57,7 @@ export function withRouteChecks(endpoint: KindEndpoint): KindEndpoint {
   return {
     ...endpoint,
     async findWriteObstacle(reading) {
-      const destination = await getOrCreateAuthRoute(reading).findWriteDestination();
+      const destination = await getOrCreateAuthRoute(reading).findAuthWriteAgent();
       return destination.state === "wrong" ? destination.reason : null;
     },
     put: async (reading, body, live) =>
