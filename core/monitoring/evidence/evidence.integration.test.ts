@@ -337,8 +337,11 @@ it("the log, the lists and the timeline name the same users as the report", asyn
     { requestedBy: "ada", byName: "bob" },
   ]);
   const timeline = await snapkeep.execute("datacenters.timeline", dc);
-  for (const kind of ["restore", "partialRestore"])
-    expect(JSON.stringify(timeline.rows.find((row) => row.kind === kind))).toMatch(/by ada.*approved by bob/);
+  const listRowTexts = (kind: string) =>
+    timeline.rows.filter((row) => row.kind === kind).map((row) => JSON.stringify(row));
+  const approved = expect.stringMatching(/by ada.*approved by bob/);
+  expect(listRowTexts("restore")).toEqual([approved]);
+  expect(listRowTexts("partialRestore")).toEqual([expect.stringContaining("bob undid"), approved]);
 });
 
 it("a search for a key finds the restore of its folder", async () => {
