@@ -45,7 +45,9 @@ export function createTimeFormatters(timeZone: string, now: number) {
     /** `02:32 CEST`, or `22 Jul 23:32 CEST` on another day. */
     short: createFormatter((local, at) => `${formatUtcShort(local, today)} ${zoneName(at)}`),
     /** The same with seconds. */
-    exact: createFormatter((local, at) => `${formatUtcShort(local, today, formatUtcTimeOfDay)} ${zoneName(at)}`),
+    exact: createFormatter(
+      (local, at) => `${formatUtcShort(local, today, formatUtcTimeOfDay)} ${zoneName(at)}`,
+    ),
     /** `Thu 23 Jul 02:32:04 CEST` */
     title: createFormatter((local, at) => `${day(at)} ${formatUtcTimeOfDay(local)} ${zoneName(at)}`),
     /** `02:32:04`, below a heading that names the zone. Only the hour that the clocks repeat names it, too. */

@@ -82,7 +82,9 @@ export async function prepareSeriesRestore(
         ? `No backup${installationText} in ${where} is complete.`
         : `${where} has no backup${installationText}${timeText}.`;
     return createInvalidInputError(
-      [title, ...faults, ...describeSkippedNewerBackups(null), ...describeOtherOwners(allSeries, null)].join(" "),
+      [title, ...faults, ...describeSkippedNewerBackups(null), ...describeOtherOwners(allSeries, null)].join(
+        " ",
+      ),
     );
   };
   if (candidates.length === 0) throw createNoUsableBackupError();

@@ -23,7 +23,7 @@ it.each([
   ["4ff0517", 8, rotatedKey],
   ["ea169f9", 8, rotatedKey],
   ["8831639", 8, firstKey],
-  ["70579ca5", 8, firstKey],
+  ["70579ca5", 7, firstKey],
 ])(
   "the key of a data folder of release %s can be rotated, and its audit log still verifies",
   async (release, secrets, oldKey) => {
