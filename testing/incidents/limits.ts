@@ -7,7 +7,7 @@ export const limits = {
   deletedDuringAccident: ["lost-writes", "deleted keys on purpose, either during an accident"],
   deletedBeforeAccident: ["lost-writes", "or between the last snapshot and the accident"],
   revokedAfterSnapshot: ["after-a-restore", "**ACL tokens deleted after the snapshot** are valid again"],
-  writtenAfterGoingBack: ["lost-writes", "after the datacenter had already gone back"],
+  writtenAfterGoingBack: ["lost-writes", "The datacenter had already lost its later writes"],
   ignoredOffer: ["lost-writes", "when you dismiss it, or after three days"],
   ignoredWarning: ["changes", "The status reports the loss for three days"],
   fewKeysLeft: ["changes", "If only a few records are still missing, the loss becomes less severe"],
