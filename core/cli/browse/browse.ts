@@ -34,13 +34,13 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     if (key !== undefined) return await (await import("./value.ts")).writeValue(archive, key, io);
     if (kind === "kv") throw new UsageError("To list keys, omit --records: snapkeep browse FILE [PREFIX].");
     if (kind !== null) {
-      const { printRecords: listRecords } = await import("./records.ts");
-      return await listRecords(archive, { kind, reveal: reveal === true, format }, io);
+      const { printRecords } = await import("./records.ts");
+      return await printRecords(archive, { kind, reveal: reveal === true, format }, io);
     }
-    const { printChildKeys: listChildren, printMatchingKeys: listMatches } = await import("./keys.ts");
+    const { printChildKeys, printMatchingKeys } = await import("./keys.ts");
     return await (search === undefined
-      ? listChildren(archive, prefix ?? "", format, io)
-      : listMatches(archive, search, format, io));
+      ? printChildKeys(archive, prefix ?? "", format, io)
+      : printMatchingKeys(archive, search, format, io));
   } catch (error) {
     throw toUnreadableFileError(name, error);
   }

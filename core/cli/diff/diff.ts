@@ -101,11 +101,16 @@ async function printWithValues(
   });
   const printer = createDiffPrinter(options, io.out.write);
   if (result.outcome === "compared") {
-    const [{ readDifferenceValues: withValues }, { createRunFingerprinter }] = await Promise.all([
+    const [{ readDifferenceValues }, { createRunFingerprinter }] = await Promise.all([
       import("./values.ts"),
       import("../contents/fingerprinter.ts"),
     ]);
-    for await (const difference of withValues(differences, archives, options, createRunFingerprinter())) {
+    for await (const difference of readDifferenceValues(
+      differences,
+      archives,
+      options,
+      createRunFingerprinter(),
+    )) {
       await printer.add(difference);
     }
   }

@@ -7,7 +7,7 @@ export function createOneJobPerKey<Result = void>() {
   return {
     /**
      * Does nothing if the last job of this key is still running.
-     * @param work must not reject if nobody awaits the job.
+     * @param work must not reject unless a caller awaits the job.
      * @returns the running job.
      */
     startUnlessBusy(key: string, work: () => Promise<Result>): Promise<Result> {

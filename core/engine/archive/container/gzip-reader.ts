@@ -7,7 +7,7 @@ import { createInflater, type Inflater } from "./inflater.ts";
 /** A queue of chunks that joins small ones into larger pieces. */
 type ByteQueue = {
   readonly push: (chunk: Uint8Array) => void;
-  /** Removes whole chunks from the front, joined up to about `pieceBytes`. A larger chunk comes alone. */
+  /** Removes whole chunks from the front, joined up to about `pieceBytes`. A larger chunk is never joined. */
   readonly take: (pieceBytes: number) => Uint8Array | null;
   readonly bytes: () => number;
   readonly clear: () => void;
