@@ -35,11 +35,11 @@ type PlannedKeys = { written: readonly string[]; unchanged: readonly string[] };
 
 /**
  * Vault only reads the subfolders of `folder` that the key `table` lists. The table is encrypted, so Snapkeep can't tell
- * what it lists, or merge two versions.
+ * what it lists, or merge two versions. Mounts that were made with `-local` are in `localTable` instead.
  */
 const mountTables = [
-  { folder: "logical/", table: "core/mounts", mounts: "secrets engines" },
-  { folder: "auth/", table: "core/auth", mounts: "auth methods" },
+  { folder: "logical/", table: "core/mounts", localTable: "core/local-mounts", mounts: "secrets engines" },
+  { folder: "auth/", table: "core/auth", localTable: "core/local-auth", mounts: "auth methods" },
 ] as const;
 
 /** The warning of a plan that writes into the storage of one or more Vaults. */
@@ -66,7 +66,12 @@ const hasWritesInFolder = (folder: string, { written }: PlannedKeys): boolean =>
 function describeVaultMountTableRisks(path: string, keys: PlannedKeys): string[] {
   const texts: string[] = [];
   const omittedTables: string[] = [];
-  for (const { folder, table, mounts } of mountTables) {
+  for (const { folder, table, localTable, mounts } of mountTables) {
+    const localKey = `${path}${localTable}`;
+    if (keys.written.includes(localKey))
+      texts.push(
+        `This plan writes ${localKey}, so Vault loses the local ${mounts} that were enabled since the snapshot.`,
+      );
     const key = `${path}${table}`;
     if (keys.written.includes(key))
       texts.push(

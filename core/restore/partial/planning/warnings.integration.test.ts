@@ -36,12 +36,18 @@ beforeAll(async () => {
         flags: lockFlag,
       })),
       { key: "db/.semaphore", value: "old", flags: String(0xe0f69a2baa414de0n) },
-      ...["core/keyring", "core/seal-config", "core/mounts", "core/auth", "auth/a", "logical/a"].map(
-        (key) => ({
-          key: `safe/${key}`,
-          value: "old",
-        }),
-      ),
+      ...[
+        "core/keyring",
+        "core/seal-config",
+        "core/mounts",
+        "core/local-mounts",
+        "core/auth",
+        "auth/a",
+        "logical/a",
+      ].map((key) => ({
+        key: `safe/${key}`,
+        value: "old",
+      })),
     ]);
     for (const key of ["db/leader", "db/member"]) await lock(target, key, "old");
     await lockAndRelease(target, "db/.lock", "old");
@@ -172,6 +178,13 @@ describe("Vault's storage", () => {
       expect(await readKey(fixture.target, "safe/core/mounts")).toBe(after);
     },
   );
+
+  it("warns that a table of local mounts hides newer ones, too", async () => {
+    await writeKey(fixture.target, "safe/core/local-mounts", "new");
+    const { warnings } = await fixture.plan([named("safe/core/local-mounts")]);
+    const words = /writes safe\/core\/local-mounts, so Vault loses the local secrets engines/;
+    expect(warnings).toMatchObject([{ name: "vault", detail: expect.stringMatching(words) }]);
+  });
 
   it("is written for a strict caller who accepts the warning", async () => {
     const { id } = await planVault();
