@@ -41,7 +41,10 @@ export function ManualFrame({ href, page, chapters, search }: Props) {
         <main className={css.contents}>
           <header>
             <h1>Docs</h1>
-            <p>If you are new to Snapkeep, begin with Start. If you have lost data, go to Emergencies.</p>
+            <p>
+              If you are new to Snapkeep, begin with Start. If you have lost data, go to{" "}
+              <a href="#chapter-emergencies">Emergencies</a>.
+            </p>
           </header>
           <Chapters chapters={chapters} href={href} />
         </main>
@@ -61,7 +64,7 @@ export function ManualFrame({ href, page, chapters, search }: Props) {
 
 function Chapters({ chapters, href }: Pick<Props, "chapters" | "href">) {
   return chapters.map(({ title, pages }) => (
-    <section key={title}>
+    <section key={title} id={`chapter-${title.toLowerCase()}`}>
       <h2>{title}</h2>
       <ul>
         {pages.map((page) => (
