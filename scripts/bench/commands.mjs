@@ -14,6 +14,10 @@ export async function timed(command, args, options = {}) {
 /** Fails for statuses from 400 on. */
 export const curl = (...args) => timed("curl", ["--silent", "--show-error", "--fail", ...args]);
 
+/** Runs `consul snapshot` with these arguments against the stage's Consul, and measures it. */
+export const timeConsulSnapshotCommand = ({ consulBinary, stage }, ...args) =>
+  timed(consulBinary, ["snapshot", ...args], { env: { CONSUL_HTTP_ADDR: stage.consul.address } });
+
 /** Flushes the page cache, so that earlier writes don't slow down the next run. */
 export async function settleDisk() {
   await timed("sync", []);

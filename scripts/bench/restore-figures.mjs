@@ -1,5 +1,5 @@
 import path from "node:path";
-import { timed } from "./commands.mjs";
+import { timeConsulSnapshotCommand } from "./commands.mjs";
 import { forgetPeak, peakBytes } from "./memory.mjs";
 import { afterLoss, alternate, deleteFolder, isAnswered } from "./rounds.mjs";
 import { formatSeconds, toFigure, toRow } from "./statistics.mjs";
@@ -15,8 +15,7 @@ export async function measureRestores({ stage, label, hasLargeValues, runs, fold
   forgetPeak(stage);
   const idleBytes = await peakBytes(stage);
   const { row } = await stage.take();
-  const env = { CONSUL_HTTP_ADDR: stage.consul.address };
-  const command = (...args) => timed(consulBinary, ["snapshot", ...args], { env });
+  const command = (...args) => timeConsulSnapshotCommand({ consulBinary, stage }, ...args);
   const onlyRestore = () => command("restore", stage.archiveFile(row.id));
   const body = Buffer.from(stage.consul.emptyArchive, "base64");
   const deleteAll = () => isAnswered(stage, "snapshot", { method: "PUT", body });

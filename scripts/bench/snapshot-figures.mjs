@@ -1,6 +1,6 @@
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { timed } from "./commands.mjs";
+import { timeConsulSnapshotCommand } from "./commands.mjs";
 import { alternate } from "./rounds.mjs";
 import { toFigure } from "./statistics.mjs";
 
@@ -12,7 +12,6 @@ const pauseMs = 10_500;
  * apart, so each one here has to start its archive thread, too.
  */
 export async function measureSnapshots({ stage, runs, folder, consulBinary }, step) {
-  const env = { CONSUL_HTTP_ADDR: stage.consul.address };
   const takeAfterPause = async () => {
     await sleep(pauseMs);
     const { ms } = await stage.take();
@@ -20,7 +19,7 @@ export async function measureSnapshots({ stage, runs, folder, consulBinary }, st
     return ms;
   };
   const save = async () =>
-    (await timed(consulBinary, ["snapshot", "save", path.join(folder, "saved.snap")], { env })).ms;
+    (await timeConsulSnapshotCommand({ consulBinary, stage }, "save", path.join(folder, "saved.snap"))).ms;
   const { ours, rival } = await alternate(runs, Object.entries({ ours: takeAfterPause, rival: save }), step);
   return [
     toFigure({ name: "snapshot after a pause", ours, against: "consul snapshot save", rival, target: 1 }),
