@@ -7,6 +7,15 @@ export const idleMs = 10_000;
 
 /** Only one is kept, because each holds about 25 MB. */
 let idle: { worker: Worker; timer: NodeJS.Timeout } | null = null;
+let threadCount = 0;
+
+/**
+ * Starts a thread for a job that will follow soon. If there is a thread already, even a busy one, the job may get that
+ * one, and a second would need more memory.
+ */
+export function prepareArchiveThread(): void {
+  if (threadCount === 0) returnThread(startArchiveThread());
+}
 
 /** The idle thread or a new one. Starting one and compiling its code takes longer than reading a usual archive. */
 export function takeThread(): Worker {
@@ -46,6 +55,10 @@ function startArchiveThread(): Worker {
   const worker = startThread("archive-thread", "core/engine/archive/thread/worker.ts", {
     // Buffers are freed whenever the young generation is full, so it is as small as possible.
     resourceLimits: { maxYoungGenerationSizeMb: 1 },
+  });
+  threadCount += 1;
+  worker.once("exit", () => {
+    threadCount -= 1;
   });
   const forgetWorkerIfIdle = (): void => {
     if (idle?.worker === worker) removeIdle();
