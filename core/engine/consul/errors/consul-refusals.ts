@@ -72,7 +72,7 @@ const rows: readonly Row[] = [
     reason: "not_bootstrapped",
   },
   {
-    pattern: /acl not found|cannot resolve root acl/i,
+    pattern: /acl not found|supplied token does not exist|cannot resolve root acl/i,
     code: "consul_denied",
     help: "The token was deleted, has expired or belongs to another cluster.",
     snapshotHelp:

@@ -12,7 +12,8 @@ export const stripForwardingPrefix = (text: string): string => text.replace(forw
  */
 const errorPatterns = {
   aclsDisabled: /ACL support disabled/i,
-  aclNotFound: /ACL not found/i,
+  /** A newer agent says the second when its older servers don't know the token. */
+  aclNotFound: /ACL not found|Supplied token does not exist/i,
   notBootstrapped: /ACL system must be bootstrapped/i,
   denied: /permission denied/i,
   /** Consul names the missing permission only since 1.12, and not for every endpoint. */

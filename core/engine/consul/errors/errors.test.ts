@@ -65,6 +65,7 @@ describe("an error contains Consul's message and a solution", () => {
       false,
       /found\. These servers may be new .* global token\.$/,
     ],
+    [404, "Supplied token does not exist", "consul_denied", false, /exist\. The token was deleted, has/],
     [403, "token has expired: ACL not found", "consul_denied", false, /ACL not found\. Use another token\.$/],
     [
       403,

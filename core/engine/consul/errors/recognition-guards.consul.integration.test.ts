@@ -27,6 +27,7 @@ const texts: Record<ConsulErrorName, string[]> = {
     "ACL not found",
     "ACL system must be bootstrapped before making any requests that require authorization: ACL not found",
     "token has expired: ACL not found",
+    "Supplied token does not exist",
   ],
   notBootstrapped: [
     "ACL system must be bootstrapped before making any requests that require authorization: ACL not found",
