@@ -77,6 +77,16 @@ describe("the token of a restore", () => {
     });
   });
 
+  it("that Consul rejects doesn't leave the last known version as the target's", async () => {
+    expect(line(await fixture.preflight(), "version")?.result).toBe("pass");
+    const fault = { kind: "answer-at-once", status: 403, text: "ACL not found" } as const;
+    await fixture.proxy.use(fault, { path: /^\/v1\/(?!status)/ });
+    const found = await fixture.preflight();
+    await fixture.proxy.clear();
+    expect(line(found, "token")?.result).toBe("block");
+    expect(line(found, "version")).toMatchObject({ result: "warning", title: "Target version unknown" });
+  });
+
   it("that can't see a node doesn't count the node as removed", async () => {
     const token = await createToken(dc1(), "blind", 'acl = "write" operator = "read"');
     expect(line(await fixture.preflight({ token }), "nodes")).toMatchObject({
