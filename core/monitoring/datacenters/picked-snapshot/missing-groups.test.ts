@@ -26,6 +26,12 @@ const history = [1, 2, 3, 4].map((hours) => ({
   })),
 }));
 
+it("doesn't suggest a full restore for the node of a removed server", () => {
+  const node = { ...part("", 1), kind: "node" as const, place: null, names: ["s3"], selections: [] };
+  const [group] = buildMissingGroups({ parts: [node] }, () => false);
+  expect(group?.note).toContain("a removed server needs no restore");
+});
+
 it("routine removals are one group at the end, without losses and unusual removals", () => {
   const parts = [
     part("nomad/jobs/", 12),

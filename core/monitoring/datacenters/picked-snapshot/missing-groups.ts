@@ -14,6 +14,8 @@ export const stripFolderPrefix = (folder: string, names: readonly string[]): str
   names.map((name) => (name !== folder && name.startsWith(folder) ? name.slice(folder.length) : name));
 
 function formatPartNote({ kind, selections }: MissingPart): string {
+  if (kind === "node")
+    return "Agents register their nodes again, and a removed server needs no restore. Other nodes need a full restore.";
   if (selections.length === 0)
     return kind === "acl-token"
       ? "Management tokens and issued tokens may have been revoked on purpose. Select the tokens that you need under Details."
