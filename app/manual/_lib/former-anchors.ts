@@ -15,7 +15,14 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "docs/api.md#find-the-cluster-id": ["find-the-id-of-a-cluster"],
   "docs/archive-format.md#the-archive-format": ["statebin", "records"],
   "docs/audit-log.md#audit-log": ["find-an-answer"],
-  "docs/benchmarks.md#ratios": ["a-usual-datacenter", "30000-keys", "ten-times-the-size", "one-gigabyte"],
+  "docs/benchmarks.md#times-and-ratios": [
+    "ratios",
+    "times",
+    "a-usual-datacenter",
+    "30000-keys",
+    "ten-times-the-size",
+    "one-gigabyte",
+  ],
   "docs/benchmarks.md#memory": ["memory-under-load"],
   "docs/benchmarks.md#the-method": [
     "other-measurements",
