@@ -17,14 +17,14 @@ export function prepareArchiveThread(): void {
   if (threadCount === 0) returnThread(startArchiveThread());
 }
 
-/** The idle thread or a new one. Starting one and compiling its code takes longer than reading a usual archive. */
+/** The idle thread or a new one, which is slower until V8 has compiled its code. */
 export function takeThread(): Worker {
   const worker = removeIdle() ?? startArchiveThread();
   worker.ref();
   return worker;
 }
 
-/** Keeps a thread that has finished its job for the next one. It doesn't keep the process running. */
+/** Keeps a thread without a job for the next job. It doesn't keep the process running. */
 export function returnThread(worker: Worker): void {
   const endIdle = (): void => {
     const previous = removeIdle();

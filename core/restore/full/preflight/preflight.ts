@@ -44,10 +44,10 @@ export function createPreflightChecks(deps: PreflightDeps) {
     { known: knownFacts, ownRestores = 0 }: { known?: SnapshotFacts; ownRestores?: number },
   ) {
     const { clusterId, datacenter, snapshotId } = target;
-    const lastKnown = await health.check(clusterId, datacenter, token);
+    const checkedHealth = await health.check(clusterId, datacenter, token);
     // Servers that reject the saved token may be new ones, with another version.
-    const isRejected = token === undefined && lastKnown.tokenProblem !== undefined;
-    const targetHealth = isRejected ? { ...lastKnown, consulVersion: null } : lastKnown;
+    const isRejected = token === undefined && checkedHealth.tokenProblem !== undefined;
+    const targetHealth = isRejected ? { ...checkedHealth, consulVersion: null } : checkedHealth;
     const lines = checkTargetHealth(targetHealth, createLabelerForClusters(await clusters.list())(target));
     const primary =
       targetHealth.state === "ok"

@@ -63,20 +63,17 @@ async function checkVaultWrites(facts: {
 const hasWritesInFolder = (folder: string, { written }: PlannedKeys): boolean =>
   written.some((key) => key.startsWith(folder));
 
+const describeWrittenMountTable = (key: string, mounts: string): string =>
+  `This plan writes ${key}, so Vault loses the ${mounts} that were enabled since the snapshot.`;
+
 function describeVaultMountTableRisks(path: string, keys: PlannedKeys): string[] {
   const texts: string[] = [];
   const omittedTables: string[] = [];
   for (const { folder, table, localTable, mounts } of mountTables) {
     const localKey = `${path}${localTable}`;
-    if (keys.written.includes(localKey))
-      texts.push(
-        `This plan writes ${localKey}, so Vault loses the local ${mounts} that were enabled since the snapshot.`,
-      );
+    if (keys.written.includes(localKey)) texts.push(describeWrittenMountTable(localKey, `local ${mounts}`));
     const key = `${path}${table}`;
-    if (keys.written.includes(key))
-      texts.push(
-        `This plan writes ${key}, so Vault loses the ${mounts} that were enabled since the snapshot.`,
-      );
+    if (keys.written.includes(key)) texts.push(describeWrittenMountTable(key, mounts));
     else if (!keys.unchanged.includes(key) && hasWritesInFolder(`${path}${folder}`, keys))
       omittedTables.push(`${key} (the list of ${mounts})`);
   }
