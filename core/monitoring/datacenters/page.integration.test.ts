@@ -126,7 +126,7 @@ describe("the page of a datacenter", () => {
     expect((await look()).verdict.kind).toBe("protected");
     expect(await readKey(fixture.target, "checkout/flags/k1")).toBe("overwritten");
     expect(await titles()).toEqual([
-      "ada restored 30 keys: payments/routes/*",
+      "ada restored 30 keys in payments/routes/",
       "Latest snapshot",
       "30 keys deleted from payments/routes/",
       "Snapshot",

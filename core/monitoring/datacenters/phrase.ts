@@ -1,4 +1,5 @@
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
+import { formatCount } from "#core/kernel/text/format-text.ts";
 import type { Phrase } from "./contract.ts";
 
 const nameCharsMax = 80;
@@ -13,6 +14,14 @@ export const buildPhrase = (...parts: readonly (string | Phrase)[]): Phrase =>
   parts.flatMap((part) =>
     typeof part !== "string" ? part : part === "" ? [] : [{ text: part, isName: false }],
   );
+
+/** `a and b`, or `a, b and 3 more`. Each name is a part of its own, so that only names look like keys. */
+export function joinPhraseList(items: readonly Phrase[], shownMax: number): Phrase {
+  const more = items.length > shownMax ? [`${formatCount(items.length - shownMax)} more`] : [];
+  return [...items.slice(0, shownMax), ...more].flatMap((item, at, shown) =>
+    buildPhrase(at === 0 ? "" : at === shown.length - 1 ? " and " : ", ", item),
+  );
+}
 
 export const toPlainText = (phrase: Phrase): string => phrase.map(({ text }) => text).join("");
 

@@ -1,3 +1,4 @@
+import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { formatEvidenceLabel } from "./labels.ts";
 import { html, type Markup } from "./markup.ts";
@@ -106,7 +107,7 @@ ${renderHtmlTable(
   datacenter.partialRestores.map(({ at, action, selected, outcome, text, byName, approvedBy, reason }) => [
     formatReportTime(at),
     action === "undo" ? "undo" : "restore",
-    selected.join(", "),
+    [...new Set(selected.map(stripSelectionSuffixes))].join(", "),
     outcome === "ok" ? (text ?? "") : html`<span class="bad">${outcome ?? "running"}</span><br>${text ?? ""}`,
     byName,
     approvedBy ?? "not required",

@@ -7,6 +7,7 @@ import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { Time, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
+import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import type { AuditRow } from "#core/platform/audit/contract.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
 import { groupAuditRowsByDay } from "../_lib/days.ts";
@@ -102,7 +103,9 @@ function ActionCell({ row }: { row: AuditRow }) {
   };
   // Hides details that add nothing: a pin's repeats its edit, and those of `restore.send` are only IDs.
   const extraDetail =
-    row.action === "restore.send" || edits.some(({ label }) => label === detail) ? null : detail;
+    row.action === "restore.send" || edits.some(({ label }) => label === detail)
+      ? null
+      : detail && stripSelectionSuffixes(detail);
   const evidence = [
     edits.length === 0 ? "" : `(${edits.map(formatAuditEdit).join(" · ")})`,
     extraDetail ?? "",

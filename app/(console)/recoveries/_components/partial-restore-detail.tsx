@@ -32,11 +32,10 @@ import type {
 } from "#core/restore/partial/contract.ts";
 import { LazyTryIt } from "../../datacenters/index.ts";
 import {
-  decodeKeyName,
   explainPartialRestore,
   formatPartialRestoreTitle,
-  formatSelectionLabel,
   isPartialRestoreInProgress,
+  listSelectionLabels,
   toPartialRestoreBadge,
 } from "../_lib/partial-restore-text.ts";
 import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
@@ -206,18 +205,15 @@ function PartialRestoreFacts({ row }: { row: PartialRestore }) {
 }
 
 function Selections({ row }: { row: PartialRestore }) {
+  const labels = listSelectionLabels(row.selections);
   return (
     <ul className={classes.chips} aria-label="Selected keys and records">
-      {row.selections.slice(0, chipsMax).map((selection) => (
-        <li key={JSON.stringify(selection)} className={classes.chip}>
-          <bdi className="mono trunc">
-            {formatKeyName(formatSelectionLabel(selection, decodeKeyName), 60)}
-          </bdi>
+      {labels.slice(0, chipsMax).map((label) => (
+        <li key={label} className={classes.chip}>
+          <bdi className="mono trunc">{formatKeyName(label, 60)}</bdi>
         </li>
       ))}
-      {row.selections.length > chipsMax && (
-        <li className={classes.chip}>{row.selections.length - chipsMax} more</li>
-      )}
+      {labels.length > chipsMax && <li className={classes.chip}>{labels.length - chipsMax} more</li>}
     </ul>
   );
 }

@@ -1,17 +1,13 @@
 import { Time } from "#app/_ui/text/time.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
-import {
-  decodeKeyName,
-  formatPartialRestoreTitle,
-  formatSelectionLabel,
-} from "../_lib/partial-restore-text.ts";
+import { formatPartialRestoreTitle, listSelectionLabels } from "../_lib/partial-restore-text.ts";
 
 /** The selection and the result of a partial restore, for a cell of a list. */
 export function PartialRestoreSummary({ row }: { row: PartialRestore }) {
-  const [first, ...rest] = row.selections;
+  const [first, ...rest] = listSelectionLabels(row.selections);
   return (
     <>
-      {first !== undefined && <bdi className="mono">{formatSelectionLabel(first, decodeKeyName)}</bdi>}
+      {first !== undefined && <bdi className="mono">{first}</bdi>}
       {rest.length > 0 && ` and ${rest.length} more`}
       <small>
         {formatPartialRestoreTitle(row)} ·{" "}

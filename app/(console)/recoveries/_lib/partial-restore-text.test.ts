@@ -6,14 +6,13 @@ import {
   partialRestoreStates,
 } from "#core/restore/partial/contract.ts";
 import {
-  decodeKeyName,
   describePlanCounts,
   explainPartialRestore,
   formatPartialRestoreButton,
   formatPartialRestoreTitle,
-  formatSelectionLabel,
   formatUndoSentence,
   isPartialRestoreInProgress,
+  listSelectionLabels,
   toPartialRestoreBadge,
 } from "./partial-restore-text.ts";
 
@@ -114,11 +113,10 @@ describe("selectable items", () => {
 describe("the selected items", () => {
   it("are described as a key, a folder, all keys or a record", () => {
     const id = Buffer.from("checkout/ü").toString("base64url");
-    expect(formatSelectionLabel({ keyId: id }, decodeKeyName)).toBe("checkout/ü");
-    expect(formatSelectionLabel(prefix, decodeKeyName)).toBe("checkout/…");
-    expect(formatSelectionLabel({ prefix: "" }, decodeKeyName)).toBe("All keys");
-    expect(formatSelectionLabel(policy, decodeKeyName)).toBe("Policy operators");
-    expect(decodeKeyName("%%%")).toBe("%%%");
+    const folder = [{ differences: "shop/ (differences)" }, { differences: "shop/ (additions)" }];
+    expect(
+      listSelectionLabels([{ keyId: id }, prefix, { prefix: "" }, policy, ...folder, { keyId: "%%%" }]),
+    ).toEqual(["checkout/ü", "checkout/…", "All keys", "Policy operators", "shop/", "%%%"]);
   });
 });
 

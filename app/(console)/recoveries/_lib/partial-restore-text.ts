@@ -4,6 +4,7 @@ import type { BadgeSpec } from "#app/_ui/status/states.ts";
 import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatAndList, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import type {
   PartialRestore,
   PartialRestoreCounts,
@@ -232,21 +233,22 @@ function explainState(row: Row): string {
   }
 }
 
-/** The label of a selected item. */
-export function formatSelectionLabel(
-  selection: PlannedSelection,
-  formatKeyId: (keyId: string) => string,
-): string {
-  if ("differences" in selection) return selection.differences;
+/** What was selected. A folder is named once, even if the plan both restores and deletes keys there. */
+export const listSelectionLabels = (selections: readonly PlannedSelection[]): string[] => [
+  ...new Set(selections.map(formatSelectionLabel)),
+];
+
+function formatSelectionLabel(selection: PlannedSelection): string {
+  if ("differences" in selection) return stripSelectionSuffixes(selection.differences);
   if ("prefix" in selection) return selection.prefix === "" ? "All keys" : `${selection.prefix}…`;
-  if ("keyId" in selection) return formatKeyId(selection.keyId);
+  if ("keyId" in selection) return decodeKeyName(selection.keyId);
   if ("identity" in selection) return `${restorableKindLabels[selection.kind]} ${selection.identity}`;
   const except = selection.except?.length ? `, except ${formatNumber(selection.except.length)}` : "";
   return `${restorableKindLabels[selection.kind]}: ${selection.lossId === undefined ? "all missing" : "all from this loss"}${except}`;
 }
 
 /** Decodes the name of a key from its ID. Invalid bytes are replaced. */
-export function decodeKeyName(keyId: string): string {
+function decodeKeyName(keyId: string): string {
   try {
     const binary = atob(keyId.replaceAll("-", "+").replaceAll("_", "/"));
     return new TextDecoder().decode(Uint8Array.from(binary, (character) => character.charCodeAt(0)));

@@ -2,17 +2,33 @@ import { expect, it } from "vitest";
 import { toPlainText } from "../phrase.ts";
 import { buildPartialRestoreRow } from "./timeline-rows.ts";
 
-it("doesn't name a selected record as restored, because the plan may have skipped it", () => {
-  const entry = { kind: "config-entry", identity: "service-defaults/web", onlyMissing: true };
-  const { title } = buildPartialRestoreRow({
+const buildTitle = (selections: object[]) =>
+  buildPartialRestoreRow({
     approval: null,
     id: "v-1",
     state: "applied",
     appliedAt: new Date(0),
     byName: "ada",
     reason: "",
-    selectionJson: JSON.stringify([{ prefix: "web/" }, entry]),
+    selectionJson: JSON.stringify(selections),
     countsJson: JSON.stringify({ create: 3, applied: 3 }),
-  });
-  expect(toPlainText(title)).toMatch(/^ada restored 3 records from web\/\*.*service-defaults\/web$/);
+  }).title;
+
+it("doesn't name a selected record as restored, because the plan may have skipped it", () => {
+  const entry = { kind: "config-entry", identity: "service-defaults/web", onlyMissing: true };
+  expect(toPlainText(buildTitle([{ prefix: "web/" }, entry]))).toBe(
+    "ada restored 3 records from web/ and config-entry service-defaults/web",
+  );
+});
+
+it("shows only the folders of a restore from the differences as names, and each of them once", () => {
+  const titles = [
+    "shop/ (differences)",
+    "shop/ (additions)",
+    "Other folders (differences)",
+    "a/ (differences)",
+  ];
+  const title = buildTitle(titles.map((differences) => ({ differences })));
+  expect(toPlainText(title)).toBe("ada restored 3 keys from shop/, Other folders and 1 more");
+  expect(title.filter(({ isName }) => isName)).toEqual([{ text: "shop/", isName: true }]);
 });

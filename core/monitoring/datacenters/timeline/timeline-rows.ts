@@ -1,13 +1,22 @@
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
 import { insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
-import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
+import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
+import type { PlannedSelection } from "#core/restore/partial/contract.ts";
 import { formatSelectionNames, parseSelections, parseStoredPlanFacts } from "#core/restore/partial/index.ts";
-import type { TimelineRow } from "../contract.ts";
-import { buildPhrase, joinSentences, stripFullStop, toNamePhrase } from "../phrase.ts";
+import type { Phrase, TimelineRow } from "../contract.ts";
+import {
+  buildPhrase,
+  joinPhraseList,
+  joinSentences,
+  stripFullStop,
+  toNamePhrase,
+  toPlainText,
+} from "../phrase.ts";
 import {
   buildLossPhrase,
   createMarkIntendedAction,
@@ -234,16 +243,31 @@ const undoStateTexts: Partial<Record<PartialRestoreEntry["state"], string>> = {
   "undone-partial": " (partly undone later)",
 };
 
+function toSelectionPhrase(selection: PlannedSelection): Phrase {
+  if ("identity" in selection) return buildPhrase(`${selection.kind} `, toNamePhrase(selection.identity));
+  const [text = ""] = formatSelectionNames([selection]);
+  if ("keyId" in selection) return toNamePhrase(text);
+  if ("prefix" in selection && selection.prefix !== "") return toNamePhrase(text.replace(/\/\*$/, "/"));
+  const title = "differences" in selection ? stripSelectionSuffixes(text) : text;
+  return title.endsWith("/") ? toNamePhrase(title) : buildPhrase(title);
+}
+
+/** A folder is named once, even if the plan both restores and deletes keys there. */
+const listSelectionPhrases = (selections: readonly PlannedSelection[]): Phrase[] => [
+  ...new Map(selections.map(toSelectionPhrase).map((phrase) => [toPlainText(phrase), phrase])).values(),
+];
+
 export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): TimelineRow {
   const selections = parseSelections(partialRestore);
-  const selected = formatSelectionNames(selections);
+  const selected = listSelectionPhrases(selections);
   const noun = selections.some((selection) => "kind" in selection) ? "record" : "key";
   const { applied, delete: deleted } = parseStoredPlanFacts(partialRestore).counts;
   const byName = partialRestore.approval?.requestedBy ?? partialRestore.byName;
+  const isFolder = toPlainText(selected.flat()).endsWith("/");
   // A plan skips what already matches, and the counts don't say which selection that was.
   const what = buildPhrase(
-    selected.length > 1 ? " from " : ": ",
-    toNamePhrase(formatShortList(selected, namedMax)),
+    selected.length > 1 ? " from " : isFolder ? " in " : ": ",
+    joinPhraseList(selected, namedMax),
   );
   return createTimelineRow({
     id: partialRestore.id,
@@ -263,7 +287,7 @@ export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): Tim
 }
 
 export function buildUndoRow(undo: UndoEntry): TimelineRow {
-  const what = toNamePhrase(formatShortList(formatSelectionNames(parseSelections(undo)), namedMax));
+  const what = joinPhraseList(listSelectionPhrases(parseSelections(undo)), namedMax);
   const isComplete = undo.isLast && undo.state === "undone";
   const byName = undo.byName ?? "Someone";
   return createTimelineRow({

@@ -1,4 +1,5 @@
 import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import type { AuditApproval, AuditCluster, SentenceFacts, SentencePart } from "../contract.ts";
 
 // Entries store their target as one label, and never change. So these functions read the labels of all versions, and
@@ -76,7 +77,7 @@ function parseSelection(label: string, entry: SentenceEntry) {
   const [, selected, datacenter] = /^part of \S+ (?:\((.*)\) )?into (.*)$/s.exec(label) ?? [];
   if (datacenter === undefined) return null;
   const [, names, more = ""] = /^(.*?)( and [\d,]+ more)?$/s.exec(selected ?? "") ?? [];
-  const selectionNames = names ? names.split(", ") : [];
+  const selectionNames = names ? [...new Set(stripSelectionSuffixes(names).split(", "))] : [];
   const listed = selectionNames.flatMap((selectionName, at) => [
     ...(at === 0 ? [] : [toPlainPart(", ")]),
     toSelectionPart(selectionName),

@@ -11,6 +11,7 @@ import { formatActor } from "#app/_ui/text/actor-name.ts";
 import { toMidSentenceCase } from "#app/_ui/text/format.ts";
 import { Ago, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
+import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import type { AuditEntryDetail } from "#core/platform/audit/contract.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
 import { describeAuditClient } from "../../_lib/client-text.ts";
@@ -86,12 +87,12 @@ function toEntryFacts(detail: AuditEntryDetail): LabeledValue[] {
       label: "Secrets",
       value: <SentSecrets mentions={detail.mentions} />,
     },
-    words !== null && { label: "Result", value: words },
+    words !== null && { label: "Result", value: stripSelectionSuffixes(words) },
     detail.edits.length > 0 && {
       label: "Changed",
       value: detail.edits.map((edit) => <div key={edit.field}>{formatAuditEdit(edit)}</div>),
     },
-    { label: "Target", value: detail.target },
+    { label: "Target", value: stripSelectionSuffixes(detail.target) },
     { label: "Role", value: actorKind === "token" ? `${role} (API token)` : role },
     signedInWith !== null && { label: "Signed in with", value: signedInWith },
     { label: "IP", value: <span className="mono">{address}</span> },

@@ -1,0 +1,8 @@
+const suffixAfterTitle = /(?<=\/|(?:^|[( ])[A-Z][^/,(]*) \((?:differences|additions)\)/g;
+
+/**
+ * A plan from the differences stores each folder or record type as `shop/ (differences)` or `Config entries (additions)`.
+ * The API keeps these texts. Pages leave out the suffix, because it would read as a part of a key's name.
+ * @param text one selection, or an audit entry's text with several
+ */
+export const stripSelectionSuffixes = (text: string): string => text.replace(suffixAfterTitle, "");
