@@ -20,12 +20,15 @@ const DeclineDialog = lazy(() =>
 );
 
 type Result = Promise<ActionResult<unknown>>;
-export type ApprovalRole = "approver" | "requester" | "reader";
+/** `decliner`: has the role for the target, but not for the snapshot. */
+export type ApprovalRole = "approver" | "decliner" | "requester" | "reader";
 type Props = {
   viewerRole: ApprovalRole;
   /** The datacenter. */
   name: string;
   requester: string;
+  /** What an approver needs besides the role for that datacenter. */
+  sourceRoleText?: string | null | undefined;
   expiresAt: string | null;
   /** An expired request can only be declined or withdrawn. */
   isExpired?: boolean;
@@ -60,25 +63,31 @@ export function ApprovalRail(props: Props) {
           align="left"
           facts={[{ label: isExpired ? "Expired" : "Expires", value: expiry }, ...facts]}
         />
-        {!isExpired && viewerRole === "reader" && (
-          <p>A restorer or administrator of {name} must approve it.</p>
+        {!isExpired && viewerRole !== "approver" && (
+          <p>
+            {viewerRole === "requester"
+              ? "Someone else must approve it."
+              : `A restorer or administrator of ${name} must approve it.`}
+            {props.sourceRoleText != null && ` ${props.sourceRoleText}`}
+            {viewerRole === "decliner" && " You don't have that role, so you can only decline the request."}
+          </p>
         )}
-        {!isExpired && viewerRole === "requester" && <p>Someone else must approve it.</p>}
         {viewerRole === "requester" && <RequesterButtons {...props} />}
-        {viewerRole === "approver" && <ApproverButtons {...props} />}
+        {(viewerRole === "approver" || viewerRole === "decliner") && <ApproverButtons {...props} />}
         {!isExpired && viewerRole === "approver" && <p className="fs12 t3">{consequences}</p>}
       </div>
     </Panel>
   );
 }
 
-function ApproverButtons({ name, requester, isExpired, approveText, onApprove, onDecline }: Props) {
+function ApproverButtons(props: Props) {
+  const { viewerRole, name, requester, isExpired, approveText, onApprove, onDecline } = props;
   const dialog = useDialog<string>();
   const approve = useActionAndRefresh(onApprove);
   return (
     <div className={layout.submit}>
       {approve.isError && <ErrorNote title="Could not approve the restore." error={approve.error} />}
-      {isExpired !== true && (
+      {isExpired !== true && viewerRole === "approver" && (
         <Button
           fullWidth
           size="md"

@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import type { Caller } from "#core/kernel/operations/operation.ts";
+import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { toStartedBy } from "#core/platform/jobs/index.ts";
 import {
@@ -15,7 +16,7 @@ import {
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { createRestoreApprovals } from "./approvals.ts";
-import { startRestoreInput } from "./contract.ts";
+import { restoreListInput, startRestoreInput } from "./contract.ts";
 import { createRestoreJobs } from "./jobs.ts";
 import { createRestoreRowWriter } from "./new-row.ts";
 import { createRestoreRepairs } from "./repairs/service.ts";
@@ -99,7 +100,7 @@ describe("a requested restore", () => {
   /** @param refused a part of the reason, or null if it starts. */
   async function expectApproval(id: string, approver: Caller, refused: string | null): Promise<void> {
     const before = await stored(id);
-    expect(await approve(id, approver)).toMatch(refused ?? /^ok$/);
+    expect(await approve(id, approver)).toMatch(new RegExp(refused ?? "^ok$"));
     const approved = { state: "running", phase: "checking", approvedByUserId: "bob", approvedByName: "bob" };
     expect(await stored(id)).toMatchObject(
       refused === null ? { ...approved, runner: fixture.services.runner } : before,
@@ -124,6 +125,46 @@ describe("a requested restore", () => {
     ],
   ])("%s", async (_, requester, approver, refused) => {
     await expectApproval(await begin("request", requester), approver, refused);
+  });
+
+  const restorerOf = (...scopes: Scope[]): Caller => ({
+    ...bob,
+    grants: scopes.map((scope) => ({ role: "restorer", ...scope })),
+  });
+  const source = { ...dc1, ...dc2 };
+
+  it.each<[string, Scope, Caller, string | null]>([
+    ["of another datacenter starts with a role for both", source, restorerOf(dc1, source), null],
+    ["of another datacenter isn't approved with a role for the target", source, bob, "role there, too"],
+    [
+      "of another datacenter isn't approved with a role for the source",
+      source,
+      restorerOf(source),
+      "role there",
+    ],
+    [
+      "of another datacenter isn't approved by its viewer",
+      source,
+      { ...bob, grants: [...bob.grants, { role: "viewer", ...source }] },
+      "role there, too",
+    ],
+    ["without a cluster starts with a role for all clusters", everywhere, restorerOf(everywhere), null],
+    ["without a cluster isn't approved with a role for the target", everywhere, bob, "for all clusters"],
+  ])("of a snapshot %s", async (_, snapshotScope, approver, refused) => {
+    const id = await begin("request");
+    await fixture.prisma.snapshot.updateMany({ data: snapshotScope });
+    const { rows } = await fixture.services.restores.listPage(restoreListInput.parse({}), approver);
+    const { approval } = await fixture.services.restores.get(id, approver);
+    expect([rows[0]?.mayApprove, approval?.mayApprove]).toEqual([refused === null, refused === null]);
+    expect(approval?.sourceRoleText).toContain("so the approver needs the role");
+    await expectApproval(id, approver, refused === null ? null : `^forbidden.*${refused}`);
+  });
+
+  it("can be declined with only a role for the target", async () => {
+    const id = await begin("request");
+    await fixture.prisma.snapshot.updateMany({ data: source });
+    await decline(id);
+    expect((await stored(id)).state).toBe("declined");
   });
 
   it.each<[string, (id: string) => unknown, string | null]>([
@@ -257,8 +298,13 @@ describe("a request that was read earlier", () => {
 
 describe("the page of a request", () => {
   it.each<[string, (id: string) => unknown, Caller, object]>([
-    ["lets another user approve it", () => undefined, bob, { state: "waiting", mayApprove: true }],
-    ["doesn't let its user approve it", () => undefined, ada, { state: "waiting", mayApprove: false }],
+    [
+      "lets another user approve it",
+      () => undefined,
+      bob,
+      { state: "waiting", mayApprove: true, isOwn: false, sourceRoleText: null },
+    ],
+    ["doesn't let its user approve it", () => undefined, ada, { mayApprove: false, isOwn: true }],
     ["shows that it was approved", approve, bob, { state: "approved", mayApprove: false }],
     ["shows a cancelled one as declined", cancel, bob, { state: "declined", mayApprove: false }],
     [

@@ -1,13 +1,14 @@
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { createConflictError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
+import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { PreparedJob } from "#core/platform/jobs/index.ts";
+import { findApprovalRefusal } from "./approver.ts";
 import { approvalValidMs } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import type { RestoreState } from "./names.ts";
 import type { createRestoreRowWriter, NewRestoreRowDeps } from "./new-row.ts";
-import { explainApprovalRefusal } from "./rows.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
 import { createRestoreSubject } from "./system-subject.ts";
 
@@ -26,12 +27,19 @@ type Deps = Pick<NewRestoreRowDeps, "snapshots" | "preflights" | "clock" | "runn
 export function createRestoreApprovals(deps: Deps) {
   const { db, store, snapshots, preflights, audit, clock, jobs, newRows } = deps;
 
+  /** The scope of a waiting request's snapshot. If the snapshot is gone, it may have been from anywhere. */
+  async function readRequestSource({ state, snapshotId }: RestoreRecord): Promise<Scope | null> {
+    if (state !== "waiting") return null;
+    return (await snapshots.readScope(snapshotId).catch(nullIfNotFound)) ?? everywhere;
+  }
+
   async function assertApprovable(request: RestoreRecord, approver: Caller): Promise<void> {
-    const isWaiting = request.state === "waiting";
-    const obstacle = isWaiting
-      ? explainApprovalRefusal(request, approver)
-      : "This restore is no longer waiting for approval.";
-    if (obstacle !== null) throw createConflictError(obstacle);
+    if (request.state !== "waiting")
+      throw createConflictError("This restore is no longer waiting for approval.");
+    const source = await snapshots.readScope(request.snapshotId);
+    const refusal = findApprovalRefusal({ ...request, source }, approver);
+    if (refusal !== null)
+      throw new AppError({ code: refusal.lacksRole ? "forbidden" : "conflict", userMessage: refusal.text });
     if (isExpired(request)) throw createConflictError("The request has expired. Submit a new one.");
     if (request.runner !== null && !jobs.typedSecrets.has(request.id))
       throw createConflictError(
@@ -74,6 +82,14 @@ export function createRestoreApprovals(deps: Deps) {
   }
 
   return {
+    readRequestSource,
+
+    /** @returns undefined if the restore doesn't wait for approval. */
+    async checkMayApprove(request: RestoreRecord, viewer: Caller): Promise<boolean | undefined> {
+      const source = await readRequestSource(request);
+      return source === null ? undefined : findApprovalRefusal({ ...request, source }, viewer) === null;
+    },
+
     /** Starts exactly the requested restore. */
     async approveAndPrepareRestore(request: RestoreRecord, approver: Caller, tx: Tx): Promise<PreparedJob> {
       await assertApprovable(request, approver);

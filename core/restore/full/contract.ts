@@ -193,6 +193,8 @@ export const restoreRow = z.object({
   watchUntil: z.string().nullable(),
   /** True until the first byte of the archive is sent to Consul. */
   cancellable: z.boolean(),
+  /** Only in lists, for a request that waits: whether the caller can approve it. */
+  mayApprove: z.boolean().optional(),
   correlationId: z.string(),
 });
 export type RestoreRow = z.infer<typeof restoreRow>;
@@ -270,9 +272,13 @@ export const restoreDetail = restoreRow.extend({
       expiresAt: z.string().nullable(),
       byName: z.string().nullable(),
       at: z.string().nullable(),
-      /** Whether the caller can approve it: has the permission restore.approve there and is not the requester. */
+      /** Whether the caller can approve it: has restore.approve for the target and the snapshot, and isn't the requester. */
       mayApprove: z.boolean(),
       whyNot: z.string().nullable(),
+      /** The caller has made the request. */
+      isOwn: z.boolean(),
+      /** What an approver needs besides the role for the target. null: nothing, or the request no longer waits. */
+      sourceRoleText: z.string().nullable(),
     })
     .nullable(),
   accepted: z.array(z.enum(preflightNames)),

@@ -77,7 +77,7 @@ export function createRestoreOperations(
       audit: "none",
       auditAction: "restore.list",
       target: () => allRestores,
-      run: (context, input) => restores.listPage(input, context.reach),
+      run: (context, input) => restores.listPage(input, context.caller, context.reach),
     }),
     "restores.get": defineOperation({
       api: ["GET /restores/{id}", "Get a restore"],

@@ -2,11 +2,13 @@ import { z } from "zod";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { toJson } from "#core/engine/db/index.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { evaluateAccess, type Reach } from "#core/platform/access/contract.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
 import { redactHiddenDatacenter, redactHiddenOrigin } from "#core/restore/origin/index.ts";
 import { isCopyOrigin } from "#core/restore/origin/names.ts";
+import { describeSourceRole, findApprovalRefusal, isOwnRequest } from "./approver.ts";
 import {
   type IdentityView,
   type RestoreDetail,
@@ -77,6 +79,8 @@ export type RestoreDetailParts = RowParts & {
   /** For a rollback, whether its snapshot has Vault's storage. null: unknown, or another restore. */
   hasVault: boolean | null;
   copyRole: CopyRole;
+  /** The scope of the snapshot while the restore waits for approval, and otherwise null. */
+  requestSource: Scope | null;
   tokenPlan: RestoreDetail["tokenPlan"];
   openRepairs: RestoreDetail["openRepairs"];
   nowMs: number;
@@ -103,7 +107,7 @@ export function toRestoreDetail(
     safetySnapshot: toSafetySnapshotView(parts.safety),
     withoutSafetyReason: row.withoutSafetyReason,
     withoutSafety: parts.withoutSafety,
-    approval: toApproval(row, viewer),
+    approval: toApproval(row, parts.requestSource, viewer),
     accepted: parseAcceptedWarningNames(row),
     folded: parts.lines.filter(({ isFolded }) => isFolded).map(({ name }) => name),
     tokenPlan: parts.tokenPlan,
@@ -236,7 +240,7 @@ export function findRollbackObstacle(
   return "This restore is more than a day old. Start a new restore of the safety snapshot to review the impact first.";
 }
 
-function toApproval(row: RestoreRecord, viewer: Caller): RestoreDetail["approval"] {
+function toApproval(row: RestoreRecord, source: Scope | null, viewer: Caller): RestoreDetail["approval"] {
   if (row.approvalExpiresAt === null) return null;
   const state =
     row.state === "waiting"
@@ -245,9 +249,9 @@ function toApproval(row: RestoreRecord, viewer: Caller): RestoreDetail["approval
         ? row.state
         : "approved";
   const obstacle =
-    row.state === "waiting"
-      ? explainApprovalRefusal(row, viewer)
-      : "This request is no longer waiting for approval.";
+    source === null
+      ? "This request is no longer waiting for approval."
+      : (findApprovalRefusal({ ...row, source }, viewer)?.text ?? null);
   return {
     state: row.state === "cancelled" && row.approvedAt === null ? "declined" : state,
     expiresAt: toIsoOrNull(row.approvalExpiresAt),
@@ -255,14 +259,7 @@ function toApproval(row: RestoreRecord, viewer: Caller): RestoreDetail["approval
     at: toIsoOrNull(row.approvedAt),
     mayApprove: obstacle === null,
     whyNot: obstacle,
+    isOwn: isOwnRequest(row, viewer),
+    sourceRoleText: source && describeSourceRole({ ...row, source }),
   };
-}
-
-/** Why this caller can't approve the restore, or null. */
-export function explainApprovalRefusal(row: RestoreRecord, viewer: Caller): string | null {
-  if (viewer.kind !== "person") return "Only a user can approve this, not an API token.";
-  if (row.byUserId === viewer.userId) return "You can't approve your own request.";
-  const dc = { clusterId: row.clusterId, datacenter: row.datacenter };
-  const verdict = evaluateAccess(viewer, "restore.approve", [dc]);
-  return verdict.allowed ? null : `${verdict.reason}.`;
 }

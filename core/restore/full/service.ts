@@ -108,7 +108,11 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     loadRecord,
     repairs,
 
-    async listPage(input: z.output<typeof restoreListInput>, reach: Reach = null): Promise<RestorePage> {
+    async listPage(
+      input: z.output<typeof restoreListInput>,
+      viewer: Caller,
+      reach: Reach = null,
+    ): Promise<RestorePage> {
       const restores = await store.listPage(
         parseTimeCursor(input.cursor),
         input.limit,
@@ -118,11 +122,14 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       const { rows, nextCursor } = toTimePage(restores, input.limit, ({ startedAt }) => startedAt);
       const rolledBack = await store.filterRolledBackIds(rows.map(({ id }) => id));
       return {
-        rows: rows.map((restore) =>
-          toRestoreRow(restore, jobs.get(restore.id)?.progress ?? null, {
-            isRolledBack: rolledBack.has(restore.id),
-            reach,
-          }),
+        rows: await Promise.all(
+          rows.map(async (restore) => ({
+            ...toRestoreRow(restore, jobs.get(restore.id)?.progress ?? null, {
+              isRolledBack: rolledBack.has(restore.id),
+              reach,
+            }),
+            mayApprove: await approvals.checkMayApprove(restore, viewer),
+          })),
         ),
         nextCursor,
       };
@@ -155,6 +162,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
             : await store.readPreflightChecksOrEmpty(await loadOriginalRestore(restore)),
         hasVault: await hasRestoredVault(deps, restore),
         copyRole,
+        requestSource: await approvals.readRequestSource(restore),
         tokenPlan: cluster && decideTokenPlan({ cluster, lines, secrets: jobs.typedSecrets.get(id) }),
         openRepairs: await repairs.readOpenRepairs(restore),
         nowMs: clock.nowMs(),

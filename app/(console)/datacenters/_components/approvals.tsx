@@ -1,7 +1,6 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useScopePermissionCheck, useViewer } from "#app/_client/session/viewer.tsx";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { newestRestoresQuery } from "#app/_client/shared-data/restore-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -40,7 +39,5 @@ const buildRestoreHref = ({ id }: Pick<RestoreRow, "id">): string => `/restores/
 
 function useRestoresToApprove(): RestoreRow[] {
   const { data } = useQuery(newestRestoresQuery);
-  const may = useScopePermissionCheck("restore.approve");
-  const { name } = useViewer();
-  return (data?.rows ?? []).filter((row) => row.state === "waiting" && row.byName !== name && may(row));
+  return (data?.rows ?? []).filter((row) => row.mayApprove === true);
 }

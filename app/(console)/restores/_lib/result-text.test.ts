@@ -52,7 +52,15 @@ const say = (change: Partial<RestoreResultInput>) => {
 const sample = (checksPassing: number, at = "2026-07-23T03:19:00Z") =>
   ({ at, checksPassing, checksTotal: 9 }) as RestoreSample;
 const beforeAt = "2026-07-23T03:17:50Z";
-const approval = { state: "waiting" as const, at: null, mayApprove: false, whyNot: null, byName: null };
+const approval = {
+  state: "waiting" as const,
+  at: null,
+  mayApprove: false,
+  whyNot: null,
+  byName: null,
+  isOwn: false,
+  sourceRoleText: null,
+};
 
 const table: [Partial<RestoreResultInput>, string][] = [
   [

@@ -35,8 +35,8 @@ export function RestoreRequestView({ row }: { row: RestoreDetail }) {
   const name = formatDatacenterLabel(row);
   const time = formatRestorePoint(row.snapshotTakenAt, useTimeFormatters());
   const { allowed } = useCan("restore.approve", row);
-  // With the permission, only the requester can't approve.
-  const isOwn = allowed && approval?.mayApprove !== true;
+  const isOwn = approval?.isOwn === true;
+  const deciderRole = approval?.mayApprove === true ? "approver" : "decliner";
   return (
     <>
       <PageHead
@@ -62,9 +62,10 @@ export function RestoreRequestView({ row }: { row: RestoreDetail }) {
           )}
         </div>
         <ApprovalRail
-          viewerRole={isOwn ? "requester" : allowed ? "approver" : "reader"}
+          viewerRole={!allowed ? "reader" : isOwn ? "requester" : deciderRole}
           name={name}
           requester={byName}
+          sourceRoleText={approval?.sourceRoleText}
           expiresAt={approval?.expiresAt ?? null}
           approveText={
             row.isCopy

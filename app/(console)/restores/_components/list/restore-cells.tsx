@@ -1,7 +1,7 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import { useCan, useViewer } from "#app/_client/session/use-viewer.ts";
+import { useViewer } from "#app/_client/session/use-viewer.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { isRestoreMonitored } from "#app/_client/shared-data/restore-state.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -43,10 +43,9 @@ export function RestorePointCell({ row }: { row: RestoreRow }) {
 /** The viewer's next action for a waiting request. The page itself checks whether they may do it. */
 export function WaitingRequestAction({ row }: { row: RestoreRow }) {
   const viewer = useViewer();
-  const may = useCan("restore.approve", row);
   if (row.state !== "waiting") return null;
   const isOwnRequest = viewer.name === row.byName;
-  if (!may.allowed || isOwnRequest) {
+  if (row.mayApprove !== true) {
     return (
       <span className="t3 fs12">{isOwnRequest ? "Someone else must approve" : "Waiting for approval"}</span>
     );

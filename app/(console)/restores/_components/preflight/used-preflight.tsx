@@ -3,6 +3,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
+import { ApiError } from "#app/_client/requests/api.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { preflightQuery } from "../../queries.ts";
@@ -17,6 +18,14 @@ type Props = { preflightId: string; name: string; acceptance?: AcceptedWarningsI
 /** The preflight that a restore or request is bound to. */
 export function UsedPreflight({ preflightId, name, acceptance }: Props) {
   const { data, error } = useQuery(preflightQuery(preflightId));
+  if (data === undefined && error instanceof ApiError && error.code === "not_found") {
+    return (
+      <Note tone="idle" title="The preflight isn't available.">
+        Only users with a role for both the target and the snapshot can see it, and only until the snapshot is
+        deleted.
+      </Note>
+    );
+  }
   if (data === undefined && error !== null) {
     return (
       <Note tone="warn" title="Could not load the preflight.">
