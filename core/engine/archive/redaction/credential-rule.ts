@@ -11,6 +11,7 @@ import {
   type WordRule,
   wordRules,
 } from "./credential-rules.ts";
+import { isJwtKeyPath } from "./jwt-key.ts";
 import { splitIntoLowercaseParts } from "./split-name.ts";
 
 /**
@@ -24,7 +25,7 @@ export function findCredentialRule(name: string): string | null {
   const segments = name.split("/").filter((segment) => segment !== "");
   return (
     findFolderRule(segments.map((segment) => segment.toLowerCase())) ??
-    findCredentialNameRule(segments.at(-1) ?? "")
+    (isJwtKeyPath(segments) ? "jwt/key" : findCredentialNameRule(segments.at(-1) ?? ""))
   );
 }
 

@@ -1,4 +1,4 @@
-// The names that look like credentials. Words are whole words, see `splitName`. Browser-safe.
+// The names that look like credentials. Words are whole words, see `splitIntoLowercaseParts`. Browser-safe.
 
 export type WordRule = {
   /** The rule as shown to users. The fields below decide. */

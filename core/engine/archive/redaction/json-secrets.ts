@@ -1,5 +1,6 @@
 // Finds the secrets in valid JSON. Each lies inside one string and between its escapes, so masked JSON stays JSON.
 // Browser-safe.
+import { holdsJwtKey, isPlainKeyName } from "./jwt-key.ts";
 import { classifyLabel, isHarmlessValue, isSecretLabel } from "./secret-labels.ts";
 import type { TextSpan } from "./secret-shapes.ts";
 
@@ -7,6 +8,7 @@ import type { TextSpan } from "./secret-shapes.ts";
 type Container = {
   readonly isList: boolean;
   readonly isInGroup: boolean;
+  readonly isJwt: boolean;
   name: string;
   /** In `{"name": "DB_PASSWORD", "value": "x"}`, the name that `value` stands for. */
   pairName: string;
@@ -26,7 +28,7 @@ export function isJson(text: string): boolean {
 export function findJsonSecrets(json: string, findInString: (text: string) => TextSpan[]): TextSpan[] {
   const spans: TextSpan[] = [];
   const parents: Container[] = [];
-  let container: Container = { isList: true, isInGroup: false, name: "", pairName: "" };
+  let container: Container = { isList: true, isInGroup: false, isJwt: false, name: "", pairName: "" };
   let expectsName = false;
   for (let position = 0; position < json.length; position += 1) {
     const character = json[position];
@@ -52,12 +54,14 @@ export function findJsonSecrets(json: string, findInString: (text: string) => Te
 
 function openContainer(parent: Container, isList: boolean): Container {
   const isInGroup = parent.isInGroup || classifyLabel(parent.name) === "group";
-  return { isList, isInGroup, name: isList ? parent.name : "", pairName: "" };
+  const isJwt = parent.isList ? parent.isJwt : holdsJwtKey(parent.name, parent.isJwt);
+  return { isList, isInGroup, isJwt, name: isList ? parent.name : "", pairName: "" };
 }
 
-function isSecretValue({ name, pairName, isInGroup }: Container, text: string): boolean {
+function isSecretValue({ name, pairName, isInGroup, isJwt }: Container, text: string): boolean {
   const label = /^value$/i.test(name) ? pairName : name;
-  return isSecretLabel(classifyLabel(label), isInGroup) && !isHarmlessValue(label, text);
+  const kind = isJwt && isPlainKeyName(name) ? "secret" : classifyLabel(label);
+  return isSecretLabel(kind, isInGroup) && !isHarmlessValue(label, text);
 }
 
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", b: "\b", f: "\f" };

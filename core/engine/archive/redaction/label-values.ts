@@ -48,6 +48,16 @@ export function findLabelValue(text: string, label: Label): TextSpan | null {
   return trimSpan(text, [start, searchFrom(chooseValueEnd(text, label), text, start)]);
 }
 
+/** Whether other names can be below this one. */
+export const opensBlock = (text: string, { valueStart }: Label): boolean =>
+  /[{&]/.test(text[valueStart] ?? "") || matchFromPosition(blockStart, text, valueStart) !== null;
+
+/** How far a line's first name is indented. null for any other name, and in a comment. */
+export function findLabelIndent(text: string, label: Label): number | null {
+  const indent = lineStart.exec(getTextBeforeLabel(text, label))?.[1];
+  return indent === undefined || /[#/]/.test(indent) ? null : indent.length;
+}
+
 function chooseValueEnd(text: string, label: Label): RegExp {
   const head = getTextBeforeLabel(text, label);
   const [, indent, quote] = lineStart.exec(head) ?? [];

@@ -1,6 +1,13 @@
 // Finds the values with a secret's name in YAML, properties, shell, INI, TOML, HCL, XML and addresses. It doesn't parse
 // these formats, because a value doesn't say which one it has, and can be broken or a template. Browser-safe.
-import { findIndentedBlock, findLabelValue, type Label } from "./label-values.ts";
+import { holdsJwtKey, isPlainKeyName } from "./jwt-key.ts";
+import {
+  findIndentedBlock,
+  findLabelIndent,
+  findLabelValue,
+  type Label,
+  opensBlock,
+} from "./label-values.ts";
 import { classifyLabel, isHarmlessValue, isSecretLabel, secretLabelCharsMax } from "./secret-labels.ts";
 import type { TextSpan } from "./secret-shapes.ts";
 
@@ -19,10 +26,11 @@ const pairPattern = new RegExp(
 /** The spans can be empty, and can overlap. */
 export function findLabeledSecrets(text: string): TextSpan[] {
   const spans: TextSpan[] = [];
+  const isJwtKey = createJwtKeyMatcher(text);
   let groupEnd = 0;
   for (let label = findLabel(text, 0), next = 0; label !== null; label = findLabel(text, next)) {
     next = label.valueStart;
-    const kind = classifyLabel(label.name);
+    const kind = isJwtKey(label) ? "secret" : classifyLabel(label.name);
     const isInGroup = label.start < groupEnd;
     if (!isSecretLabel(kind, isInGroup)) continue;
     const value = findLabelValue(text, label);
@@ -37,6 +45,24 @@ export function findLabeledSecrets(text: string): TextSpan[] {
     }
   }
   return spans;
+}
+
+/** Follows the nesting below a name like `jwt`, so it must get all names of the text in their order. */
+function createJwtKeyMatcher(text: string): (label: Label) => boolean {
+  const parents: { indent: number; isJwt: boolean }[] = [];
+  return (label) => {
+    if (parents.length === 0 && !holdsJwtKey(label.name, false)) return false;
+    const indent = findLabelIndent(text, label);
+    while (indent !== null && (parents.at(-1)?.indent ?? -1) >= indent) parents.pop();
+    const isBelowJwt = parents.at(-1)?.isJwt === true;
+    // A block that starts inside a line, as in `{jwt: {key: x}}`, ends with that line.
+    if (opensBlock(text, label))
+      parents.push({
+        indent: indent ?? Number.POSITIVE_INFINITY,
+        isJwt: holdsJwtKey(label.name, isBelowJwt),
+      });
+    return isBelowJwt && isPlainKeyName(label.name);
+  };
 }
 
 function findLabel(text: string, from: number): Label | null {

@@ -3,7 +3,8 @@ import type { DecodedFieldValue } from "../records/visitor.ts";
 
 /**
  * Calculates the keyed fingerprint of a secret: 8 to 12 hex digits of an HMAC-SHA-256 with a key that stays on the
- * server. Equal secrets have equal fingerprints, and guesses can't be tested without the key.
+ * server. Guesses can't be tested offline. But equal secrets have equal fingerprints in all datacenters, so a user who can
+ * write to one of them, or upload an archive, can test guesses.
  */
 export type Fingerprinter = (bytes: Uint8Array) => string;
 
