@@ -62,7 +62,7 @@ it("passes the connection test", async () => {
     return checks.filter(({ result }) => result !== "pass").map(({ title }) => title);
   };
   // Newer versions of Consul call a server healthy only some time after its start.
-  await expect.poll(notPassed, { interval: 500 }).toEqual(["This is a management token"]);
+  await expect.poll(notPassed, { interval: 500 }).toEqual(["Protect this token like a management token"]);
 });
 
 it("takes a snapshot and opens it", async () => {

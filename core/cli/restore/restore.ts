@@ -4,7 +4,7 @@ import { type ArchiveRestoreFacts, readRestoreFacts } from "#core/engine/archive
 import { assertArchiveUnchanged, type SendArchiveOutcome, sendArchive } from "#core/engine/consul/index.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import { otherTrustDomain } from "#core/restore/full/preflight/index.ts";
+import { otherTrustDomain, twoVotersReason } from "#core/restore/full/preflight/index.ts";
 import { buildAgentJoinSteps } from "#core/restore/verdict/index.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
@@ -79,6 +79,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     const warnings = selectPreflightWarnings(preflight.lines);
     for (const warning of warnings)
       await printStep(`Warning: ${escapeForTerminal(formatRestoreWarning(warning))} [${warning.name}]`);
+    const twoVoters = preflight.lines.find(({ reason }) => reason === twoVotersReason);
+    if (twoVoters !== undefined) await printStep(`Note: ${twoVoters.title}.`);
     assertAccepted(warnings, options);
     await confirmDatacenter(options, target, io);
     safety = await saveSafetySnapshot(options, target, printStep);

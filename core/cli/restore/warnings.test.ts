@@ -4,7 +4,7 @@ import { assertAccepted, formatRestoreWarning, selectPreflightWarnings } from ".
 
 const primary = { datacenter: "dc1", acls: "tokens", isReplicating: true } as const;
 const warnings = selectPreflightWarnings([
-  checkServerHealth(3, 3),
+  checkServerHealth({ serversHealthy: 3, serversTotal: 3 }),
   checkReplicatedRecords("dc2", primary, 2),
 ]);
 

@@ -12,9 +12,14 @@ const defineRequiredText = (name: string) =>
     .trim()
     .min(1, `${name} is required`)
     .max(500, `${name} can have at most 500 characters`);
-/** Accepts `s3.example.com:9000` as an address. Removes a user name and password, which would be ignored. */
+/** Accepts `s3.example.com:9000` as an address. Removes a login and a query, which the SDK would ignore. */
 const toUrlWithoutCredentials = (text: string): string =>
-  text === "" ? "" : text.replace(/^(?!https?:\/\/)/i, "https://").replace(/\/\/[^/@]*@/, "//");
+  text === ""
+    ? ""
+    : text
+        .replace(/^(?!https?:\/\/)/i, "https://")
+        .replace(/\/\/[^/@]*@/, "//")
+        .replace(/[?#].*/s, "");
 
 /**
  * Anything that can be one part of an address. The services have their own rules: Google allows underscores, and

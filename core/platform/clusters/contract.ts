@@ -13,6 +13,9 @@ export const consulAddressSchema = z
   .max(300)
   .regex(/^\S+$/, "Enter an address, e.g. 10.0.3.11:8500 or https://consul.example.com:8501");
 
+const hasHttpAddressWith = (addresses: string[], pattern: RegExp): boolean =>
+  addresses.some((address) => !address.startsWith("unix://") && pattern.test(address));
+
 const pem = z
   .string()
   .max(64 * 1024, "The certificate file must be 64 KB or smaller")
@@ -30,10 +33,14 @@ export const clusterInput = z.object({
     .array(consulAddressSchema)
     .min(1, "Enter an address")
     .max(20)
-    // Rejected here, so that no password reaches the database, a log or a message.
+    // Rejected here, so that no password or token reaches the database, a log or a message.
     .refine(
-      (addresses) => addresses.every((address) => address.startsWith("unix://") || !address.includes("@")),
+      (addresses) => !hasHttpAddressWith(addresses, /@/),
       "Don't put a username or password in the address. Use the HTTP basic auth field",
+    )
+    .refine(
+      (addresses) => !hasHttpAddressWith(addresses, /[?#][^?#]/),
+      "Enter the address without the ? or # and the text after it. A token belongs in the ACL token field",
     ),
   /** Write-only. undefined keeps the stored token, an empty text removes it. */
   token: consulToken.optional(),
@@ -179,10 +186,15 @@ export const datacenterHealth = z.object({
   unhealthySince: z.string().optional(),
   serversTotal: z.number().nullable(),
   serversHealthy: z.number().nullable(),
+  /** How many of the servers vote. Only with `servers`. */
+  serversVoting: z.number().optional(),
+  /** Consul didn't list its servers, because the token lacks operator:read. */
+  lacksOperatorRead: z.boolean().optional(),
   /** Only with a leader, and if the token has operator:read. */
   servers: z.array(z.object({ name: z.string(), isLeader: z.boolean(), isHealthy: z.boolean() })).optional(),
   /** The longest time since a healthy server has heard from the leader. Only with `servers`. */
   lastContactMs: z.number().optional(),
+  /** Without `servers`, it is the last known version. */
   consulVersion: z.string().nullable(),
   raftIndex: z.number().nullable(),
   checkedAt: z.string().nullable(),

@@ -8,7 +8,7 @@ import type { ClusterView, DatacenterHealth, DatacenterList, LargeLossFacts } fr
 import { createHealthRounds, type HealthRoundDeps } from "./health-rounds.ts";
 import { createKnownDatacenters, type KnownDatacenter } from "./known-datacenters.ts";
 import { readNeededDatacenters } from "./needed-datacenters.ts";
-import { readHealth } from "./read-health.ts";
+import { type HealthReading, readHealth } from "./read-health.ts";
 import { type KnownServers, readKnownServers } from "./servers/known.ts";
 import type { Answerer } from "./servers/own-servers.ts";
 
@@ -77,7 +77,7 @@ export function createHealthMonitor(deps: HealthDeps) {
       };
     },
 
-    /** @param token reads the servers if Consul rejects the saved one, as new servers do. */
+    /** @param token reads the servers if the saved one lacks the permission, or if Consul rejects it, as new servers do. */
     async check(clusterId: string, datacenter: string, token?: string): Promise<DatacenterHealth> {
       await rounds.loadSavedState();
       const cluster = await clusters.get(clusterId);
@@ -85,9 +85,11 @@ export function createHealthMonitor(deps: HealthDeps) {
       const reading = (await rounds.ownServers.createHealthReader(cluster, client)(datacenter)) ?? {
         state: "unknown",
       };
-      const asksAgain = reading.tokenProblem !== undefined && token !== undefined;
+      const asksAgain =
+        token !== undefined && (reading.tokenProblem !== undefined || reading.lacksOperatorRead);
       knownDatacenters.note(cluster, datacenter, {
-        ...(asksAgain && (await readHealth(client, datacenter, token))),
+        // Whether Consul knows the other token says nothing about the cluster's own.
+        ...(asksAgain && withoutProblems(await readHealth(client, datacenter, token))),
         ...reading,
       });
       const noted = await withLargeLosses([
@@ -160,3 +162,6 @@ export function createHealthMonitor(deps: HealthDeps) {
     stop: rounds.stop,
   };
 }
+
+const withoutProblems = ({ problem, tokenProblem, unclearAnswer, ...facts }: HealthReading): HealthReading =>
+  facts;

@@ -73,7 +73,7 @@ describe("the connection test says", () => {
       {
         name: "token",
         result: "warning",
-        title: "This is a management token",
+        title: "Protect this token like a management token",
         detail:
           "It can take and restore snapshots. Consul requires a management token because archives contain all secrets.",
       },
@@ -130,7 +130,7 @@ describe("the connection test says", () => {
     const rules = 'acl = "write"\noperator = "read"\nagent_prefix "" { policy = "read" }';
     const token = await createToken(guarded.target(), "backup", rules);
     expect((await testWords(form(guarded.server.httpAddress, { token }))).at(-1)).toBe(
-      "warning This is a management token: It can take and restore snapshots. Consul requires a management token because archives contain all secrets.",
+      "warning Protect this token like a management token: It can take and restore snapshots. Consul requires acl:write for that, so the token can also create any other token.",
     );
   });
 

@@ -11,7 +11,7 @@ import { toAppError } from "#core/kernel/errors.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterHealth } from "./contract.ts";
-import { toServersFromAutopilot } from "./servers/answering.ts";
+import { countVoters, toServersFromAutopilot } from "./servers/answering.ts";
 
 export type HealthReading = Partial<DatacenterHealth> & {
   state: DatacenterHealth["state"];
@@ -65,6 +65,7 @@ export async function readHealth(
             raftServers: toServersFromAutopilot(health).toSorted((a, b) => compareNames(a.id, b.id)),
             serversTotal: health.Servers.length,
             serversHealthy: healthy.length,
+            serversVoting: countVoters(health),
             servers: health.Servers.map(({ Name, Leader, Healthy }) => ({
               name: Name,
               isLeader: Leader,
@@ -81,7 +82,7 @@ export async function readHealth(
     if (failure.code === "consul_no_leader") return { state: "no_leader", problem: failure.userMessage };
     if (failure.code !== "consul_denied") return { state: "ok", leader, unclearAnswer: failure.userMessage };
     // Without operator:read, only the leader is known. Such a token can still take snapshots.
-    if (hasConsulErrorText("denied", failure)) return { state: "ok", leader };
+    if (hasConsulErrorText("denied", failure)) return { state: "ok", leader, lacksOperatorRead: true };
     return { state: "ok", leader, tokenProblem: failure.userMessage };
   }
 }

@@ -130,7 +130,7 @@ describe("a token that may restore and not read operator facts", () => {
     expect(line(found, "version")).toMatchObject({
       result: "warning",
       title: "Target version unknown",
-      detail: "Consul reports server versions only to tokens with operator:read.",
+      detail: expect.stringContaining("lacks operator:read"),
     });
     expect(line(found, "edition")).toMatchObject({
       result: "warning",

@@ -88,6 +88,7 @@ const targetHealth = datacenterHealth.pick({
   consulVersion: true,
   serversTotal: true,
   serversHealthy: true,
+  serversVoting: true,
   raftIndex: true,
 });
 /** The target's current state, read again with each request. */

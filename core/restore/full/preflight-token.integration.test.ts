@@ -85,6 +85,7 @@ describe("the token of a restore", () => {
     await fixture.proxy.clear();
     expect(line(found, "token")?.result).toBe("block");
     expect(line(found, "version")).toMatchObject({ result: "warning", title: "Target version unknown" });
+    expect(line(found, "version")?.detail).toContain("Consul rejects the cluster's ACL token");
   });
 
   it("that can't see a node doesn't count the node as removed", async () => {

@@ -84,8 +84,6 @@ describe("an invalid address is rejected with an error that contains it and its 
     ["host:8500/v1", "remove /v1 and everything after it"],
     ["http://gate/consul/v1/", "remove /v1 and everything after it"],
     ["http://host:8500/ui/dc1/services", "remove /ui/dc1/services and everything after it"],
-    ["http://host:8500/?dc=dc1", "remove everything from the ? or # on"],
-    ["http://host:8500/#x", "remove everything from the ? or # on"],
     ["ftp://host", "doesn't support ftp://"],
     ["tcp://10.0.3.11:8500", "doesn't support tcp://. Use http:// or https://"],
     ["TCP://10.0.3.11:8500", "doesn't support tcp://"],
@@ -121,4 +119,19 @@ it.each([
     return;
   }
   expect.unreachable("it was taken");
+});
+
+it.each([
+  [
+    "http://host:8500/v1/snapshot?token=hunter2",
+    '"http://host:8500/v1/snapshot?…": remove everything from the ?',
+  ],
+  ["host:8500/#hunter2", '"host:8500/#…": remove everything from the ? or # on'],
+  ["tcp://host?token=hunter2", '"tcp://host?…": Consul'],
+  ["host:port?token=hunter2", '"host:port?…": use a format like'],
+  ["http://ops:hunter2@host?token=hunter2", '"http://…@host?…"'],
+  ["http://ops:hun?ter2@host", '"http://…"'],
+  ["http://host?token=hun@ter2", '"http://…"'],
+])("%s is refused without its query", (text, expectedText) => {
+  expect(() => parseConsulAddress(text)).toThrow(expectedText);
 });

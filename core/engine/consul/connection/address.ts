@@ -21,7 +21,7 @@ const defaultTlsPort = 8501;
  * Parses every form that CONSUL_HTTP_ADDR accepts: `host`, `host:port`, `http://…`, `https://…`, each with an optional
  * gateway path, and `unix:///path`.
  * @param forceTls CONSUL_HTTP_SSL: an address without a scheme uses https.
- * @throws AppError `invalid_input` with a sentence that never repeats a password.
+ * @throws AppError `invalid_input` with a sentence that never repeats a password or a query.
  */
 export function parseConsulAddress(text: string, forceTls = false): ConsulAddress {
   const tidyText = tidyAddress(text);
@@ -73,13 +73,18 @@ function describeAddressFix(rest: string): string {
   return "use a format like 10.0.3.11:8500 or https://consul.example.com:8501";
 }
 
+/** Leaves out the login and the query, which can have a token. */
+function redactAddress(text: string): string {
+  const [, start = "", rest = ""] = /^(\s*["'`]?(?:[^:/?#@]+:\/\/)?)(.*)$/s.exec(text) ?? [];
+  // A password can contain ? and #, and a query can contain @. Then any part may be secret.
+  if (/[?#].*@/s.test(rest)) return `${start}…`;
+  return start + rest.replace(/^.*@/s, "…@").replace(/([?#]).+/s, "$1…");
+}
+
 function createInvalidAddressError(text: string, reason: string): AppError {
-  const redactedAddress = text.includes("@")
-    ? text.replace(/^(\s*["'`]?(?:[^:/?#@]+:\/\/)?).*@/s, "$1…@")
-    : text;
   return new AppError({
     code: "invalid_input",
     field: "addresses",
-    userMessage: `Invalid address ${JSON.stringify(redactedAddress)}: ${reason}.`,
+    userMessage: `Invalid address ${JSON.stringify(redactAddress(text))}: ${reason}.`,
   });
 }

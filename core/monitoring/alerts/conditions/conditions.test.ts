@@ -203,6 +203,17 @@ describe("the alerts for a datacenter", () => {
       ["notice servers: 1 of 3 servers of dc1 in prod is unhealthy."],
     ],
     [
+      "whose dead server Autopilot has removed",
+      { health: { ...health("ok", 1, 2), serversTotal: 2, serversVoting: 2 } },
+      ["notice servers: dc1 in prod has only two voting servers."],
+    ],
+    [
+      "whose third server doesn't vote",
+      { health: { ...health("ok", 1), serversVoting: 2 } },
+      ["notice servers: dc1 in prod has only two voting servers."],
+    ],
+    ["with a single server", { health: { ...health("ok", 1, 1), serversTotal: 1, serversVoting: 1 } }, []],
+    [
       "with a snapshot from the future",
       { ahead: { id: "s-9", takenAt: "2031-03-03T03:00:00Z" } },
       ["notice clock: A snapshot of dc1 in prod has a timestamp in the future: 2031-03-03 03:00 UTC."],

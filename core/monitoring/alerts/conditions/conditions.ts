@@ -8,6 +8,8 @@ import {
   assessDatacenterCondition,
   buildDatacenterHref,
   findRestoreObstacle,
+  hasOnlyTwoVoters,
+  twoVotersText,
 } from "#core/platform/clusters/names.ts";
 import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
 import { buildPendingChangeHref } from "../names.ts";
@@ -140,20 +142,27 @@ export const alertConditions = {
   "went-back": { label: "Went back in time", remindsForMs: 0, find: findLostWritesAlerts },
   address: { label: "An address leads to other servers", worst: "critical", find: findAddressAlerts },
   servers: {
-    label: "Unhealthy servers",
+    label: "Unhealthy or too few servers",
     find: createPerDatacenterFinder(({ health, ...dc }, name, nowMs) => {
       const { state, serversHealthy: healthy, serversTotal: total } = health;
       if (state === "unknown") return "as before";
-      if (findRestoreObstacle(health) !== null || healthy === null || total === null || healthy >= total)
-        return null;
+      if (findRestoreObstacle(health) !== null || healthy === null || total === null) return null;
+      const action = createLinkAction("Open", buildDatacenterHref(dc));
+      const detail = hasOnlyTwoVoters(health)
+        ? `Snapshots keep working, but ${twoVotersText}. Add a third server.`
+        : "Snapshots keep working as long as there is a leader.";
+      if (healthy >= total)
+        return hasOnlyTwoVoters(health)
+          ? { severity: "notice", title: `${name} has only two voting servers.`, detail, action }
+          : null;
       const down = total - healthy;
       // For a moment after its election, a leader lists the other servers as unhealthy.
       const isYoung = Math.abs(nowMs - Date.parse(health.unhealthySince ?? "")) < electionPatienceMs;
       return {
         severity: down === 1 || isYoung ? "notice" : "warning",
         title: `${down} of ${total} servers of ${name} ${down === 1 ? "is" : "are"} unhealthy.`,
-        detail: "Snapshots keep working as long as there is a leader.",
-        action: createLinkAction("Open", buildDatacenterHref(dc)),
+        detail,
+        action,
       };
     }),
   },

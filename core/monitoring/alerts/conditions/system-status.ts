@@ -25,6 +25,7 @@ export type MonitoredDatacenter = {
     | "recoveredAt"
     | "serversHealthy"
     | "serversTotal"
+    | "serversVoting"
     | "since"
     | "state"
     | "tokenProblem"
@@ -197,6 +198,7 @@ export function createSystemStatusReader(deps: {
         problem,
         serversHealthy,
         serversTotal,
+        serversVoting,
         tokenProblem,
         unclearAnswer,
         newServersSince,
@@ -226,6 +228,7 @@ export function createSystemStatusReader(deps: {
           problem,
           serversHealthy,
           serversTotal,
+          serversVoting,
           tokenProblem,
           unclearAnswer,
           newServersSince,

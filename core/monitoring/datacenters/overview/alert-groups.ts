@@ -22,7 +22,7 @@ const groupTitles: Partial<Record<ConditionName, (subject: string) => string>> =
   "no-snapshot": (subject) => `${subject} have no good snapshot.`,
   overdue: (subject) => `Snapshots are overdue for ${subject}.`,
   failing: (subject) => `The latest snapshot failed, or is stale or damaged, for ${subject}.`,
-  servers: (subject) => `${subject} have unhealthy servers.`,
+  servers: (subject) => `${subject} have unhealthy or too few servers.`,
   size: (subject) => `Snapshots have an unusual size for ${subject}.`,
   clock: (subject) => `${subject} have a snapshot dated in the future.`,
   drill: (subject) => `The latest restore drill didn't pass for ${subject}.`,

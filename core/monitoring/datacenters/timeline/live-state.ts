@@ -3,7 +3,7 @@ import { isEnterprise } from "#core/kernel/consul/consul-version.ts";
 import { formatCount, formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { describeLeader } from "#core/platform/clusters/names.ts";
+import { describeLeader, hasOnlyTwoVoters, twoVotersText } from "#core/platform/clusters/names.ts";
 import type { TimelineLiveState } from "../contract.ts";
 import { joinSentences, toPlainText } from "../phrase.ts";
 import { groupVotersByState, type Quorum, toServerStates } from "../quorum/quorum.ts";
@@ -111,9 +111,10 @@ function describeDeletionCheck(situation: DatacenterSituation): LiveStateText {
 function describeHealth(health: DatacenterHealth): string {
   const { leader, servers = [], serversHealthy, serversTotal, lastContactMs, consulVersion } = health;
   const unhealthy = servers.filter(({ isHealthy }) => !isHealthy).map(({ name }) => name);
+  const risk = hasOnlyTwoVoters(health) ? `, but ${twoVotersText}` : "";
   const parts = [
     leader !== null && `Leader ${describeLeader(health)}`,
-    serversTotal !== null && `${serversHealthy ?? 0} of ${serversTotal} servers healthy`,
+    serversTotal !== null && `${serversHealthy ?? 0} of ${serversTotal} servers healthy${risk}`,
     unhealthy.length > 0 && `unhealthy: ${unhealthy.join(", ")}`,
     lastContactMs !== undefined && `staleness ${formatCount(lastContactMs)} ms`,
     consulVersion !== null && `Consul ${consulVersion}`,

@@ -2,7 +2,8 @@ import { type ConsulClient, readAgentClock, readAutopilot, readLeader } from "#c
 import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { type AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { ConnectionCheck } from "../contract.ts";
-import { toServersFromAutopilot } from "../servers/answering.ts";
+import { hasOnlyTwoVoters, twoVotersText } from "../names.ts";
+import { countVoters, toServersFromAutopilot } from "../servers/answering.ts";
 import { createConnectionBlocker, createConnectionPass, createConnectionWarning } from "./check.ts";
 
 const clockSlackMs = 30_000;
@@ -68,7 +69,8 @@ export async function checkServers(
     // A newly elected leader has no data about the servers yet.
     if (health.Servers.length === 0) return [];
     const healthy = health.Servers.filter((server) => server.Healthy).length;
-    const text = `${healthy} of ${health.Servers.length} servers healthy`;
+    const risk = hasOnlyTwoVoters({ serversVoting: countVoters(health) }) ? `, but ${twoVotersText}` : "";
+    const text = `${healthy} of ${health.Servers.length} servers healthy${risk}`;
     const connectedName = findClusterName(toServersFromAutopilot(health));
     return [
       health.Healthy

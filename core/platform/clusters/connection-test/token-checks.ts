@@ -42,8 +42,8 @@ export async function checkToken(client: ConsulClient, hasToken: boolean): Promi
       );
     return createConnectionWarning(
       "token",
-      "This is a management token",
-      "It can take and restore snapshots. Consul requires a management token because archives contain all secrets.",
+      "Protect this token like a management token",
+      "It can take and restore snapshots. Consul requires acl:write for that, so the token can also create any other token.",
     );
   } catch (error) {
     if (isAppError(error) && error.code === "consul_denied") {

@@ -21,6 +21,9 @@ export const toServersFromAutopilot = (health: {
 }): RaftServers =>
   extractServers({ servers: health.Servers.map(({ ID, Address }) => ({ id: ID, address: Address })) });
 
+export const countVoters = (health: { Servers: readonly { Voter?: boolean | undefined }[] }): number =>
+  health.Servers.filter(({ Voter }) => Voter !== false).length;
+
 /**
  * The servers that answer now. Autopilot needs operator:read, and knows none right after an election. The agent's members
  * then name them, and without node:read, only their raft addresses are known.

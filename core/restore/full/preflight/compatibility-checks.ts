@@ -1,5 +1,6 @@
 import { loadIndexOutline } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { LoadFault } from "#core/engine/archive/contract.ts";
 import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
 import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
 import { isVaultActive, type ReportedPrimary, readServerBuild } from "#core/engine/consul/index.ts";
@@ -9,21 +10,25 @@ import { checkSnapshotSessions } from "./archive-state-checks.ts";
 import { checkMissingAuthMethods } from "./auth-methods-check.ts";
 import type { PreflightCheckResult } from "./check-result.ts";
 import { checkCaProvider, checkRestoredPeerings } from "./external-system-checks.ts";
+import { judgeByLastKnownVersion } from "./last-known-version.ts";
 import { checkRecordsLoadable, getLoadFaults } from "./load-check.ts";
 import { checkReplacedNodes } from "./new-servers-checks.ts";
 import { checkSnapshotOrigin } from "./origin-check.ts";
 import { findAccessorBySecretFingerprint, hasSnapshotToken, type SnapshotFacts } from "./snapshot-facts.ts";
 import { checkRestoreToken, readTokenInUse, type TokenInUse } from "./token-access-checks.ts";
 import { checkVaultStorage, type VaultSearch } from "./vault.ts";
-import { checkEditionAndVersion, hasEnterpriseRecords } from "./version-checks.ts";
+import {
+  checkConsulEdition,
+  checkConsulVersion,
+  hasEnterpriseRecords,
+  type VersionQuestion,
+} from "./version-checks.ts";
 
 /** A snapshot and the datacenter that it should replace. A null version is unknown. */
 type SnapshotAndTarget = DatacenterAccess & {
   index: ContentsIndex;
   facts: SnapshotFacts;
-  snapshotVersion: string | null;
-  targetVersion: string | null;
-};
+} & Pick<VersionQuestion, "snapshotVersion" | "targetVersion" | "unreadVersion">;
 
 /** Whether the contents of a snapshot fit the target: versions, Vault, sessions, cluster, nodes, peers and CA. */
 export async function checkSnapshotContents(
@@ -35,9 +40,10 @@ export async function checkSnapshotContents(
   // The list of members can be long, so it is only read if the edition matters.
   const serverBuild =
     hasEnterpriseRecords(facts) || faults.some(needsEnterprise) ? await readServerBuild(question) : null;
+  const versionQuestion = { ...question, serverBuild };
   const lines = [
-    ...(await checkEditionAndVersion({ ...question, serverBuild })),
-    checkRecordsLoadable(faults, question.targetVersion, serverBuild),
+    checkConsulEdition(versionQuestion),
+    ...(await checkVersionAndRecords(versionQuestion, faults)),
   ];
   for (const vault of vaults) {
     const isLocked =
@@ -59,9 +65,24 @@ export async function checkSnapshotContents(
   ];
 }
 
+async function checkVersionAndRecords(
+  question: VersionQuestion,
+  faults: readonly LoadFault[],
+): Promise<PreflightCheckResult[]> {
+  const { snapshotVersion, targetVersion, serverBuild, unreadVersion = null } = question;
+  const version = await checkConsulVersion(question);
+  const records = checkRecordsLoadable(faults, targetVersion, serverBuild);
+  if (unreadVersion === null || targetVersion === null) return [version, records];
+  return judgeByLastKnownVersion(
+    { version, records, recordsOfAnyVersion: checkRecordsLoadable(faults, null, serverBuild) },
+    { snapshotVersion, lastKnown: targetVersion },
+    unreadVersion,
+  );
+}
+
 /**
  * Whether the token can restore, and which tokens and auth methods still work afterwards.
- * @param access.fingerprintOf has created the fingerprints in the index.
+ * @param access.computeFingerprint has created the fingerprints in the index.
  */
 export async function checkAclAccess(
   question: SnapshotAndTarget,

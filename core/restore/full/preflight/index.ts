@@ -12,6 +12,6 @@ export { otherTrustDomain } from "./origin-check.ts";
 export { checkReplicatedRecords } from "./primary-check.ts";
 export { describeReplacedRecords, type RemovedCounts, toReplacedCounts } from "./replaced-counts.ts";
 export { readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
-export { checkServerHealth } from "./target-checks.ts";
+export { checkServerHealth, twoVotersReason } from "./target-checks.ts";
 export type { WorkloadImpact } from "./workloads.ts";
 export { buildWorkloadSteps, findWorkloadImpactInChecks } from "./workloads-check.ts";

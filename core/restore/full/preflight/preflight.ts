@@ -14,6 +14,7 @@ import { type PreflightCheckResult, sortChecksBySeverity } from "./check-result.
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { checkRestoreDiskSpace } from "./disk-space-check.ts";
 import { isEmptyDatacenter, markExpectedWarnings } from "./empty-target.ts";
+import { explainUnreadVersion, markAsLastKnown } from "./last-known-version.ts";
 import { createArchiveChecks } from "./live-comparison.ts";
 import { checkRecordsLoadable, getLoadFaults } from "./load-check.ts";
 import { findOriginInChecks } from "./origin-check.ts";
@@ -214,7 +215,13 @@ export function createPreflightChecks(deps: PreflightDeps) {
             token,
           })
         : null;
-      lines.push(checkRecordsLoadable(faults, targetHealth.consulVersion, serverBuild));
+      // Nobody reviews this check, so even a version that is only remembered stops the restore.
+      const { consulVersion } = targetHealth;
+      const records = checkRecordsLoadable(faults, consulVersion, serverBuild);
+      const unread = explainUnreadVersion(targetHealth);
+      lines.push(
+        unread === null || consulVersion === null ? records : markAsLastKnown(records, consulVersion, unread),
+      );
       // The preflight may have read a state without a stored snapshot, so an unknown size is no new problem.
       return [...lines, await checkDiskSpace(target, null, false)];
     },

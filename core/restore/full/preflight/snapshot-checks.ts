@@ -8,6 +8,7 @@ import { checkServiceAddresses, createSharedServersWarning } from "./address-che
 import { checkDrillResult } from "./archive-state-checks.ts";
 import { checkSnapshotContents } from "./compatibility-checks.ts";
 import type { PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
+import { explainUnreadVersion } from "./last-known-version.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { resolveSnapshotVersion } from "./snapshot-version.ts";
 import { findVault } from "./vault.ts";
@@ -35,6 +36,7 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     const versions = {
       snapshotVersion: resolveSnapshotVersion(snapshot, facts),
       targetVersion: current.consulVersion,
+      unreadVersion: explainUnreadVersion(current),
     };
     const formatLabel = createLabelerForClusters(await clusters.list());
     const { name: clusterName, addresses } = await clusters.get(clusterId);

@@ -8,7 +8,7 @@ import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { formatCount, formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type DatacenterHealth, findRestoreObstacle } from "#core/platform/clusters/contract.ts";
-import { describeLeader } from "#core/platform/clusters/names.ts";
+import { describeLeader, hasOnlyTwoVoters, twoVotersText } from "#core/platform/clusters/names.ts";
 import {
   createPassedCheck,
   createPreflightBlocker,
@@ -20,7 +20,7 @@ import { readTokenInUse } from "./token-access-checks.ts";
 
 /** Whether the target responds, has a leader, and has healthy servers. */
 export function checkTargetHealth(health: DatacenterHealth, label: string): PreflightCheckResult[] {
-  const { state, problem, serversHealthy, serversTotal } = health;
+  const { state, problem } = health;
   const obstacle = findRestoreObstacle(health) ?? state;
   switch (obstacle) {
     case "no_leader":
@@ -53,14 +53,19 @@ export function checkTargetHealth(health: DatacenterHealth, label: string): Pref
           "The target is reachable and has a leader",
           `Leader: ${describeLeader(health)}`,
         ),
-        checkServerHealth(serversHealthy, serversTotal),
+        checkServerHealth(health),
       ];
     default:
       return obstacle satisfies never;
   }
 }
 
-export function checkServerHealth(healthy: number | null, total: number | null): PreflightCheckResult {
+export const twoVotersReason = "two voters";
+
+export function checkServerHealth(
+  health: Partial<Pick<DatacenterHealth, "serversHealthy" | "serversTotal" | "serversVoting">>,
+): PreflightCheckResult {
+  const { serversHealthy: healthy = null, serversTotal: total = null } = health;
   if (healthy === null || total === null)
     return createPreflightWarning("servers", "Server health unknown", {
       reason: "unknown",
@@ -68,12 +73,14 @@ export function checkServerHealth(healthy: number | null, total: number | null):
       todo: "Check the servers manually, or use a token with operator:read.",
       accept: "I have checked that the servers are healthy",
     });
-  if (healthy === total)
-    return createPassedCheck(
-      "servers",
-      `All servers are healthy`,
-      `Autopilot reports ${healthy} of ${total} as healthy`,
-    );
+  const detail = `Autopilot reports ${healthy} of ${total} as healthy`;
+  // It is no warning, because scripts that restore into two servers would have to accept it.
+  if (healthy === total && hasOnlyTwoVoters(health))
+    return {
+      ...createPassedCheck("servers", `Only two servers vote, so ${twoVotersText}`, detail),
+      reason: twoVotersReason,
+    };
+  if (healthy === total) return createPassedCheck("servers", "All servers are healthy", detail);
   return createPreflightWarning(
     "servers",
     `${formatCount(total - healthy)} of ${formatCountWithNoun(total, "server")} unhealthy`,

@@ -61,6 +61,7 @@ export function createTargetFactsReader(deps: TargetFactsDeps) {
       consulVersion,
       serversTotal,
       serversHealthy,
+      serversVoting: current.serversVoting,
       raftIndex,
       needsApproval: restoreApproval === "second-person",
       lastSnapshotBytes: lastSnapshot.bytes,

@@ -70,6 +70,6 @@ function createVaultSearchTimeoutWarning(keys: number): PreflightCheckResult {
     reason: "not_looked_through",
     detail: `The snapshot has too many keys (${formatCount(keys)}) to check them all. There is no Vault storage under paths starting with "${usualHead}".`,
     todo: "Check whether Vault uses this Consul as storage under another path. If so, seal or stop it before the restore and start it again afterwards.",
-    accept: "Vault doesn't use this Consul as storage, or it is sealed or stopped",
+    accept: "Vault doesn't use this Consul as storage, or it is stopped",
   });
 }

@@ -6,7 +6,7 @@ import {
   makeIndex,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import type { Inspection, RecordFields } from "#core/engine/archive/contract.ts";
-import { checkEditionAndVersion, type VersionQuestion } from "./version-checks.ts";
+import { checkConsulEdition, checkConsulVersion, type VersionQuestion } from "./version-checks.ts";
 
 type Wanted = {
   from: string | null;
@@ -24,14 +24,14 @@ async function look({ from, into, types = [0], kinds = [], edition = "community"
     inspection: { edition } as Inspection,
   } satisfies VersionQuestion["facts"];
   const index = await openContentsIndex(createTestIndexSource(makeIndex(records)));
-  const [editionLine, versionLine] = await checkEditionAndVersion({
+  const question = {
     facts,
     index,
     snapshotVersion: from,
     targetVersion: into.replace("+ent", ""),
     serverBuild: into,
-  });
-  return { edition: editionLine, version: versionLine };
+  };
+  return { edition: checkConsulEdition(question), version: await checkConsulVersion(question) };
 }
 
 const service = (id: string, more: RecordFields) =>

@@ -21,6 +21,7 @@ import {
   type PreflightCheckResult,
 } from "./check-result.ts";
 import { countLegacyRuleTokens, findUnsupportedData } from "./fields.ts";
+import { createUnknownVersionWarning, type UnreadVersion } from "./last-known-version.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 export type VersionQuestion = {
@@ -29,14 +30,16 @@ export type VersionQuestion = {
   /** The version that wrote it, according to the history. null: unknown. */
   snapshotVersion: string | null;
   targetVersion: string | null;
+  /** Set if `targetVersion` is unknown, or only the last known one. */
+  unreadVersion?: UnreadVersion | null;
   /** The version of the target with its edition. null: unknown. */
   serverBuild: string | null;
 };
 
-/** Whether the target can load the archive's records. A server that can't would crash, and then all others. */
-export async function checkEditionAndVersion(question: VersionQuestion): Promise<PreflightCheckResult[]> {
-  return [checkConsulEdition(question), await checkConsulVersion(question)];
-}
+const unreadableVersion: UnreadVersion = {
+  cause: "Consul has reported no version that Snapkeep can read.",
+  remedy: "Run the checks again in a moment.",
+};
 
 export const hasEnterpriseRecords = ({ inspection, configKinds }: VersionQuestion["facts"]): boolean =>
   inspection.edition === "enterprise" || configKinds.some(isEnterpriseKind);
@@ -74,16 +77,12 @@ export function checkConsulEdition({
   });
 }
 
-async function checkConsulVersion(question: VersionQuestion): Promise<PreflightCheckResult> {
+/** Whether the target can load the archive's records. A server that can't would crash, and then all others. */
+export async function checkConsulVersion(question: VersionQuestion): Promise<PreflightCheckResult> {
   const { snapshotVersion, targetVersion } = question;
   const target = parseConsulVersion(targetVersion);
   if (target === null)
-    return createPreflightWarning("version", "Target version unknown", {
-      reason: "unknown",
-      detail: "Consul reports server versions only to tokens with operator:read.",
-      todo: "Make sure that the servers run the same version that took the snapshot.",
-      accept: `The target can load a snapshot from Consul ${snapshotVersion ?? "of an unknown version"}`,
-    });
+    return createUnknownVersionWarning(snapshotVersion, question.unreadVersion ?? unreadableVersion);
   const { types, configKinds } = question.facts;
   const { refused, doubtful, isOwn } = findUnknownRecords({
     types,

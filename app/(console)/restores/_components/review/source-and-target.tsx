@@ -14,6 +14,7 @@ import { type StateName, states } from "#app/_ui/status/states.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { formatSnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
+import { hasOnlyTwoVoters, twoVotersText } from "#core/platform/clusters/names.ts";
 import type { PreflightView } from "#core/restore/full/contract.ts";
 import { formatRestoreSourceFacts, formatRestoreTargetFacts } from "../../_lib/source-and-target-text.ts";
 import classes from "../restores.module.css";
@@ -119,11 +120,13 @@ function Health({ target }: { target: PreflightView["target"] }) {
     case "ok": {
       const { serversHealthy: healthy, serversTotal: total } = target;
       if (healthy === null || total === null) return <StateText state="ok" word="Has a leader" />;
+      const word = `${healthy}/${total} servers healthy`;
+      if (!hasOnlyTwoVoters(target))
+        return <StateText state={healthy === total ? "ok" : "warning"} word={word} />;
       return (
-        <StateText
-          state={healthy === total ? "ok" : "warning"}
-          word={`${healthy}/${total} servers healthy`}
-        />
+        <span>
+          <StateText state="warning" word={word} />, but {twoVotersText}
+        </span>
       );
     }
     default:
