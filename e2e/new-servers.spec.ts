@@ -81,7 +81,7 @@ test("rebuilt servers are restored in one form, five clicks from the datacenter'
   await page.getByLabel("Type dc1 to confirm").click();
   await page.keyboard.insertText("dc1");
   const decisions = page.getByRole("group", { name: "Warnings to accept" });
-  await expect(decisions.getByRole("listitem")).toHaveText([/^Vault is sealed or stopped/]);
+  await expect(decisions.getByRole("listitem")).toHaveText([/^Vault is stopped/]);
   await expectGoodLooks(page, "the form for new servers");
   await decisions.getByRole("checkbox").click();
   await page.getByRole("button", { name: /^Restore dc1 to / }).click();

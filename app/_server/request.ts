@@ -16,7 +16,7 @@ export async function readRequestContext(door: RequestContext["door"]): Promise<
   };
 }
 
-/** The nonce for scripts and styles of this page, created by server/security-headers.ts. */
+/** The nonce for scripts and styles of this page, created by server/http-server.ts. */
 export async function readRequestNonce(): Promise<string | undefined> {
   return (await headers()).get("x-nonce") ?? undefined;
 }

@@ -39,6 +39,7 @@ export const formerAnchors: Readonly<Record<string, readonly string[]>> = {
   "docs/changes.md#the-deletion-check": ["the-live-check"],
   "docs/cli.md#the-snapkeep-command": ["the-command-snapkeep"],
   "docs/cli.md#if-snapkeep-runs-as-a-service": ["on-the-host-of-a-service"],
+  "docs/cli.md#warnings-and-outcomes": ["restore-restored", "restore-unchanged", "restore-unproven"],
   "docs/clouds.md#aws-azure-google-and-other-s3-services": ["azure-google-and-other-s3-services"],
   "docs/consul-token.md#the-deletion-check": ["the-live-check"],
   "docs/datacenters.md#the-datacenter-page": ["the-page-of-a-datacenter"],

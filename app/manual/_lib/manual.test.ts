@@ -53,6 +53,14 @@ it("every alert, explained error, preflight check and warning of a plan has its 
   expect(links.filter(isBroken)).toEqual([]);
 });
 
+it.each([
+  ["loss", "after-an-accident#restore-what-is-missing"],
+  ["removal", "after-an-accident#restore-what-is-missing"],
+  ["token", "consul-token#replace-a-rejected-or-expiring-token"],
+])("the alert %s opens the steps in %s", (name, section) => {
+  expect(topics.get(buildManualTopicHref("alert", name))).toBe(`/manual/${section}`);
+});
+
 it("every address of the manual in the code has its heading", () => {
   const links = ["app", "core", "server"].flatMap((folder) =>
     readdirSync(path.join(root, folder), { recursive: true, encoding: "utf8" })

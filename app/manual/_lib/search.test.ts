@@ -28,6 +28,7 @@ it.each([
   ["lost quorum", "no-leader datacenters#no-leader"],
   ["how do I restore a key", "after-an-accident getting-started#restore-a-key"],
   ["consul kv import", "cli#restore-a-prefix-from-the-command-line cli#browse snapshots#download-a-folder"],
+  ["lost bootstrap token", "consul-token#a-lost-management-token"],
   ["forgot password", "access#locked-out"],
   ["2FA", "access#the-sign-in-policy"],
   ["SSO", "access#an-identity-provider-openid-connect"],

@@ -106,7 +106,7 @@ export function createSweep(deps: SweepDeps) {
   }
 
   /**
-   * @returns how many bytes it freed. Without ignored holds, it deletes everything that it can, otherwise `mostBytes`
+   * @returns how many bytes it freed. Without ignored holds, it deletes everything that it can, otherwise `bytesToFree`
    * or slightly more.
    */
   async function tryDeleteExpired(

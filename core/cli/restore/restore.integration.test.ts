@@ -106,7 +106,7 @@ describe("snapkeep restore", () => {
     const positions = steps.map((step) => errors.indexOf(step));
     expect(positions).toEqual([...positions].sort((a, b) => a - b));
     expect(positions).not.toContain(-1);
-    expect(errors).toMatch(/Warning: Vault stores .* Under safe\/\..* Seal or stop Vault.*Saved to /s);
+    expect(errors).toMatch(/Warning: Vault stores .* Under safe\/\..* Stop Vault.*Saved to /s);
     expect(await isReplaced("marked-whole")).toBe(true);
     const safety = path.join(fixture.folder, kept);
     expect(statSync(safety).mode & 0o777).toBe(0o600);

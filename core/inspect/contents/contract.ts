@@ -185,7 +185,7 @@ export const recordRow = z.object({
   identity: z.string(),
   typeName: z.string(),
   bytes: z.number(),
-  /** Plain JSON: integers beyond 2^53 as decimal text, bytes as { base64 }, secrets as RedactedValue. */
+  /** Plain JSON: integers beyond 2^53 as decimal text, bytes as { base64 }, secrets as RedactedFieldValue. */
   fields: z.record(z.string(), z.json()),
   /** Whether it contains redacted values. */
   hasSecrets: z.boolean(),
@@ -249,7 +249,7 @@ export type KeyValue = z.infer<typeof keyValue>;
 export const fieldDifference = z.object({
   /** `Service.Port`, `Policies[0].ID`. */
   path: z.string(),
-  /** Absent on a side: undefined. Secrets are RedactedValue. */
+  /** Absent on a side: undefined. A secret is a RedactedFieldValue. */
   before: z.json().optional(),
   after: z.json().optional(),
   churn: z.boolean(),

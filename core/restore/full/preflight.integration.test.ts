@@ -265,7 +265,7 @@ describe("restored records", () => {
     expect(line(found, "vault")).toMatchObject({
       result: "warning",
       detail: expect.stringMatching(/^Under secret\/vault\/\. Vault is active: it holds its lock\./),
-      todo: "Seal or stop Vault before the restore, and start it again afterwards.",
+      todo: "Stop Vault before the restore, and start it again afterwards.",
     });
     expect(line(found, "sessions")).toMatchObject({
       result: "warning",

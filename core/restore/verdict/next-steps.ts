@@ -139,7 +139,7 @@ export function buildAgentJoinSteps(
       title: isOriginUnknown
         ? "If these servers replace those of the snapshot, join its client agents"
         : "If client agents are still running, join them to the new servers",
-      text: `${caution}Clients only look for servers at the old addresses. If the old servers are gone for good, ${action}, with a management token from the snapshot. Once one client has joined, the others follow. Applications can need another minute or two.`,
+      text: `${caution}Clients only look for servers at the old addresses. If the old servers are gone for good, ${action}, with a management token from the snapshot. Once one client has joined, the others follow. Applications can need another minute or two. Then update retry_join on each client, or it is cut off again at its next restart.`,
       command: hasCommand ? `consul join ${addresses.join(" ")}` : null,
       manual: "/manual/after-a-restore#after-a-full-restore",
     },

@@ -10,7 +10,7 @@ it.each<[string, string[] | null]>([
   ["app/", [""]],
   ["app/", null],
 ])("the download of %s mentions Vault if its storages are %j", (folder, paths) => {
-  expect(describeVaultOverlap(folder, paths)).toContain("stop Vault");
+  expect(describeVaultOverlap(folder, paths)).toMatch(/stop Vault before/i);
 });
 
 it.each<[string, string[]]>([

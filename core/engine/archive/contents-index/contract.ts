@@ -90,7 +90,7 @@ export type KvSearchPage = {
   readonly scanned: number;
 };
 
-/** A redacted record other than a key. Values that are too large become a CutValue, secrets a RedactedValue. */
+/** A redacted record other than a key. Values that are too large become a CutValue, secrets a RedactedFieldValue. */
 export type IndexedRecord = {
   readonly kind: RecordKind;
   readonly identity: string;

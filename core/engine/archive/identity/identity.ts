@@ -25,10 +25,10 @@ export type IdentityOptions = {
    * explained that way.
    */
   readonly sinceIndex: number | null;
-  /** Records that Consul removes automatically, see RestoreFacts. Their absence is explained. */
+  /** Records that Consul removes automatically, see ArchiveRestoreFacts. Their absence is explained. */
   readonly endsByItself?: readonly string[];
   /**
-   * Nodes that stay until a user removes them, see RestoreFacts. If they or their services are missing, that is
+   * Nodes that stay until a user removes them, see ArchiveRestoreFacts. If they or their services are missing, that is
    * unexplained.
    */
   readonly externalNodes?: readonly string[];

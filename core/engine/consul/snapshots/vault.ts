@@ -29,7 +29,7 @@ export function createVaultWarning(path: string, isActive: boolean | null) {
   return {
     title: "Vault stores its data in this KV store",
     detail: `${where}.${active} Vault caches data and can overwrite the restored data with it. Tokens and leases that were revoked since the snapshot can come back.`,
-    todo: "Seal or stop Vault before the restore, and start it again afterwards.",
-    accept: "Vault is sealed or stopped and will be started again afterwards",
+    todo: "Stop Vault before the restore, and start it again afterwards.",
+    accept: "Vault is stopped and will be started again afterwards",
   };
 }

@@ -143,7 +143,7 @@ describe("Vault's storage", () => {
       {
         name: "vault",
         detail: expect.stringMatching(/^Under safe\/\. Vault is active/),
-        todo: expect.stringMatching(/^Seal or stop Vault/),
+        todo: expect.stringMatching(/^Stop Vault/),
       },
     ]);
     const strictly = { id, reason: "a test", strict: true };
