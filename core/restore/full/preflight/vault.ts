@@ -69,7 +69,7 @@ function createVaultSearchTimeoutWarning(keys: number): PreflightCheckResult {
   return createPreflightWarning("vault", "The snapshot may contain Vault's storage", {
     reason: "not_looked_through",
     detail: `The snapshot has too many keys (${formatCount(keys)}) to check them all. There is no Vault storage under paths starting with "${usualHead}".`,
-    todo: "Check whether Vault uses this Consul as storage under another path. If so, seal or stop it before the restore and start it again afterwards.",
+    todo: "Check whether Vault uses this Consul as storage under another path. If so, stop it before the restore and start it again afterwards.",
     accept: "Vault doesn't use this Consul as storage, or it is stopped",
   });
 }
