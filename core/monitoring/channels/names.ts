@@ -11,6 +11,16 @@ export const channelKinds = [
   "consul",
 ] as const;
 export type ChannelKind = (typeof channelKinds)[number];
+export const channelKindLabels: Record<ChannelKind, string> = {
+  email: "Email",
+  slack: "Slack",
+  teams: "Microsoft Teams",
+  pagerduty: "PagerDuty",
+  ntfy: "ntfy",
+  webhook: "Webhook",
+  heartbeat: "Heartbeat",
+  consul: "Consul service",
+};
 
 /** The least severe first. Pages show notices, but only channels that ask for them get them. */
 export const severities = ["notice", "warning", "critical"] as const;

@@ -4,7 +4,7 @@ import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { describeCron } from "#core/kernel/time/cron.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { restoreProofDaysMax } from "#core/monitoring/alerts/names.ts";
-import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import { channelKindLabels } from "#core/monitoring/channels/names.ts";
 import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
 import type { NotNeededMark, Safeguard } from "./contract.ts";
 import { type SafeguardFormName, type SafeguardName, safeguardNames } from "./names.ts";
@@ -153,15 +153,8 @@ const criticalAlerts = ["no-snapshot", "overdue", "no-leader", "unreachable", "r
   (condition) => `${condition} critical`,
 );
 /** Only users who manage channels may see their names. */
-const channelKindLabels: Partial<Record<ChannelKind, string>> = {
-  email: "Email",
-  slack: "Slack",
-  teams: "Microsoft Teams",
-  pagerduty: "PagerDuty",
-  webhook: "Webhook",
-};
 const formatChannelKinds = (channels: readonly ChannelSettings[], note = ""): string =>
-  [...new Set(channels.map(({ kind }) => `${channelKindLabels[kind] ?? kind}${note}`))].join(", ");
+  [...new Set(channels.map(({ kind }) => `${channelKindLabels[kind]}${note}`))].join(", ");
 const coverAllCriticalAlerts = (channels: readonly ChannelSettings[]): boolean =>
   criticalAlerts.every((alert) => channels.some(({ alerts }) => alerts.has(alert)));
 

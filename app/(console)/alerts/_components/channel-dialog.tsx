@@ -13,9 +13,14 @@ import type {
   SaveChannelInput,
 } from "#core/monitoring/alerts/contract.ts";
 import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
-import { type ChannelKind, channelKinds, type Severity } from "#core/monitoring/channels/names.ts";
+import {
+  type ChannelKind,
+  channelKindLabels,
+  channelKinds,
+  type Severity,
+} from "#core/monitoring/channels/names.ts";
 import { type ChannelDraft, fetchChannel, toChannelDraft } from "../_lib/channel-draft.ts";
-import { channelKindTexts, isHeartbeatChannelKind } from "../_lib/channel-text.ts";
+import { channelHelpTexts, isHeartbeatChannelKind } from "../_lib/channel-text.ts";
 import { useSaveAndTestChannel } from "../_lib/use-save-channel.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
@@ -88,7 +93,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
           disabled={saved !== null}
           data={channelKinds.map((channelKind) => ({
             value: channelKind,
-            label: channelKindTexts[channelKind].name,
+            label: channelKindLabels[channelKind],
           }))}
           onChange={(next) => {
             const chosen = channelKinds.find((channelKind) => channelKind === next) ?? kind;
@@ -105,7 +110,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
           onChange={(event) => updateDraft({ name: event.currentTarget.value })}
         />
       </div>
-      <p className="t2">{channelKindTexts[kind].help}</p>
+      <p className="t2">{channelHelpTexts[kind]}</p>
       <ChannelConfigFields
         kind={kind}
         typed={typed}

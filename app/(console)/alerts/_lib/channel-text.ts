@@ -6,31 +6,20 @@ import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/al
 import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, severities } from "#core/monitoring/channels/names.ts";
 
-type Words = {
-  name: string;
-  /** Where to find the required values. */
-  help: string;
+/** Where to find the required values. */
+export const channelHelpTexts: Record<ChannelKind, string> = {
+  email: "Sent through your SMTP server. Separate multiple addresses with commas.",
+  slack: "URL of a Slack incoming webhook.",
+  teams:
+    "URL of a Teams workflow created from the template “Post to a channel when a webhook request is received”.",
+  pagerduty: "Integration key of a PagerDuty service (Events API v2).",
+  ntfy: "Topic URL, e.g. https://ntfy.sh/my-backups.",
+  webhook: "JSON POST request, signed according to Standard Webhooks.",
+  heartbeat:
+    "Snapkeep pings this URL every minute while every datacenter meets its RPO. When the pings stop, your monitoring service (Healthchecks, Uptime Kuma) alerts you, even if Snapkeep itself is down.",
+  consul:
+    "Registers the same service and health checks as the Consul Enterprise snapshot agent, so existing alerts on them keep working. Behind a load balancer, enter the address of one agent, and a token for it.",
 };
-
-export const channelKindTexts = {
-  email: { name: "Email", help: "Sent through your SMTP server. Separate multiple addresses with commas." },
-  slack: { name: "Slack", help: "URL of a Slack incoming webhook." },
-  teams: {
-    name: "Microsoft Teams",
-    help: "URL of a Teams workflow created from the template “Post to a channel when a webhook request is received”.",
-  },
-  pagerduty: { name: "PagerDuty", help: "Integration key of a PagerDuty service (Events API v2)." },
-  ntfy: { name: "ntfy", help: "Topic URL, e.g. https://ntfy.sh/my-backups." },
-  webhook: { name: "Webhook", help: "JSON POST request, signed according to Standard Webhooks." },
-  heartbeat: {
-    name: "Heartbeat",
-    help: "Snapkeep pings this URL every minute while every datacenter meets its RPO. When the pings stop, your monitoring service (Healthchecks, Uptime Kuma) alerts you, even if Snapkeep itself is down.",
-  },
-  consul: {
-    name: "Consul service",
-    help: "Registers the same service and health checks as the Consul Enterprise snapshot agent, so existing alerts on them keep working. Behind a load balancer, enter the address of one agent, and a token for it.",
-  },
-} as const satisfies Record<ChannelKind, Words>;
 
 type Field = { label: string; secret?: true; optional?: true; placeholder?: string };
 export const channelFieldTexts: Record<string, Field> = {

@@ -11,8 +11,17 @@ import type { AlertStore, ChannelRecord } from "../store.ts";
 import type { DeliveryQueue } from "./deliveries.ts";
 import { parseChosenAlerts } from "./pending-messages.ts";
 
-/** The others open an incident that nothing would close, or are read by programs that only know alerts. */
-const chatAndMail: readonly ChannelKind[] = ["email", "slack", "teams", "ntfy"];
+/** Only chat and mail. The others open an incident that nothing would close, or are read by programs that only know alerts. */
+const getsRestoreMessages: Record<ChannelKind, boolean> = {
+  email: true,
+  slack: true,
+  teams: true,
+  ntfy: true,
+  pagerduty: false,
+  webhook: false,
+  heartbeat: false,
+  consul: false,
+};
 
 /** A channel for critical or chosen alerts only can be a pager. */
 const isRestoreRecipient = (
@@ -20,7 +29,7 @@ const isRestoreRecipient = (
   channel: ChannelRecord,
 ): boolean =>
   channel.enabled &&
-  chatAndMail.includes(channel.kind) &&
+  getsRestoreMessages[channel.kind] &&
   channel.leastSeverity !== "critical" &&
   parseChosenAlerts(channel.onlyJson).length === 0 &&
   (channel.clusterId ?? clusterId) === clusterId &&
