@@ -38,10 +38,10 @@ export async function prepareDriver() {
   const result = await loadDriver();
   if (result.driver === null) throw new Trouble(result.output.trim());
   // A user without a home folder compiles it again.
-  await copyWhole(compiledFallback, cachedFallback()).catch(() => undefined);
+  await copyWhole(compiledFallback, getQuickFallbackCache()).catch(() => undefined);
 }
 
-/** @returns {string} where a compiled fallback is cached for the user's next clone, by package hash and platform */
+/** @returns {string} where the optimized fallback of a package is cached, by package hash and platform */
 export function cachedFallback(abi = process.versions.modules) {
   const { packages } = JSON.parse(readFileSync(inRepo("package-lock.json"), "utf8"));
   const { version, integrity } = packages[fallbackFolder];
@@ -50,6 +50,9 @@ export function cachedFallback(abi = process.versions.modules) {
   const target = `node${abi}-${process.platform}-${process.arch}`;
   return path.join(folder, "snapkeep", `better-sqlite3-${version}-${hash}-${target}.node`);
 }
+
+/** A checkout's own fallback is cached for the user's next clone, and never gets into a package. */
+const getQuickFallbackCache = () => cachedFallback().replace(/\.node$/, "-O1.node");
 
 /**
  * Atomic, because another clone may read the file.
@@ -65,8 +68,9 @@ export async function copyWhole(from, to) {
 
 /** @returns {Promise<boolean>} whether a fallback that was compiled for an earlier clone works here */
 async function takeCachedFallback() {
-  if (!existsSync(cachedFallback())) return false;
-  await copyWhole(cachedFallback(), compiledFallback);
+  const cachedFile = [cachedFallback(), getQuickFallbackCache()].find((file) => existsSync(file));
+  if (cachedFile === undefined) return false;
+  await copyWhole(cachedFile, compiledFallback);
   return (await loadDriver()).driver !== null && isCompiledSafely();
 }
 
@@ -78,7 +82,7 @@ async function compileFallback() {
   const objects = path.join(path.dirname(compiledFallback), "obj.target");
   const timer = setInterval(() => {
     if (existsSync(objects))
-      step.detail("compiling it, because no prebuilt one could be downloaded. This takes some minutes");
+      step.detail("compiling it, because no prebuilt one could be downloaded. This takes a minute or two");
   }, 1_000).unref();
   await runNpm(["run", "install"], step, inRepo(fallbackFolder)).finally(() => clearInterval(timer));
   step.done();

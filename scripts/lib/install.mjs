@@ -16,6 +16,12 @@ export const prismaEnvironment = {
   CHECKPOINT_DISABLE: "1",
 };
 
+/** SQLite compiles in a quarter of the time with -O1, and is about as fast. A package gets its own driver with -O3. */
+const quickCompilerEnvironment = {
+  CFLAGS: `-O1 ${process.env.CFLAGS ?? ""}`,
+  CXXFLAGS: `-O1 ${compilerEnvironment.CXXFLAGS}`,
+};
+
 export const compilerHint =
   "On Debian or Ubuntu: `apt-get install python3 make g++`; on Fedora: `dnf install python3 make gcc-c++`; " +
   "on Alpine: `apk add python3 make g++`; on macOS: `xcode-select --install`.";
@@ -87,7 +93,7 @@ export async function runNpm(args, step, cwd = inRepo()) {
     cwd,
     env: {
       ...prismaEnvironment,
-      ...compilerEnvironment,
+      ...quickCompilerEnvironment,
       ...(await headersEnvironment()),
       npm_config_update_notifier: "false",
     },

@@ -26,17 +26,30 @@ export const fallbackLock = () =>
 const fallbackIn = (app, abi) => path.join(app, fallbackFolder, bindingOf(abi));
 
 /**
- * Adds the fallback for this Node and the pinned ones. If one can't be compiled, a host that needs it installs it at
- * its first start.
+ * Adds the optimized fallback. If it can't be compiled, a host that needs it installs it at its first start.
+ *
+ * @param {string} app @param {NodeRelease} node
+ */
+async function addFallback(app, node) {
+  const file = cachedFallback(node.abi);
+  if (!existsSync(file)) await compileFallback(node, file);
+  if (existsSync(file)) await copyWhole(file, fallbackIn(app, node.abi));
+  else rmSync(fallbackIn(app, node.abi), { force: true });
+}
+
+/**
+ * Adds the fallback for this Node and the pinned ones.
  *
  * @param {string} app the folder with the programs of a package, or the checkout
  */
 export async function addFallbacks(app) {
-  for (const node of [ownNode, ...pinnedNodes.filter(({ abi }) => abi !== ownNode.abi)]) {
-    const file = cachedFallback(node.abi);
-    if (!existsSync(file)) await compileFallback(node, file);
-    if (existsSync(file)) await copyWhole(file, fallbackIn(app, node.abi));
-  }
+  for (const node of [ownNode, ...pinnedNodes.filter(({ abi }) => abi !== ownNode.abi)])
+    await addFallback(app, node);
+}
+
+/** @param {string} app only has a fallback if this host needs one, and then the checkout's, which is less optimized */
+export async function optimizeOwnFallback(app) {
+  if (existsSync(fallbackIn(app, ownNode.abi))) await addFallback(app, ownNode);
 }
 
 /** @type {(app: string) => string[]} the pinned versions of Node for which a package has no fallback */

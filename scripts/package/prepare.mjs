@@ -11,7 +11,7 @@ import { inRepo, repoRoot } from "../lib/paths.mjs";
 import { progress, withStep } from "../lib/say.mjs";
 import { runMain } from "../lib/trouble.mjs";
 import { fallbackFolder } from "./driver.mjs";
-import { addFallbacks } from "./fallback-drivers.mjs";
+import { addFallbacks, optimizeOwnFallback } from "./fallback-drivers.mjs";
 import { leaveGlobalInstall } from "./global-place.mjs";
 import { visibleOutput } from "./visible-output.mjs";
 
@@ -39,7 +39,7 @@ async function preparePackage() {
     replaceCommit(folder, currentCommit());
   });
   // An installation from git is only for this host.
-  if (process.env.npm_command !== "install") await addFallbacks(folder);
+  await (process.env.npm_command === "install" ? optimizeOwnFallback(folder) : addFallbacks(folder));
 }
 
 await runMain(async () => {
