@@ -17,7 +17,6 @@ import { say, withStep } from "./lib/say.mjs";
 import { hashFiles, listFiles, readStamp, writeStamp } from "./lib/stamp.mjs";
 import { runMain, Trouble } from "./lib/trouble.mjs";
 import { completeAppFolder, manualFiles } from "./package/app-folder.mjs";
-import { tracedFromServer } from "./package/next-files.mjs";
 
 const stampFile = inRepo("dist", ".stamp");
 const sources = [
@@ -118,12 +117,8 @@ async function build(driverReady) {
   const partial = inRepo("dist", ".new");
   rmSync(partial, { recursive: true, force: true });
   const bundled = await withStep("Bundling the server", () => bundle(partial));
-  const [traced] = await Promise.all([
-    tracedFromServer(),
-    withStep("Building the pages (next build)", buildPages),
-    driverReady,
-  ]);
-  completeAppFolder(partial, { bundled, traced });
+  await Promise.all([withStep("Building the pages (next build)", buildPages), driverReady]);
+  completeAppFolder(partial, bundled);
   const folder = folderOf(stamp);
   rmSync(folder, { recursive: true, force: true });
   renameSync(partial, folder);
@@ -149,7 +144,7 @@ async function buildIfOutdated(driverReady) {
 /** Installs and builds what is missing or outdated. @returns whether a build was necessary. */
 export async function ensureBuilt() {
   await ensureDownloaded();
-  // Compiling the SQLite driver uses one core for minutes, and only the last step of a build needs it.
+  // Compiling the SQLite driver uses one core for a minute or two, and only the last step of a build needs it.
   const driverReady = ensurePackages();
   const [wasOutdated] = await Promise.all([buildIfOutdated(driverReady), driverReady]);
   return wasOutdated;

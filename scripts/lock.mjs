@@ -1,11 +1,14 @@
 // node scripts/lock.mjs: run it after an `npm install` that changed package-lock.json. Adds packages for other
-// platforms that the registry didn't have. Without them, `npm ci` fails in a new clone.
+// platforms that the registry didn't have. Without them, `npm ci` fails in a new clone. Also renews the list of the
+// files that Next's server loads.
 import { readFileSync, writeFileSync } from "node:fs";
 import { denyNodeGyp } from "./lib/deny-node-gyp.mjs";
 import { completeLock } from "./lib/lock-file.mjs";
 import { inRepo } from "./lib/paths.mjs";
+import { writeServerFileList } from "./package/next-files.mjs";
 
 denyNodeGyp();
+await writeServerFileList();
 const file = inRepo("package-lock.json");
 const { lock, added, unknown } = completeLock(JSON.parse(readFileSync(file, "utf8")));
 if (added.length > 0) writeFileSync(file, `${JSON.stringify(lock, null, 2)}\n`);

@@ -79,16 +79,16 @@ function addDrivers(folder) {
  * Adds the files that the programs in `folder` need.
  *
  * @param {string} folder
- * @param {{ bundled: string[], traced: string[] }} found the bundled packages; the files that Next loads
+ * @param {string[]} bundled the folders of the bundled packages
  */
-export function completeAppFolder(folder, { bundled, traced }) {
+export function completeAppFolder(folder, bundled) {
   addPages(folder);
   addManual(folder);
   add(folder, "public");
   add(folder, "prisma/migrations", "migrations");
   add(folder, "prisma/migrations-postgresql", "migrations-postgresql");
   addDrivers(folder);
-  const files = nextFiles(traced);
+  const files = nextFiles();
   for (const file of files) add(folder, file);
   const packages = [
     ...bundled,

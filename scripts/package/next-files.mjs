@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
 import { inRepo, repoRoot } from "../lib/paths.mjs";
+import { Trouble } from "../lib/trouble.mjs";
 
 const require = createRequire(import.meta.url);
 
@@ -25,8 +26,13 @@ function listedByBuild() {
   return files.map((file) => path.relative(repoRoot, inRepo(".next", file)));
 }
 
-/** Finds the files that Next's server loads itself. Takes some seconds and doesn't need the pages. */
-export async function tracedFromServer() {
+/**
+ * Finds the files that Next's server loads itself. That takes half a minute, and depends only on the lock file, so the
+ * result is committed.
+ *
+ * @returns {Promise<string[]>}
+ */
+export async function traceServerFiles() {
   // Next contains the tracer. Its separate package has a dozen dependencies.
   const { nodeFileTrace } = require("next/dist/compiled/@vercel/nft");
   const next = inRepo("node_modules", "next", "dist");
@@ -45,16 +51,29 @@ export async function tracedFromServer() {
     mixedModules: true,
     ignore: (file) => !isUsed(file),
   });
-  return [...fileList];
+  return [...fileList].filter((file) => file.startsWith("node_modules/") && isUsed(file)).sort();
+}
+
+const serverFileList = inRepo("scripts", "package", "next-files.txt");
+
+/** @returns {string[]} the committed result of {@link traceServerFiles} */
+export const readServerFileList = () => readFileSync(serverFileList, "utf8").trim().split(/\r?\n/);
+
+export async function writeServerFileList() {
+  writeFileSync(serverFileList, `${(await traceServerFiles()).join("\n")}\n`);
 }
 
 /**
  * The files in node_modules that Next's server loads, as paths in the checkout.
  *
- * @param {string[]} traced the result of {@link tracedFromServer}
+ * @returns {string[]}
  */
-export function nextFiles(traced) {
-  const files = new Set([...traced, ...listedByBuild()]);
+export function nextFiles() {
+  const serverFiles = readServerFileList();
+  const missingFile = serverFiles.find((file) => !existsSync(inRepo(file)));
+  if (missingFile !== undefined)
+    throw new Trouble(`${missingFile} is missing. If you have updated Next, run \`node scripts/lock.mjs\`.`);
+  const files = new Set([...serverFiles, ...listedByBuild()]);
   return [...files].filter(
     (file) => file.startsWith("node_modules/") && isUsed(file) && statSync(inRepo(file)).isFile(),
   );
