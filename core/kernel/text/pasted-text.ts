@@ -13,6 +13,9 @@ export function tidyAddress(text: string): string {
   return stripQuotes(text).replace(/^[a-z][a-z0-9+.-]*:\/\//i, (scheme) => scheme.toLowerCase());
 }
 
+/** Also finds a `token=` whose `?` was escaped or lost on the way. */
+export const hasTokenParameter = (address: string): boolean => /(?:[?&#]|%3F|%26)token=/i.test(address);
+
 /** Repairs PEM that was copied with the indentation of a YAML file, or has lost its line breaks. Valid PEM stays as it is. */
 export function repairPastedPem(text: string): string {
   return text.replace(

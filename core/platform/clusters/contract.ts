@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { consulToken } from "#core/kernel/consul/consul-token.ts";
-import { repairPastedPem, tidyAddress } from "#core/kernel/text/pasted-text.ts";
+import { hasTokenParameter, repairPastedPem, tidyAddress } from "#core/kernel/text/pasted-text.ts";
 import { clusterDefaults, healthStates, restoreApprovals, watchedFoldersMax } from "./names.ts";
 
 export * from "./names.ts";
@@ -39,8 +39,8 @@ export const clusterInput = z.object({
       "Don't put a username or password in the address. Use the HTTP basic auth field",
     )
     .refine(
-      (addresses) => !hasHttpAddressWith(addresses, /[?#][^?#]/),
-      "Enter the address without the ? or # and the text after it. A token belongs in the ACL token field",
+      (addresses) => !hasHttpAddressWith(addresses, /[?#][^?#]/) && !addresses.some(hasTokenParameter),
+      "Enter the address without the ? or # and the parameters after it. A token belongs in the ACL token field",
     ),
   /** Write-only. undefined keeps the stored token, an empty text removes it. */
   token: consulToken.optional(),

@@ -68,19 +68,22 @@ describe("a version that Snapkeep only remembers", () => {
     expect(findLine(preflight, "version")).toMatchObject({
       result: "warning",
       title: "Target version unknown",
-      detail: expect.stringMatching(`lacks operator:read.*last known version is 1\\.8\\.7.*${fault}`),
+      detail: expect.stringMatching(`last known version is 1\\.8\\.7.*${fault}.*lacks operator:read`),
     });
   });
 
-  it("still stops the restore right before sending", async () => {
-    const snapshotId = await upload(twoSpellings);
+  it.each([
+    ["for its records", twoSpellings, "1.8.7 is the last known version"],
+    ["if gossip has a version that fails, too", unknownType, "can't load this snapshot"],
+  ])("still stops the restore right before sending %s", async (_, records, reason) => {
+    const snapshotId = await upload(records);
     await fixture.preflight({ snapshotId });
     await fixture.proxy.clear();
     await denyAutopilot();
     const sentBefore = fixture.putRequests().length;
     const { state, outcomeText } = await fixture.restore({ snapshotId });
     expect([state, fixture.putRequests().length]).toEqual(["failed", sentBefore]);
-    expect(outcomeText).toContain("1.8.7 is the last known version");
+    expect(outcomeText).toContain(reason);
   });
 
   it("adds no warning to a check that passes, but is named", async () => {

@@ -45,6 +45,8 @@ const openWarnings: readonly PreflightLineName[] = [
   "origin",
   "datacenter_name",
   "shared_servers",
+  "version",
+  "records",
   "address",
   "peering",
   "token",

@@ -122,13 +122,12 @@ it.each([
 });
 
 it.each([
-  [
-    "http://host:8500/v1/snapshot?token=hunter2",
-    '"http://host:8500/v1/snapshot?…": remove everything from the ?',
-  ],
+  ["http://host:8500/v1/snapshot?token=hunter2", '"http://host:8500/v1/snapshot?…": remove the parameters'],
   ["host:8500/#hunter2", '"host:8500/#…": remove everything from the ? or # on'],
-  ["tcp://host?token=hunter2", '"tcp://host?…": Consul'],
-  ["host:port?token=hunter2", '"host:port?…": use a format like'],
+  ["unix:///run/c.sock?token=hunter2", '"unix:///run/c.sock?…"'],
+  ["http://host/v1/snapshot%3Ftoken=hunter2", '%3Ftoken=…"'],
+  ["tcp://host?a=hunter2", '"tcp://host?…": Consul'],
+  ["host:port?a=hunter2", '"host:port?…": use a format like'],
   ["http://ops:hunter2@host?token=hunter2", '"http://…@host?…"'],
   ["http://ops:hun?ter2@host", '"http://…"'],
   ["http://host?token=hun@ter2", '"http://…"'],

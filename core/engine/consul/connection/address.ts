@@ -1,5 +1,5 @@
 import { AppError } from "#core/kernel/errors.ts";
-import { tidyAddress } from "#core/kernel/text/pasted-text.ts";
+import { hasTokenParameter, tidyAddress } from "#core/kernel/text/pasted-text.ts";
 
 /** The target of requests: an HTTP origin, or the path of a Unix socket. */
 export type ConsulAddress = {
@@ -26,6 +26,8 @@ const defaultTlsPort = 8501;
 export function parseConsulAddress(text: string, forceTls = false): ConsulAddress {
   const tidyText = tidyAddress(text);
   const [, scheme, rest = ""] = /^(?:([a-z][a-z0-9+.-]*):\/\/)?(.*)$/s.exec(tidyText) ?? [];
+  if (hasTokenParameter(rest))
+    throw createInvalidAddressError(text, "remove the parameters, and enter the token separately");
   if (scheme === "unix") return toSocketAddress(text, tidyText, rest);
   if (scheme !== undefined && scheme !== "http" && scheme !== "https")
     throw createInvalidAddressError(
@@ -77,8 +79,8 @@ function describeAddressFix(rest: string): string {
 function redactAddress(text: string): string {
   const [, start = "", rest = ""] = /^(\s*["'`]?(?:[^:/?#@]+:\/\/)?)(.*)$/s.exec(text) ?? [];
   // A password can contain ? and #, and a query can contain @. Then any part may be secret.
-  if (/[?#].*@/s.test(rest)) return `${start}…`;
-  return start + rest.replace(/^.*@/s, "…@").replace(/([?#]).+/s, "$1…");
+  if (/(?:[?#]|token=).*@/is.test(rest)) return `${start}…`;
+  return start + rest.replace(/^.*@/s, "…@").replace(/([?#]|token=).+/is, "$1…");
 }
 
 function createInvalidAddressError(text: string, reason: string): AppError {

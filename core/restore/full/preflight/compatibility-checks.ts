@@ -81,6 +81,21 @@ async function checkVersionAndRecords(
 }
 
 /**
+ * A preflight only warns if the last known version can't load the snapshot, and a script may accept that warning by its
+ * name. Gossip often has the servers' version even if Autopilot is denied, so it gets the last word before sending.
+ * @returns the blocker, if that version can't load the snapshot either.
+ */
+export async function confirmLastKnownVersionBlocker(
+  question: SnapshotAndTarget,
+): Promise<PreflightCheckResult[]> {
+  if ((await checkConsulVersion({ ...question, serverBuild: null })).result !== "block") return [];
+  const serverBuild = await readServerBuild(question);
+  const targetVersion = serverBuild?.replace("+ent", "") ?? null;
+  const line = await checkConsulVersion({ ...question, targetVersion, serverBuild });
+  return line.result === "block" ? [line] : [];
+}
+
+/**
  * Whether the token can restore, and which tokens and auth methods still work afterwards.
  * @param access.computeFingerprint has created the fingerprints in the index.
  */

@@ -69,7 +69,8 @@ export function judgeByLastKnownVersion(
   return [
     {
       ...warning,
-      detail: `${warning.detail} The last known version is ${versions.lastKnown}. If the servers still run it, they can't load this snapshot. ${blocker.detail}`,
+      detail: `The last known version is ${versions.lastKnown}. If the servers still run it, this snapshot crashes them. ${blocker.detail} ${unread.cause}`,
+      accept: `The servers no longer run Consul ${versions.lastKnown}, which this snapshot would crash`,
       // The check right before sending still judges the records by the last known version.
       ...(mayLoadRecords && {
         todo: `${unread.remedy} Snapkeep doesn't send these records until it has seen a version that can load them.`,

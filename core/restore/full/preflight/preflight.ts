@@ -6,11 +6,13 @@ import { readServerBuild, tryReadPrimaryIfSecondary } from "#core/engine/consul/
 import { settleAllThenThrowIfFailed } from "#core/kernel/concurrency/wait-for-all.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
+import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { getSuggestedSnapshot } from "../choice/describe.ts";
 import { checkWriteRestriction } from "./address-checks.ts";
 import { checkSnapshotAge, createDamagedArchiveBlocker } from "./archive-state-checks.ts";
 import { type PreflightCheckResult, sortChecksBySeverity } from "./check-result.ts";
+import { confirmLastKnownVersionBlocker } from "./compatibility-checks.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { checkRestoreDiskSpace } from "./disk-space-check.ts";
 import { isEmptyDatacenter, markExpectedWarnings } from "./empty-target.ts";
@@ -21,6 +23,7 @@ import { findOriginInChecks } from "./origin-check.ts";
 import { checkReplicatedRecords } from "./primary-check.ts";
 import { createSnapshotChecks } from "./snapshot-checks.ts";
 import { readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
+import { resolveSnapshotVersion } from "./snapshot-version.ts";
 import { checkRunningOperations, checkTargetHealth } from "./target-checks.ts";
 import { createTokenChecks } from "./token-checks.ts";
 
@@ -111,6 +114,29 @@ export function createPreflightChecks(deps: PreflightDeps) {
     // A new Snapkeep takes its first snapshot of the empty servers, which is no better choice.
     const isUseless = isTargetEmpty && (await isEmptySnapshot(suggested.id).catch(nullIfExpected));
     return isUseless ? undefined : suggested.takenAt;
+  }
+
+  /** Runs right before sending, because a rollback has no preflight, and the servers may have another version now. */
+  async function checkLoadable(
+    { snapshotId, clusterId, datacenter }: PreflightTarget,
+    token: string | undefined,
+    targetHealth: DatacenterHealth,
+  ): Promise<PreflightCheckResult[]> {
+    const access = { client: await clusters.getClient(clusterId), datacenter, token };
+    const index = await contents.loadIndex(await snapshots.findStoredArchive(snapshotId));
+    const faults = getLoadFaults(index);
+    const serverBuild = faults.some(needsEnterprise) ? await readServerBuild(access) : null;
+    const { consulVersion: targetVersion } = targetHealth;
+    const records = checkRecordsLoadable(faults, targetVersion, serverBuild);
+    const unread = explainUnreadVersion(targetHealth);
+    if (unread === null || targetVersion === null) return [records];
+    const facts = await readSnapshotFacts(index, clock.nowMs());
+    const snapshotVersion = resolveSnapshotVersion(await snapshots.get(snapshotId), facts);
+    return [
+      // Nobody reviews this check, so even a version that is only remembered stops the restore.
+      markAsLastKnown(records, targetVersion, unread),
+      ...(await confirmLastKnownVersionBlocker({ ...access, index, facts, snapshotVersion, targetVersion })),
+    ];
   }
 
   async function runAllPreflightChecks(
@@ -205,23 +231,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
       token: string | undefined,
     ): Promise<PreflightCheckResult[]> {
       const { current: targetHealth, lines } = await checkTargetState(target, token, { ownRestores: 1 });
-      // A rollback has no preflight, and the servers may have another version now.
-      const index = await contents.loadIndex(await snapshots.findStoredArchive(target.snapshotId));
-      const faults = getLoadFaults(index);
-      const serverBuild = faults.some(needsEnterprise)
-        ? await readServerBuild({
-            client: await clusters.getClient(target.clusterId),
-            datacenter: target.datacenter,
-            token,
-          })
-        : null;
-      // Nobody reviews this check, so even a version that is only remembered stops the restore.
-      const { consulVersion } = targetHealth;
-      const records = checkRecordsLoadable(faults, consulVersion, serverBuild);
-      const unread = explainUnreadVersion(targetHealth);
-      lines.push(
-        unread === null || consulVersion === null ? records : markAsLastKnown(records, consulVersion, unread),
-      );
+      lines.push(...(await checkLoadable(target, token, targetHealth)));
       // The preflight may have read a state without a stored snapshot, so an unknown size is no new problem.
       return [...lines, await checkDiskSpace(target, null, false)];
     },

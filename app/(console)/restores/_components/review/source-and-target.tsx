@@ -124,9 +124,10 @@ function Health({ target }: { target: PreflightView["target"] }) {
       if (!hasOnlyTwoVoters(target))
         return <StateText state={healthy === total ? "ok" : "warning"} word={word} />;
       return (
-        <span>
-          <StateText state="warning" word={word} />, but {twoVotersText}
-        </span>
+        <>
+          <StateText state="warning" word={word} />
+          <span className="t2">but {twoVotersText}</span>
+        </>
       );
     }
     default:
