@@ -18,8 +18,8 @@ export const buildPhrase = (...parts: readonly (string | Phrase)[]): Phrase =>
 /** `a and b`, or `a, b and 3 more`. Each name is a part of its own, so that only names look like keys. */
 export function joinPhraseList(items: readonly Phrase[], shownMax: number): Phrase {
   const more = items.length > shownMax ? [`${formatCount(items.length - shownMax)} more`] : [];
-  return [...items.slice(0, shownMax), ...more].flatMap((item, at, shown) =>
-    buildPhrase(at === 0 ? "" : at === shown.length - 1 ? " and " : ", ", item),
+  return [...items.slice(0, shownMax), ...more].flatMap((item, at, shownItems) =>
+    buildPhrase(at === 0 ? "" : at === shownItems.length - 1 ? " and " : ", ", item),
   );
 }
 
