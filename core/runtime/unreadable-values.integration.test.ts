@@ -26,7 +26,7 @@ it("Snapkeep starts with unreadable values, reports them, keeps its snapshots an
   const columns = {
     Cluster: ["watched"],
     Snapshot: ["responseHeaders", "meta", "records", "loadProblem", "recordChanges"],
-    SnapshotChange: ["kinds", "mostlyIn", "removedFrom", "counts"],
+    SnapshotChange: ["kinds", "mostlyIn", "removedFrom", "writes", "counts"],
     SnapshotAges: ["ages", "restored"],
     LossReport: ["check", "found"],
   };

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { KindChanges } from "#core/engine/archive/changes/index.ts";
+import type { ChangeSummary, KindChanges } from "#core/engine/archive/changes/index.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type PathChange, pathChange, type SnapshotChange } from "./contract.ts";
@@ -33,6 +33,16 @@ export const sumChanges = (kinds: readonly KindChanges[]) => ({
 const storedPaths = defineStoredJson("the changed folders of a snapshot", z.array(pathChange));
 
 export const parsePathChanges = (json: string): PathChange[] => storedPaths.readOr(json, []);
+
+const foldersByCount = z.array(z.tuple([z.number(), z.array(z.string())]));
+const storedWrites = defineStoredJson(
+  "the written folders of a snapshot",
+  z.object({ changed: foldersByCount, added: foldersByCount }),
+);
+
+/** null: the summary is from 1.8 or earlier. */
+export const parseWrites = (json: string | null): ChangeSummary["writes"] | null =>
+  storedWrites.readOr(json, null);
 
 /** @param keptIds the snapshots that still exist */
 export function toSnapshotChange(row: ChangeRecord, keptIds: ReadonlySet<string>): SnapshotChange {

@@ -4,7 +4,8 @@ import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 
-export type ChangeRecord = SnapshotChange;
+/** Without the largest column, which only the timeline's rule reads. */
+export type ChangeRecord = Omit<SnapshotChange, "writesJson">;
 export type LossRecord = Loss;
 export type ChangeStore = ReturnType<typeof createChangeStore>;
 export type UncomparedSnapshot = Pick<ChangeRecord, "id" | "clusterId" | "datacenter" | "takenAt">;
@@ -56,7 +57,8 @@ export function createChangeStore({ prisma, dialect }: Database) {
     tx.snapshot.updateMany({ where: { id: { in: ids } }, data: { recordChangesJson: null } });
 
   return {
-    find: (id: string) => prisma.snapshotChange.findFirst({ where: { id, ...comparedFilter } }),
+    find: (id: string) =>
+      prisma.snapshotChange.findFirst({ where: { id, ...comparedFilter }, omit: { writesJson: true } }),
     /** For a snapshot without a good one before it: the damaged, missing or deleted one that it was never compared with. */
     async findUncomparedPredecessorId({
       id,
@@ -171,6 +173,7 @@ export function createChangeStore({ prisma, dialect }: Database) {
         },
         orderBy: newestFirst,
         take: limit + 1,
+        omit: { writesJson: true },
       }),
     /** The datacenters that have good snapshots, by name. */
     async listDatacenters(reach: Reach, limit?: number, clusterId?: string): Promise<Datacenter[]> {

@@ -31,7 +31,12 @@ const batchSize = 20;
 /** When to retry an unreadable index, because its archive folder may be available again. */
 const retryAfterMs = 3_600_000;
 const searchAgainMs = 60_000;
-const emptySummary: ChangeSummary = { kinds: [], mostlyIn: [], removedFrom: [] };
+const emptySummary: ChangeSummary = {
+  kinds: [],
+  mostlyIn: [],
+  removedFrom: [],
+  writes: { changed: [], added: [] },
+};
 
 export type SummariesDeps = {
   db: Database;
@@ -107,7 +112,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
     if (after === null) return false;
     // After a restore of Snapkeep, the earlier index is gone. The counts still say what is usual.
     const isCompared = before !== null || earlier === null;
-    const { kinds, mostlyIn, removedFrom } = isCompared
+    const { kinds, mostlyIn, removedFrom, writes } = isCompared
       ? await summarizeChanges(before, after)
       : emptySummary;
     const { mode, state, archiveBytes } = await snapshots.get(snapshot.id);
@@ -128,6 +133,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
       kindsJson: toKindsJson(kinds),
       mostlyInJson: JSON.stringify(mostlyIn),
       removedFromJson: JSON.stringify(removedFrom),
+      writesJson: JSON.stringify(writes),
     };
     const totals = { ...sumChanges(kinds), isFirst: before === null };
     await db.transaction(async (tx) => {

@@ -37,6 +37,12 @@ export type MissingKeyGroup<Source> = KeyPath & {
 /** The numbers of `keys`, `nodes`, `services`, `acl` and `config`, and of the keys in a folder as `folder:config/`. */
 export type LastingRecordCounts = Readonly<Record<string, number>>;
 
+/**
+ * Pairs of a number of keys and the two-level folders with that many, most first. A folder with one such key has that
+ * key's name instead. Names have one character for each byte (latin1).
+ */
+export type FoldersByCount = readonly (readonly [count: number, names: readonly string[]])[];
+
 export type ChangeSummary = {
   /** The types that exist in either snapshot. */
   readonly kinds: readonly KindChanges[];
@@ -44,4 +50,6 @@ export type ChangeSummary = {
   readonly mostlyIn: readonly PathChanges[];
   /** The folders or keys with removals: at most 20, which cover all of them. */
   readonly removedFrom: readonly PathChanges[];
+  /** The 1,000 folders with the most overwritten keys, and those with the most added keys. `kinds` also counts the rest. */
+  readonly writes: Readonly<Record<"changed" | "added", FoldersByCount>>;
 };

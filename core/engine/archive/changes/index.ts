@@ -26,5 +26,5 @@ export { type ArchiveOutline, loadIndexOutline, readOutlineWithoutWorkloads } fr
 export { readArchiveOutline } from "./outline-archive.ts";
 export { countRecordChanges } from "./record-changes.ts";
 export { isLastingRecord, readIndexRecords, toRecordVersion } from "./records.ts";
-export { summarizeChanges } from "./summarize.ts";
+export { createKeyChangeTally, summarizeChanges } from "./summarize.ts";
 export { findVaultPaths, isOverlappingVault } from "./vault-paths.ts";

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "SnapshotChange" ADD COLUMN "writesJson" TEXT;
