@@ -4,7 +4,7 @@ import Database from "better-sqlite3";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks, untilComplete } from "./support/accessible.ts";
-import { takeCompared } from "./support/acts.ts";
+import { chooseAction, ended, send, takeCompared } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
 import { findDifferences } from "./support/differences-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
@@ -154,7 +154,7 @@ test("a bad deploy is undone with only the keyboard, and a hotfix and a deselect
   expect(values).toEqual(["good", "bad", "good", "hotfix"]);
 });
 
-test("a filter keeps the selection, a long folder loads while scrolling, and a row without a checkbox is restored alone", async () => {
+test("a filter keeps the selection, a long folder loads while scrolling, and its last row is restored alone", async () => {
   const writes = Array.from({ length: 700 }, (_, n) => `long/list/${String(n).padStart(3, "0")}`);
   const writeAll = async (value: string) => {
     for (let start = 0; start < writes.length; start += 50) {
@@ -168,7 +168,7 @@ test("a filter keeps the selection, a long folder loads while scrolling, and a r
   const snapshotId = await takeCompared(page, "with the long folder");
   await writeAll("bad");
   await page.goto(`/comparisons?a=${snapshotId}&b=live`);
-  const { tree, lines, line, checkbox, search, value } = findDifferences(page);
+  const { tree, lines, line, checkbox, search } = findDifferences(page);
   await expect(page.getByText("Select what to restore")).toBeVisible();
   await checkbox("long/list/").check();
   await search.fill("long/list/00");
@@ -183,10 +183,57 @@ test("a filter keeps the selection, a long folder loads while scrolling, and a r
     await expect(line("long/list/699")).toHaveAttribute("aria-selected", "true", { timeout: 500 });
   }).toPass();
   expect(await lines.count()).toBeLessThan(60);
-  await expect(checkbox("long/list/699")).toBeDisabled();
-  await expect(checkbox("long/list/699")).toBeChecked();
-  await value.getByRole("button", { name: "Restore…" }).click();
+  await checkbox("long/list/699").uncheck();
+  await expect(page.getByRole("button", { name: "Restore 689 keys…" })).toBeVisible();
+  // All rows, none, and the last one.
+  for (const key of ["Home", "Space", "Space", "End", "Space"]) await tree.press(key);
+  await page.getByRole("button", { name: "Restore 1 key…" }).click();
   await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
+  await expect(page.getByRole("main")).toContainText("long/list/699");
+});
+
+test("a folder includes its subfolders, and a deselected row stays so after a reload and in the next comparison", async () => {
+  const keys = ["cart/limit", "cart/ttl", "gateway/retries", "gateway/timeout", "port"].map(
+    (key) => `store/${key}`,
+  );
+  const writeAll = (value: string) => Promise.all(keys.map((key) => writeKey(consul.target(), key, value)));
+  await writeAll("good");
+  const snapshotId = await takeCompared(page, "with the store");
+  await writeAll("bad");
+  const storeId = Buffer.from("store/").toString("base64url");
+  await page.goto(`/comparisons?a=${snapshotId}&b=live&within=prefix:${storeId}`);
+  const { checkbox } = findDifferences(page);
+  const restoreButton = page.getByRole("button", { name: /^Restore( \d+ keys?)?…$/ });
+  await checkbox("store/").uncheck();
+  await expect(restoreButton).toHaveText("Restore…");
+  await checkbox("store/").check();
+  await checkbox("store/cart/ttl").uncheck();
+  await expect(restoreButton).toHaveText("Restore 4 keys…");
+  await expectGoodLooks(page, "a folder with subfolders");
+
+  await page.reload();
+  await expect(restoreButton).toHaveText("Restore 4 keys…");
+  await expect(checkbox("store/cart/ttl")).not.toBeChecked();
+  const storedText = await page.evaluate(() => JSON.stringify([{ ...sessionStorage }, { ...localStorage }]));
+  expect(storedText).toContain("snapkeep.compare.selection");
+  expect(storedText).not.toMatch(new RegExp(`store|cart|${storeId}`));
+
+  // This key takes the ID of another one.
+  await writeKey(consul.target(), "store/a", "new");
+  await chooseAction(page, "Compare again");
+  await expect(checkbox("store/a")).not.toBeChecked();
+  await expect(restoreButton).toHaveText("Restore 4 keys…");
+  await expect(checkbox("store/cart/ttl")).not.toBeChecked();
+
+  // Snapkeep keeps twelve comparisons, so these replace the one on the page.
+  const sides = { a: { snapshotId }, b: { clusterId: "c-environment", datacenter: "dc1" } };
+  for (let count = 0; count < 12; count++)
+    await ended(page, `/comparisons/${(await send<{ id: string }>(page, "post", "/comparisons", sides)).id}`);
+  await page.goto(`/comparisons?a=${snapshotId}&b=live&within=prefix:${storeId}`);
+  await expect(page.getByText("Nothing is preselected in store/cart/, store/.")).toBeVisible();
+  await expect(restoreButton).toHaveText("Restore 2 keys…");
+  await expect(checkbox("store/cart/")).not.toBeChecked();
+  await expectGoodLooks(page, "a selection that could not be kept");
 });
 
 test("a viewer sees the sizes of a difference, and nothing to select", async ({ browser }) => {

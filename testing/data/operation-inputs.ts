@@ -182,6 +182,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "comparisons.restorable": comparison,
     "comparisons.outline": comparison,
     "comparisons.folderRows": { ...comparison, folder: "changed-0" },
+    "comparisons.matchItems": { ...comparison, earlierId: comparison.id, itemBitmap: "" },
     "comparisons.value": { ...comparison, keyId },
     "comparisons.record": { ...comparison, kind: "node", identity: "n" },
     "comparisons.reveal": { ...comparison, keyId, reason },

@@ -180,6 +180,7 @@ export const operationTable: Record<OperationName, Line> = {
   "comparisons.restorable": ["none", "snapshot.compare", all, "target", "contents"],
   "comparisons.outline": ["none", "snapshot.compare", all, "target", "contents"],
   "comparisons.folderRows": ["none", "snapshot.compare", all, "target", "contents"],
+  "comparisons.matchItems": ["none", "snapshot.compare", all, "target", "contents"],
   "comparisons.value": ["read", "snapshot.values", restorer, "target", "contents"],
   "comparisons.record": ["none", "snapshot.compare", all, "target", "contents"],
   "comparisons.reveal": ["act", "secret.reveal", restorer, "target", "contents"],

@@ -16,4 +16,4 @@ export const startComparison = createStreamingServerAction("comparisons.start", 
 export const revealDifference = createServerAction("comparisons.reveal");
 export const exportComparison = createServerAction("comparisons.export");
 export const planDifferences = createServerAction("recoveries.planDifferences");
-export const planOneDifference = createServerAction("recoveries.plan");
+export const matchDifferenceItems = createServerAction("comparisons.matchItems");

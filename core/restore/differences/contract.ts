@@ -26,6 +26,8 @@ const differenceGroup = z.object({
   added: z.number(),
   /** The first keys or records. With its `keyId`, the comparison returns the values of a key. */
   items: z.array(z.object({ id: z.number(), label: z.string(), keyId: z.string().optional() })),
+  /** The IDs of all its differences, as pairs of a first and a last ID. */
+  itemRanges: z.array(z.tuple([z.number(), z.number()])),
   /** Only for keys with a `fate`: the first five, those with another value before the others. */
   firstKeys: z.array(z.string()).optional(),
 });
@@ -99,7 +101,7 @@ const outlineRow = differenceRow
     id: z.string(),
     /** Only for a record that came back with a new ID: its identity on side B. */
     identityNow: z.string().optional(),
-    /** Only if a plan can select this row on its own. */
+    /** Only in `offered`: the ID by which a plan selects this row. It doesn't depend on the filter. */
     itemId: z.number().optional(),
   });
 export type OutlineRow = z.infer<typeof outlineRow>;
@@ -114,11 +116,14 @@ const outlineFolder = z.object({
   reason: leftOutReason.optional(),
   kind: z.enum(recordKinds),
   title: z.string(),
+  /** Only for a folder of keys: its exact name, and the innermost folder that has all its rows, whatever the filter. */
+  path: z.string().optional(),
+  sharedPath: z.string().optional(),
   /** How many differences it has without the filter, and how many match. */
   size: z.number(),
   count: z.number(),
   changes: z.object({ removed: z.number(), changed: z.number(), added: z.number(), touched: z.number() }),
-  /** The `itemId` of each matching row that has one. */
+  /** Only in `offered`: the `itemId` of each matching row. */
   itemIds: z.array(z.number()),
   /** The first rows. */
   rows: z.array(outlineRow),
@@ -144,16 +149,30 @@ export const folderRows = z.object({ rows: z.array(outlineRow) });
 export type FolderRows = z.infer<typeof folderRows>;
 
 const ids = z.array(z.number().int().min(0)).max(10_000);
+/** Any set of items, in base64url. ID n is bit `n % 8` of byte `n / 8`, counted from the lowest bit. */
+const itemBitmap = z.string().max(1_000_000);
+
 export const planDifferencesInput = planInput.omit({ snapshotId: true, selections: true }).extend({
   ...differenceListInput.shape,
-  /** Without `groups` and `items`, the plan has all groups whose action is `restore`. In a `view`, only the preselected ones. */
+  /**
+   * Without `groups`, `items` and `itemBitmap`, the plan has all groups whose action is `restore`. In a `view`, only the
+   * preselected ones.
+   */
   groups: ids.optional(),
   /** Single items of other groups. */
   items: ids.optional(),
+  /** The same as `items`, for any number of them. */
+  itemBitmap: itemBitmap.optional(),
   /** Items to leave out. */
   except: ids.optional(),
 });
 export type DifferenceSelection = Pick<
   z.output<typeof planDifferencesInput>,
-  "groups" | "items" | "except" | "view"
+  "groups" | "items" | "itemBitmap" | "except" | "view"
 >;
+
+/** `itemBitmap` has items of the comparison `earlierId`, with the same focus. */
+export const matchItemsInput = differenceListInput.extend({ earlierId: comparisonRef.shape.id, itemBitmap });
+export type MatchItemsRequest = z.output<typeof matchItemsInput>;
+/** The same keys and records in the comparison `id`, as far as it lists them. */
+export const matchedItems = z.object({ itemBitmap });

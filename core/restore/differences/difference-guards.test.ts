@@ -6,6 +6,7 @@ import { createSelectionFocus, formatWithinParameter, isPreselected, parseWithin
 import { createFolderGrouper } from "./folders.ts";
 import type { GetLaterChange } from "./later-changes.ts";
 import { findLeftOutReason } from "./left-out.ts";
+import { createItemBitmap, encodeItemBitmap, listItemIds } from "./names.ts";
 import type { RecordFacts } from "./record-facts.ts";
 import { collectSelectedDifferences, resolveDifferenceSelection } from "./select.ts";
 
@@ -126,35 +127,62 @@ const group = (id: number, action: DifferenceGroup["action"], items: number[]): 
   removed: 0,
   changed: 0,
   added: 0,
-  items: items.map((item) => ({ id: item, label: "" })),
+  // A list only names the first items of a group.
+  items: items.slice(0, 1).map((item) => ({ id: item, label: "" })),
+  itemRanges: items.map((item) => [item, item]),
 });
-const list = { groups: [group(0, "restore", [1, 2]), group(1, "delete", [3])], leftOut: [] };
+const list = { groups: [group(0, "restore", [1, 2]), group(1, "delete", [3, 4])], leftOut: [] };
+const toBitmap = (...ids: number[]) => encodeItemBitmap(createItemBitmap(ids));
 
 it.each<[string, DifferenceSelection, boolean, number[] | string]>([
   ["deletes nothing by default", {}, true, [1, 2]],
-  ["deletes a named group", { groups: [1] }, true, [3]],
+  ["deletes a named group", { groups: [1] }, true, [3, 4]],
   ["isn't everything if it is empty", { groups: [] }, true, []],
   ["has only the named items", { items: [2] }, true, [2]],
   ["leaves out exceptions", { except: [2] }, true, [1]],
   ["restores into another datacenter", {}, false, [1, 2]],
   ["deletes no group there", { groups: [1] }, false, "both sides"],
   ["deletes no item there", { items: [3] }, false, "both sides"],
+  ["deletes no later item there", { items: [4] }, false, "both sides"],
+  ["deletes no later item of a bitmap there", { itemBitmap: toBitmap(1, 4) }, false, "both sides"],
+  ["restores the items of a bitmap there", { itemBitmap: toBitmap(2) }, false, [2]],
   [
-    "can't have an unlisted item, which approvals wouldn't see",
-    { items: [4] },
+    "counts a bitmap from the lowest bit",
+    { itemBitmap: Buffer.of(0b10100).toString("base64url") },
+    true,
+    [2, 4],
+  ],
+  ["isn't everything if its bitmap is empty", { itemBitmap: "" }, true, []],
+  ["combines all inputs", { groups: [0], items: [3], itemBitmap: toBitmap(4), except: [1] }, true, [2, 3, 4]],
+  ["can't have an unknown item", { items: [5] }, true, "isn't in this comparison"],
+  ["can't leave out an unknown item", { except: [0] }, true, "isn't in this comparison"],
+  ["can't have a bitmap of a longer list", { itemBitmap: toBitmap(1, 5) }, true, "isn't in this comparison"],
+  [
+    "can't have a bitmap that counts from 0",
+    { itemBitmap: toBitmap(0, 1) },
     true,
     "isn't in this comparison",
   ],
+  ["can't have another text as its bitmap", { itemBitmap: "1,2" }, true, "base64url"],
   ["can't have an unknown group", { groups: [2] }, true, "isn't in this comparison"],
 ])("a selection %s", (_, input, isOwnDatacenter, expected) => {
   const select = () => {
     const { isSelected } = resolveDifferenceSelection(list, input, isOwnDatacenter);
-    return list.groups.flatMap(({ id, items }) =>
-      items.map((item) => item.id).filter((item) => isSelected(id, item)),
+    return list.groups.flatMap(({ id, itemRanges }) =>
+      [...listItemIds(itemRanges)].filter((item) => isSelected(id, item)),
     );
   };
   if (typeof expected === "string") expect(select).toThrow(expected);
   else expect(select()).toEqual(expected);
+});
+
+it("a later item gives the plan the title and the type of its group, which approvals go by", () => {
+  const entries = { ...group(1, "restore", [3, 4]), kind: "config-entry" as const, title: "Config entries" };
+  const mixedList = { groups: [group(0, "restore", [1, 2]), entries], leftOut: [] };
+  for (const input of [{ items: [4] }, { itemBitmap: toBitmap(4) }])
+    expect(resolveDifferenceSelection(mixedList, input, true).selections).toEqual([
+      { differences: "Config entries (differences)", kind: "config-entry" },
+    ]);
 });
 
 it.each<[string, DifferenceLine["after"], boolean, number[]]>([

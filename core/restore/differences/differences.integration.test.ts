@@ -16,6 +16,7 @@ import { administrator, clusterId, userWith } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { DifferenceSelection } from "./contract.ts";
+import { listItemIds } from "./names.ts";
 
 const keyCount = 260;
 const dc = { clusterId, datacenter: "dc1" };
@@ -76,7 +77,7 @@ it("the outline has every difference once, and its rows have the IDs that a plan
     expect(folders.find(({ groupId }) => groupId === group.id)).toMatchObject({
       title: group.title,
       count: group.removed + group.changed + group.added,
-      itemIds: group.items.map((item) => item.id),
+      itemIds: [...listItemIds(group.itemRanges)],
     });
   }
   expect(folders.find(({ reason }) => reason === "locks")?.rows).toMatchObject([{ label: "shop/leader" }]);
@@ -85,14 +86,15 @@ it("the outline has every difference once, and its rows have the IDs that a plan
   const rest = { ...request, folder: folder?.id ?? "", from: folder?.rows.length };
   const rows = [...(folder?.rows ?? []), ...(await execute("comparisons.folderRows", rest)).rows];
   expect(new Set(rows.map(({ label }) => label)).size).toBe(keyCount);
-  expect(
-    rows.filter(({ itemId }) => itemId !== undefined).map(({ itemId, label }) => ({ id: itemId, label })),
-  ).toEqual(groups[folder?.groupId ?? -1]?.items.map((item) => ({ id: item.id, label: item.label })));
+  expect(rows.map(({ itemId }) => itemId)).toEqual(folder?.itemIds);
+  expect(rows.slice(0, 100).map(({ itemId, label }) => ({ id: itemId, label }))).toEqual(
+    groups[folder?.groupId ?? -1]?.items.map((item) => ({ id: item.id, label: item.label })),
+  );
 
   const filtered = await execute("comparisons.outline", { ...request, pattern: "shop/config/99" });
   expect(filtered).toMatchObject({
     total,
-    folders: [{ id: folder?.id, size: keyCount, count: 1, itemIds: [] }],
+    folders: [{ id: folder?.id, size: keyCount, count: 1, itemIds: [rows.at(-1)?.itemId] }],
   });
 });
 

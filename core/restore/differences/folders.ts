@@ -1,8 +1,10 @@
+import { getTopFolder, otherFoldersTitle } from "./names.ts";
+
 const topFoldersMax = 100;
 const subfoldersMax = 8;
 
 function getTopAndSubfolder(key: string): { top: string; sub: string } {
-  const top = key.slice(0, key.indexOf("/") + 1);
+  const top = getTopFolder(key);
   return { top, sub: key.slice(0, key.indexOf("/", top.length) + 1) || top };
 }
 
@@ -21,7 +23,7 @@ export function createFolderGrouper() {
       const { top, sub } = getTopAndSubfolder(key);
       if (top === "") return "Keys without a folder";
       const siblings = subfolders.get(top);
-      if (siblings === undefined) return "Other folders";
+      if (siblings === undefined) return otherFoldersTitle;
       return siblings.size > subfoldersMax ? top : sub;
     },
   };

@@ -122,9 +122,13 @@ export async function toDifferenceList(
       changed: 0,
       added: 0,
       items: [],
+      itemRanges: [],
     };
     groups[group.id] = group;
     group[line.change === "touched" ? "changed" : line.change] += 1;
+    const range = group.itemRanges.at(-1);
+    if (range?.[1] === id - 1) range[1] = id;
+    else group.itemRanges.push([id, id]);
     if (group.items.length < itemsPerGroupMax)
       group.items.push({
         id,

@@ -13,6 +13,8 @@ import {
   differenceOutline,
   folderRows,
   folderRowsInput,
+  matchedItems,
+  matchItemsInput,
   outlineInput,
   planDifferencesInput,
 } from "./contract.ts";
@@ -69,6 +71,18 @@ export function createDifferenceOperations(deps: {
       ...reading,
       target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
       run: (_, input) => differences.readFolderRows(input),
+    }),
+    "comparisons.matchItems": defineOperation({
+      input: matchItemsInput,
+      output: matchedItems,
+      ...reading,
+      target: (_, input) => {
+        const target = toComparisonTarget(comparisons.get(input.id));
+        // The answer also reveals what differs in the earlier comparison.
+        const { scopes } = toComparisonTarget(comparisons.get(input.earlierId));
+        return { ...target, scopes: [...target.scopes, ...scopes] };
+      },
+      run: (_, input) => differences.matchItems(input),
     }),
     "recoveries.planDifferences": defineOperation({
       api: [

@@ -5,7 +5,9 @@ import { createDifferenceMatcher, toDifferenceRow } from "#core/inspect/comparis
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { DifferenceOutline, FolderRows, OutlineFolder, OutlineRequest, OutlineRow } from "./contract.ts";
-import { differenceLabelCharsMax } from "./list.ts";
+import { decodeDifferenceKey } from "./left-out.ts";
+import { differenceLabelCharsMax, findGroupTitle } from "./list.ts";
+import { findCommonFolder } from "./names.ts";
 import type { DifferencePlacement, DifferencePlacer } from "./placement.ts";
 import type { DifferenceSurvey } from "./survey.ts";
 
@@ -22,6 +24,7 @@ const firstRowsMax = 100;
 /** The larger folders share this number of first rows. */
 const outlineRows = 1_000;
 const pageRows = 500;
+const pathCharsMax = 500;
 
 const findLabel = ({ kind, id }: DifferenceLine, { records }: DifferenceSurvey): string =>
   records.get(toKindAndIdentity(kind, id))?.label ?? id;
@@ -67,9 +70,21 @@ function toRow({ line, itemId, identityNow }: DifferencePlacement, survey: Diffe
   };
 }
 
+/** The paths of a folder that only has this key so far. Titles such as "Other folders" have none. */
+function findPaths(
+  line: DifferenceLine,
+  survey: DifferenceSurvey,
+): Pick<OutlineFolder, "path" | "sharedPath"> {
+  const title = findGroupTitle(line, survey);
+  if (line.kind !== "kv" || !title.endsWith("/")) return {};
+  const key = decodeDifferenceKey(line).slice(0, pathCharsMax);
+  return { path: title.slice(0, pathCharsMax), sharedPath: key.slice(0, key.lastIndexOf("/") + 1) };
+}
+
 function createFolder(
   id: string,
   { section, groupId, reason, title, line }: DifferencePlacement,
+  survey: DifferenceSurvey,
 ): OutlineFolder {
   return {
     id,
@@ -78,6 +93,7 @@ function createFolder(
     ...(reason !== undefined && { reason }),
     kind: line.kind,
     title: toShortPrintableLine(title, differenceLabelCharsMax),
+    ...(section !== "churn" && findPaths(line, survey)),
     size: 0,
     count: 0,
     changes: { removed: 0, changed: 0, added: 0, touched: 0 },
@@ -106,9 +122,11 @@ export async function readDifferenceOutline(
     const kind = kinds.get(line.kind) ?? { kind: line.kind, title: formatKindTitle(line), count: 0 };
     kinds.set(line.kind, kind);
     kind.count += 1;
-    const folder = folders.get(id) ?? createFolder(id, placement);
+    const folder = folders.get(id) ?? createFolder(id, placement, survey);
     folders.set(id, folder);
     folder.size += 1;
+    if (folder.sharedPath !== undefined)
+      folder.sharedPath = findCommonFolder(folder.sharedPath, decodeDifferenceKey(line));
     if (!matches(line)) continue;
     folder.count += 1;
     folder.changes[line.change] += 1;

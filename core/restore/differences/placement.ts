@@ -2,7 +2,7 @@
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
-import type { DifferenceList, OutlineFolder } from "./contract.ts";
+import type { OutlineFolder } from "./contract.ts";
 import type { DifferenceFocusRules } from "./focus.ts";
 import { createDifferenceGrouper, findGroupTitle } from "./list.ts";
 import type { DifferenceSurvey } from "./survey.ts";
@@ -45,10 +45,8 @@ export function createSectionFinderByChange(survey: DifferenceSurvey, isReversed
 export function createSectionFinderForRestore(
   survey: DifferenceSurvey,
   focus: DifferenceFocusRules,
-  list: DifferenceList,
 ): DifferencePlacer {
   const sort = createDifferenceGrouper(survey, focus);
-  const itemIds = new Set(list.groups.flatMap(({ items }) => items.map(({ id }) => id)));
   return (line) => {
     // The sorter only numbers what a plan can have, so it needn't see churn.
     const difference = isChurn(line) ? null : sort(line);
@@ -66,7 +64,7 @@ export function createSectionFinderForRestore(
       groupId: group.id,
       title: group.title,
       line: difference.line,
-      ...(itemIds.has(id) && { itemId: id }),
+      itemId: id,
       ...(identityNow !== line.id && { identityNow }),
     };
   };

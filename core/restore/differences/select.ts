@@ -11,11 +11,51 @@ import {
 } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList, DifferenceSelection } from "./contract.ts";
 import type { SortedDifference } from "./list.ts";
+import {
+  createItemBitmap,
+  decodeItemBitmap,
+  hasItem,
+  type ItemBitmap,
+  listItemIds,
+  setItems,
+} from "./names.ts";
 
 type IsSelected = (groupId: number, itemId: number) => boolean;
 
 const createInvalidGroupsError = (userMessage: string) =>
   new AppError({ code: "invalid_input", field: "groups", userMessage });
+
+const createUnlistedError = () =>
+  createInvalidGroupsError("The selected group or item isn't in this comparison. Reload the list.");
+
+/** The items of a list have the IDs from 1 to this number. */
+const countItems = ({ groups }: DifferenceList): number =>
+  groups.reduce((last, { itemRanges }) => Math.max(last, itemRanges.at(-1)?.[1] ?? 0), 0);
+
+/** @throws AppError `invalid_input` */
+export function parseItemBitmap(text: string, list: DifferenceList): ItemBitmap {
+  let bitmap: ItemBitmap;
+  try {
+    bitmap = decodeItemBitmap(text);
+  } catch {
+    throw new AppError({
+      code: "invalid_input",
+      field: "itemBitmap",
+      userMessage: "The bitmap must be in base64url.",
+    });
+  }
+  const unlistedIds = listItemIds([
+    [0, 0],
+    [countItems(list) + 1, bitmap.length * 8],
+  ]);
+  for (const id of unlistedIds) if (hasItem(bitmap, id)) throw createUnlistedError();
+  return bitmap;
+}
+
+function hasItemOfGroup(items: ItemBitmap, { itemRanges }: DifferenceGroup): boolean {
+  for (const id of listItemIds(itemRanges)) if (hasItem(items, id)) return true;
+  return false;
+}
 
 /**
  * Checks a selection against its list.
@@ -30,23 +70,23 @@ export function resolveDifferenceSelection(
   const restoreGroupIds = list.groups
     .filter(({ action, isPreselected }) => (input.view === undefined ? action === "restore" : isPreselected))
     .map(({ id }) => id);
-  const groups = new Set(input.groups ?? (input.items === undefined ? restoreGroupIds : []));
-  const items = new Set(input.items);
+  const hasItems = input.items !== undefined || input.itemBitmap !== undefined;
+  const groups = new Set(input.groups ?? (hasItems ? [] : restoreGroupIds));
   const except = new Set(input.except);
-  const listedIds = new Set(list.groups.flatMap((group) => group.items.map(({ id }) => id)));
+  const itemCount = countItems(list);
   if (
     [...groups].some((id) => id >= list.groups.length) ||
-    [...items, ...except].some((id) => !listedIds.has(id))
+    [...(input.items ?? []), ...except].some((id) => id < 1 || id > itemCount)
   )
-    throw createInvalidGroupsError("The selected group or item isn't in this comparison. Reload the list.");
-  const selectedGroups = list.groups.filter(
-    (group) => groups.has(group.id) || group.items.some(({ id }) => items.has(id)),
-  );
+    throw createUnlistedError();
+  const items = setItems(parseItemBitmap(input.itemBitmap ?? "", list), input.items ?? [], true);
+  const selectedGroups = list.groups.filter((group) => groups.has(group.id) || hasItemOfGroup(items, group));
   if (!isOwnDatacenter && selectedGroups.some(({ action }) => action === "delete"))
     throw createInvalidGroupsError(
       "To delete what was added, both sides of the comparison must be from the target datacenter.",
     );
-  const isSelected: IsSelected = (group, item) => (groups.has(group) || items.has(item)) && !except.has(item);
+  const isSelected: IsSelected = (group, item) =>
+    (groups.has(group) || hasItem(items, item)) && !except.has(item);
   const selections = new Map(
     selectedGroups.map((group) => [`${group.action} ${group.title}`, toPlannedSelection(group)]),
   );
@@ -84,4 +124,24 @@ export async function collectSelectedDifferences(
     else configEntries.push(id);
   }
   return toBulkChoice(selectionsToRestore, { deletions: { keys, configEntries }, listedIndexes });
+}
+
+/** Finds some items of an earlier list in a later one, where the same keys and records have other IDs. */
+export async function matchItemsByName(
+  items: ItemBitmap,
+  earlier: AsyncIterable<SortedDifference>,
+  later: AsyncIterable<SortedDifference>,
+): Promise<ItemBitmap> {
+  const names = new Set<string>();
+  for await (const difference of earlier) {
+    if ("reason" in difference || !hasItem(items, difference.id)) continue;
+    if (names.size >= plannedKeysMax) throw createSelectionTooLargeError();
+    names.add(toKindAndIdentity(difference.line.kind, difference.line.id));
+  }
+  const ids: number[] = [];
+  for await (const difference of later) {
+    if ("reason" in difference) continue;
+    if (names.has(toKindAndIdentity(difference.line.kind, difference.line.id))) ids.push(difference.id);
+  }
+  return createItemBitmap(ids);
 }

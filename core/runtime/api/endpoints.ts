@@ -72,4 +72,5 @@ export const operationsWithoutEndpoint: readonly { readonly which: RegExp; reado
     reason: "Available at Consul's own API paths, for existing Consul clients.",
   },
   { which: /^comparisons\.export$/, reason: "Use the paginated differences instead." },
+  { which: /^comparisons\.matchItems$/, reason: "Programs find the same rows by their names." },
 ];

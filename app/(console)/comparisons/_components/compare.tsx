@@ -33,6 +33,9 @@ const DatacenterField = lazy(() =>
 const PlanTargetOptions = lazy(() =>
   import("./restore-options.tsx").then((module) => ({ default: module.PlanTargetOptions })),
 );
+const ChoiceNotes = lazy(() =>
+  import("./choice-notes.tsx").then((module) => ({ default: module.ChoiceNotes })),
+);
 const SideNotes = lazy(() => import("./side-notes.tsx").then((module) => ({ default: module.SideNotes })));
 const OtherSideSuggestions = lazy(() =>
   import("./other-side.tsx").then((module) => ({ default: module.OtherSideSuggestions })),
@@ -123,7 +126,16 @@ export function ComparisonPageView() {
             </LazyContent>
           )}
           {restore?.error && <ErrorNote title="Could not create the plan." error={restore.error} />}
-          <Ready differences={differences} restore={restore} params={params} onChange={change} />
+          {restore !== null && (restore.emptiedGroups.length > 0 || restore.isUnsaved) && (
+            <LazyContent>
+              <ChoiceNotes state={restore} />
+            </LazyContent>
+          )}
+          {restore?.isCarrying ? (
+            <Waiting />
+          ) : (
+            <Ready differences={differences} restore={restore} params={params} onChange={change} />
+          )}
         </>
       )}
     </>

@@ -12,6 +12,7 @@ import type {
   OutlineRow,
 } from "#core/restore/differences/contract.ts";
 import { countSelectedDifferences, type DifferenceChoice } from "./difference-choice.ts";
+import { countFolderRows, type ListedFolder } from "./entries.ts";
 import { formatMinute, formatSideTimes } from "./side-text.ts";
 
 /** The word at the end of a row that a partial restore leaves out. */
@@ -51,17 +52,23 @@ export const describeDifferenceRow = ({ change, byConsul }: OutlineRow, folder: 
   describeReason(folder) ?? (byConsul === null ? changeTitles[change] : consulTexts[byConsul.act]);
 
 /** `3 deleted, 260 changed` */
-export const formatFolderChangeCounts = ({ changes }: OutlineFolder): string =>
+export const formatFolderChangeCounts = (parts: readonly OutlineFolder[]): string =>
   (["removed", "changed", "added", "touched"] as const)
-    .filter((change) => changes[change] > 0)
-    .map((change) => `${formatNumber(changes[change])} ${changeTitles[change].toLowerCase()}`)
+    .map((change) => ({ change, count: parts.reduce((sum, { changes }) => sum + changes[change], 0) }))
+    .filter(({ count }) => count > 0)
+    .map(({ change, count }) => `${formatNumber(count)} ${changeTitles[change].toLowerCase()}`)
     .join(", ");
 
-export function describeDifferenceFolder(folder: OutlineFolder): string {
-  const reason = describeReason(folder);
+export function describeDifferenceFolder({ parts }: ListedFolder): string {
+  const count = countFolderRows(parts);
+  const [reason, ...otherReasons] = new Set(parts.map(describeReason));
   const counts =
-    reason === null ? formatFolderChangeCounts(folder) : `${formatNumber(folder.count)} · ${reason}`;
-  return folder.count === folder.size ? counts : `${counts}, of ${formatNumber(folder.size)}`;
+    !reason || otherReasons.length > 0
+      ? formatFolderChangeCounts(parts)
+      : `${formatNumber(count)} · ${reason}`;
+  // The server leaves out the parts without a match, so the size of several parts is unknown.
+  const size = parts.length === 1 ? (parts[0]?.size ?? count) : count;
+  return count === size ? counts : `${counts}, of ${formatNumber(size)}`;
 }
 
 /** @param lostWrites the list, if the page shows lost writes. */

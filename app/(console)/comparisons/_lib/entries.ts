@@ -1,20 +1,61 @@
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
-import { countVisibleSelectedDifferences, type DifferenceChoice } from "./difference-choice.ts";
+import { findCommonFolder, getTopFolder } from "#core/restore/differences/names.ts";
+import { countSelectedItems, type DifferenceChoice, listMatchingItemIds } from "./difference-choice.ts";
 import type { DifferenceListSection } from "./sections.ts";
 
-/** One line of the list. `parent` is the position of its folder or section. */
-export type DifferenceListEntry = { id: string; parent: number } & (
-  | { type: "section"; section: DifferenceListSection }
-  | { type: "folder"; folder: OutlineFolder; isOpen: boolean; rows: readonly OutlineRow[] }
-  | { type: "row"; folder: OutlineFolder; row: OutlineRow; isNested: boolean }
-  | { type: "more"; folder: OutlineFolder; from: number }
-);
+/** A folder or record type in one section. The server splits it if only some of its rows are preselected. */
+export type ListedFolder = {
+  id: string;
+  title: string;
+  /** The start that all keys below it share. Empty unless it is a folder of keys. */
+  path: string;
+  /** The server's folders with all rows below it, and those whose rows stand directly below it. */
+  parts: readonly OutlineFolder[];
+  ownParts: readonly OutlineFolder[];
+  subfolders: readonly ListedFolder[];
+};
+
+/** `parent` is the position of the line's folder or section, and `parentPath` the start of a name that it already shows. */
+type Nesting = { parent: number; parentPath: string; level: number };
+
+/** One line of the list. */
+export type DifferenceListEntry = Nesting & { id: string } & (
+    | { type: "section"; section: DifferenceListSection }
+    | { type: "folder"; folder: ListedFolder; isOpen: boolean }
+    | { type: "row"; folder: OutlineFolder; row: OutlineRow }
+    | { type: "more"; folder: OutlineFolder; from: number }
+  );
 
 type FolderState = {
-  isOpen: (folder: OutlineFolder) => boolean;
+  isOpen: (folder: ListedFolder) => boolean;
   /** The rows that have been loaded. */
   listRows: (folder: OutlineFolder) => readonly OutlineRow[];
 };
+
+function toListedFolder(parts: readonly OutlineFolder[]): ListedFolder {
+  const path = parts.map(({ sharedPath = "" }) => sharedPath).reduce(findCommonFolder);
+  const { id = "", title = "" } = parts[0] ?? {};
+  return { id, title: path || title, path, parts, ownParts: parts, subfolders: [] };
+}
+
+/** The folders of a section. Those with the same top folder stand below it, before its own keys. */
+export function arrangeFolders(folders: readonly OutlineFolder[]): ListedFolder[] {
+  const byTop = groupBy(folders, ({ kind, title, path }) => getTopFolder(path ?? "") || `${kind} ${title}`);
+  return [...byTop].map(([top, parts]) => {
+    const byPath = groupBy(parts, ({ path }) => path);
+    const folder = toListedFolder(parts);
+    if (byPath.size === 1) return folder;
+    const ownParts = byPath.get(top) ?? [];
+    byPath.delete(top);
+    return {
+      ...folder,
+      id: `${folder.id}-top`,
+      ownParts,
+      subfolders: [...byPath.values()].map(toListedFolder),
+    };
+  });
+}
 
 /** Flattens the sections. A folder with one difference is only that row, so that a key never hides behind it. */
 export function toDifferenceEntries(
@@ -22,29 +63,34 @@ export function toDifferenceEntries(
   { isOpen, listRows }: FolderState,
 ): DifferenceListEntry[] {
   const entries: DifferenceListEntry[] = [];
-  for (const [number, section] of sections.entries()) {
-    const sectionPosition = entries.length;
-    entries.push({ type: "section", id: `section-${number}`, parent: -1, section });
-    for (const folder of section.folders) {
-      const rows = listRows(folder);
-      const isNested = folder.size > 1;
-      const parent = isNested ? entries.length : sectionPosition;
-      if (isNested)
-        entries.push({
-          type: "folder",
-          id: folder.id,
-          parent: sectionPosition,
-          folder,
-          isOpen: isOpen(folder),
-          rows,
-        });
-      if (isNested && !isOpen(folder)) continue;
-      for (const [position, row] of rows.entries())
-        entries.push({ type: "row", id: `${folder.id}-${position}`, parent, folder, row, isNested });
-      // It has the ID of the row that replaces it, so the keyboard stays there.
-      if (rows.length < folder.count)
-        entries.push({ type: "more", id: `${folder.id}-${rows.length}`, parent, folder, from: rows.length });
+  function addRows(folder: OutlineFolder, nesting: Nesting): void {
+    const rows = listRows(folder);
+    for (const [position, row] of rows.entries())
+      entries.push({ type: "row", id: `${folder.id}-${position}`, ...nesting, folder, row });
+    // It has the ID of the row that replaces it, so the keyboard stays there.
+    if (rows.length < folder.count)
+      entries.push({
+        type: "more",
+        id: `${folder.id}-${rows.length}`,
+        ...nesting,
+        folder,
+        from: rows.length,
+      });
+  }
+  function addFolder(folder: ListedFolder, outer: Nesting): void {
+    let inner = outer;
+    if (folder.parts.reduce((sum, { size }) => sum + size, 0) > 1) {
+      inner = { parent: entries.length, parentPath: folder.path, level: outer.level + 1 };
+      entries.push({ type: "folder", id: folder.id, ...outer, folder, isOpen: isOpen(folder) });
+      if (!isOpen(folder)) return;
     }
+    for (const subfolder of folder.subfolders) addFolder(subfolder, inner);
+    for (const part of folder.ownParts) addRows(part, inner);
+  }
+  for (const [number, section] of sections.entries()) {
+    const nesting = { parent: entries.length, parentPath: "", level: 2 };
+    entries.push({ type: "section", id: `section-${number}`, parent: -1, parentPath: "", level: 1, section });
+    for (const folder of arrangeFolders(section.folders)) addFolder(folder, nesting);
   }
   return entries;
 }
@@ -52,25 +98,22 @@ export function toDifferenceEntries(
 export const countFolderRows = (folders: readonly OutlineFolder[]): number =>
   folders.reduce((sum, { count }) => sum + count, 0);
 
-export const listEntryFolders = (entry: DifferenceListEntry): readonly OutlineFolder[] =>
-  entry.type === "section" ? entry.section.folders : [entry.folder];
+/** The rows that the checkbox of a line stands for: its own, or those below it that match the filter. */
+export function listEntryItemIds(entry: DifferenceListEntry): number[] {
+  if (entry.type === "section") return listMatchingItemIds(entry.section.folders);
+  if (entry.type === "folder") return listMatchingItemIds(entry.folder.parts);
+  return entry.type === "row" && entry.row.itemId !== undefined ? [entry.row.itemId] : [];
+}
 
-/** `isFixed`: the row follows the checkbox of its folder. */
-export type EntryCheckboxState = { state: boolean | "mixed"; isFixed: boolean };
+export type EntryCheckboxState = boolean | "mixed";
 
 /** null if a restore can't have this entry. */
 export function getEntryCheckboxState(
   entry: DifferenceListEntry,
   choice: DifferenceChoice,
 ): EntryCheckboxState | null {
-  const folders = listEntryFolders(entry);
-  const groupId = folders[0]?.groupId;
-  if (groupId === undefined || entry.type === "more") return null;
-  if (entry.type === "row") {
-    const { itemId } = entry.row;
-    const isException = itemId !== undefined && choice.exceptions.has(itemId);
-    return { state: choice.groups.has(groupId) !== isException, isFixed: itemId === undefined };
-  }
-  const count = countVisibleSelectedDifferences(choice, folders);
-  return { state: count > 0 && (count === countFolderRows(folders) || "mixed"), isFixed: false };
+  const ids = listEntryItemIds(entry);
+  if (ids.length === 0) return null;
+  const count = countSelectedItems(choice, ids);
+  return count > 0 && (count === ids.length || "mixed");
 }

@@ -3,7 +3,7 @@ import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import { toGroupSections } from "./sections.ts";
 
 const createGroup = (kind: DifferenceGroup["kind"], isPreselected: boolean): DifferenceGroup => ({
-  ...{ id: 0, action: "restore", title: "", removed: 0, changed: 1, added: 0, items: [] },
+  ...{ id: 0, action: "restore", title: "", removed: 0, changed: 1, added: 0, items: [], itemRanges: [] },
   kind,
   isPreselected,
 });

@@ -9,8 +9,7 @@ import panes from "#app/_ui/layout/two-panes.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { OutlineRow } from "#core/restore/differences/contract.ts";
-import { toggleFolders, toggleItem } from "../../_lib/difference-choice.ts";
-import { type DifferenceListEntry, getEntryCheckboxState, listEntryFolders } from "../../_lib/entries.ts";
+import { type DifferenceListEntry, getEntryCheckboxState, listEntryItemIds } from "../../_lib/entries.ts";
 import type { CompareParams, UpdateCompareParams } from "../../_lib/params.ts";
 import type { LoadedDifferences } from "../use-differences.ts";
 import type { DifferenceRestoreState } from "../use-restore.ts";
@@ -51,14 +50,6 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
     const row = next.type === "row" && (wide || opens) ? next.row : null;
     onChange({ key: row?.id ?? null, keyKind: row === null || row.kind === "kv" ? null : row.kind });
   }
-  function toggleEntrySelection(toggled: DifferenceListEntry): void {
-    if (selectable === null) return;
-    const { choice, groups, setChoice } = selectable;
-    if (toggled.type === "section" || toggled.type === "folder")
-      setChoice(toggleFolders(choice, listEntryFolders(toggled), groups));
-    else if (toggled.type === "row" && toggled.row.itemId !== undefined)
-      setChoice(toggleItem(choice, toggled.row.itemId));
-  }
   const applyFilter: UpdateCompareParams = (next, historyMode) => {
     setPickedId(null);
     onChange({ ...next, key: null, keyKind: null }, historyMode);
@@ -89,7 +80,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
               current={current}
               findCheck={(listedEntry) => selectable && getEntryCheckboxState(listedEntry, selectable.choice)}
               onPick={pickEntry}
-              onToggle={toggleEntrySelection}
+              onToggle={(toggled) => selectable?.toggleItems(listEntryItemIds(toggled))}
             />
           ) : (
             <NoRows differences={differences} />
@@ -108,7 +99,6 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
                 <ValuePane
                   key={`${address.kind} ${address.id}`}
                   differences={differences}
-                  restore={selectable}
                   address={address}
                   entry={rowEntry}
                   onBack={closeValueAndFocusTree}
@@ -116,7 +106,11 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
               </LazyControl>
             )}
             {(entry?.type === "folder" || entry?.type === "section") && (
-              <DifferenceFolderPane entry={entry} groups={differences.list?.groups ?? []} />
+              <DifferenceFolderPane
+                entry={entry}
+                groups={differences.list?.groups ?? []}
+                listRows={list.listRows}
+              />
             )}
           </section>
         )}

@@ -4,34 +4,54 @@ import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import { describeDifferenceFolder, formatFolderChangeCounts } from "../../_lib/difference-text.ts";
-import { countFolderRows, type DifferenceListEntry } from "../../_lib/entries.ts";
+import {
+  arrangeFolders,
+  countFolderRows,
+  type DifferenceListEntry,
+  type ListedFolder,
+} from "../../_lib/entries.ts";
 import css from "./panel.module.css";
+import type { DifferenceEntriesState } from "./use-entries.ts";
 
 type Props = {
   entry: Extract<DifferenceListEntry, { type: "folder" | "section" }>;
   groups: readonly DifferenceGroup[];
+  listRows: DifferenceEntriesState["listRows"];
 };
 type Summary = { title: string; counts: string; lines: { name: string; note: string }[]; total: number };
 
 const linesMax = 100;
 
-function summarizeFolderOrSection({ entry, groups }: Props): Summary {
+const describeSubfolder = (folder: ListedFolder) => ({
+  name: folder.title,
+  note: describeDifferenceFolder(folder),
+});
+
+function summarizeFolderOrSection({ entry, groups, listRows }: Props): Summary {
   if (entry.type === "section") {
     const { title, folders } = entry.section;
-    const lines = folders.map((folder) => ({ name: folder.title, note: describeDifferenceFolder(folder) }));
+    const lines = arrangeFolders(folders).map(describeSubfolder);
     return {
       title,
       counts: formatCountWithNoun(countFolderRows(folders), "difference"),
       lines,
-      total: folders.length,
+      total: lines.length,
     };
   }
-  const { folder, rows } = entry;
-  const names = rows.slice(0, linesMax).map(({ label }) => label);
-  // One old password matters more than the hundred missing keys that sort before it.
-  const firstKeys = (folder.count === folder.size && groups[folder.groupId ?? -1]?.firstKeys) || [];
-  const lines = [...new Set([...firstKeys, ...names])].map((name) => ({ name, note: "" }));
-  return { title: folder.title, counts: formatFolderChangeCounts(folder), lines, total: folder.count };
+  const { title, parts, ownParts, subfolders } = entry.folder;
+  const names = ownParts.flatMap((part) => [
+    // One old password matters more than the hundred missing keys that sort before it.
+    ...((part.count === part.size && groups[part.groupId ?? -1]?.firstKeys) || []),
+    ...listRows(part)
+      .slice(0, linesMax)
+      .map(({ label }) => label),
+  ]);
+  return {
+    title,
+    counts: formatFolderChangeCounts(parts),
+    lines: [...subfolders.map(describeSubfolder), ...[...new Set(names)].map((name) => ({ name, note: "" }))],
+    total: subfolders.length + countFolderRows(ownParts),
+  };
 }
 
 /** The counts and first names of a folder, or the folders of a section. */

@@ -3,7 +3,11 @@
 import { Tip } from "#app/_ui/popups/tip.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import { countSelectedDifferences, countVisibleSelectedDifferences } from "../../_lib/difference-choice.ts";
+import {
+  countSelectedDifferences,
+  countSelectedItems,
+  listMatchingItemIds,
+} from "../../_lib/difference-choice.ts";
 import { countFolderRows } from "../../_lib/entries.ts";
 import { churnText, describeRewrittenKeys } from "../../_lib/kinds.ts";
 import type { UpdateCompareParams } from "../../_lib/params.ts";
@@ -29,7 +33,7 @@ export function ListFooter({
   const folders = input.changes === "" ? [] : outline.folders.filter(({ section }) => section !== "churn");
   const selected = restore === null ? 0 : countSelectedDifferences(restore.choice, restore.groups);
   const filteredOut =
-    restore === null ? 0 : selected - countVisibleSelectedDifferences(restore.choice, folders);
+    restore === null ? 0 : selected - countSelectedItems(restore.choice, listMatchingItemIds(folders));
   const matching = countFolderRows(folders);
   const counted = `${matching < outline.total ? `${formatNumber(matching)} of ` : ""}${formatCountWithNoun(outline.total, "difference")}`;
   const selection =

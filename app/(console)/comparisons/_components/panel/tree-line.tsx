@@ -81,16 +81,14 @@ export function TreeLine({
     return () => observer.disconnect();
   }, [title, onMeasure]);
   const texts = describeEntry(entry);
-  const isNested = entry.type === "more" || (entry.type === "row" && entry.isNested);
   const checkbox = check !== null && (
     // biome-ignore lint/a11y/useKeyWithClickEvents: it only keeps the click from opening the row
     // biome-ignore lint/a11y/noStaticElementInteractions: the checkbox inside it is the control
     <span className={css.check} onClick={(event) => event.stopPropagation()}>
       <PlainCheckbox
         label={texts?.name ?? ""}
-        checked={check.state === true}
-        some={check.state === "mixed"}
-        disabled={check.isFixed}
+        checked={check === true}
+        some={check === "mixed"}
         tabIndex={-1}
         onToggle={onToggle}
       />
@@ -105,11 +103,10 @@ export function TreeLine({
       role="treeitem"
       aria-label={texts === null ? undefined : `${texts.name}, ${texts.summary}`}
       aria-description={section?.hint || undefined}
-      aria-level={section !== null ? 1 : isNested ? 3 : 2}
+      aria-level={entry.level}
       aria-selected={isCurrent}
-      aria-checked={check?.state}
+      aria-checked={check ?? undefined}
       aria-expanded={entry.type === "folder" ? entry.isOpen : undefined}
-      data-nested={isNested || undefined}
       data-first={top === 0 || undefined}
       className={section === null ? css.row : css.section}
       style={section === null ? { top, height } : { top }}
@@ -142,7 +139,7 @@ export function TreeLine({
 }
 
 function FolderName({
-  entry: { folder, isOpen },
+  entry: { folder, isOpen, parentPath },
 }: {
   entry: Extract<DifferenceListEntry, { type: "folder" }>;
 }) {
@@ -150,8 +147,8 @@ function FolderName({
   return (
     <>
       <Chevron size={14} aria-hidden />
-      {folder.title.endsWith("/") ? (
-        <Path text={folder.title} />
+      {folder.path !== "" ? (
+        <Path text={folder.path.slice(parentPath.length) || folder.path} whole={folder.path} />
       ) : (
         <span className="med trunc">{folder.title}</span>
       )}
@@ -160,13 +157,13 @@ function FolderName({
 }
 
 function RowName({
-  entry: { row, folder, isNested },
+  entry: { row, folder, level, parentPath },
 }: {
   entry: Extract<DifferenceListEntry, { type: "row" }>;
 }) {
   const isKey = row.kind === "kv";
   const Icon = isKey ? IconFile : IconFileSettings;
-  const isInFolder = isNested && isKey && folder.title.endsWith("/") && row.label.startsWith(folder.title);
+  const isNested = level > 2;
   return (
     <>
       {row.closed === null ? (
@@ -175,7 +172,7 @@ function RowName({
         <IconLock size={14} role="img" aria-label="Redacted" />
       )}
       <Path
-        text={(isInFolder && row.label.slice(folder.title.length)) || row.label}
+        text={(row.label.startsWith(parentPath) && row.label.slice(parentPath.length)) || row.label}
         whole={row.label}
         isPlain={isNested}
       />

@@ -1,11 +1,16 @@
 "use client";
 
 import { useQueries, useQuery } from "@tanstack/react-query";
-import { useMemo, useState } from "react";
+import { useCallback, useMemo, useState } from "react";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { FolderRows, OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
-import { type DifferenceListEntry, toDifferenceEntries } from "../../_lib/entries.ts";
+import {
+  countFolderRows,
+  type DifferenceListEntry,
+  type ListedFolder,
+  toDifferenceEntries,
+} from "../../_lib/entries.ts";
 import { toDifferenceSections, toGroupSections } from "../../_lib/sections.ts";
 import { formatMinute } from "../../_lib/side-text.ts";
 import { folderRowsQuery } from "../../queries.ts";
@@ -13,7 +18,9 @@ import type { LoadedDifferences } from "../use-differences.ts";
 
 export type DifferenceEntriesState = {
   entries: readonly DifferenceListEntry[];
-  setOpen: (folder: OutlineFolder, isOpen: boolean) => void;
+  /** The rows that have been loaded. */
+  listRows: (folder: OutlineFolder) => readonly OutlineRow[];
+  setOpen: (folder: ListedFolder, isOpen: boolean) => void;
   loadMore: (folder: OutlineFolder, from: number) => void;
   /** Why more rows could not be loaded. */
   error: Error | null;
@@ -48,6 +55,11 @@ export function useDifferenceEntries(
   const loaded = useQueries({ queries, combine: combinePages });
   const changeName = useChangeTimeLabel(focus.changedIn);
   const { within, changedIn, view } = focus;
+  const listRows = useCallback(
+    ({ id, rows }: OutlineFolder) =>
+      rows.concat(...pages.map((page, index) => (page.folder === id && loaded.rows[index]) || [])),
+    [pages, loaded.rows],
+  );
 
   const entries = useMemo(() => {
     // No type of change is selected. The server would read that as all of them.
@@ -57,26 +69,16 @@ export function useDifferenceEntries(
       toGroupSections(list?.groups ?? [], { within, changedIn, view }, changeName),
     );
     return toDifferenceEntries(sections, {
-      isOpen: ({ id, count, rows }) => toggled.get(id) ?? (count <= openRowsMax || rows.some(isInLink)),
-      listRows: ({ id, rows }) =>
-        rows.concat(...pages.map((page, index) => (page.folder === id && loaded.rows[index]) || [])),
+      isOpen: ({ id, parts, ownParts }) =>
+        toggled.get(id) ??
+        (countFolderRows(ownParts) <= openRowsMax || parts.some(({ rows }) => rows.some(isInLink))),
+      listRows,
     });
-  }, [
-    outline,
-    list,
-    input.changes,
-    within,
-    changedIn,
-    view,
-    changeName,
-    toggled,
-    isInLink,
-    pages,
-    loaded.rows,
-  ]);
+  }, [outline, list, input.changes, within, changedIn, view, changeName, toggled, isInLink, listRows]);
 
   return {
     entries,
+    listRows,
     setOpen: ({ id }, isOpen) => setToggled(new Map(toggled).set(id, isOpen)),
     loadMore({ id: folder }, from) {
       if (isOutdated) return;

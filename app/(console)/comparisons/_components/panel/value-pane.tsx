@@ -1,6 +1,6 @@
 "use client";
 
-import { IconArrowBackUp, IconHistory } from "@tabler/icons-react";
+import { IconHistory } from "@tabler/icons-react";
 import { useEffect, useState } from "react";
 import { useLocalStorageValue } from "#app/_client/browser/use-local-storage-value.ts";
 import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
@@ -20,7 +20,6 @@ import type { DifferenceListEntry } from "../../_lib/entries.ts";
 import { getDefaultRestoreTarget } from "../../_lib/live-datacenter.ts";
 import { buildValueColumnHeadings, describeValuesOfBothSides } from "../../_lib/value-text.ts";
 import type { LoadedDifferences } from "../use-differences.ts";
-import type { DifferenceRestoreState } from "../use-restore.ts";
 import { KeyDifferencePane } from "./key-difference.tsx";
 import css from "./panel.module.css";
 import { RecordDifferencePane } from "./record-difference.tsx";
@@ -28,7 +27,6 @@ import { RecordDifferencePane } from "./record-difference.tsx";
 type RowEntry = Extract<DifferenceListEntry, { type: "row" }>;
 type Props = {
   differences: LoadedDifferences;
-  restore: DifferenceRestoreState | null;
   address: { kind: string; id: string };
   /** null if the difference is only known from a link, because its row isn't loaded. */
   entry: RowEntry | null;
@@ -39,13 +37,7 @@ const settleMs = 120;
 const parseStoredDiffView = (stored: unknown): TextDiffView => (stored === "unified" ? "unified" : "split");
 
 /** One difference with its name, values and indexes. Another one needs another React `key`. */
-export function ValuePane({
-  differences: { comparison, isForRestore },
-  restore,
-  address,
-  entry,
-  onBack,
-}: Props) {
+export function ValuePane({ differences: { comparison, isForRestore }, address, entry, onBack }: Props) {
   const [view, setView] = useLocalStorageValue("snapkeep.compare.view", parseStoredDiffView);
   const columns = buildValueColumnHeadings(comparison, isForRestore, useTimeFormatters());
   const mayRead = useCanInAllScopes("snapshot.values", [comparison.a, comparison.b]);
@@ -88,7 +80,6 @@ export function ValuePane({
             History
           </GuardedButton>
         )}
-        {restore !== null && entry !== null && <RestoreSingleRowButton restore={restore} entry={entry} />}
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
       <section className={css.body} aria-label="Both sides" tabIndex={0}>
@@ -125,33 +116,6 @@ export function ValuePane({
         )}
       </div>
     </>
-  );
-}
-
-/** Creates a plan for just this row, if it has no checkbox of its own. */
-function RestoreSingleRowButton({
-  restore,
-  entry: { row, folder },
-}: {
-  restore: DifferenceRestoreState;
-  entry: RowEntry;
-}) {
-  const group = restore.groups[folder.groupId ?? -1];
-  if (group?.action !== "restore" || row.itemId !== undefined) return null;
-  const { kind } = group;
-  return (
-    <GuardedButton
-      permission="restore.run"
-      scopes={restore.scopes}
-      reason={restore.target === null ? "Choose a datacenter" : null}
-      leftSection={<IconArrowBackUp aria-hidden />}
-      loading={restore.isPending}
-      onClick={() =>
-        restore.planSingleDifference(kind === "kv" ? { keyId: row.id } : { kind, identity: row.id })
-      }
-    >
-      Restore…
-    </GuardedButton>
   );
 }
 

@@ -1,0 +1,66 @@
+import { expect, it } from "vitest";
+import type { OutlineFolder } from "#core/restore/differences/contract.ts";
+import { listEntryItemIds, toDifferenceEntries } from "./entries.ts";
+
+function createFolder(path: string, itemIds: number[], sharedPath = path): OutlineFolder {
+  const count = itemIds.length;
+  const sides = { closed: null, before: null, after: null, byConsul: null };
+  return {
+    ...{ id: `offered-${itemIds[0]}`, section: "offered", kind: "kv", title: path.trim(), path, sharedPath },
+    ...{ size: count, count, changes: { removed: 0, changed: count, added: 0, touched: 0 }, itemIds },
+    rows: itemIds.map((itemId) => ({
+      ...{ kind: "kv", id: `${itemId}`, label: `${sharedPath}${itemId}`, change: "changed", itemId },
+      ...sides,
+    })),
+  };
+}
+
+/** The lines with their indentation, and the rows that each checkbox changes. */
+const drawList = (...sections: OutlineFolder[][]): string[] =>
+  toDifferenceEntries(
+    sections.map((folders) => ({ title: "", hint: "", folders })),
+    { isOpen: () => true, listRows: ({ rows }) => rows },
+  ).map((entry) => {
+    const name =
+      entry.type === "row" ? entry.row.label : entry.type === "folder" ? entry.folder.title : "section";
+    return `${"  ".repeat(entry.level - 1)}${name}: ${listEntryItemIds(entry)}`;
+  });
+
+it("a top folder stands above its subfolders and its own keys, but not above those of another section", () => {
+  expect(
+    drawList(
+      [
+        createFolder("shop/", [1]),
+        createFolder("web/", [7]),
+        createFolder("shop/cart/", [2, 3]),
+        createFolder("shop/mail/", [5]),
+      ],
+      [createFolder("shop/cart/", [4])],
+    ),
+  ).toEqual([
+    "section: 1,7,2,3,5",
+    "  shop/: 1,2,3,5",
+    "    shop/cart/: 2,3",
+    "      shop/cart/2: 2",
+    "      shop/cart/3: 3",
+    "    shop/mail/5: 5",
+    "    shop/1: 1",
+    "  web/7: 7",
+    "section: 4",
+    "  shop/cart/4: 4",
+  ]);
+});
+
+it("a folder that is only partly preselected is one line, named after what all its keys share", () => {
+  expect(
+    drawList([createFolder("apps/", [2], "apps/web/dev/"), createFolder("apps/", [1], "apps/web/prod/")]),
+  ).toEqual(["section: 2,1", "  apps/web/: 2,1", "    apps/web/dev/2: 2", "    apps/web/prod/1: 1"]);
+});
+
+it("folders whose names only differ in a space stay apart", () => {
+  expect(drawList([createFolder(" shop/", [1]), createFolder("shop/", [2])])).toEqual([
+    "section: 1,2",
+    "   shop/1: 1",
+    "  shop/2: 2",
+  ]);
+});
