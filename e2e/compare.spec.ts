@@ -186,6 +186,19 @@ test("other records are shown field by field", async ({ page }) => {
   await expect(rules.locator("ins").first()).toContainText('policy = "write"');
 });
 
+test("a key is found by a part of its name", async ({ page }) => {
+  await openPair(page);
+  await search(page).fill("payment_");
+  await expect(page.getByText("No key starts with this text.")).toBeVisible();
+  await expect(options(page)).toHaveText([/payment_key/]);
+});
+
+test("an address of 1.7.0 opens its record, although it doesn't name the type", async ({ page }) => {
+  await openPair(page, `&key=${policy}`);
+  await expect(option(page, "compare-policy")).toHaveAttribute("aria-selected", "true");
+  await expect(reader(page).locator("ins").first()).toContainText('policy = "write"');
+});
+
 test("a snapshot of the live cluster is taken for the comparison and not stored", async ({ page, world }) => {
   await writeKey(world.dc1, `${root}/config/since`, "after B");
   const storedBefore = await stored<{ total: number }>(page, "/api/v1/snapshots");

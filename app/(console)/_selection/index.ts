@@ -2,7 +2,6 @@
 export { ItemRestoreButtons } from "./_components/later.tsx";
 export { SelectionTray } from "./_components/selection-tray.tsx";
 export {
-  parsePrefixPattern,
   type SelectableItem,
   toSelectableFolder,
   toSelectableKey,

@@ -7,6 +7,7 @@ import type {
   DifferenceList,
   DifferenceOutline,
   FolderRows,
+  FolderRowsInput,
   OutlineInput,
 } from "#core/restore/differences/contract.ts";
 
@@ -33,7 +34,7 @@ export const outlineQuery = ({ id, ...input }: OutlineInput) => ({
   ...neverRefetch,
 });
 
-export const folderRowsQuery = ({ id, ...input }: OutlineInput & { folder: string; from: number }) => ({
+export const folderRowsQuery = ({ id, ...input }: FolderRowsInput) => ({
   ...apiQuery<FolderRows>("comparisons", apiPath`/comparisons/${id}/outline/rows`, { input, every: false }),
   ...neverRefetch,
 });

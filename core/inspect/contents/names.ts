@@ -23,3 +23,16 @@ export const isOutsideDefaultNamespace = ({ partition, namespace }: Namespace): 
 
 /** Whether several partitions or namespaces have the key, so that its ID contains one of them. */
 export const isNamespacedKeyId = (keyId: string): boolean => keyId.includes(".");
+
+/**
+ * The prefix that a search looks for; null for a pattern that finds something else than a prefix. If no key starts with
+ * a prefix, the search looks for it inside the names.
+ */
+export function parsePrefixPattern(pattern: string): string | null {
+  const prefix = pattern.replace(/\*+$/, "");
+  return /[*?]/.test(prefix) ? null : prefix;
+}
+
+/** The pattern that finds a text anywhere in a name. A trailing backslash must not escape the `*` after it. */
+export const toSubstringPattern = (text: string): string =>
+  `*${text.replace(/\\.?/gs, (sequence) => (sequence.length === 1 ? "\\\\" : sequence))}*`;

@@ -87,6 +87,10 @@ export const differenceListInput = comparisonRef.extend(differenceFocus.shape);
 export const outlineInput = differenceListInput.extend({
   ...differencesInput.pick({ changes: true, pattern: true, churn: true }).shape,
   kind: z.enum(recordKinds).optional(),
+  /**
+   * Where a key's name must have the `pattern`. `auto`: at its start, or inside it if that finds no key.
+   */
+  keyMatch: z.enum(["start", "inside", "auto"]).default("start"),
   /** `restore`: the folders are the groups of the list of what can be restored. The focus only applies to that. */
   by: z.enum(["change", "restore"]).default("change"),
 });
@@ -132,6 +136,8 @@ export type OutlineFolder = z.infer<typeof outlineFolder>;
 
 export const differenceOutline = z.object({
   folders: z.array(outlineFolder),
+  /** Where the keys have the `pattern`. */
+  keyMatch: z.enum(["start", "inside"]),
   /** The numbers below ignore the filter. This one is without churn. */
   total: z.number(),
   churn: z.number(),
@@ -141,10 +147,14 @@ export const differenceOutline = z.object({
 export type DifferenceOutline = z.infer<typeof differenceOutline>;
 
 export const folderRowsInput = outlineInput.extend({
+  /** As the outline has returned it. */
+  keyMatch: differenceOutline.shape.keyMatch.default("start"),
   folder: z.string().max(100),
   /** How many matching rows to skip. */
   from: z.coerce.number().int().min(0).default(0),
 });
+export type FolderRowsInput = z.input<typeof folderRowsInput>;
+export type FolderRowsRequest = z.output<typeof folderRowsInput>;
 export const folderRows = z.object({ rows: z.array(outlineRow) });
 export type FolderRows = z.infer<typeof folderRows>;
 

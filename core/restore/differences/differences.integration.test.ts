@@ -98,6 +98,37 @@ it("the outline has every difference once, and its rows have the IDs that a plan
   });
 });
 
+it("a search that starts no key looks inside the names, if it is asked to", async () => {
+  const { execute } = fixture.snapkeep();
+  const { id } = await compare();
+  const search = async (pattern: string, keyMatch?: "auto") => {
+    const { folders } = await execute("comparisons.outline", { id, pattern, keyMatch });
+    return folders.flatMap(({ rows }) => rows.map(({ label }) => label));
+  };
+  expect(await search("größe")).toEqual([]);
+  expect(await search("größe", "auto")).toEqual(["shop/größe"]);
+  expect(await search("gr?ße", "auto")).toEqual([]);
+  // Several other keys have an n inside their name.
+  expect((await search("n", "auto")).filter((name) => /^(new|shop|second)\//.test(name))).toEqual([
+    "new/a",
+    "new/b",
+    "new/c",
+  ]);
+  // A record that has the text doesn't keep the keys from being found.
+  expect(await search("/a", "auto")).toEqual(
+    expect.arrayContaining(["new/a", expect.stringContaining("added")]),
+  );
+
+  const request = { id, pattern: "config/1" };
+  const { folders, keyMatch } = await execute("comparisons.outline", { ...request, keyMatch: "auto" });
+  const { rows } = await execute("comparisons.folderRows", {
+    ...request,
+    keyMatch,
+    folder: folders[0]?.id ?? "",
+  });
+  expect(rows).toHaveLength(111);
+});
+
 it("restores exactly the listed differences in one plan, and undoes them", async () => {
   const { groups, leftOut, plan } = await compare();
   expect(groups.filter(({ action }) => action === "restore")).toMatchObject([

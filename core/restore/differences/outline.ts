@@ -2,9 +2,17 @@
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { createDifferenceMatcher, toDifferenceRow } from "#core/inspect/comparisons/index.ts";
+import { parsePrefixPattern, toSubstringPattern } from "#core/inspect/contents/names.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
-import type { DifferenceOutline, FolderRows, OutlineFolder, OutlineRequest, OutlineRow } from "./contract.ts";
+import type {
+  DifferenceOutline,
+  FolderRows,
+  FolderRowsRequest,
+  OutlineFolder,
+  OutlineRequest,
+  OutlineRow,
+} from "./contract.ts";
 import { decodeDifferenceKey } from "./left-out.ts";
 import { differenceLabelCharsMax, findGroupTitle } from "./list.ts";
 import { findCommonFolder } from "./names.ts";
@@ -16,7 +24,7 @@ export type OutlineSource = {
   survey: DifferenceSurvey;
   place: DifferencePlacer;
 };
-type Filter = Pick<OutlineRequest, "kind" | "changes" | "pattern" | "churn">;
+type Filter = Pick<FolderRowsRequest, "kind" | "changes" | "pattern" | "keyMatch" | "churn">;
 
 /** A folder of this size comes with all its rows, because the page opens it at once. */
 const smallFolderRows = 5;
@@ -30,8 +38,9 @@ const findLabel = ({ kind, id }: DifferenceLine, { records }: DifferenceSurvey):
   records.get(toKindAndIdentity(kind, id))?.label ?? id;
 
 /** @throws AppError `invalid_input` */
-function createFilter({ kind, changes, pattern }: Filter, survey: DifferenceSurvey) {
-  const matchesKey = createDifferenceMatcher({ kind: "kv", changes, pattern, churn: true });
+function createFilter({ kind, changes, pattern = "", keyMatch }: Filter, survey: DifferenceSurvey) {
+  const keyPattern = keyMatch === "inside" ? toSubstringPattern(pattern) : pattern;
+  const matchesKey = createDifferenceMatcher({ kind: "kv", changes, pattern: keyPattern, churn: true });
   const matchesRecord = createDifferenceMatcher({ kind: "node", changes, pattern, churn: true });
   return (line: DifferenceLine): boolean => {
     if (kind !== undefined && line.kind !== kind) return false;
@@ -102,8 +111,19 @@ function createFolder(
   };
 }
 
-/** Counts the differences by folder, and lists the first ones of each. */
+/** Counts the differences by folder, and lists the first ones of each. @param open starts a pass over them. */
 export async function readDifferenceOutline(
+  open: () => Promise<OutlineSource>,
+  { keyMatch, ...filter }: OutlineRequest,
+): Promise<DifferenceOutline> {
+  if (keyMatch !== "auto") return countByFolder(await open(), { ...filter, keyMatch });
+  const outline = await countByFolder(await open(), { ...filter, keyMatch: "start" });
+  const isPrefix = Boolean(parsePrefixPattern(filter.pattern ?? ""));
+  if (!isPrefix || outline.folders.some(({ kind }) => kind === "kv")) return outline;
+  return countByFolder(await open(), { ...filter, keyMatch: "inside" });
+}
+
+async function countByFolder(
   { lines, survey, place }: OutlineSource,
   filter: Filter,
 ): Promise<DifferenceOutline> {
@@ -136,7 +156,12 @@ export async function readDifferenceOutline(
   const matching = [...folders.values()].filter(({ count }) => count > 0);
   const rowsPerFolder = Math.ceil(outlineRows / matching.length);
   for (const { count, rows } of matching) if (count > smallFolderRows) rows.splice(rowsPerFolder);
-  return { ...counts, kinds: sortKeysFirst([...kinds.values()]), folders: sortKeysFirst(matching) };
+  return {
+    ...counts,
+    keyMatch: filter.keyMatch,
+    kinds: sortKeysFirst([...kinds.values()]),
+    folders: sortKeysFirst(matching),
+  };
 }
 
 const sortKeysFirst = <Item extends { kind: string }>(items: readonly Item[]): Item[] =>
@@ -145,7 +170,7 @@ const sortKeysFirst = <Item extends { kind: string }>(items: readonly Item[]): I
 /** The next rows of one folder. */
 export async function readFolderRows(
   { lines, survey, place }: OutlineSource,
-  request: Filter & { folder: string; from: number },
+  request: FolderRowsRequest,
 ): Promise<FolderRows> {
   const matches = createFilter(request, survey);
   const findFolderId = createFolderIdAssigner();

@@ -5,12 +5,12 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { KeyEntry } from "#core/inspect/contents/contract.ts";
+import { toSubstringPattern } from "#core/inspect/contents/names.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { keySearchQuery } from "../queries.ts";
 import { IndexingNote } from "./indexing-note.tsx";
 import { KeyTree } from "./key-tree.tsx";
 import css from "./keys.module.css";
-import { toSubstringPattern } from "./substring-pattern.ts";
 import { toFlatRows } from "./tree-rows.ts";
 
 type Props = {

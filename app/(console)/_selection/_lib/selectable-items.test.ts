@@ -2,7 +2,6 @@ import { afterEach, describe, expect, it } from "vitest";
 import { selectionsMax as contractSelectionsMax } from "#core/restore/partial/contract.ts";
 import { selectionsMax } from "#core/restore/partial/names.ts";
 import {
-  parsePrefixPattern,
   toSelectableFolder,
   toSelectableKey,
   toSelectablePrefix,
@@ -40,14 +39,8 @@ describe("selectable items", () => {
     expect(toSelectablePrefix("x".repeat(2_000))).toHaveProperty("chosen");
   });
 
-  it("include the prefix of a search, but not the matches of other patterns", () => {
-    expect(parsePrefixPattern("checkout/")).toBe("checkout/");
-    expect(parsePrefixPattern("checkout/*")).toBe("checkout/");
-    expect(parsePrefixPattern("checkout/*_key")).toBeNull();
-    // A blank at an end is part of a name.
-    expect(parsePrefixPattern(" my ")).toBe(" my ");
+  it("keep a blank at the ends of a prefix, which is part of its name", () => {
     expect(toSelectablePrefix(" my ")).toMatchObject({ chosen: { selection: { prefix: " my " } } });
-    expect(parsePrefixPattern("che?kout/*")).toBeNull();
   });
 });
 

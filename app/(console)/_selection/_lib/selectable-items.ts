@@ -27,12 +27,6 @@ export function toSelectablePrefix(prefix: string): SelectableItem {
   return { chosen: { id: `prefix:${prefix}`, selection: { prefix }, words } };
 }
 
-/** The prefix that a search looks for; null for a pattern that finds something else than a prefix. */
-export function parsePrefixPattern(pattern: string): string | null {
-  const prefix = pattern.replace(/\*+$/, "");
-  return /[*?]/.test(prefix) ? null : prefix;
-}
-
 /** @param name shown instead of the identity, which can be an ID. */
 export function toSelectedRecord(kind: RestorableKind, identity: string, name: string): SelectedSnapshotItem {
   return {

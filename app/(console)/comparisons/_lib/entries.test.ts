@@ -1,6 +1,8 @@
+import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { OutlineFolder } from "#core/restore/differences/contract.ts";
 import { listEntryItemIds, toDifferenceEntries } from "./entries.ts";
+import { fitLineNames } from "./line-names.ts";
 
 function createFolder(path: string, itemIds: number[], sharedPath = path): OutlineFolder {
   const count = itemIds.length;
@@ -63,4 +65,39 @@ it("folders whose names only differ in a space stay apart", () => {
     "   shop/1: 1",
     "  shop/2: 2",
   ]);
+});
+
+function listVisibleNames(labels: readonly string[], sharedPath: string): string[] {
+  const folder = createFolder(
+    "traefik/",
+    labels.map((_, position) => position + 1),
+    sharedPath,
+  );
+  const rows = folder.rows.map((row, position) => ({ ...row, label: sharedPath + labels[position] }));
+  const entries = toDifferenceEntries([{ title: "", hint: "", folders: [folder] }], {
+    isOpen: () => true,
+    listRows: () => rows,
+  });
+  return [...fitLineNames(entries, 380).values()].map(({ text, number }) =>
+    number === null ? text : `${text} (${number})`,
+  );
+}
+
+it("rows leave out the folders that their folder's line shows", () => {
+  expect(listVisibleNames(["mail/url", "web/url"], "traefik/http/services/")).toEqual([
+    "traefik/http/services/",
+    "mail/url",
+    "web/url",
+  ]);
+});
+
+it("two different keys never look the same", () => {
+  const part = fc.constantFrom("a".repeat(40), "a", "b", "/", "loadbalancer/servers/");
+  const label = fc.array(part, { minLength: 1 }).map((parts) => parts.join(""));
+  // Names that aren't valid UTF-8 can even have the same text.
+  fc.assert(
+    fc.property(fc.array(label, { minLength: 2, maxLength: 60, size: "max" }), (labels) => {
+      expect(new Set(listVisibleNames(labels, "traefik/").slice(1)).size).toBe(labels.length);
+    }),
+  );
 });

@@ -19,7 +19,7 @@ export function toOutlineInput(comparison: Comparison, params: CompareParams): O
     ...(shouldOfferRestore(comparison, params) && { by: "restore", ...toDifferenceFocus(params) }),
     ...(kind !== undefined && { kind }),
     ...(changes.length < listedChanges.length && { changes: changes.join(",") }),
-    ...(pattern !== "" && { pattern }),
+    ...(pattern !== "" && { pattern, keyMatch: "auto" }),
     ...(params.churn && { churn: true }),
   };
 }

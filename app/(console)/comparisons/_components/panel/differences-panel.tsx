@@ -35,8 +35,11 @@ type Props = {
 export function DifferencesPanel({ differences, restore, params, onChange, children }: Props) {
   const wide = useIsWideScreen();
   const tree = useRef<HTMLDivElement>(null);
-  const linkedKind = params.keyKind ?? params.kind ?? "kv";
-  const isRowNamedInUrl = ({ id, kind }: OutlineRow) => id === params.key && kind === linkedKind;
+  const { outline } = differences;
+  const namedKind = params.keyKind ?? params.kind;
+  // Without a type, an address means the first one that differs. That is keys, if any do.
+  const linkedKind = namedKind ?? outline?.kinds[0]?.kind;
+  const isRowNamedInUrl = ({ id, kind }: OutlineRow) => id === params.key && kind === (namedKind ?? kind);
   const list = useDifferenceEntries(differences, isRowNamedInUrl);
   const { entries } = list;
   const [pickedId, setPickedId] = useState<string | null>(null);
@@ -65,7 +68,9 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
   const rowEntry = entry?.type === "row" ? entry : null;
   const address =
     rowEntry?.row ??
-    (entry === undefined && params.key !== null ? { kind: linkedKind, id: params.key } : null);
+    (entry === undefined && params.key !== null && linkedKind !== undefined
+      ? { kind: linkedKind, id: params.key }
+      : null);
   return (
     <>
       <DifferencesToolbar differences={differences} params={params} onChange={applyFilter}>
@@ -73,6 +78,9 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
       </DifferencesToolbar>
       <div className={panes.panes} data-open={params.key !== null || undefined}>
         <div className={panes.list} aria-busy={differences.isOutdated}>
+          {outline?.keyMatch === "inside" && outline.folders.some(({ kind }) => kind === "kv") && (
+            <p className={css.caption}>No key starts with this text. These have it in their name.</p>
+          )}
           {entries.length > 0 ? (
             <DifferenceTree
               ref={tree}
@@ -131,7 +139,7 @@ function findCurrentEntryIndex(
   return entries.findIndex((entry) => entry.type === "row" || (entry.type === "folder" && !entry.isOpen));
 }
 
-function NoRows({ differences: { outline, error, retry } }: { differences: LoadedDifferences }) {
+function NoRows({ differences: { outline, input, error, retry } }: { differences: LoadedDifferences }) {
   if (error !== null) {
     return (
       <div className={css.message}>
@@ -152,6 +160,7 @@ function NoRows({ differences: { outline, error, retry } }: { differences: Loade
   return (
     <p className={`${css.message} t3`}>
       {outline.total === 0 ? "No differences" : "No differences match the filter."}
+      {outline.total > 0 && input.pattern !== undefined && " The search for keys is case-sensitive."}
     </p>
   );
 }

@@ -71,7 +71,8 @@ export function DifferenceFolderPane(props: Props) {
         {visibleLines.map(({ name, note }, position) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a folder can be in a section twice
           <li key={position} className="row between">
-            <KeyNameText text={name} dimsFolder /> <span className={css.word}>{note}</span>
+            <KeyNameText text={name} className="" charsMax={1_000} dimsFolder />{" "}
+            <span className={css.word}>{note}</span>
           </li>
         ))}
         {total > visibleLines.length && (

@@ -16,15 +16,17 @@ import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
-import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { describeDifferenceFolder, describeDifferenceRow } from "../../_lib/difference-text.ts";
 import { countFolderRows, type DifferenceListEntry, type EntryCheckboxState } from "../../_lib/entries.ts";
+import { findLineTag, type LineName } from "../../_lib/line-names.ts";
 import css from "./panel.module.css";
 import type { DifferenceEntriesState } from "./use-entries.ts";
 
 type Props = {
   id: string;
   entry: DifferenceListEntry;
+  /** Only for a row, or a folder of keys. */
+  name: LineName | undefined;
   list: DifferenceEntriesState;
   top: number;
   /** A section has the height of its text instead, and reports it. */
@@ -58,6 +60,7 @@ function describeEntry(entry: DifferenceListEntry): { name: string; summary: str
 export function TreeLine({
   id,
   entry,
+  name,
   list,
   top,
   height,
@@ -125,12 +128,12 @@ export function TreeLine({
       ) : (
         <>
           {checkbox}
-          {entry.type === "folder" && <FolderName entry={entry} />}
-          {entry.type === "row" && <RowName entry={entry} />}
+          {entry.type === "folder" && <FolderName entry={entry} name={name} />}
+          {entry.type === "row" && <RowName entry={entry} name={name} />}
           {entry.type === "more" ? (
             <LoadMoreLine entry={entry} list={list} />
           ) : (
-            <span className={css.word}>{texts?.summary}</span>
+            <span className={`${css.word} trunc`}>{texts?.summary}</span>
           )}
         </>
       )}
@@ -138,32 +141,26 @@ export function TreeLine({
   );
 }
 
-function FolderName({
-  entry: { folder, isOpen, parentPath },
-}: {
-  entry: Extract<DifferenceListEntry, { type: "folder" }>;
-}) {
+type NameProps<Type> = { entry: Extract<DifferenceListEntry, { type: Type }>; name: LineName | undefined };
+
+function FolderName({ entry: { folder, isOpen }, name }: NameProps<"folder">) {
   const Chevron = isOpen ? IconChevronDown : IconChevronRight;
   return (
     <>
       <Chevron size={14} aria-hidden />
-      {folder.path !== "" ? (
-        <Path text={folder.path.slice(parentPath.length) || folder.path} whole={folder.path} />
+      {name === undefined ? (
+        <span className="med">{folder.title}</span>
       ) : (
-        <span className="med trunc">{folder.title}</span>
+        <Path name={name} whole={folder.path} />
       )}
     </>
   );
 }
 
-function RowName({
-  entry: { row, folder, level, parentPath },
-}: {
-  entry: Extract<DifferenceListEntry, { type: "row" }>;
-}) {
-  const isKey = row.kind === "kv";
-  const Icon = isKey ? IconFile : IconFileSettings;
-  const isNested = level > 2;
+function RowName({ entry, name }: NameProps<"row">) {
+  const { row, level } = entry;
+  const Icon = row.kind === "kv" ? IconFile : IconFileSettings;
+  const tag = findLineTag(entry);
   return (
     <>
       {row.closed === null ? (
@@ -171,33 +168,28 @@ function RowName({
       ) : (
         <IconLock size={14} role="img" aria-label="Redacted" />
       )}
-      <Path
-        text={(row.label.startsWith(parentPath) && row.label.slice(parentPath.length)) || row.label}
-        whole={row.label}
-        isPlain={isNested}
-      />
-      {!isKey && !isNested && folder.reason === undefined && (
-        <Tag>{getRecordKindLabels(row.kind, "").one}</Tag>
-      )}
+      {name !== undefined && <Path name={name} whole={row.label} isPlain={level > 2} />}
+      {tag !== null && <Tag>{tag}</Tag>}
     </>
   );
 }
 
-/** If there isn't enough room, the folder is cut before the name. */
-function Path({ text, whole = text, isPlain = false }: { text: string; whole?: string; isPlain?: boolean }) {
-  const visibleName = formatKeyName(text);
-  const nameStart = visibleName.lastIndexOf("/", visibleName.length - 2) + 1;
+type PathProps = { name: LineName; whole: string; isPlain?: boolean };
+
+function Path({ name: { text, number }, whole, isPlain = false }: PathProps) {
+  const nameStart = text.lastIndexOf("/", text.length - 2) + 1;
   return (
-    <bdi className={`mono ${css.path}`} dir="ltr" title={formatKeyName(whole, 1_000)}>
-      {nameStart > 0 && (
-        <span className={`t3 trunc ${css.folderPart}`}>
-          <VisibleText text={visibleName.slice(0, nameStart)} />
+    <>
+      <bdi className={`mono ${css.path}`} dir="ltr" title={formatKeyName(whole, 1_000)}>
+        <span className="t3">
+          <VisibleText text={text.slice(0, nameStart)} />
         </span>
-      )}
-      <span className={isPlain ? "trunc" : "trunc med"}>
-        <VisibleText text={visibleName.slice(nameStart)} />
-      </span>
-    </bdi>
+        <span className={isPlain ? undefined : "med"}>
+          <VisibleText text={text.slice(nameStart)} />
+        </span>
+      </bdi>
+      {number !== null && <span className="t3 fs12 tn">({number})</span>}
+    </>
   );
 }
 

@@ -50,8 +50,14 @@ export function useDifferenceEntries(
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
   const [requested, setRequested] = useState<readonly Page[]>([]);
   const [isInLink] = useState(() => isLinked);
-  const pages = useMemo(() => requested.filter((page) => page.filter === filter), [requested, filter]);
-  const queries = pages.map(({ folder, from }) => folderRowsQuery({ ...input, folder, from }));
+  // Until the outline of a filter has arrived, the list shows that of the previous one.
+  const pages = useMemo(
+    () => requested.filter((page) => !isOutdated && page.filter === filter),
+    [requested, filter, isOutdated],
+  );
+  const queries = pages.map(({ folder, from }) =>
+    folderRowsQuery({ ...input, keyMatch: outline?.keyMatch, folder, from }),
+  );
   const loaded = useQueries({ queries, combine: combinePages });
   const changeName = useChangeTimeLabel(focus.changedIn);
   const { within, changedIn, view } = focus;
