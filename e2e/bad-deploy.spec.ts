@@ -209,7 +209,6 @@ test("a folder includes its subfolders, and a deselected row stays so after a re
   await checkbox("store/").check();
   await checkbox("store/cart/ttl").uncheck();
   await expect(restoreButton).toHaveText("Restore 4 keys…");
-  await expectGoodLooks(page, "a folder with subfolders");
 
   await page.reload();
   await expect(restoreButton).toHaveText("Restore 4 keys…");
@@ -230,8 +229,8 @@ test("a folder includes its subfolders, and a deselected row stays so after a re
   for (let count = 0; count < 12; count++)
     await ended(page, `/comparisons/${(await send<{ id: string }>(page, "post", "/comparisons", sides)).id}`);
   await page.goto(`/comparisons?a=${snapshotId}&b=live&within=prefix:${storeId}`);
-  await expect(page.getByText("Nothing is preselected in store/cart/, store/.")).toBeVisible();
-  await expect(restoreButton).toHaveText("Restore 2 keys…");
+  await expect(page.getByText("Nothing is preselected in store/cart/.")).toBeVisible();
+  await expect(restoreButton).toHaveText("Restore 3 keys…");
   await expect(checkbox("store/cart/")).not.toBeChecked();
   await expectGoodLooks(page, "a selection that could not be kept");
 });

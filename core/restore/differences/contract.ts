@@ -28,6 +28,8 @@ const differenceGroup = z.object({
   items: z.array(z.object({ id: z.number(), label: z.string(), keyId: z.string().optional() })),
   /** The IDs of all its differences, as pairs of a first and a last ID. */
   itemRanges: z.array(z.tuple([z.number(), z.number()])),
+  /** Only if some of its keys are in a subfolder of their top folder. */
+  hasSubfolders: z.boolean().optional(),
   /** Only for keys with a `fate`: the first five, those with another value before the others. */
   firstKeys: z.array(z.string()).optional(),
 });

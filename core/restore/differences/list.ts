@@ -96,6 +96,12 @@ function addToGroupPreviewKeys(
     group.firstKeys = firstKeys.toSpliced(at, 0, formatLabel(line)).slice(0, firstKeysMax);
 }
 
+function addToRanges(ranges: DifferenceGroup["itemRanges"], id: number): void {
+  const range = ranges.at(-1);
+  if (range?.[1] === id - 1) range[1] = id;
+  else ranges.push([id, id]);
+}
+
 export async function toDifferenceList(
   sorted: AsyncIterable<SortedDifference>,
   { records }: DifferenceSurvey,
@@ -126,9 +132,9 @@ export async function toDifferenceList(
     };
     groups[group.id] = group;
     group[line.change === "touched" ? "changed" : line.change] += 1;
-    const range = group.itemRanges.at(-1);
-    if (range?.[1] === id - 1) range[1] = id;
-    else group.itemRanges.push([id, id]);
+    addToRanges(group.itemRanges, id);
+    if (group.kind === "kv" && !group.hasSubfolders && /\/.*\//s.test(decodeDifferenceKey(line)))
+      group.hasSubfolders = true;
     if (group.items.length < itemsPerGroupMax)
       group.items.push({
         id,

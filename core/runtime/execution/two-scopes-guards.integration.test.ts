@@ -21,6 +21,7 @@ const operationsForViewers = [
   "comparisons.restorable",
   "comparisons.outline",
   "comparisons.folderRows",
+  "comparisons.matchItems",
   "comparisons.record",
   "comparisons.export",
   "restores.preflight",
@@ -154,6 +155,21 @@ describe("besides the permission for its target,", () => {
     const sides = { a, b } as (typeof inputs)["comparisons.start"];
     const outcome = await refusal(snapkeep.execute("comparisons.start", sides, createUser(roles)));
     expect(outcome.startsWith("forbidden")).toBe(!isAllowed);
+  });
+
+  it("the rows of two comparisons are only matched for a viewer of both", async () => {
+    const name = "comparisons.matchItems";
+    const { a } = inputs["comparisons.start"];
+    const { id: ownId } = await snapkeep.execute("comparisons.start", { a, b: a });
+    await waitFor(
+      "the comparison",
+      async () => (await snapkeep.execute("comparisons.get", { id: ownId })).summary,
+    );
+    const match = (ids: { id?: string; earlierId?: string }) =>
+      refusal(snapkeep.execute(name, { ...inputs[name], ...ids }, createUser(["viewer", null])));
+    expect(await match({ id: ownId, earlierId: ownId })).not.toMatch(/^(?:not_found|forbidden|fault)/);
+    expect(await match({ id: ownId })).toMatch(/^not_found/);
+    expect(await match({ earlierId: ownId })).toMatch(/^not_found/);
   });
 
   it("a plan into the snapshot's own cluster needs a restorer of the comparison's other side", async () => {

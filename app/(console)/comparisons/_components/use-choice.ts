@@ -8,6 +8,7 @@ import type { DifferenceFocus, DifferenceGroup } from "#core/restore/differences
 import { createItemBitmap, decodeItemBitmap, encodeItemBitmap } from "#core/restore/differences/names.ts";
 import { createPreselectedChoice, type DifferenceChoice, toggleItems } from "../_lib/difference-choice.ts";
 import {
+  carryMarks,
   hashValues,
   keepDeselections,
   listMarkedGroups,
@@ -74,7 +75,7 @@ async function carryChoice(
     itemBitmap: encodeItemBitmap(
       keepDeselections(groups, marks, decodeItemBitmap(matched?.itemBitmap ?? "")),
     ),
-    marks,
+    marks: carryMarks(marks),
     emptiedGroupIds: matched === null ? markedIds : [],
   };
 }

@@ -8,7 +8,13 @@ import {
   toggleItems,
 } from "./difference-choice.ts";
 import { formatRestoreSelectionButton } from "./difference-text.ts";
-import { keepDeselections, listMarkedGroups, markDeselections, parseSavedChoice } from "./saved-choice.ts";
+import {
+  carryMarks,
+  keepDeselections,
+  listMarkedGroups,
+  markDeselections,
+  parseSavedChoice,
+} from "./saved-choice.ts";
 
 /** Group 0 has the items 1 to 3, group 1 has 11 to 13, and so on. */
 const createGroup = (id: number, overrides: Partial<DifferenceGroup> = {}): DifferenceGroup => ({
@@ -25,7 +31,7 @@ const groups = [
 const listSelectedIds = (choice: DifferenceChoice) =>
   listGroupItemIds(groups).filter((id) => hasItem(choice, id));
 
-function markAfterClick(listed: readonly DifferenceGroup[], ids: number[]): number[] {
+function markAfterClick(listed: readonly DifferenceGroup[], ids: number[]) {
   const before = createPreselectedChoice(listed);
   return markDeselections([], listed, before, toggleItems(before, ids));
 }
@@ -53,28 +59,47 @@ it.each([
 
 it.each([
   ["shop/cart/", "shop/cart/", true],
-  ["shop/cart/", "shop/", true],
-  ["shop/", "shop/cart/", true],
+  ["shop/cart/", "shop/*", true],
+  ["shop/*", "shop/cart/", true],
+  ["shop/", "shop/*", true],
+  ["shop/*", "shop/", true],
+  ["shop/cart/", "shop/", false],
+  ["shop/", "shop/cart/", false],
   ["shop/cart/", "Other folders", true],
   ["Other folders", "shop/cart/", true],
   ["shop/cart/", "shop/gateway/", false],
   ["shop/", "billing/", false],
   ["Keys without a folder", "shop/", false],
 ])("a key that was deselected in %s can be in %s of the next list: %s", (earlier, later, isMarked) => {
-  const marks = markAfterClick([createGroup(0, { title: earlier })], [1]);
-  expect(listMarkedGroups([createGroup(0, { title: later })], marks)).toHaveLength(Number(isMarked));
+  const toGroup = (name: string) =>
+    createGroup(0, { title: name.replace("*", ""), hasSubfolders: /\/./.test(name) });
+  const marks = markAfterClick([toGroup(earlier)], [1]);
+  expect(listMarkedGroups([toGroup(later)], marks)).toHaveLength(Number(isMarked));
+});
+
+it("a group only loses its mark when all its rows are selected again", () => {
+  const marks = markAfterClick(groups, [1, 2]);
+  const choice = createItemBitmap([3]);
+  expect(markDeselections(marks, groups, choice, toggleItems(choice, [1]))).toEqual(marks);
+  expect(markDeselections(marks, groups, choice, toggleItems(choice, [1, 2]))).toEqual([]);
 });
 
 it("a mark outlasts a list without the deselected row", () => {
-  const marks = markAfterClick(groups, [2]);
+  const marks = carryMarks(markAfterClick(groups, [2]));
   const choice = createPreselectedChoice(groups.slice(1));
   const laterMarks = markDeselections(marks, groups.slice(1), choice, toggleItems(choice, [21]));
   expect(listMarkedGroups(groups, laterMarks)).toEqual([groups[0]]);
 });
 
 it("only reads a saved selection that is whole", () => {
-  const saved = { comparisonId: "d-1", listHash: 1, itemBitmap: "Dg", marks: [7], emptiedGroupIds: [] };
+  const saved = {
+    comparisonId: "d-1",
+    listHash: 1,
+    itemBitmap: "Dg",
+    marks: markAfterClick(groups, [2]),
+    emptiedGroupIds: [],
+  };
   expect(parseSavedChoice(saved)).toEqual(saved);
-  for (const stored of [null, "", [], { ...saved, marks: null }, { ...saved, itemBitmap: "D" }])
+  for (const stored of [null, "", [], { ...saved, marks: [7] }, { ...saved, itemBitmap: "D" }])
     expect(parseSavedChoice(stored)).toBeNull();
 });

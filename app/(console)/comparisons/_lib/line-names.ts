@@ -12,7 +12,7 @@ export type LineName = { text: string; number: number | null };
 type NamedLine = NameToFit & { id: string; owner: string; context: string };
 
 /** The sizes of `panel.module.css`. `frame` has the padding, the checkbox, the icon and the gaps. */
-const sizesPx = { frame: 90, indent: 20, nameLetter: 7.1, summaryLetter: 6.4 };
+const sizesPx = { frame: 100, indent: 20, nameLetter: 7.1, summaryLetter: 6.2 };
 /** If a line has less room, its summary is cut instead. */
 const columnsMin = 14;
 

@@ -10,13 +10,18 @@ import {
 } from "#core/restore/differences/names.ts";
 import { countSelectedDifferences, type DifferenceChoice, listGroupItemIds } from "./difference-choice.ts";
 
+/**
+ * A group in which the user has deselected a row. `groupId` is null if that was in an earlier list. `hashes` stand for
+ * the group itself, and then for those that another list can put its keys in.
+ */
+export type DeselectionMark = { groupId: number | null; hashes: readonly number[] };
+
 export type SavedChoice = {
   comparisonId: string;
   /** The hash of the list. In any other list, the same IDs stand for other rows. */
   listHash: number;
   itemBitmap: string;
-  /** Hashes for the folders and record types in which the user has deselected a row, also in earlier lists. */
-  marks: readonly number[];
+  marks: readonly DeselectionMark[];
   /** The groups that started empty, because it is unknown which of their rows were deselected. */
   emptiedGroupIds: readonly number[];
 };
@@ -37,43 +42,58 @@ export function parseSavedChoice(stored: unknown): SavedChoice | null {
     return null;
   if (!/^[\w-]*$/.test(itemBitmap) || itemBitmap.length % 4 === 1) return null;
   if (!Array.isArray(marks) || !Array.isArray(emptiedGroupIds)) return null;
+  if (!marks.every((mark) => isRecord(mark) && Array.isArray(mark.hashes))) return null;
   return { comparisonId, listHash, itemBitmap, marks, emptiedGroupIds };
 }
 
-/**
- * A group, and the groups that another list can put its keys in. `shop/cart/` becomes a part of `shop/` if that has many
- * subfolders, and a part of "Other folders" if there are many top folders.
- */
-const listEnclosingTitles = ({ kind, title }: DifferenceGroup): string[] =>
-  kind === "kv" ? [title, getTopFolder(title) || title, otherFoldersTitle] : [title];
+/** The keys of `shop/cart/` move to `shop/` if that has many subfolders, and to "Other folders" if there are many top folders. */
+function hashEnclosingGroups({ kind, title, hasSubfolders }: DifferenceGroup): number[] {
+  if (kind !== "kv") return [hashValues(kind, title)];
+  const top = getTopFolder(title);
+  const titles = [
+    ...(title === top && hasSubfolders ? [] : [title]),
+    ...(top === "" ? [] : [`${top}*`]),
+    otherFoldersTitle,
+  ];
+  return titles.map((enclosingTitle) => hashValues(enclosingTitle));
+}
 
-/** Adds the marks for the groups in which a click has deselected rows. */
+/** The marks after a click. A group loses its mark when all its rows are selected again. */
 export function markDeselections(
-  marks: readonly number[],
+  marks: readonly DeselectionMark[],
   groups: readonly DifferenceGroup[],
   before: DifferenceChoice,
   after: DifferenceChoice,
-): number[] {
-  const addedMarks = groups
-    .filter((group) => countSelectedDifferences(after, [group]) < countSelectedDifferences(before, [group]))
-    .flatMap((group) => [
-      hashValues("at", group.title),
-      ...listEnclosingTitles(group).map((title) => hashValues("in", title)),
-    ]);
-  return [...new Set([...marks, ...addedMarks])];
+): DeselectionMark[] {
+  const markedIds = new Set(marks.map(({ groupId }) => groupId));
+  const markedGroups = groups.filter((group) => {
+    const selectedCount = countSelectedDifferences(after, [group]);
+    return markedIds.has(group.id)
+      ? selectedCount < group.removed + group.changed + group.added
+      : selectedCount < countSelectedDifferences(before, [group]);
+  });
+  return [
+    ...marks.filter(({ groupId }) => groupId === null),
+    ...markedGroups.map((group) => ({ groupId: group.id, hashes: hashEnclosingGroups(group) })),
+  ];
 }
+
+/** The marks for the next list. They stay, because a row that no longer differs can differ again later. */
+export const carryMarks = (marks: readonly DeselectionMark[]): DeselectionMark[] => [
+  ...new Map(marks.map(({ hashes }) => [hashes[0], { groupId: null, hashes }])).values(),
+];
 
 /** The preselected groups that may have a row which the user has deselected in an earlier list. */
 export const listMarkedGroups = (
   groups: readonly DifferenceGroup[],
-  marks: readonly number[],
+  marks: readonly DeselectionMark[],
 ): DifferenceGroup[] =>
-  groups.filter(
-    (group) =>
-      group.isPreselected &&
-      (marks.includes(hashValues("in", group.title)) ||
-        listEnclosingTitles(group).some((title) => marks.includes(hashValues("at", title)))),
-  );
+  groups.filter((group) => {
+    const hashes = group.isPreselected ? hashEnclosingGroups(group) : [];
+    return marks.some(
+      (mark) => mark.hashes.includes(hashes[0] ?? -1) || hashes.includes(mark.hashes[0] ?? -1),
+    );
+  });
 
 /**
  * The first selection of a new list. It never has more than the preselection, because the list can have differences that
@@ -82,7 +102,7 @@ export const listMarkedGroups = (
  */
 export function keepDeselections(
   groups: readonly DifferenceGroup[],
-  marks: readonly number[],
+  marks: readonly DeselectionMark[],
   selectedEarlier: DifferenceChoice,
 ): DifferenceChoice {
   const markedGroups = listMarkedGroups(groups, marks);

@@ -25,21 +25,21 @@ function listForksWithEarlierNames(names: readonly (readonly string[])[]): numbe
 
 /**
  * The lower a letter's rank, the longer it is kept. First come the words that tell the name from others, and its last
- * part. Then come the folders around those words, and at last both ends of the name.
+ * part. Then come the folders around those words, the innermost first, and at last both ends of the name.
  */
 function rankLetters(letters: readonly string[], forks: readonly number[]): number[] {
   const last = letters.length - 1;
   const lastSlash = letters.lastIndexOf("/", last - 1);
   const ranks = letters.map((_, at) =>
-    at >= lastSlash ? (last - at + 1) / 4 : 2_000 + Math.min(at, last - at),
+    at >= lastSlash ? (last - at + 1) / 4 : 1e9 + Math.min(at, last - at),
   );
-  for (const fork of forks) {
+  for (const [order, fork] of forks.toSorted((a, b) => b - a).entries()) {
     const start = Math.min(fork, last);
     for (const step of [-1, 1]) {
       let isInWord = true;
       for (let at = start; at >= 0 && at <= last; at += step) {
         const letter = letters[at] ?? "";
-        ranks[at] = Math.min(ranks[at] ?? 0, Math.abs(at - start) + (isInWord ? 0 : 1_000));
+        ranks[at] = Math.min(ranks[at] ?? 0, Math.abs(at - start) + (isInWord ? 0 : 1e4 * (order + 1)));
         if (at === start) continue;
         if (letter === "/") break;
         isInWord &&= !separator.test(letter);
