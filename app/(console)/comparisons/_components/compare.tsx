@@ -33,6 +33,9 @@ const DatacenterField = lazy(() =>
 const PlanTargetOptions = lazy(() =>
   import("./restore-options.tsx").then((module) => ({ default: module.PlanTargetOptions })),
 );
+const ChoiceCarrier = lazy(() =>
+  import("./choice-carrier.tsx").then((module) => ({ default: module.ChoiceCarrier })),
+);
 const ChoiceNotes = lazy(() =>
   import("./choice-notes.tsx").then((module) => ({ default: module.ChoiceNotes })),
 );
@@ -131,8 +134,12 @@ export function ComparisonPageView() {
               <ChoiceNotes state={restore} />
             </LazyContent>
           )}
-          {restore?.isCarrying ? (
-            <Waiting />
+          {restore?.carry ? (
+            <LazyContent fallback={<Waiting />}>
+              <ChoiceCarrier carry={restore.carry}>
+                <Waiting />
+              </ChoiceCarrier>
+            </LazyContent>
           ) : (
             <Ready differences={differences} restore={restore} params={params} onChange={change} />
           )}

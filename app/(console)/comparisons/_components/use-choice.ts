@@ -1,30 +1,30 @@
 "use client";
 
-import { useEffect, useMemo } from "react";
+import { useMemo } from "react";
 import { useHydrated } from "#app/_client/browser/use-hydrated.ts";
-import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { createStore } from "#app/_client/store.ts";
 import type { DifferenceFocus, DifferenceGroup } from "#core/restore/differences/contract.ts";
 import { createItemBitmap, decodeItemBitmap, encodeItemBitmap } from "#core/restore/differences/names.ts";
 import { createPreselectedChoice, type DifferenceChoice, toggleItems } from "../_lib/difference-choice.ts";
-import {
-  carryMarks,
-  hashValues,
-  keepDeselections,
-  listMarkedGroups,
-  markDeselections,
-  parseSavedChoice,
-  type SavedChoice,
-} from "../_lib/saved-choice.ts";
-import { matchDifferenceItems } from "../actions.ts";
+import { hashValues, markDeselections, parseSavedChoice, type SavedChoice } from "../_lib/saved-choice.ts";
 import type { LoadedDifferences } from "./use-differences.ts";
+
+export type CarriedChoice = Pick<SavedChoice, "itemBitmap" | "marks" | "emptiedGroupIds">;
+/** `saved` is from an earlier list, and the other fields describe the new one. */
+export type PendingCarry = {
+  saved: SavedChoice;
+  id: string;
+  focus: DifferenceFocus;
+  groups: readonly DifferenceGroup[];
+  finish: (carried: CarriedChoice) => void;
+};
 
 export type DifferenceChoiceState = {
   groups: readonly DifferenceGroup[];
   choice: DifferenceChoice;
   toggleItems: (ids: readonly number[]) => void;
-  /** The selection of an earlier list is still being applied to this one. Until then, nothing is selected. */
-  isCarrying: boolean;
+  /** The selection of an earlier list still has to be applied to this one. Until then, nothing is selected. */
+  carry: PendingCarry | null;
   /** False until the browser has looked for a saved selection. The server only knows the preselection. */
   isKnown: boolean;
   /** The groups that started empty, because it is unknown which of their rows were deselected. */
@@ -57,29 +57,6 @@ function saveChoice(name: string, saved: SavedChoice): void {
   recentChoices.set({ ...recentChoices.get(), [name]: { saved, isUnsaved } });
 }
 
-/** Applies a saved selection to another list. That needs the earlier comparison, which the server may no longer have. */
-async function carryChoice(
-  { comparisonId: earlierId, itemBitmap, marks }: SavedChoice,
-  list: { id: string; focus: DifferenceFocus; groups: readonly DifferenceGroup[] },
-): Promise<Pick<SavedChoice, "itemBitmap" | "marks" | "emptiedGroupIds">> {
-  const { id, focus, groups } = list;
-  const markedIds = listMarkedGroups(groups, marks).map((group) => group.id);
-  // If only the list of this comparison has changed, the server no longer knows what the saved IDs stood for.
-  const matched =
-    markedIds.length === 0 || earlierId === id
-      ? null
-      : await awaitActionData(matchDifferenceItems({ id, ...focus, earlierId, itemBitmap })).catch(
-          () => null,
-        );
-  return {
-    itemBitmap: encodeItemBitmap(
-      keepDeselections(groups, marks, decodeItemBitmap(matched?.itemBitmap ?? "")),
-    ),
-    marks: carryMarks(marks),
-    emptiedGroupIds: matched === null ? markedIds : [],
-  };
-}
-
 /** The selected rows. The tab keeps one selection for each snapshot and focus, which stay when the user compares again. */
 export function useDifferenceChoice(differences: LoadedDifferences | null): DifferenceChoiceState {
   const { comparison, focus = {}, list } = differences ?? {};
@@ -102,15 +79,10 @@ export function useDifferenceChoice(differences: LoadedDifferences | null): Diff
   }, [saved, isCarrying, groups]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: the name stands for the focus
-  useEffect(() => {
-    if (!isCarrying) return;
-    let isCurrent = true;
-    void carryChoice(saved, { id, focus, groups }).then(
-      (carried) => isCurrent && saveChoice(name, { ...carried, comparisonId: id, listHash }),
-    );
-    return () => {
-      isCurrent = false;
-    };
+  const carry = useMemo(() => {
+    if (!isCarrying) return null;
+    const finish = (carried: CarriedChoice) => saveChoice(name, { ...carried, comparisonId: id, listHash });
+    return { saved, id, focus, groups, finish };
   }, [isCarrying, saved, name, id, groups, listHash]);
 
   const emptiedGroupIds = saved === null || isCarrying ? [] : saved.emptiedGroupIds;
@@ -128,7 +100,7 @@ export function useDifferenceChoice(differences: LoadedDifferences | null): Diff
         emptiedGroupIds,
       });
     },
-    isCarrying,
+    carry,
     isKnown,
     emptiedGroups: groups.filter((group) => emptiedGroupIds.includes(group.id)),
     isUnsaved: recent?.isUnsaved ?? false,

@@ -10,6 +10,7 @@ import {
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
+import { keepDeselections } from "./carried-choice.ts";
 import {
   countSelectedDifferences,
   createPreselectedChoice,
@@ -22,7 +23,7 @@ import {
   listEntryItemIds,
   toDifferenceEntries,
 } from "./entries.ts";
-import { keepDeselections, markDeselections } from "./saved-choice.ts";
+import { markDeselections } from "./saved-choice.ts";
 import { toDifferenceSections, toGroupSections } from "./sections.ts";
 
 const dc = { clusterId, datacenter: "dc1" };

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
 import { createItemBitmap, hasItem } from "#core/restore/differences/names.ts";
+import { carryMarks, keepDeselections, listMarkedGroups } from "./carried-choice.ts";
 import {
   createPreselectedChoice,
   type DifferenceChoice,
@@ -8,13 +9,7 @@ import {
   toggleItems,
 } from "./difference-choice.ts";
 import { formatRestoreSelectionButton } from "./difference-text.ts";
-import {
-  carryMarks,
-  keepDeselections,
-  listMarkedGroups,
-  markDeselections,
-  parseSavedChoice,
-} from "./saved-choice.ts";
+import { markDeselections, parseSavedChoice } from "./saved-choice.ts";
 
 /** Group 0 has the items 1 to 3, group 1 has 11 to 13, and so on. */
 const createGroup = (id: number, overrides: Partial<DifferenceGroup> = {}): DifferenceGroup => ({

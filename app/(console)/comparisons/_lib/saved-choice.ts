@@ -2,13 +2,8 @@
 // It has numbers, IDs and hashes, but no names of keys or folders.
 import { isRecord } from "#core/kernel/collections/is-record.ts";
 import type { DifferenceGroup } from "#core/restore/differences/contract.ts";
-import {
-  createItemBitmap,
-  getTopFolder,
-  hasItem,
-  otherFoldersTitle,
-} from "#core/restore/differences/names.ts";
-import { countSelectedDifferences, type DifferenceChoice, listGroupItemIds } from "./difference-choice.ts";
+import { getTopFolder, otherFoldersTitle } from "#core/restore/differences/names.ts";
+import { countSelectedDifferences, type DifferenceChoice } from "./difference-choice.ts";
 
 /**
  * A group in which the user has deselected a row. `groupId` is null if that was in an earlier list. `hashes` stand for
@@ -47,7 +42,7 @@ export function parseSavedChoice(stored: unknown): SavedChoice | null {
 }
 
 /** The keys of `shop/cart/` move to `shop/` if that has many subfolders, and to "Other folders" if there are many top folders. */
-function hashEnclosingGroups({ kind, title, hasSubfolders }: DifferenceGroup): number[] {
+export function hashEnclosingGroups({ kind, title, hasSubfolders }: DifferenceGroup): number[] {
   if (kind !== "kv") return [hashValues(kind, title)];
   const top = getTopFolder(title);
   const titles = [
@@ -76,38 +71,4 @@ export function markDeselections(
     ...marks.filter(({ groupId }) => groupId === null),
     ...markedGroups.map((group) => ({ groupId: group.id, hashes: hashEnclosingGroups(group) })),
   ];
-}
-
-/** The marks for the next list. They stay, because a row that no longer differs can differ again later. */
-export const carryMarks = (marks: readonly DeselectionMark[]): DeselectionMark[] => [
-  ...new Map(marks.map(({ hashes }) => [hashes[0], { groupId: null, hashes }])).values(),
-];
-
-/** The preselected groups that may have a row which the user has deselected in an earlier list. */
-export const listMarkedGroups = (
-  groups: readonly DifferenceGroup[],
-  marks: readonly DeselectionMark[],
-): DifferenceGroup[] =>
-  groups.filter((group) => {
-    const hashes = group.isPreselected ? hashEnclosingGroups(group) : [];
-    return marks.some(
-      (mark) => mark.hashes.includes(hashes[0] ?? -1) || hashes.includes(mark.hashes[0] ?? -1),
-    );
-  });
-
-/**
- * The first selection of a new list. It never has more than the preselection, because the list can have differences that
- * the user hasn't seen. A marked group only keeps the rows that are known to have been selected.
- * @param selectedEarlier these rows, with their IDs in the new list.
- */
-export function keepDeselections(
-  groups: readonly DifferenceGroup[],
-  marks: readonly DeselectionMark[],
-  selectedEarlier: DifferenceChoice,
-): DifferenceChoice {
-  const markedGroups = listMarkedGroups(groups, marks);
-  return createItemBitmap([
-    ...listGroupItemIds(groups.filter((group) => group.isPreselected && !markedGroups.includes(group))),
-    ...listGroupItemIds(markedGroups).filter((id) => hasItem(selectedEarlier, id)),
-  ]);
 }
