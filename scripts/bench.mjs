@@ -1,9 +1,10 @@
 // npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
-// --only a,b         of accidents, accidents-tenfold, snapshots, usual, tenfold, gigabyte, crowd, memory, keys, search,
-//                    audit, take-over, losses, live, load, pages, fleet (all)
+// --only a,b         of accidents, accidents-tenfold, values, values-tenfold, snapshots, usual, tenfold, gigabyte, crowd,
+//                    memory, keys, search, audit, take-over, losses, live, load, pages, fleet (all)
 // --runs N           rounds per figure (5, but 20 for snapshots, and 1 at ten times the size and for gigabyte)
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
+// --baseline FOLDER  for values: another built checkout to compare with
 // --quick            a tenth of the sizes: only for work on the benchmark itself
 // --no-build         uses the last build of the pages, with a newly bundled server
 // BENCH_STATES names a folder that keeps Consul's states for the next run.
@@ -29,6 +30,7 @@ import { measureSnapshots } from "./bench/snapshot-figures.mjs";
 import { openStage } from "./bench/stage.mjs";
 import { toTable } from "./bench/statistics.mjs";
 import { measureTakeOver } from "./bench/take-over-figures.mjs";
+import { measureValues } from "./bench/value-figures.mjs";
 import { appFolder, ensureBuilt } from "./build.mjs";
 import { checkNode } from "./lib/bootstrap.mjs";
 import { bundle } from "./lib/bundle.mjs";
@@ -43,6 +45,8 @@ const findPostgresql = async () => (await findProgram("postgresql", { fetch: tru
 const names = [
   "accidents",
   "accidents-tenfold",
+  "values",
+  "values-tenfold",
   "snapshots",
   "usual",
   "tenfold",
@@ -64,6 +68,8 @@ const names = [
 const timedStates = [
   { name: "accidents", sizeName: "usual", kind: "usual", rounds: 5, measure: measureAccidents },
   { name: "accidents-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureAccidents },
+  { name: "values", sizeName: "usual", kind: "usual", rounds: 5, measure: measureValues },
+  { name: "values-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureValues },
   { name: "snapshots", sizeName: "usual", kind: "usual", rounds: 20, measure: measureSnapshots },
   { name: "usual", kind: "usual", rounds: 5 },
   { name: "tenfold", kind: "usual", rounds: 1 },
@@ -102,6 +108,7 @@ function readArguments() {
       only: { type: "string", default: names.join(",") },
       databases: { type: "string", default: "sqlite,postgresql" },
       days: { type: "string" },
+      baseline: { type: "string" },
       quick: { type: "boolean", default: false },
       "no-build": { type: "boolean", default: false },
     },
@@ -122,6 +129,7 @@ function readArguments() {
     runs,
     fleet,
     size,
+    baseline: values.baseline,
     build: !values["no-build"],
     wanted: (name) => only.includes(name),
   };
@@ -155,7 +163,7 @@ async function onStage(sandbox, options, step, work) {
 }
 
 /** By name: a function that measures one part of the benchmark, and returns its figures. */
-function createParts({ runs: chosenRuns, size, fleet }, sandbox, consulBinary) {
+function createParts({ runs: chosenRuns, size, fleet, baseline }, sandbox, consulBinary) {
   const { folder } = sandbox;
   const environment = environmentOf(sandbox);
   const fleetEnvironment = { ...environment, CONSUL_BIN: consulBinary, NODE_ENV: undefined };
@@ -168,6 +176,8 @@ function createParts({ runs: chosenRuns, size, fleet }, sandbox, consulBinary) {
       runs: chosenRuns ?? rounds,
       consulBinary,
       folder,
+      baseline,
+      environment,
     };
     const options = { name, kind, keys: size.keys[sizeName] };
     return [name, (step) => onStage(sandbox, options, step, (stage) => measure({ ...kit, stage }, step))];

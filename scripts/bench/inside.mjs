@@ -48,6 +48,8 @@ const answers = {
   endpoints: () => runtime().endpoints,
   job: async ({ job }) => void (await (job === "metrics" ? runtime().metrics(null, {}) : runtime()[job]())),
   lap: () => globalThis[Symbol.for("snapkeep.bench.lap")](),
+  /** Of all threads. */
+  cpuMs: () => (process.cpuUsage().user + process.cpuUsage().system) / 1_000,
   peakMemory: async () => ({ bytes: process.resourceUsage().maxRSS * 1024 }),
 };
 

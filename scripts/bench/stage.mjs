@@ -47,9 +47,14 @@ export async function signIn(url, setupToken) {
  * `folder`.
  */
 export async function openStage({ name, kind, keys, folder, environment }) {
+  const consul = await startConsul({ kind, keys }, environment);
+  return openStageOnConsul(consul, { name, folder, environment });
+}
+
+/** A new Snapkeep for a running Consul. `checkout` is the folder with its build. */
+export async function openStageOnConsul(consul, { name, folder, environment, checkout = inRepo(".") }) {
   const data = path.join(folder, name);
   mkdirSync(data);
-  const consul = await startConsul({ kind, keys }, environment);
   const port = await nextFreePort(firstPort, host);
   if (port === null) throw new Trouble(`No port from ${firstPort} to ${firstPort + 99} is free.`);
   const { server, setupToken } = await startSnapkeep({
@@ -63,6 +68,7 @@ export async function openStage({ name, kind, keys, folder, environment }) {
       SNAPKEEP_RESTORE_WATCH_MS: "1",
       CONSUL_HTTP_ADDR: consul.address,
     },
+    program: path.resolve(checkout, "dist/main.mjs"),
     preload: [inRepo("scripts/bench/inside.mjs")],
   });
   const url = `http://${host}:${port}`;
@@ -180,10 +186,14 @@ export class Stage {
     return {};
   }
 
+  compareWithLive(snapshotId) {
+    const sides = { a: { snapshotId }, b: { clusterId: this.#clusterId, datacenter: "dc1" } };
+    return this.#runStep("comparisons.start", "comparisons.get", sides, "ready");
+  }
+
   /** Compares a snapshot with the live data, and plans and applies a partial restore of the differences. */
   async restoreDifferences(snapshotId) {
-    const sides = { a: { snapshotId }, b: { clusterId: this.#clusterId, datacenter: "dc1" } };
-    const { id, ms } = await this.#runStep("comparisons.start", "comparisons.get", sides, "ready");
+    const { id, ms } = await this.compareWithLive(snapshotId);
     await this.#planAndApply("recoveries.planDifferences", { id });
     return { comparedMs: ms };
   }

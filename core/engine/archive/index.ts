@@ -1,5 +1,5 @@
 export { globalManagementId, hasAclWriteRule } from "./acl-rules.ts";
-export { readStateRange } from "./container/state-range.ts";
+export { readStateRanges } from "./container/state-range.ts";
 export * from "./contract.ts";
 export { ArchiveFormatError } from "./format-error.ts";
 export { toConsulInspectJson, toConsulInspectTable } from "./inspect/consul-output.ts";

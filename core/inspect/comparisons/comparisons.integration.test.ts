@@ -114,6 +114,20 @@ describe("a comparison of two snapshots", () => {
     ]);
   });
 
+  it("audits each value that is read, also from memory, and never shows one to a viewer", async () => {
+    const { id } = await both();
+    const listReads = async () =>
+      (await snapkeep.auditRows()).filter(({ action }) => action === "snapshot.values");
+    const earlierReads = await listReads();
+    const names = ["app/added", "app/removed", "app/added"];
+    for (const name of names) await snapkeep.execute("comparisons.value", { id, keyId: keyId(name) });
+    expect((await listReads()).slice(earlierReads.length)).toMatchObject(
+      names.map((name) => ({ outcome: "ok", detail: `key ${name}, in both` })),
+    );
+    const read = snapkeep.execute("comparisons.value", { id, keyId: keyId("app/added") }, userWith("viewer"));
+    await expect(read).rejects.toMatchObject({ code: "forbidden" });
+  });
+
   it("lists the changed fields of a service", async () => {
     const { id } = await both();
     const { rows } = await snapkeep.execute("comparisons.differences", { id, kind: "service" });

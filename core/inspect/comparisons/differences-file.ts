@@ -6,6 +6,8 @@ import { parseTransientJson } from "#core/kernel/stored-json.ts";
 
 /** How many lines are searched per page, so that a rare match doesn't block other requests. */
 const scannedLinesMax = 50_000;
+/** On each side of a key, this is about 400 lines. */
+const neighborBytes = 128 * 1024;
 
 export type DifferenceQuery = {
   readonly kind: RecordKind;
@@ -52,7 +54,40 @@ export function createDifferencesReader(
     }
   }
 
+  /** Searches the text, because parsing each line takes far longer. */
+  async function findKeyPosition(section: DifferenceSection, keyId: string): Promise<number | null> {
+    const idField = `"id":${JSON.stringify(keyId)},`;
+    let position: number | null = null;
+    let text = "";
+    let textEnd = section.from;
+    const source = await store.open(id, { start: section.from, end: section.to - 1 });
+    for await (const piece of source as AsyncIterable<Buffer>) {
+      text = text.slice(-idField.length) + piece.toString("latin1");
+      textEnd += piece.length;
+      if (/"ns":"[^"]/.test(text)) return null;
+      const at = text.indexOf(idField);
+      if (at >= 0) position = textEnd - text.length + at;
+    }
+    return position;
+  }
+
   return {
+    /**
+     * The line of a key with the lines before and after it. Empty if the key doesn't differ, or if any differing key
+     * has a namespace: the ID can then mean several keys.
+     */
+    async readLinesAroundKey(keyId: string): Promise<DifferenceLine[]> {
+      const section = sections.find(({ kind }) => kind === "kv");
+      const position = section === undefined ? null : await findKeyPosition(section, keyId);
+      if (section === undefined || position === null) return [];
+      const start = Math.max(section.from, position - neighborBytes);
+      const end = Math.min(section.to, position + neighborBytes) - 1;
+      const pieces = Buffer.from(await store.read(id, { start, end }))
+        .toString("utf8")
+        .split("\n");
+      const wholeLines = pieces.slice(start === section.from ? 0 : 1, -1);
+      return wholeLines.map((line) => parseTransientJson<DifferenceLine>(line));
+    },
     async readPage({ kind, matches, limit, from }: DifferenceQuery): Promise<DifferencePage> {
       const matchingLines: PositionedDifferenceLine[] = [];
       let scannedLines = 0;

@@ -8,8 +8,10 @@ import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { RunningJob } from "#core/platform/jobs/index.ts";
 import type { StartComparisonInput } from "./contract.ts";
+import { createDifferencesReader } from "./differences-file.ts";
 import type { ComparisonEntry } from "./register.ts";
 import { runComparison } from "./run.ts";
+import { createValueWindow } from "./value-window.ts";
 
 export type ComparisonJobDeps = {
   snapshots: SnapshotService;
@@ -103,6 +105,8 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
     const { summary, sections } = await runComparison(work);
     entry.sections = sections;
     entry.summary = summary;
+    const { readLinesAroundKey } = createDifferencesReader(results, entry.id, sections);
+    entry.valueWindow = createValueWindow(sides, readLinesAroundKey);
     const { added, changed, removed } = summary.total;
     return `${added} added, ${changed} changed, ${removed} removed`;
   }

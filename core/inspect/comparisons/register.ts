@@ -7,6 +7,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Comparison, ComparisonSide, StartComparisonInput } from "./contract.ts";
+import type { ValueWindow } from "./value-window.ts";
 
 /** An unused comparison is deleted after this time. The page then starts it again. */
 const idleMsMax = 60 * 60_000;
@@ -28,6 +29,8 @@ export type ComparisonEntry = {
   summary: CompareSummary | null;
   sections: readonly DifferenceSection[];
   archives: readonly [StoredArchive, StoredArchive] | null;
+  /** Holds values without redaction. null until the archives are compared, and after the comparison was dropped. */
+  valueWindow: ValueWindow | null;
   /** Temporary archives for this comparison. */
   readonly liveIds: string[];
   readonly startedAtMs: number;
@@ -42,6 +45,7 @@ export function createComparisonRegister(
   const entries = new Map<string, ComparisonEntry>();
   const drop = async (entry: ComparisonEntry): Promise<void> => {
     entries.delete(entry.id);
+    entry.valueWindow = null;
     await release(entry);
   };
   // The phase decides, because a postponed comparison keeps its state while it runs: its readers wait instead of failing.
@@ -82,6 +86,7 @@ export function createComparisonRegister(
         summary: null,
         sections: [],
         archives: null,
+        valueWindow: null,
         liveIds: [],
         startedAtMs: clock.nowMs(),
         usedAtMs: nowMs,

@@ -197,7 +197,7 @@ export function createComparisonService(deps: ComparisonDeps) {
     },
 
     readValueDifference: async (id: string, keyId: string, disclosure: Disclosure) =>
-      values.compareKey(requireReadyEntry(id).archives, keyId, disclosure),
+      values.compareKey(requireReadyEntry(id), keyId, disclosure),
     readRecordDifference: async (id: string, query: RecordQuery) =>
       values.compareRecord(requireReadyEntry(id).archives, query),
 

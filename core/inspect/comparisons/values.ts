@@ -10,6 +10,7 @@ import {
 } from "#core/inspect/contents/index.ts";
 import { AppError, createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { ComparedRecord, ValueDifference } from "./contract.ts";
+import type { ValueWindow } from "./value-window.ts";
 
 export type RecordQuery = {
   kind: RecordKind;
@@ -22,7 +23,17 @@ type Archives = readonly [StoredArchive, StoredArchive];
 /** Compares one key or record in both archives, read from them on request. */
 export function createValueComparer(contents: ContentsService) {
   return {
-    async compareKey([a, b]: Archives, keyId: string, disclosure: Disclosure): Promise<ValueDifference> {
+    async compareKey(
+      { archives: [a, b], valueWindow }: { archives: Archives; valueWindow: ValueWindow | null },
+      keyId: string,
+      disclosure: Disclosure,
+    ): Promise<ValueDifference> {
+      const pair = await valueWindow?.read(keyId);
+      if (pair)
+        return {
+          before: pair.before && contents.discloseKey(pair.before, disclosure),
+          after: pair.after && contents.discloseKey(pair.after, disclosure),
+        };
       const before = await contents.readKeyValue(a, keyId, disclosure);
       const after = await contents.readKeyValue(b, keyId, disclosure);
       if (before === null && after === null)

@@ -11,8 +11,9 @@ import {
   ArchiveFormatError,
   decodeStateRecord,
   isKvRecord,
+  type KvRecord,
   type OtherRecord,
-  readStateRange,
+  readStateRanges,
 } from "#core/engine/archive/index.ts";
 import { runArchiveJobInThread } from "#core/engine/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -94,37 +95,50 @@ async function createIndex(
   }
 }
 
+type RecordPosition = { readonly offset: number; readonly bytes: number };
+
 /** Reads the value of a key out of the archive. Null for nil. */
 export async function readArchivedValue(
   archive: StoredArchive,
   entry: IndexedKvEntry,
 ): Promise<Uint8Array | null> {
-  const record = await readRecord(archive, entry);
-  if (!isKvRecord(record) || !parseKeyId(entry.keyId).key.equals(shortenLongKey(record.key))) {
-    throw createDamagedArchiveError("the index names another key at this offset");
-  }
-  return record.value;
+  const [record] = await readArchivedKeys(archive, [entry]);
+  return record?.value ?? null;
+}
+
+/** Reads keys with their values in one pass through the archive, without redaction. The result has the same order. */
+export async function readArchivedKeys(
+  archive: StoredArchive,
+  keys: readonly (RecordPosition & { readonly keyId: string })[],
+): Promise<KvRecord[]> {
+  const records = await readRecords(archive, keys);
+  return keys.map(({ keyId }, at) => {
+    const record = records[at];
+    if (record && isKvRecord(record) && parseKeyId(keyId).key.equals(shortenLongKey(record.key)))
+      return record;
+    throw createDamagedArchiveError("another key was expected at this offset");
+  });
 }
 
 /** Reads any record except keys from the archive, without redaction. */
 export async function readArchivedRecord(
   archive: StoredArchive,
-  range: { readonly offset: number; readonly bytes: number },
+  position: RecordPosition,
 ): Promise<OtherRecord> {
-  const record = await readRecord(archive, range);
-  if (isKvRecord(record)) throw createDamagedArchiveError("the index names a key at this offset");
+  const [record] = await readRecords(archive, [position]);
+  if (record === undefined || isKvRecord(record))
+    throw createDamagedArchiveError("the index names a key at this offset");
   return record;
 }
 
-async function readRecord(
-  archive: StoredArchive,
-  range: { readonly offset: number; readonly bytes: number },
-) {
-  if (range.bytes > readBytesMax) {
+async function readRecords(archive: StoredArchive, positions: readonly RecordPosition[]) {
+  if (positions.length === 0) return [];
+  if (positions.some(({ bytes }) => bytes > readBytesMax)) {
     throw new AppError({ code: "too_large", userMessage: "This record is too large to display." });
   }
   try {
-    return decodeStateRecord(await readStateRange(await archive.store.open(archive.id), range));
+    const buffers = await readStateRanges(await archive.store.open(archive.id), positions);
+    return buffers.map((bytes) => decodeStateRecord(bytes));
   } catch (error) {
     throw error instanceof ArchiveFormatError ? createDamagedArchiveError(error.message) : error;
   }

@@ -1,4 +1,4 @@
-export { readArchivedValue } from "./archive-contents.ts";
+export { readArchivedKeys, readArchivedValue } from "./archive-contents.ts";
 export { canReadValues, chooseSecretDisclosure, type Disclosure } from "./disclosure.ts";
 export { toFieldDifference } from "./field-difference.ts";
 export { comparedSnapshotsMax, missingWithinMs } from "./key-history.ts";

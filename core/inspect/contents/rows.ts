@@ -45,7 +45,7 @@ export function toContentsSummary(id: string, index: ContentsIndex): ContentsSum
   };
 }
 
-export function toKeyEntry(entry: IndexedKvEntry): KeyEntry {
+export function toKeyEntry(entry: Omit<IndexedKvEntry, "valueIsNil">): KeyEntry {
   const { keyId, text, isUtf8, valueBytes, flags, lockIndex, session, createIndex, modifyIndex } = entry;
   const { partition, namespace } = entry;
   return {

@@ -12,8 +12,14 @@ import {
   type KvChild,
   parseKeyId,
   shortenLongKey,
+  toKeyName,
 } from "#core/engine/archive/contents-index/index.ts";
-import { type RecordFields, type RecordKind, toPlainFields } from "#core/engine/archive/index.ts";
+import {
+  type KvRecord,
+  type RecordFields,
+  type RecordKind,
+  toPlainFields,
+} from "#core/engine/archive/index.ts";
 import { redactTextsWithSecrets } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import { AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
@@ -248,6 +254,11 @@ export function createContentsService(deps: {
     openExisting,
     /** Also for archives outside of the history. */
     readKeyValue,
+    /** The same answer as `readKeyValue`, for a key that has been read from its archive. */
+    discloseKey(record: KvRecord, disclosure: Disclosure): KeyValue {
+      const entry = toKeyEntry({ ...record, ...toKeyName(shortenLongKey(record.key)) });
+      return toKeyValue(entry, record.value, fingerprintKey, disclosure);
+    },
     redactTexts,
     loadIndex: (archive: StoredArchive): Promise<ContentsIndex> => indexes.open(archive),
     /** Drops all cached data of an archive. */

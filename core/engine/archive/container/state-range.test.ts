@@ -4,7 +4,7 @@ import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { decodeStateRecord, isKvRecord } from "../records/record-decoder.ts";
 import type { KvRecord } from "../records/visitor.ts";
 import { verifySnapshotArchive } from "../verify/verify-archive.ts";
-import { readStateRange } from "./state-range.ts";
+import { readStateRanges } from "./state-range.ts";
 
 // The third value spans three of the buffers that are freed on the way.
 const values = ["first", "", "x".repeat(2_300_000), "last"];
@@ -24,12 +24,13 @@ describe("bytes of state.bin, read out of an archive", () => {
       await verifySnapshotArchive(pieces(archive.length), {
         visitor: { kv: ({ offset, bytes }) => void ranges.push({ offset, bytes }) },
       });
-      const read: string[] = [];
-      for (const range of ranges) {
-        const record = decodeStateRecord(await readStateRange(pieces(size), range));
-        if (isKvRecord(record)) read.push(Buffer.from(record.value ?? []).toString());
-      }
-      expect(read).toEqual(values);
+      const readValues = async (chosenRanges: typeof ranges) =>
+        (await readStateRanges(pieces(size), chosenRanges))
+          .map((bytes) => decodeStateRecord(bytes))
+          .filter(isKvRecord)
+          .map(({ value }) => Buffer.from(value ?? []).toString());
+      for (const [at, range] of ranges.entries()) expect(await readValues([range])).toEqual([values[at]]);
+      expect(await readValues(ranges.toReversed())).toEqual(values.toReversed());
     },
   );
 
@@ -46,15 +47,15 @@ describe("bytes of state.bin, read out of an archive", () => {
         yield piece;
       }
     })();
-    await readStateRange(source, { offset: 0, bytes: 10 });
+    await readStateRanges(source, [{ offset: 0, bytes: 10 }]);
     expect(given).toBeLessThan(noise.length / 2);
   });
 
   it("cause an error if the range is beyond the end of the archive", async () => {
-    await expect(readStateRange(pieces(1_000), { offset: 1e9, bytes: 10 })).rejects.toMatchObject({
+    await expect(readStateRanges(pieces(1_000), [{ offset: 1e9, bytes: 10 }])).rejects.toMatchObject({
       code: "RECORD_TRUNCATED",
     });
     const cut = archive.subarray(0, archive.length / 2);
-    await expect(readStateRange(pieces(1_000, cut), { offset: 2_300_500, bytes: 100 })).rejects.toThrow();
+    await expect(readStateRanges(pieces(1_000, cut), [{ offset: 2_300_500, bytes: 100 }])).rejects.toThrow();
   });
 });

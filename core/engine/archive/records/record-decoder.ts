@@ -137,10 +137,12 @@ export function decodeStateRecord(bytes: Uint8Array, offset = 0): KvRecord | Oth
     const whole = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
     return decode(whole, range, defaultArchiveLimits.recordValuesMax);
   }
-  if (reader.read(bytes, 1, bytes.length, -1) !== bytes.length) {
+  // The shared parser would keep the value in memory until it reads the next one.
+  const ownReader = new KvRecordParser();
+  if (ownReader.read(bytes, 1, bytes.length, -1) !== bytes.length) {
     throw createUndecodableRecordError(type, offset, new UndecodableValueError(kvReason));
   }
-  return toKvRecord(reader, bytes, range, true);
+  return toKvRecord(ownReader, bytes, range, true);
 }
 
 export function isKvRecord(record: KvRecord | OtherRecord): record is KvRecord {
