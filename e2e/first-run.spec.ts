@@ -33,7 +33,7 @@ async function followsAWeeklySchedule(page: Page): Promise<void> {
   };
   const scheduleForm = `/schedules?edit=schedule&clusterId=${/c-\w+/.exec(datacenterPage)?.[0]}&datacenter=dc1`;
   await page.goto(scheduleForm);
-  await dialog.getByRole("radiogroup", { name: "Repeat" }).first().getByText("Weekly").click();
+  await dialog.getByRole("radio", { name: "Weekly" }).check();
   await expect(dialog.getByText(/^RPO: (7 d|169 h).*based on this schedule/)).toBeVisible();
   await save();
 

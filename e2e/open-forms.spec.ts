@@ -64,6 +64,13 @@ const turningOn = (name: RegExp): Edit => ({
   make: (page) => page.getByRole("switch", { name }).click(),
   check: (page) => expect(page.getByRole("switch", { name })).toBeChecked(),
 });
+const inTab = (name: string, { make, check }: Edit): Edit => {
+  const openTab: Step = (page) => page.getByRole("tab", { name }).click();
+  return {
+    make: (page) => openTab(page).then(() => make(page)),
+    check: (page) => openTab(page).then(() => check(page)),
+  };
+};
 const fromMenu =
   (path: string, name: string, item: string): Step =>
   async (page) => {
@@ -136,7 +143,7 @@ const forms: [name: string, open: Step, theirEdit: Edit, myEdit: Edit][] = [
     "schedule, retention and drills",
     (page) => page.goto("/schedules?edit=schedule&clusterId=c-environment&datacenter=dc1"),
     turningOn(/^Take snapshots automatically/),
-    turningOn(/^Run restore drills/),
+    inTab("Restore drills", turningOn(/^Run restore drills/)),
   ],
 ];
 

@@ -20,7 +20,8 @@ test("a schedule is previewed before it is saved, refused if it is invalid, chan
   await page.getByLabel("Time zone").fill("Asia/Kolkata");
   await expect(next.getByRole("listitem").first()).toContainText("23:00");
   await expect(next.getByRole("listitem").first()).toContainText("04:30 in Kolkata");
-  await expect(next.getByRole("listitem")).toHaveCount(3);
+  await expect(next.getByRole("listitem")).toHaveCount(5);
+  await expectGoodLooks(page, "the schedule's tab", [phone, laptop]);
   await page.getByRole("button", { name: "Save" }).click();
   const list = page.getByRole("table", { name: "Schedules" });
   await expect(list).toContainText("Daily at 04:30 Asia/Kolkata");
@@ -30,17 +31,21 @@ test("a schedule is previewed before it is saved, refused if it is invalid, chan
   await page.getByText("Custom", { exact: true }).click();
   await page.getByLabel("Cron expression").fill("0 4 31 2 *");
   await expect(page.getByText("never runs").first()).toBeVisible();
+  await page.getByRole("tab", { name: "Schedule Unsaved changes" }).press("ArrowLeft");
+  await expect(page.getByRole("tab", { selected: true })).toHaveText("Restore drills");
+  await expect(page.getByRole("radio", { name: "Weekly" })).toBeDisabled();
   await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByRole("tab", { selected: true }), "the tab with the error").toHaveText("Schedule");
   expect(await schedules()).toMatchObject([{ cron: "30 4 * * *" }]);
   await page.getByLabel("Cron expression").fill("*/15 * * * *");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(list).toContainText("Every 15 minutes");
 
   await list.getByRole("link", { name: "Edit dc1" }).click();
+  await page.getByRole("tab", { name: "Retention" }).click();
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
   await expect(page.getByLabel("Time zone")).toHaveValue("Asia/Kolkata");
-  await page.getByText("After one year without failed runs").click();
-  await expect(page.getByText(/of 35,0\d\d taken per year/)).toBeVisible();
+  await expect(page.getByText(/of 35,0\d\d snapshots/)).toBeVisible();
   await expect(page.getByText("Saving won't delete anything.")).toBeVisible();
   await expectGoodLooks(page, "the form of the settings", [phone, desktop]);
   await page.getByLabel("Daily", { exact: true }).last().fill("7");
@@ -71,7 +76,7 @@ test("retention is set without a schedule, for snapshots that scripts take", asy
   await page.goto("/schedules");
   await page.getByRole("link", { name: "Off, keeps everything" }).first().click();
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
-  await expect(page.getByText("in the same hour count as one")).toBeVisible();
+  await expect(page.getByRole("img", { name: "in the same hour count as one" })).toBeVisible();
   await expect(page.getByText("Saving won't delete anything.")).toBeVisible();
   await page.getByLabel("Daily", { exact: true }).fill("7");
   await page.getByRole("button", { name: "Save" }).click();
@@ -80,6 +85,7 @@ test("retention is set without a schedule, for snapshots that scripts take", asy
   expect(await rules()).toMatchObject([{ datacenter: "dc1", enabled: true, daily: 7 }]);
 
   await page.getByRole("link", { name: "Edit dc1" }).click();
+  await page.getByRole("tab", { name: "Retention" }).click();
   await expect(page.getByLabel("Daily", { exact: true })).toHaveValue("7");
   await page.getByLabel("Weekly", { exact: true }).fill("8");
   // Meanwhile, a colleague changes another rule.

@@ -52,7 +52,9 @@ test("a question about backups is answered within three clicks of the overview",
     await askSchedules();
     await expect(rowOf("dc2")).toContainText("No schedule");
     await rowOf("dc2").getByRole("link", { name: "Add schedule" }).click();
-    await expect(page.getByRole("radio", { name: "Only dc2" })).toBeChecked();
+    await expect(page.getByRole("combobox", { name: "Schedule and retention apply to" })).toHaveValue(
+      "Only dc2",
+    );
   });
 
   await test.step("the top bar doesn't move while a scheduled snapshot is taken", async () => {

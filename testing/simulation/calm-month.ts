@@ -11,6 +11,8 @@ import type { BucketWorld } from "./bucket-world.ts";
 const runsOf: Record<Repeat, number> = {
   quarter: isSoaking ? 31 * 96 : 31,
   hourly: isSoaking ? 31 * 24 : 31,
+  sixHours: isSoaking ? 31 * 4 : 31,
+  twelveHours: isSoaking ? 31 * 2 : 31,
   daily: 31,
   weekly: 5,
 };

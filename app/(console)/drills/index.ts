@@ -2,6 +2,7 @@ export { DrillPanel } from "./_components/drill-panel.tsx";
 export { LazyDrillSteps } from "./_components/drill-progress.tsx";
 export { RemoveDrillScheduleDialog } from "./_components/later.ts";
 export { DrillScheduleCell } from "./_components/schedule-cell.tsx";
+export { toDrillBadge } from "./_lib/drill-text.ts";
 export { type DrillOfferState, useDrillOffer } from "./_lib/use-drill-offer.ts";
 export {
   drillAbilityQuery,

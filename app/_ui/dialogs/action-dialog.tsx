@@ -1,6 +1,6 @@
 "use client";
 
-import { Modal } from "@mantine/core";
+import { Modal, type ModalProps } from "@mantine/core";
 import type { ReactNode } from "react";
 import { ActionForm, type ActionFormProps } from "./action-form.tsx";
 
@@ -12,8 +12,10 @@ type FrameProps = {
   children: ReactNode;
 };
 
+type FormDialogProps = Omit<FrameProps, "title"> & Pick<ModalProps, "title" | "fullScreen" | "yOffset">;
+
 /** A dialog around forms. A click outside doesn't close it, so nothing typed is lost. */
-export function FormDialog({ size = 480, ...frame }: FrameProps) {
+export function FormDialog({ size = 480, ...frame }: FormDialogProps) {
   return <Modal {...frame} size={size} closeOnClickOutside={false} />;
 }
 

@@ -14,35 +14,36 @@ type Props = {
 };
 
 /** The effect of retention rules on existing snapshots or copies. */
-export function RetentionEffectNote({
+export function RetentionEffectNote(props: Props) {
+  const { tone, title, text } = describeRetentionEffect(props);
+  return (
+    <Note tone={tone} title={title}>
+      {text}
+    </Note>
+  );
+}
+
+export function describeRetentionEffect({
   effect: { deleted, freedBytes, kept },
   expiring = 0,
   isChanged,
   words,
-}: Props) {
+}: Props): { tone: "good" | "idle" | "warn"; title: string; text: string } {
   const soon =
     expiring === 0 ? "" : ` for now, and ${formatNumber(expiring)} of them will expire within a day`;
   if (deleted === 0) {
-    return (
-      <Note
-        tone={expiring === 0 ? "good" : "idle"}
-        title={isChanged ? "Saving won't delete anything." : "Nothing is due for deletion."}
-      >
-        {`${formatCountWithNoun(kept, ...words)} will be kept${soon}.`}
-      </Note>
-    );
+    return {
+      tone: expiring === 0 ? "good" : "idle",
+      title: isChanged ? "Saving won't delete anything." : "Nothing is due for deletion.",
+      text: `${formatCountWithNoun(kept, ...words)} will be kept${soon}.`,
+    };
   }
-  const deletedText = `${formatCountWithNoun(deleted, ...words)}, ${formatBytes(freedBytes)}`;
-  return (
-    <Note
-      tone="warn"
-      title={
-        isChanged
-          ? `Retention will delete ${deletedText} one hour after you save.`
-          : `Retention will soon delete ${deletedText}.`
-      }
-    >
-      {formatNumber(kept)} will be kept{soon}.{isChanged && " You can change the rules until then."}
-    </Note>
-  );
+  const deletedText = `${formatCountWithNoun(deleted, ...words)} (${formatBytes(freedBytes)})`;
+  return {
+    tone: "warn",
+    title: isChanged
+      ? `Retention will delete ${deletedText} one hour after you save.`
+      : `Retention will soon delete ${deletedText}.`,
+    text: `${formatNumber(kept)} will be kept${soon}.${isChanged ? " You can change the rules until then." : ""}`,
+  };
 }

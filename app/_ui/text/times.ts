@@ -58,6 +58,10 @@ export function createTimeFormatters(timeZone: string, now: number) {
     date: createFormatter((local) => formatUtcDate(local, today)),
     /** `Thu 23 Jul` */
     day,
+    /** `Today`, or `Thu 23 Jul` on another day. */
+    dayOrToday: createFormatter((local, at) =>
+      toUtcDayKey(local) === toUtcDayKey(today) ? "Today" : day(at),
+    ),
     /** `2026-07-23` */
     dayKey: createFormatter(toUtcDayKey),
     /** `Today, Thu 23 Jul (CEST)`, or `Sun 25 Oct (CEST, then CET)`: the heading of a day's rows. */

@@ -1,40 +1,29 @@
 "use client";
-import { type TimetableQueryInput, useSchedulePreview } from "#app/_client/shared-data/use-timetable.ts";
+import type { SchedulePreview } from "#core/backup/schedules/contract.ts";
 import { formatUtcMinute } from "#core/kernel/text/time-text.ts";
-import { Time, Until, useTimeFormatters } from "../text/time.tsx";
+import { Until, useTimeFormatters } from "../text/time.tsx";
 import css from "./timetable.module.css";
 
-const shownRuns = 3;
+type Props = { label: string; preview: SchedulePreview | undefined; timeZone: string };
 
 /** The next times of a schedule, saved or not, in the page's time zone and in its own. */
-export function NextTimes({ table }: { table: TimetableQueryInput }) {
-  const data = useSchedulePreview(table);
+export function NextTimes({ label, preview, timeZone }: Props) {
   const times = useTimeFormatters();
-  const next = data?.next.slice(0, shownRuns) ?? [];
-  if (next.length === 0) {
-    return (
-      <p className="t3" style={{ padding: "12px 16px" }}>
-        {data?.problem ? "None. The schedule is invalid." : "…"}
-      </p>
-    );
-  }
+  if (preview === undefined || preview.next.length === 0)
+    return <p className="t3">{preview?.problem ? "None. The schedule is invalid." : "…"}</p>;
   return (
-    <ol className={css.next} aria-label="Next runs">
-      {next.map((at) => (
+    <ol className={css.next} aria-label={label}>
+      {preview.next.map((at) => (
         <li key={at}>
-          <b className="med tn">
-            <time dateTime={at}>
-              {formatUtcMinute(times.zone.toLocal(Date.parse(at)))} {times.zoneName(at)}
-            </time>
-          </b>
-          <span className="t3">
-            <Time at={at} as="day" />
-          </span>
-          <span className="t2 fs12">
+          <time dateTime={at} className="tn">
+            {formatUtcMinute(times.zone.toLocal(Date.parse(at)))} {times.zoneName(at)}
+          </time>
+          <span className="grow">{times.dayOrToday(at)}</span>
+          <span>
             <Until at={at} />
           </span>
-          {table.timeZone !== times.timeZone && (
-            <span className="t3 fs12">{formatTimeInZone(at, table.timeZone)}</span>
+          {timeZone !== times.timeZone && (
+            <span className={css.ownZone}>{formatTimeInZone(at, timeZone)}</span>
           )}
         </li>
       ))}

@@ -15,24 +15,37 @@ export function RepeatTimeFields({ repeat, value, onChange }: Props & { repeat: 
   return (
     <div className={css.fields}>
       {repeat === "weekly" && (
-        <Select
-          label="Day"
-          data={days}
-          value={String(value.weekday)}
-          onChange={(day) => onChange({ weekday: Number(day) })}
-        />
+        <>
+          on
+          <Select
+            aria-label="Day"
+            size="xs"
+            className={css.day}
+            data={days}
+            value={String(value.weekday)}
+            onChange={(day) => onChange({ weekday: Number(day) })}
+          />
+        </>
       )}
-      {repeat === "hourly" ? (
-        <WholeNumberInput
-          label="Minute of the hour"
-          min={0}
-          max={59}
-          clampBehavior="strict"
-          value={value.minute}
-          onChange={(minute) => onChange({ minute })}
-        />
+      {repeat === "daily" || repeat === "weekly" ? (
+        <>
+          at
+          <TimeField value={value} onChange={onChange} />
+        </>
       ) : (
-        <TimeField value={value} onChange={onChange} />
+        <>
+          at minute
+          <WholeNumberInput
+            aria-label="Minute of the hour"
+            size="xs"
+            className={css.minute}
+            min={0}
+            max={59}
+            clampBehavior="strict"
+            value={value.minute}
+            onChange={(minute) => onChange({ minute })}
+          />
+        </>
       )}
     </div>
   );
@@ -45,7 +58,8 @@ function TimeField({ value, onChange }: Props) {
   return (
     <TextInput
       type="time"
-      label="Time"
+      aria-label="Time"
+      size="xs"
       value={isIncomplete ? "" : text}
       onBlur={() => setIncomplete(false)}
       onChange={(event) => {

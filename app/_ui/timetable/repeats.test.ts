@@ -11,6 +11,9 @@ import {
 it.each([
   ["*/15 * * * *", "quarter"],
   [" 32  * * * * ", "hourly"],
+  ["32 */6 * * *", "sixHours"],
+  ["0 */12 * * *", "twelveHours"],
+  ["0 */4 * * *", null],
   ["32 4 * * *", "daily"],
   ["32 4 * * 0", "weekly"],
   ["32 4,16 * * *", null],

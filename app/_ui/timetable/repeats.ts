@@ -1,7 +1,17 @@
 /** Common schedules. Each keeps the minute and hour of the previous choice. */
 export const repeats = {
-  quarter: { label: "15 min", fits: /^\*\/15 \* \* \* \*$/, toCron: () => "*/15 * * * *" },
-  hourly: { label: "Hourly", fits: /^\d+ \* \* \* \*$/, toCron: ({ minute }) => `${minute} * * * *` },
+  quarter: { label: "Every 15 minutes", fits: /^\*\/15 \* \* \* \*$/, toCron: () => "*/15 * * * *" },
+  hourly: { label: "Every hour", fits: /^\d+ \* \* \* \*$/, toCron: ({ minute }) => `${minute} * * * *` },
+  sixHours: {
+    label: "Every 6 hours",
+    fits: /^\d+ \*\/6 \* \* \*$/,
+    toCron: ({ minute }) => `${minute} */6 * * *`,
+  },
+  twelveHours: {
+    label: "Every 12 hours",
+    fits: /^\d+ \*\/12 \* \* \*$/,
+    toCron: ({ minute }) => `${minute} */12 * * *`,
+  },
   daily: {
     label: "Daily",
     fits: /^\d+ \d+ \* \* \*$/,
@@ -67,6 +77,8 @@ export function describeCronRepeat(cron: string, otherwise: string): string {
   );
   switch (repeat) {
     case null:
+    case "sixHours":
+    case "twelveHours":
       return describeHourSteps(cron) ?? otherwise;
     case "quarter":
       return "Every 15 minutes";

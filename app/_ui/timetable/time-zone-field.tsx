@@ -7,10 +7,11 @@ type Props = {
   value: string;
   onChange: (timeZone: string) => void;
   description: string;
+  disabled?: boolean;
 };
 
 /** Selects the time zone of schedules or retention rules, and lets the server check it. */
-export function TimeZoneField({ value, onChange, description }: Props) {
+export function TimeZoneField({ value, onChange, description, disabled = false }: Props) {
   const problem = useSchedulePreview({ cron: "@daily", timeZone: value })?.problem;
   const zones = useId();
   return (
@@ -19,6 +20,7 @@ export function TimeZoneField({ value, onChange, description }: Props) {
         label="Time zone"
         description={description}
         value={value}
+        disabled={disabled}
         error={problem?.field === "timeZone" ? problem.text : null}
         autoComplete="off"
         spellCheck={false}

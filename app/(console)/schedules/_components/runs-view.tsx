@@ -20,7 +20,7 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { toRunBadge } from "../_lib/run-text.ts";
 import { runsParams, toRunsInput } from "../_lib/runs-params.ts";
 import { retentionsQuery, scheduleRunsQuery } from "../queries.ts";
-import css from "./retention.module.css";
+import css from "./runs.module.css";
 
 export function RunsView() {
   const [params, setParams] = useUrlState(runsParams);

@@ -7,7 +7,6 @@ import { type SettingsPart, settingsParts } from "#app/_client/url/settings-url.
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
-import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { saveScheduleRetentionAndDrills } from "../../_lib/save-settings.ts";
 import { fetchSchedulesAndRetentions, type SavedLists } from "../../_lib/saved-lists.ts";
 import {
@@ -22,35 +21,31 @@ import {
 import { useRetentionPreview } from "../../_lib/use-retention-preview.ts";
 import { useSettingsLockReason } from "../../_lib/use-settings-lock-reason.ts";
 import { DrillFields } from "./drill-fields.tsx";
-import { PartPanel } from "./part-panel.tsx";
+import { PartFields, PartTabs } from "./part-tabs.tsx";
+import { RetentionEffectHint } from "./retention-effect.tsx";
 import { RetentionFields } from "./retention-fields.tsx";
-import { RetentionPreviewChart } from "./retention-preview.tsx";
 import { ScheduleFields } from "./schedule-fields.tsx";
-import { TargetFields } from "./target-fields.tsx";
+import { ScopeField } from "./scope-field.tsx";
+import css from "./settings.module.css";
 
 export type SettingsRequest = {
-  start: ScheduleSettingsTarget;
-  /** The form scrolls to this part. */
+  /** The form opens with this tab. */
   part: SettingsPart;
   turnsOn: boolean;
   /** By default, the form edits the whole cluster if that part of the datacenter comes from there. */
   isWhole?: boolean | undefined;
-  /** Whether the user can select another datacenter. */
-  canChoose?: boolean;
   onClose: () => void;
 };
-type Props = SettingsRequest & SavedLists;
+type Props = SettingsRequest & SavedLists & { dc: ScheduleSettingsTarget };
 
 /** The only form for the schedule, the retention and the drills of a datacenter. */
-export function SettingsForm({ start, part, schedules, retentions, drills, onClose, ...request }: Props) {
-  const mayEditCluster = useCan("schedule.manage", { clusterId: start.clusterId, datacenter: null }).allowed;
+export function SettingsForm({ dc, part, schedules, retentions, drills, onClose, ...request }: Props) {
+  const mayEditCluster = useCan("schedule.manage", { clusterId: dc.clusterId, datacenter: null }).allowed;
   const isInherited =
-    findEffectiveSetting<ScheduleSettingsTarget>(part === "retention" ? retentions : schedules, start)
+    findEffectiveSetting<ScheduleSettingsTarget>(part === "retention" ? retentions : schedules, dc)
       ?.datacenter === null;
-  const [dc, setDc] = useState<ScheduleSettingsTarget>({
-    clusterId: start.clusterId,
-    datacenter: start.datacenter,
-  });
+  const parts = settingsParts.filter((settingsPart) => settingsPart !== "drill" || dc.datacenter !== null);
+  const [tab, setTab] = useState(parts.includes(part) ? part : "schedule");
   const [isWhole, setWhole] = useState(mayEditCluster && (request.isWhole ?? isInherited));
   const [typed, setTyped] = useState<Partial<SettingsDraft>>({});
   const [typedZone, setTypedZone] = useState<string | null>(null);
@@ -82,7 +77,8 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
 
   const preview = useRetentionPreview(target, draft);
   const hasNewRules = changes.retention?.enabled === true;
-  const deleted = hasNewRules ? (preview.data?.now.deleted ?? 0) : 0;
+  const effect = draft.retention.enabled ? preview.data : undefined;
+  const lacksPreview = hasNewRules && !preview.isCurrent;
   const client = useQueryClient();
   const save = useMutation({
     async mutationFn() {
@@ -92,8 +88,8 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
         typed: { ...before, ...changes },
         saved: toSavedDraft(saved),
       });
-      if (conflict === null)
-        return saveScheduleRetentionAndDrills(target, changes, dc.datacenter === null ? [] : [dc.datacenter]);
+      const drilled = dc.datacenter === null ? [] : [dc.datacenter];
+      if (conflict === null) return saveScheduleRetentionAndDrills(target, changes, drilled, setTab);
       setOpened(saved);
       setTyped(
         Object.fromEntries(
@@ -105,83 +101,77 @@ export function SettingsForm({ start, part, schedules, retentions, drills, onClo
     onSuccess: onClose,
     onSettled: () => void client.invalidateQueries(),
   });
-  const common = { dc, target };
-  const renderPartTimeZone = (settingsPart: SettingsPart) =>
-    draft[settingsPart].enabled &&
-    draft[settingsPart].timeZone !== zone && (
-      <TimeZoneField
-        value={draft[settingsPart].timeZone}
-        description="Applies only to this section."
-        onChange={(timeZone) => setTyped({ ...typed, [settingsPart]: { ...draft[settingsPart], timeZone } })}
-      />
-    );
+  const setPart = (change: Partial<SettingsDraft>) => setTyped({ ...typed, ...change });
+  const sharesZone = zone !== null && editable.includes(tab);
   return (
     <ActionForm
       act={save}
-      onAct={save.mutate}
+      // New rules are never saved without their preview. Its error is in their tab.
+      onAct={() => (lacksPreview ? setTab("retention") : save.mutate())}
       onClose={onClose}
       verb="Save"
       failed="Could not save all settings."
-      blocked={hasNewRules && !preview.isCurrent ? "Waiting for the retention preview" : null}
-      hint={deleted > 0 && `Retention will delete ${formatCountWithNoun(deleted, "snapshot")}.`}
+      blocked={
+        lacksPreview && (preview.error === null || tab === "retention")
+          ? "Waiting for the retention preview"
+          : null
+      }
+      hint={
+        effect !== undefined &&
+        (effect.now.deleted > 0 || tab === "retention") && (
+          <RetentionEffectHint preview={effect} isChanged={hasNewRules} />
+        )
+      }
     >
-      <TargetFields
-        dc={dc}
-        isWhole={isWhole}
-        onWhole={setWhole}
-        onChoose={request.canChoose ? setDc : null}
-      />
-      {zone !== null && (
-        <TimeZoneField
-          value={zone}
-          description="Applies to the times below, and sets when each day starts for retention."
-          onChange={setTypedZone}
-        />
-      )}
-      <PartPanel
-        title="Schedule"
-        whyLocked={whyLocked.schedule}
-        {...common}
-        entries={schedules}
-        isWanted={false}
-      >
-        <ScheduleFields
-          value={draft.schedule}
-          target={target}
-          onChange={(schedule) => setTyped({ ...typed, schedule })}
-        />
-        {renderPartTimeZone("schedule")}
-      </PartPanel>
-      <PartPanel
-        title="Retention"
-        whyLocked={whyLocked.retention}
-        {...common}
-        entries={retentions}
-        isWanted={part === "retention"}
-      >
-        <RetentionFields
-          value={draft.retention}
-          onChange={(retention) => setTyped({ ...typed, retention })}
-        />
-        {renderPartTimeZone("retention")}
-        {draft.retention.enabled && preview.data !== undefined && (
-          <RetentionPreviewChart preview={preview.data} isChanged={hasNewRules} />
-        )}
-        {preview.error !== null && <ErrorNote title="Could not preview the rules." error={preview.error} />}
-      </PartPanel>
-      {dc.datacenter !== null && (
-        <PartPanel
-          title="Restore drills"
-          whyLocked={whyLocked.drill}
+      <PartTabs parts={parts} openPart={tab} changedParts={Object.keys(changes)} onOpen={setTab}>
+        <PartFields
+          part={tab}
+          isOn={draft[tab].enabled}
+          onToggle={(enabled) => setPart({ [tab]: { ...draft[tab], enabled } })}
+          whyLocked={whyLocked[tab]}
           dc={dc}
-          target={dc}
-          entries={drills}
-          isWanted={part === "drill"}
+          target={tab === "drill" ? dc : target}
+          entries={{ schedule: schedules, retention: retentions, drill: drills }[tab]}
         >
-          <DrillFields value={draft.drill} onChange={(drill) => setTyped({ ...typed, drill })} />
-          {renderPartTimeZone("drill")}
-        </PartPanel>
-      )}
+          {tab === "schedule" && (
+            <ScheduleFields
+              value={draft.schedule}
+              target={target}
+              onChange={(schedule) => setPart({ schedule })}
+            />
+          )}
+          {tab === "retention" && preview.error !== null && (
+            <div className={css.previewError}>
+              <ErrorNote title="Could not preview the rules." error={preview.error} />
+            </div>
+          )}
+          {tab === "retention" && (
+            <RetentionFields
+              value={draft.retention}
+              preview={effect}
+              onChange={(retention) => setPart({ retention })}
+            />
+          )}
+          {tab === "drill" && (
+            <DrillFields
+              value={draft.drill}
+              lastDrill={findEffectiveSetting(drills, dc)?.lastDrill ?? null}
+              onChange={(drill) => setPart({ drill })}
+            />
+          )}
+        </PartFields>
+      </PartTabs>
+      <div className={css.shared}>
+        <ScopeField dc={dc} isForDrills={tab === "drill"} isWhole={isWhole} onWhole={setWhole} />
+        <TimeZoneField
+          value={draft[tab].timeZone}
+          description={
+            sharesZone ? "Also sets when each day starts for retention." : "Applies only to this tab."
+          }
+          disabled={!sharesZone && (whyLocked[tab] !== null || !draft[tab].enabled)}
+          onChange={sharesZone ? setTypedZone : (timeZone) => setPart({ [tab]: { ...draft[tab], timeZone } })}
+        />
+      </div>
     </ActionForm>
   );
 }
