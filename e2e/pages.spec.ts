@@ -48,7 +48,7 @@ const pages: Record<string, Row> = {
     address: ({ recovery: partialRestore }) => `recoveries/${partialRestore}`,
     says: "read/without/scripts",
   },
-  restores: { address: "restores", says: "Partial restore" },
+  restores: { address: "restores", says: "restored everything" },
   "restores/[id]": { address: ({ restore }) => `restores/${restore}`, says: "Accepted warnings" },
   "restores/new": {
     address: ({ snapshot, preflight }) => `restores/new?snapshot=${snapshot}&preflight=${preflight}`,

@@ -298,6 +298,6 @@ test("the pages of partial restores are accessible and fit the screen", async ({
   await expect(page.getByRole("button", { name: /^Restore \d+ keys? in dc1/ })).toBeInViewport({ ratio: 1 });
   await expectGoodLooks(page, "a recovery");
   await page.goto("/recoveries");
-  await expect(page.getByRole("table", { name: "Restores" })).toContainText("Partial restore");
+  await expect(page.getByRole("region", { name: "Restores" })).toContainText(/planned to restore .*shop\//);
   await expectGoodLooks(page, "/restores");
 });

@@ -132,8 +132,11 @@ test("a download of production is restored into staging and rolled back, and pro
   await expect(headline()).toHaveText("This restore of staging/dc1 was rolled back");
   await expect(page.getByText("Next steps")).toBeHidden();
   await page.goto("/restores");
-  await expect(rowWith("fill staging")).toHaveText(/^Rolled back.*Full restore.*production\/dc1/);
-  await expect(rowWith("wrong file")).toHaveText(/^Restored.*Rollback/);
+  const restoreWith = (reason: string) => page.getByRole("listitem").filter({ hasText: reason });
+  await expect(restoreWith("fill staging")).toHaveText(
+    /restored everything from production\/dc1.*Full restore.*Rolled back/,
+  );
+  await expect(restoreWith("wrong file")).toHaveText(/rolled back to the .* safety snapshot/);
 
   await page.goto("/audit");
   for (const deed of [

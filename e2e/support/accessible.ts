@@ -93,6 +93,11 @@ export async function expectNothingCut(page: Page, where: string): Promise<void>
         // A row of the history and the evidence of an audit entry get one line, so a long text is in its tooltip.
         .filter((one) => one.closest('table[aria-label$="snapshots" i] [title]') === null)
         .filter((one) => !one.matches('table[aria-label="Audit log entries"] [title]'))
+        // So does a restore, whose reason is cut first.
+        .filter(
+          (one) =>
+            !one.matches('section:is([aria-label="Restores"], [aria-label="Waiting for approval"]) [title]'),
+        )
         .map((one) => (one.textContent ?? "").slice(0, 80))
         .filter((text) => text !== ""),
     );

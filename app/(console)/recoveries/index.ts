@@ -1,3 +1,6 @@
-export { PartialRestoreSummary } from "./_components/partial-restore-summary.tsx";
-export { toPartialRestoreBadge } from "./_lib/partial-restore-text.ts";
+export {
+  formatSelectedItemCount,
+  listSelectionLabels,
+  toPartialRestoreBadge,
+} from "./_lib/partial-restore-text.ts";
 export { partialRestoreListQuery } from "./queries.ts";

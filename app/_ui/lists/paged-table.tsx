@@ -1,13 +1,6 @@
-import { ActionIcon } from "@mantine/core";
-import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
-import { Panel, PanelFooter } from "../layout/panel.tsx";
+import { Panel } from "../layout/panel.tsx";
 import { DataTable, type TableProps } from "../table/data-table.tsx";
-
-type Paging = {
-  /** Null on the first page. */
-  cursor: string | null;
-  onCursor: (cursor: string | null) => void;
-};
+import { OlderFooter, type Paging } from "./older-footer.tsx";
 
 type Props<Row> = Paging &
   Omit<TableProps<Row>, "rows" | "rowKey"> & { page: { rows: readonly Row[]; nextCursor: string | null } };
@@ -31,36 +24,5 @@ export function PagedTable<Row extends { id: string }>({
         onCursor={onCursor}
       />
     </Panel>
-  );
-}
-
-/** Links to the first and to the next page; empty if there is only one. */
-function OlderFooter({
-  what,
-  nextCursor,
-  cursor,
-  onCursor,
-}: Paging & { what: string; nextCursor: string | null }) {
-  if (nextCursor === null && cursor === null) return null;
-  return (
-    <PanelFooter>
-      <span className="grow" />
-      <ActionIcon
-        size="xs"
-        aria-label={`Latest ${what}`}
-        disabled={cursor === null}
-        onClick={() => onCursor(null)}
-      >
-        <IconChevronLeft aria-hidden />
-      </ActionIcon>
-      <ActionIcon
-        size="xs"
-        aria-label={`Older ${what}`}
-        disabled={nextCursor === null}
-        onClick={() => onCursor(nextCursor)}
-      >
-        <IconChevronRight aria-hidden />
-      </ActionIcon>
-    </PanelFooter>
   );
 }

@@ -5,8 +5,8 @@ import css from "./table.module.css";
 
 export type RowLook = {
   selected?: boolean;
-  /** `waiting` asks the viewer to act. `muted` is disabled or expired. */
-  tone?: "waiting" | "muted" | undefined;
+  /** `muted` is disabled or expired. */
+  tone?: "muted" | undefined;
   className?: string | undefined;
 };
 

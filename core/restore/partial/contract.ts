@@ -236,8 +236,26 @@ export const partialRestoreDetail = onePartialRestore.extend({
   request: approvalRequest.nullable(),
 });
 export type PartialRestoreDetail = z.infer<typeof partialRestoreDetail>;
+export const planChanges = z.object({
+  restoredKeys: z.number(),
+  deletedKeys: z.number(),
+  /** The type of the other records. null: there are none, or they have several types. */
+  recordKind: z.enum(restorableKinds).nullable(),
+  /** The only key, or the folder that has all keys, or else the first top folder. Empty if there is none. */
+  path: z.string(),
+  /** How many other top folders, or keys without a folder, there are besides `path`. */
+  otherPaths: z.number(),
+});
+export type PlanChanges = z.infer<typeof planChanges>;
+/** Only callers who can read the plan get these additions. */
+const partialRestoreRow = partialRestore.extend({
+  /** What the plan writes. null until it is ready, and for plans of older versions. */
+  changes: planChanges.nullable(),
+  request: approvalRequest.nullable(),
+});
+export type PartialRestoreRow = z.infer<typeof partialRestoreRow>;
 export const partialRestorePage = z.object({
-  rows: z.array(partialRestore),
+  rows: z.array(partialRestoreRow),
   nextCursor: z.string().nullable(),
 });
 export type PartialRestorePage = z.infer<typeof partialRestorePage>;

@@ -13,6 +13,7 @@ import {
   applyInput,
   countWrites,
   latestSnapshotCheck,
+  type PartialRestoreRow,
   type PlanInput,
   partialRestoreDetail,
   partialRestoreItemsInput,
@@ -50,6 +51,11 @@ export function createPartialRestoreOperations(deps: {
     if (evaluateAccess(caller, "snapshot.values", (await loadValuesTarget(id)).scopes).allowed) return null;
     return `To see values, you need the ${formatNeededRoles("snapshot.values")} role for the source and the target.`;
   }
+  /** A list has every plan into the caller's datacenters, also from a snapshot that they can't read. */
+  async function canReadPlan({ caller, reach }: OperationRunContext, id: string): Promise<boolean> {
+    if (reach === null || caller.kind === "system") return true;
+    return evaluateAccess(caller, "restore.read", (await loadTargetWithSource(id)).scopes).allowed;
+  }
   const resolvePlanChoice = async (input: PlanInput) => {
     const datacenters = [input, await snapshots.readScope(input.snapshotId)];
     return toPlanChoice(input.selections, await readSelectedLosses(input, datacenters, deps.findLoss));
@@ -73,7 +79,15 @@ export function createPartialRestoreOperations(deps: {
       run: async (context, input) => {
         const page = await partialRestores.listPage(input, context.reach);
         const findRequest = await readApprovalRequests(deps, page.rows, context.caller);
-        return { ...page, rows: page.rows.map((row) => ({ ...row, requestState: findRequest(row)?.state })) };
+        const rows: PartialRestoreRow[] = [];
+        for (const row of page.rows) {
+          const request = findRequest(row);
+          const additions = (await canReadPlan(context, row.id))
+            ? { request }
+            : { request: null, changes: null };
+          rows.push({ ...row, ...additions, requestState: request?.state });
+        }
+        return { ...page, rows };
       },
     }),
     "recoveries.get": defineOperation({

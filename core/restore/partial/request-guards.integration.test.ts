@@ -20,6 +20,7 @@ import {
   writes,
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
+import type { PartialRestorePage } from "./contract.ts";
 import { createPartialRestoreOperations } from "./operations.ts";
 
 const source = { ...dc1, datacenter: "dc2" };
@@ -124,6 +125,25 @@ describe("the reason and the accepted warnings of a request", () => {
     expect(text.includes(reason)).toBe(isShown);
     expect(text.includes('"accepted":["sessions"]')).toBe(isShown);
   });
+
+  it.each<[string, Caller, boolean]>([
+    ["of the source and the target", createReader("viewer", dc1, source), true],
+    ["of only the target", createReader("viewer", dc1), false],
+  ])(
+    "and the names of the plan's keys are listed by the roles of a viewer %s",
+    async (_, caller, isShown) => {
+      const changes = { restoredKeys: 50, deletedKeys: 0, recordKind: null, path: "shop/", otherPaths: 0 };
+      id = await addPlan({
+        countsJson: JSON.stringify({ update: 50, keys: { written: 50, all: 100 }, changes }),
+      });
+      await requestApproval();
+      const { rows }: PartialRestorePage = await run("recoveries.list", caller, {});
+      expect(rows.find((row) => row.id === id)).toMatchObject({
+        requestState: "waiting",
+        ...(isShown ? { changes, request: { byName: "ada", reason } } : { changes: null, request: null }),
+      });
+    },
+  );
 
   it("are shown without an ACL token that is stored with them", async () => {
     const input = { id, reason, accepted: ["sessions"], token: "secret-acl-token" };

@@ -15,6 +15,7 @@ import {
   type PartialRestoreCounts,
   type PlannedSelection,
   partialRestore,
+  planChanges,
   planKeptDays,
   valuesKeptDays,
 } from "./contract.ts";
@@ -47,6 +48,7 @@ const planFacts = z.object({
    * versions.
    */
   keys: z.object({ written: z.number(), all: z.number() }).nullable().default(null),
+  changes: planChanges.nullable().default(null),
   snapshotTakenAt: shape.snapshotTakenAt.default(null),
   snapshotDatacenter: shape.snapshotDatacenter.default(null),
   origin: shape.origin.default(null),

@@ -19,7 +19,6 @@ import type {
   applyInput,
   PartialRestore,
   PartialRestoreItemsPage,
-  PartialRestorePage,
   PartialRestoreState,
   PartialRestoreWithApproval,
   PlannedSelection,
@@ -133,18 +132,19 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   }
 
   return {
-    async listPage(
-      input: z.output<typeof partialRestoreListInput>,
-      reach: Reach = null,
-    ): Promise<PartialRestorePage> {
+    async listPage(input: z.output<typeof partialRestoreListInput>, reach: Reach = null) {
       const { snapshotId, limit } = input;
       const storedRows = await store.listPage(
         { snapshotId, before: parseTimeCursor(input.cursor), limit },
         reach,
       );
       const { rows, nextCursor } = toTimePage(storedRows, limit, ({ plannedAt }) => plannedAt);
+      const withUsers = await loadRequesterAndUndoAdder(rows);
       return {
-        rows: rows.map((stored) => toCurrentView(stored, reach)).map(await loadRequesterAndUndoAdder(rows)),
+        rows: rows.map((stored) => ({
+          ...withUsers(toCurrentView(stored, reach)),
+          changes: parseStoredPlanFacts(stored).changes,
+        })),
         nextCursor,
       };
     },
@@ -195,6 +195,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         unacceptedText: "",
         created: null,
         keys: null,
+        changes: null,
         origin: null,
         servers: [],
         listedAt: null,

@@ -15,13 +15,14 @@ import { formatLatin1KeyLabel, latin1ToKey, type PlanChoice } from "../selection
 import type { KeysBelow } from "./keys-below.ts";
 import { createChangedSinceListedCheck, type ListCheck } from "./list-check.ts";
 import { readSelectedSnapshotData, type SelectedSnapshotData } from "./plan-archive.ts";
+import { createPlanChangesTally } from "./plan-changes.ts";
 import { planDeletions } from "./plan-deletions.ts";
 import { type LiveKeys, readSelectedLiveKeys } from "./plan-live.ts";
 import { formatPlanNotes, type PlanNotes } from "./plan-notes.ts";
 import { type PlannedRecords, planRecords, type RecordSources } from "./plan-records.ts";
 import { findPlanWarnings } from "./plan-warnings.ts";
 
-type Planned = Pick<StoredPlanFacts, "notes" | "missing" | "keys" | "created" | "listedAt"> & {
+type Planned = Pick<StoredPlanFacts, "notes" | "missing" | "keys" | "created" | "changes" | "listedAt"> & {
   counts: Record<NewPlanItem["action"], number>;
   warnings: PlanWarning[];
 };
@@ -49,9 +50,11 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
     throw error;
   });
   const counts = { create: 0, update: 0, delete: 0, unchanged: 0 };
+  const changes = createPlanChangesTally();
   const addItem = async (item: NewPlanItem): Promise<void> => {
     items.addLine({ n: countWrites(counts) + counts.unchanged, ...item });
     counts[item.action] += 1;
+    changes.add(item);
     if (items.isFull()) await items.flush();
   };
   try {
@@ -102,6 +105,7 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
       ]),
       warnings,
       listedAt,
+      changes: changes.summarize(),
       keys: { written: keys.written.length, all: wanted.allKeys },
       created: {
         acl: created.filter(isAclKind).length,

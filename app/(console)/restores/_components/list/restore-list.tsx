@@ -7,21 +7,13 @@ import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { EmptyJobList } from "#app/_ui/lists/empty-job-list.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { PagedTable } from "#app/_ui/lists/paged-table.tsx";
+import { OlderFooter } from "#app/_ui/lists/older-footer.tsx";
 import { SnapshotFilterNote } from "#app/_ui/lists/snapshot-filter-note.tsx";
 import { useListParams } from "#app/_ui/lists/use-list-params.ts";
 import { RestoreTabs } from "#app/_ui/restores/restore-tabs.tsx";
-import { Note } from "#app/_ui/status/note.tsx";
 import { partialRestoreListQuery } from "#app/(console)/recoveries/index.ts";
-import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { mergePagesNewestFirst } from "../../_lib/merge-pages.ts";
-import { WaitingRequestAction } from "./restore-cells.tsx";
-import {
-  getRestoreCreationTime,
-  isPartialRestoreRow,
-  type ListedRestore,
-  restoreColumns,
-} from "./restore-columns.tsx";
+import { isPartialRestoreRow, type ListedRestore, RestoreRows } from "./restore-rows.tsx";
 
 const failure = { failed: "Could not load restores", goesOn: "This doesn't affect a running restore." };
 
@@ -59,42 +51,23 @@ type PageProps = {
   onCursor: (cursor: string | null) => void;
 };
 
-const isAwaitingApproval = (row: ListedRestore): boolean =>
-  (isPartialRestoreRow(row) ? row.requestState : row.state) === "waiting";
+/** The time by which the server sorts its lists. */
+const getCreationTime = (row: ListedRestore): string =>
+  isPartialRestoreRow(row) ? row.plannedAt : row.startedAt;
 
 function Page({ lists, cursor, onCursor }: PageProps) {
-  const page = mergePagesNewestFirst(lists, getRestoreCreationTime);
-  const waitingCount = page.rows.filter(isAwaitingApproval).length;
+  const { rows, nextCursor } = mergePagesNewestFirst(lists, getCreationTime);
+  if (rows.length === 0 && cursor === null)
+    return (
+      <EmptyJobList title="No restores yet">
+        To restore a datacenter or single keys, open a snapshot. To test a snapshot without touching a
+        cluster, run a drill.
+      </EmptyJobList>
+    );
   return (
-    <>
-      {waitingCount > 0 && (
-        <Note
-          tone="warn"
-          title={`${formatCountWithNoun(waitingCount, "restore is", "restores are")} waiting for approval.`}
-        >
-          Nothing is sent to Consul until someone else approves.
-        </Note>
-      )}
-      <PagedTable
-        label="Restores"
-        page={page}
-        cursor={cursor}
-        onCursor={onCursor}
-        columns={restoreColumns}
-        density="tall"
-        actions={
-          page.rows.some(({ state }) => state === "waiting")
-            ? (row) => !isPartialRestoreRow(row) && <WaitingRequestAction row={row} />
-            : undefined
-        }
-        look={(row) => ({ tone: isAwaitingApproval(row) ? "waiting" : undefined })}
-        empty={
-          <EmptyJobList title="No restores yet">
-            To restore a datacenter or single keys, open a snapshot. To test a snapshot without touching a
-            cluster, run a drill.
-          </EmptyJobList>
-        }
-      />
-    </>
+    <RestoreRows
+      rows={rows}
+      footer={<OlderFooter what="restores" nextCursor={nextCursor} cursor={cursor} onCursor={onCursor} />}
+    />
   );
 }

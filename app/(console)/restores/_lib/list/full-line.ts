@@ -1,0 +1,61 @@
+import { isRestoreMonitored } from "#app/_client/shared-data/restore-state.ts";
+import { describeForeignSource } from "#app/_ui/restores/foreign-source.ts";
+import { formatTimeLeft } from "#app/_ui/restores/job-text.ts";
+import { rolledBackBadge, toRestoreBadge } from "#app/_ui/restores/restore-text.ts";
+import { formatDuration } from "#app/_ui/text/format.ts";
+import type { Times } from "#app/_ui/text/times.ts";
+import type { RestoreRow, RestoreState } from "#core/restore/full/contract.ts";
+import { formatVerb, type RestoreLine, type Tense } from "./restore-line.ts";
+
+const tenses = {
+  waiting: "asked",
+  declined: "asked",
+  expired: "asked",
+  running: "running",
+  succeeded: "done",
+  interrupted: "tried",
+  refused: "tried",
+  failed: "tried",
+  unknown: "tried",
+  cancelled: "tried",
+} as const satisfies Record<RestoreState, Tense>;
+
+export function toFullRestoreLine(row: RestoreRow, times: Times, nowMs: number): RestoreLine {
+  const { startedAt, finishedAt, snapshotTakenAt, approvedByName } = row;
+  const state = row.isRolledBack ? rolledBackBadge : toRestoreBadge(row.state);
+  const approval = approvedByName === null ? "" : `Approved by ${approvedByName}`;
+  const timeLeft = formatTimeLeft(row.watchUntil, nowMs);
+  const monitoring = isRestoreMonitored(row) ? `Monitoring${timeLeft && `, ${timeLeft}`}` : "";
+  const isSaidByVerb = !row.isRolledBack && ["waiting", "running", "succeeded"].includes(row.state);
+  return {
+    href: `/restores/${row.id}`,
+    at: startedAt,
+    state,
+    byName: row.byName,
+    action: describeAction(row, times),
+    path: "",
+    ending: "",
+    isFull: true,
+    reason: row.reason,
+    stateText: isSaidByVerb ? monitoring || approval : state.word,
+    details: [
+      snapshotTakenAt === null ? "" : `Snapshot: ${times.title(snapshotTakenAt)}`,
+      approval,
+      monitoring,
+      finishedAt === null ? "" : `Took ${formatDuration(Date.parse(finishedAt) - Date.parse(startedAt))}`,
+    ],
+  };
+}
+
+function describeAction(row: RestoreRow, times: Times): string {
+  const { snapshotTakenAt: takenAt, startedAt } = row;
+  // The day's heading has the date and the zone.
+  const date =
+    takenAt === null || times.dayKey(takenAt) === times.dayKey(startedAt) ? "" : `${times.date(takenAt)} `;
+  const time = takenAt === null ? "" : `${date}${times.minute(takenAt)}`;
+  if (row.returnOf !== null)
+    return `${formatVerb("roll back", tenses[row.state])} to the ${time && `${time} `}safety snapshot`;
+  const source = describeForeignSource(row.origin);
+  const point = source === null ? time && ` to ${time}` : ` from ${source}${time && ` at ${time}`}`;
+  return `${formatVerb("restore", tenses[row.state])} everything${point}`;
+}
