@@ -2,7 +2,7 @@ import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { expectGoodLooks } from "./support/accessible.ts";
+import { expectGoodLooks, laptop } from "./support/accessible.ts";
 import { send, stored, take } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signInAs } from "./support/users.ts";
@@ -35,6 +35,15 @@ test("a restore that needs an approval waits for another user, and both see its 
   const boxes = page.getByRole("group", { name: "Warnings to accept" }).getByRole("checkbox");
   // The sessions in the snapshot cause at least one.
   await expect(boxes).not.toHaveCount(0);
+  for (const height of [laptop.height, 640, 560]) {
+    await page.setViewportSize({ ...laptop, height });
+    const box = await boxes.boundingBox();
+    const button = await page.getByRole("button", { name: "Request approval" }).boundingBox();
+    expect(button?.y, `the button is below the checkbox at ${height} px`).toBeGreaterThan(
+      (box?.y ?? Number.NaN) + 16,
+    );
+  }
+  await page.setViewportSize(laptop);
   for (const box of await boxes.all()) await box.check();
   await page.getByLabel("Reason").fill("CHG-4821");
   await page.getByLabel(/^Type .* to confirm$/).fill("guarded/dc1");
@@ -128,7 +137,21 @@ test("a partial restore of an ACL policy waits for an approval, and is applied w
     second.getByText(/ops-primary requested a partial restore of half-guarded.*CHG-4822/),
   ).toBeVisible();
   await expect(second.getByRole("button", { name: /^Approve/ })).toHaveCount(0);
-  await second.getByRole("link", { name: "Review…" }).click();
+  await expect
+    .poll(async () => JSON.stringify(await stored(second, "/api/v1/verdicts")), "the request's alert")
+    .toContain("A change is waiting for approval.");
+  for (const one of [second, page]) await one.goto("/");
+  await expect(page.getByText("A change is waiting for approval.")).toBeVisible();
+  await expect(second.getByRole("link", { name: "Review…" })).toBeVisible();
+  await expect(second.getByText("A change is waiting for approval.")).toHaveCount(0);
+  for (const one of [second, page]) await one.goto("/restores");
+  const waitingIn = (one: typeof page) => one.getByRole("region", { name: "Waiting for approval" });
+  await expect(waitingIn(page)).toContainText("Someone else must approve");
+  await expect(waitingIn(second)).toContainText(/ops-primary asked to restore 1 ACL policy.*CHG-4822/);
+  await expectGoodLooks(second, "the list of restores with a request");
+  await waitingIn(second)
+    .getByRole("link", { name: /^Review the restore/ })
+    .click();
   const request = second.getByRole("region", { name: "Request" });
   await expect(request).toContainText(
     /ops-primary requested this restore.*CHG-4822.*accepted by ops-primary/,

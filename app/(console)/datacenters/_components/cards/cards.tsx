@@ -12,7 +12,7 @@ import { LatestSnapshots, TakeHost } from "#app/(console)/snapshots/index.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
 import { datacenterCardsQuery } from "../../queries.ts";
-import { ApprovalsWaitingForUser } from "../approvals.tsx";
+import { ApprovalsWaitingForUser, useGroupsWithoutAnnouncedRequests } from "../approvals.tsx";
 import { AlertGroups } from "../fleet/alert-groups.tsx";
 import { groupLinesByDatacenter, isNotAboutOneDatacenter } from "../fleet/alert-lines.ts";
 import { KeyNote } from "../fleet/key-note.tsx";
@@ -26,8 +26,9 @@ export function DatacenterCardsOverview({ list, demo }: { list: FleetOverviewDat
   const [{ key, since }] = useUrlState(datacenterParams);
   const cards = useQuery(datacenterCardsQuery(useTimeFormatters().timeZone));
   const error = pickPanelError(cards);
-  const shared = list.groups.filter(isNotAboutOneDatacenter);
-  const lines = groupLinesByDatacenter(list.groups);
+  const groups = useGroupsWithoutAnnouncedRequests(list.groups);
+  const shared = groups.filter(isNotAboutOneDatacenter);
+  const lines = groupLinesByDatacenter(groups);
   return (
     <>
       <PageHead

@@ -3,7 +3,7 @@
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
-import { ApprovalsWaitingForUser } from "../approvals.tsx";
+import { ApprovalsWaitingForUser, useGroupsWithoutAnnouncedRequests } from "../approvals.tsx";
 import { LazyTryIt } from "../lazy-try-it.tsx";
 import { StatusHead } from "../status-head.tsx";
 import { AlertGroups } from "./alert-groups.tsx";
@@ -16,7 +16,8 @@ type Props = { list: FleetOverviewData; demo: string | null };
 /** One status for several datacenters, the shared alerts, and a table with everything else. */
 export function FleetOverview({ list, demo }: Props) {
   const { tone, headline, sentence } = list.summary;
-  const shared = list.groups.filter(isNotAboutOneDatacenter);
+  const groups = useGroupsWithoutAnnouncedRequests(list.groups);
+  const shared = groups.filter(isNotAboutOneDatacenter);
   return (
     <>
       <StatusHead tone={tone} headline={<LocalTimes text={headline} />} sentence={sentence}>
@@ -25,7 +26,7 @@ export function FleetOverview({ list, demo }: Props) {
       <LazyTryIt demo={demo} datacenters={list.datacenters} />
       <ApprovalsWaitingForUser />
       {shared.length > 0 && <AlertGroups groups={shared} />}
-      {list.datacenters.length > 0 && <FleetTable rows={list.datacenters} groups={list.groups} />}
+      {list.datacenters.length > 0 && <FleetTable rows={list.datacenters} groups={groups} />}
       <TakeHost />
     </>
   );

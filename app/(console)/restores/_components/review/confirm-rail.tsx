@@ -127,6 +127,12 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
             preflight !== undefined && start.mutate(toStartRestoreInput(preflight, draft, hasTokenChoice))
           }
         />
+        {needsApproval && (
+          <p className="fs12 t3">
+            Nothing is sent to Consul before the approval, which applies to this snapshot, target and
+            preflight only. The request expires after one hour.
+          </p>
+        )}
         {preflight !== undefined && includesRepairs(preflight) && !hasTokenChoice && (
           <p className="fs12 t3">
             After the restore, Snapkeep
@@ -212,13 +218,7 @@ function ApprovalNeeded() {
   return (
     <div className="row" style={{ gap: 10, alignItems: "flex-start" }}>
       <IconUsers size={16} className="c-warn" aria-hidden style={{ flex: "none", marginTop: 2 }} />
-      <div>
-        Someone else must approve this restore before anything is sent to Consul.
-        <div className="fs12 t3">
-          The approval applies to this snapshot, target and preflight only. The request expires after one
-          hour.
-        </div>
-      </div>
+      Someone else must approve this restore.
     </div>
   );
 }
