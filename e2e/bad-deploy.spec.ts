@@ -70,25 +70,23 @@ test("a bad deploy is undone with five clicks and a reason, and other writes sta
   await page.addInitScript("addEventListener('pointerdown', () => countClick(), true)");
 
   await page.goto("/");
-  await parts.timeline.getByRole("button", { name: /keys .*changed.*web.config/ }).click();
-  await expect(parts.picked.getByRole("link", { name: "Details" })).toHaveAttribute(
-    "href",
-    `/snapshots/${before}`,
-  );
-  await parts.picked.getByRole("link", { name: "Compare with now" }).click();
-  const { readLines, line } = findDifferences(page);
+  await parts.picked.getByRole("link", { name: "web/config/ 260 changed" }).click();
+  await expect(page).toHaveURL(new RegExp(`a=${before}`));
+  const { readLines, line, checkbox } = findDifferences(page);
   await expect
     .poll(readLines)
     .toEqual([
       "Deleted or changed, 280",
       "web/config/, 259 changed",
-      "Config entries, 20 changed",
       "billing/password, Changed",
+      "Config entries, 20 changed",
       expect.stringMatching(/^Written again since the .*\d\d:\d\d change, 1$/),
       "web/config/99, Changed",
       "Added since the snapshot, 1",
       "orders/1, Added",
     ]);
+  await expect(page.getByText("259 of 282 selected")).toBeVisible();
+  await checkbox("Config entries").check();
   await expect(line("Deleted or changed")).toHaveAttribute("aria-checked", "mixed");
   await expect(page.getByText("279 of 282 selected")).toBeVisible();
   await expectGoodLooks(page, "the list of what differs");
@@ -124,11 +122,8 @@ test("a bad deploy is undone with only the keyboard, and a hotfix and a deselect
   await tabTo(parts.timeline.getByLabel("Find a key or folder"));
   await page.keyboard.insertText("api/");
   await page.keyboard.press("Enter");
-  await tabTo(parts.timeline.getByRole("button", { name: /^Changed/ }));
-  await page.keyboard.press("Enter");
-  const compare = parts.picked.getByRole("link", { name: "Compare with now" });
-  await expect(compare).toHaveAttribute("href", /changedIn=/);
-  await tabTo(compare);
+  await expect(parts.timeline.getByRole("radio", { name: /Changed between/ })).toBeChecked();
+  await tabTo(parts.picked.getByRole("link", { name: "Review and undo…" }));
   await page.keyboard.press("Enter");
   const { tree, line, value } = findDifferences(page);
   await expect(line("api/host, Changed")).toHaveAttribute("aria-selected", "true");

@@ -61,8 +61,7 @@ test("the status isn't green while safeguards are missing, until an administrato
 
   await page.setViewportSize(phone);
   const top = async (part: Locator) => (await part.boundingBox())?.y ?? Number.NaN;
-  for (const part of [parts.timeline, parts.picked])
-    await expect.poll(async () => (await top(parts.facts)) - (await top(part))).toBeGreaterThan(0);
+  await expect.poll(async () => (await top(parts.facts)) - (await top(parts.timeline))).toBeGreaterThan(0);
   for (let left = 4; left >= 0; left--) {
     await press(parts.facts.getByRole("button", { name: "Not needed…" }).first());
     await press(page.getByRole("button", { name: "Mark as not needed" }));
@@ -71,6 +70,8 @@ test("the status isn't green while safeguards are missing, until an administrato
   }
   await expect(parts.glyph).toHaveAttribute("data-tone", "good");
   await expectGoodLooksOnPhone(page, "a protected datacenter");
+  await press(parts.facts.getByRole("button", { name: "All required safeguards are in place" }));
+  await expect(parts.facts.getByRole("button", { name: "Require this safeguard" })).toHaveCount(5);
 });
 
 test("the checks of an open page don't count as activity of its session", async () => {
@@ -92,8 +93,7 @@ test("a folder deleted after the latest snapshot is named in the status, and one
   await expect(parts.picked.getByRole("checkbox", { checked: true })).toHaveAccessibleName(
     "payments/routes/",
   );
-  await expect(parts.facts).toContainText("All required ones are in place");
-  await expect(parts.facts.getByRole("list")).toBeHidden();
+  await expect(parts.facts.getByRole("listitem")).toContainText(Array(5).fill("not needed"));
   await expectGoodLooks(page, "a datacenter with a loss", everyWidth);
   await parts.now.getByRole("link", { name: "Show all losses" }).click();
   await expect(parts.timeline).toContainText(/\d open loss/);
@@ -115,6 +115,12 @@ test("a folder deleted after the latest snapshot is named in the status, and one
   await expect(parts.timeline).toContainText("ops-primary restored 30");
   await expect(parts.timeline).toContainText("payments/routes/ was deleted, and exists again 30 keys");
   await expect(parts.timeline).not.toContainText(/keys are missing/);
+  await parts.timeline.getByRole("button", { name: /exists again/ }).click();
+  await expect(parts.picked).toContainText("may have written its defaults");
+  await expect(parts.picked.getByRole("link", { name: "Review and undo…" })).toHaveAttribute(
+    "href",
+    new RegExp(`a=${beforeAccident}&.*datacenter=dc1$`),
+  );
 });
 
 test("overwritten values are compared on request, and are restored from the history of their folder", async () => {
@@ -131,9 +137,7 @@ test("overwritten values are compared on request, and are restored from the hist
 
   await takeCompared(page, "overwritten");
   await page.goto("/keys?name=shop/items/");
-  await parts.timeline.getByRole("button", { name: /^Changed/ }).click();
-  await expect(parts.picked).toContainText("record types of this change");
-  await parts.picked.getByRole("link", { name: "Compare with now" }).click();
+  await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
   await page.getByRole("button", { name: "Restore 1 key…" }).click();
   await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
 });

@@ -83,6 +83,7 @@ export function inputsFor(world: ClusterWorld, userId = "u-nobody"): Inputs {
     "datacenters.dismissOffer": { ...dc, snapshotId },
     "datacenters.timeline": dc,
     "datacenters.liveKey": { ...dc, key: "app/name" },
+    "datacenters.change": { ...dc, snapshotId },
     "datacenters.pick": { ...dc, snapshotId },
     "schedules.verdict": {},
     "clusters.servers": dc,

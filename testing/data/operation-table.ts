@@ -81,6 +81,7 @@ export const operationTable: Record<OperationName, Line> = {
   "datacenters.dismissOffer": ["change", "snapshot.dismiss", restorer, "target"],
   "datacenters.timeline": ["none", "datacenter.read", all, "target", "contents"],
   "datacenters.liveKey": ["none", "datacenter.read", all, "target", "contents"],
+  "datacenters.change": ["none", "datacenter.read", all, "target", "contents"],
   "datacenters.pick": ["none", "datacenter.read", all, "target", "contents"],
   "schedules.verdict": ["none", "schedule.list", all, "somewhere"],
   "clusters.servers": ["none", "cluster.servers", all, "target", "answer"],

@@ -5,18 +5,27 @@ import { prefetchFirstPage, prefetchResult } from "#app/_server/prefetch.tsx";
 import { readRequestTimeZone } from "#app/_server/request.ts";
 import { silencesQuery } from "#app/(console)/alerts/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import { chooseShownSnapshotId } from "./_lib/shown-snapshot.ts";
-import { liveKeyComparisonQuery, pickedSnapshotQuery, timelineQuery } from "./queries.ts";
+import { chooseTimelineSelection } from "./_lib/timeline-selection.ts";
+import { changeDetailsQuery, liveKeyComparisonQuery, pickedSnapshotQuery, timelineQuery } from "./queries.ts";
 
 /** Everything that the page of a datacenter shows. */
 export async function loadDatacenterQueries(dc: Datacenter, url: DatacenterUrl) {
   const page = datacenterPageQuery(dc);
   const timeline = timelineQuery(dc, url, await readRequestTimeZone());
-  const id = chooseShownSnapshotId(
+  const [pageData, firstPage] = await Promise.all([prefetchResult(page), prefetchFirstPage(timeline)]);
+  const { snapshotId, missingFromId, changeId, rowId } = chooseTimelineSelection(
     url,
-    ...(await Promise.all([prefetchResult(page), prefetchFirstPage(timeline)])),
+    pageData,
+    firstPage === undefined ? [] : [firstPage],
   );
-  return [page, timeline, silencesQuery, ...(id === null ? [] : [pickedSnapshotQuery(dc, id, url)])];
+  const pickedIds = [...new Set([snapshotId, missingFromId])].filter((id) => id !== null);
+  return [
+    page,
+    timeline,
+    silencesQuery,
+    ...pickedIds.map((id) => pickedSnapshotQuery(dc, id, url.key, rowId)),
+    ...(changeId === null ? [] : [changeDetailsQuery(dc, changeId)]),
+  ];
 }
 
 /** The first row of a key's history. The other queries don't wait for it, because Consul can be slow. */

@@ -6,6 +6,7 @@ import { type DatacenterUrl, timelinePeriods } from "#app/_client/url/datacenter
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type {
   CardList,
+  ChangeDetails,
   LiveKeyComparison,
   PickedSnapshot,
   TimelinePage,
@@ -43,11 +44,16 @@ export const liveKeyComparisonQuery = (dc: Datacenter, key: string) => ({
 export const datacenterCardsQuery = (timeZone: string) =>
   apiListQuery<CardList>("verdicts", "/verdicts/cards", { input: { timeZone } });
 
-export const pickedSnapshotQuery = (dc: Datacenter, snapshotId: string, { key, row }: DatacenterUrl) =>
+export const pickedSnapshotQuery = (dc: Datacenter, snapshotId: string, key: string, rowId: string | null) =>
   apiListQuery<PickedSnapshot>(
     "verdicts",
     `${buildDatacenterApiPath(dc)}${apiPath`/snapshots/${snapshotId}`}`,
     {
-      input: { key, rowId: row ?? undefined },
+      input: { key, rowId: rowId ?? undefined },
     },
   );
+
+export const changeDetailsQuery = (dc: Datacenter, snapshotId: string, lines?: "all") =>
+  apiListQuery<ChangeDetails>("verdicts", `${buildDatacenterApiPath(dc)}${apiPath`/changes/${snapshotId}`}`, {
+    input: { lines },
+  });

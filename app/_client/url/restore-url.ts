@@ -4,12 +4,12 @@ import { withQuery } from "./with-query.ts";
 
 /**
  * Compare with now: compares a snapshot with a datacenter, by default its own, and lists what can be restored from it.
- * @param focus the change or search that the user came from. Without one, nothing is preselected.
+ * @param focus the change that the user came from. Without one, nothing is preselected. A `pattern` only filters the list.
  */
 export const buildDifferencesHref = (
   snapshotId: string,
   dc?: Datacenter,
-  focus: DifferenceFocus = {},
+  focus: DifferenceFocus & { pattern?: string } = {},
 ): string =>
   withQuery("/comparisons", {
     a: snapshotId,

@@ -1,3 +1,5 @@
+export { classifyChanges, earlierSummariesMax } from "./background/classify.ts";
+export { type CountedChange, parseSummaryChanges } from "./background/counted-changes.ts";
 export { createCountStore, storedCounts } from "./count-store.ts";
 export { createGrowthDetector, type GrowthDetector } from "./growth.ts";
 export { detectSizeJump, type SizeChange } from "./growth-rule.ts";
@@ -24,8 +26,8 @@ export { createLossStore } from "./losses/store.ts";
 export { upgradeLosses } from "./losses/upgrade.ts";
 export { type ShownLoss, toRestorableSnapshot, toSnapshotMoment } from "./losses/views.ts";
 export { createChangeOperations } from "./operations.ts";
-export { parseKindChanges, toSnapshotChange } from "./rows.ts";
-export { createRecurringChangeFilter, recurringWindowMs, type UnusualChanges } from "./rule/amounts.ts";
+export { parseKindChanges } from "./rows.ts";
+export { createRecurringChangeFilter, recurringWindowMs } from "./rule/amounts.ts";
 export {
   findLargeCountFalls,
   hasUsualCount,

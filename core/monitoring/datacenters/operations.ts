@@ -15,6 +15,8 @@ import {
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import {
   cardList,
+  changeDetails,
+  changeDetailsInput,
   datacenterPage,
   datacenterStatusKinds,
   fleetOverview,
@@ -99,6 +101,17 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
       output: timelinePage,
       ...datacenterDefaults,
       run: ({ caller }, input) => datacenters.readTimeline(toViewer(caller), input),
+    }),
+    "datacenters.change": defineOperation({
+      api: [
+        `GET ${path}/changes/{snapshotId}`,
+        "List the folders that changed in a snapshot, and what undoes each",
+      ],
+      uses: "contents",
+      input: changeDetailsInput,
+      output: changeDetails,
+      ...datacenterDefaults,
+      run: (_, input) => datacenters.readChangeDetails(input),
     }),
     "datacenters.liveKey": defineOperation({
       api: [`GET ${path}/live-key`, "Compare a key in Consul with its versions, without returning a value"],

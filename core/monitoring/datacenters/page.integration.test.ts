@@ -114,7 +114,12 @@ describe("the page of a datacenter", () => {
     await writeKey(fixture.target, "checkout/flags/k1", "overwritten");
     await snapkeep().take();
     expect(await look()).toMatchObject({ verdict: { kind: "loss" }, pickedId: fixture.snapshotId });
-    expect(await titles()).toEqual(["Latest snapshot", "payments/routes/ was deleted", "Snapshot"]);
+    expect(await titles()).toEqual([
+      "Latest snapshot",
+      "checkout/flags/k1 changed",
+      "payments/routes/ was deleted",
+      "Snapshot",
+    ]);
     expect(await titles({ only: "losses" })).toEqual(["payments/routes/ was deleted"]);
     expect((await pick(fixture.snapshotId)).reverted).toMatchObject([
       { count: 1, names: ["k1"], isPreselected: false, selections: [{ prefix: "checkout/flags/" }] },
@@ -129,6 +134,7 @@ describe("the page of a datacenter", () => {
       "ada restored 30 keys in payments/routes/",
       "Latest snapshot",
       "30 keys deleted from payments/routes/",
+      "checkout/flags/k1 changed",
       "Snapshot",
     ]);
     expect((await pick(fixture.snapshotId)).comesBack).toEqual([]);

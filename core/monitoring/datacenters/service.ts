@@ -26,6 +26,8 @@ import { pickOfferedSnapshot } from "./status/loss-text.ts";
 import { buildRestoreOntoNewServersAction, findRebuildPreferringStale } from "./status/rebuilt.ts";
 import { findLossForHeadline } from "./status/situation.ts";
 import { createSituationReader, type FullSituation, type SituationDeps } from "./status/situation-reader.ts";
+import { createChangeDetailsReader } from "./timeline/change-details.ts";
+import { createChangeDigestReader } from "./timeline/change-digests.ts";
 import { buildLiveState } from "./timeline/live-state.ts";
 import { createServerBuildCache } from "./timeline/server-builds.ts";
 import { createTimelineReader } from "./timeline/timeline.ts";
@@ -64,7 +66,8 @@ function buildDatacenterPage(situation: FullSituation, serverBuild: string | nul
 export function createDatacenterService(deps: Deps) {
   const situations = createSituationReader(deps);
   const builds = createServerBuildCache(deps);
-  const readTimeline = createTimelineReader(deps);
+  const digestReader = createChangeDigestReader(deps.store);
+  const readTimeline = createTimelineReader(deps, digestReader);
   const readKeyTimeline = createKeyTimelineReader(deps);
   const readPickedSnapshot = createPickedSnapshotReader(deps);
 
@@ -104,6 +107,7 @@ export function createDatacenterService(deps: Deps) {
         (await situations.loadLabeler(viewer))(input),
       );
     },
+    readChangeDetails: createChangeDetailsReader(deps, digestReader),
     compareLiveKey: createLiveKeyComparer(deps),
     listNeededSnapshots: createNeededSnapshotLister(deps),
     /** In one answer, because a request for each card after every change would soon reach the rate limit. */

@@ -10,6 +10,7 @@ export type DatacenterStore = ReturnType<typeof createDatacenterStore>;
 export type TimelinePeriod = { from: Date; until: Date | null };
 type ListedRow<List extends (...args: never[]) => Promise<unknown[]>> = Awaited<ReturnType<List>>[number];
 export type SnapshotEntry = ListedRow<DatacenterStore["listSnapshots"]>;
+export type SummaryEntry = ListedRow<DatacenterStore["listChangeSummaries"]>;
 export type AlertEntry = ListedRow<DatacenterStore["listAlerts"]>;
 export type DrillEntry = ListedRow<DatacenterStore["listDrills"]>;
 export type RestoreEntry = ListedRow<DatacenterStore["listRestores"]>;
@@ -19,6 +20,26 @@ export type UndoEntry = ListedRow<DatacenterStore["listUndos"]>;
 const listedStates = {
   state: { notIn: ["cancelled", "deleting", "uploading"] as ("cancelled" | "deleting" | "uploading")[] },
 };
+const snapshotColumns = {
+  id: true,
+  state: true,
+  takenAt: true,
+  source: true,
+  mode: true,
+  note: true,
+  pinned: true,
+  byName: true,
+  requestLine: true,
+  leader: true,
+  knownLeader: true,
+  lastContactMs: true,
+  behindIndex: true,
+  maxStaleMs: true,
+  failureText: true,
+  recordChangesJson: true,
+} as const;
+const summaryColumns = { id: true, takenAt: true, beforeId: true, beforeAt: true, kindsJson: true } as const;
+const comparedSummaries = { beforeAt: { not: null } };
 const toTimeFilter = ({ from, until }: TimelinePeriod) => ({
   gte: from,
   ...(until === null ? {} : { lt: until }),
@@ -36,24 +57,9 @@ export function createDatacenterStore(db: Database) {
         where: { ...pickScope(dc), ...listedStates, takenAt: toTimeFilter(period) },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         take,
-        select: {
-          id: true,
-          state: true,
-          takenAt: true,
-          source: true,
-          mode: true,
-          note: true,
-          pinned: true,
-          byName: true,
-          requestLine: true,
-          leader: true,
-          knownLeader: true,
-          lastContactMs: true,
-          behindIndex: true,
-          maxStaleMs: true,
-          failureText: true,
-        },
+        select: snapshotColumns,
       }),
+    findSnapshot: (id: string) => prisma.snapshot.findUnique({ where: { id }, select: snapshotColumns }),
     countSnapshots: (dc: Datacenter, period: TimelinePeriod) =>
       prisma.snapshot.count({
         where: {
@@ -67,13 +73,40 @@ export function createDatacenterStore(db: Database) {
         where: { ...pickScope(dc), takenAt: toTimeFilter(period) },
         orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         take,
+        select: summaryColumns,
       }),
+    findChangeSummary: (dc: Datacenter, id: string) =>
+      prisma.snapshotChange.findFirst({ where: { ...pickScope(dc), id }, select: summaryColumns }),
     /** The first summary from a time on. */
     findNextChangeSummary: (dc: Datacenter, from: Date) =>
       prisma.snapshotChange.findFirst({
         where: { ...pickScope(dc), takenAt: { gte: from } },
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],
+        select: summaryColumns,
       }),
+    /** With their folders, which makes them large. */
+    listFullSummaries: (dc: Datacenter, period: TimelinePeriod, take?: number) =>
+      prisma.snapshotChange.findMany({
+        where: { ...pickScope(dc), ...comparedSummaries, takenAt: toTimeFilter(period) },
+        orderBy: [{ takenAt: "desc" }, { id: "desc" }],
+        ...(take !== undefined && { take }),
+        omit: { countsJson: true, archiveBytes: true },
+      }),
+    /** The times of the summaries that show which writes are usual, in ms. */
+    async listUsualSummaryTimes(dc: Datacenter, period: TimelinePeriod): Promise<number[]> {
+      const summaries = await prisma.snapshotChange.findMany({
+        where: {
+          ...pickScope(dc),
+          ...comparedSummaries,
+          isTaken: true,
+          removalId: null,
+          takenAt: toTimeFilter(period),
+        },
+        orderBy: { takenAt: "desc" },
+        select: { takenAt: true },
+      });
+      return summaries.map(({ takenAt }) => takenAt.getTime());
+    },
     /** Without the alerts whose cause has a row of its own, and without notices, except those about servers. */
     listAlerts: ({ clusterId, datacenter }: Datacenter, period: TimelinePeriod, take: number) =>
       prisma.alarm.findMany({

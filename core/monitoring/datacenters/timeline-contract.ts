@@ -22,11 +22,22 @@ export const timelineInput = datacenterRef.extend({
 });
 export type TimelineInput = z.input<typeof timelineInput>;
 
+const snapshotMoment = z.object({ snapshotId: z.string(), takenAt: z.string() });
+/** Who took a snapshot, and why. */
+const snapshotOrigin = snapshotRow.pick({
+  source: true,
+  byName: true,
+  note: true,
+  pinned: true,
+  isFoundCopy: true,
+});
+export type SnapshotOrigin = z.infer<typeof snapshotOrigin>;
+
 export const timelineRow = z.object({
   /** Unique within the timeline. */
   id: z.string(),
   /**
-   * `folded`: routine snapshots. `loss`: what is missing now. `removed`, `added`, `changed`: between two snapshots.
+   * `folded`: snapshots with only background writes. `loss`: what is missing now. `removed`, `added`, `changed`: between two snapshots.
    * `unchecked`: two snapshots that weren't compared. `lostWrites`: the datacenter went back, or may have dropped records.
    */
   kind: z.enum([
@@ -56,6 +67,23 @@ export const timelineRow = z.object({
   snapshotId: z.string().nullable(),
   /** Only for a change: what undoes it in the list of differences between that snapshot and now. */
   focus: differenceFocus.optional(),
+  /**
+   * All that has changed since the previous snapshot, or one step in the history of a folder. A snapshot's row has it. If
+   * the snapshot is gone, one of its `removed`, `added` and `changed` rows does.
+   */
+  change: z
+    .object({
+      /** The first snapshot with the change. */
+      snapshotId: z.string(),
+      /** null if there is nothing to undo. */
+      before: snapshotMoment.nullable(),
+      title: phrase,
+      /** The title says that nothing, or only the background, has changed, or that this is unknown. */
+      isQuiet: z.boolean(),
+    })
+    .optional(),
+  /** The `id` of the row whose `change` includes this row. */
+  partOf: z.string().optional(),
   /** Only for a snapshot. `keys` is null until it has been compared. */
   snapshot: snapshotRow
     .pick({
@@ -67,10 +95,18 @@ export const timelineRow = z.object({
       maxStaleMs: true,
       behindIndex: true,
     })
-    .extend({ keys: z.number().nullable(), isLatest: z.boolean() })
+    .extend({
+      ...snapshotOrigin.shape,
+      keys: z.number().nullable(),
+      isLatest: z.boolean(),
+      /** Only for the latest good one: a stale or uploaded snapshot is newer. */
+      hasNewer: z.literal(true).optional(),
+    })
     .nullable(),
   /** Only for a folded row: requests its snapshots. */
   cursor: z.string().nullable(),
+  /** Only for a folded row: the time of its oldest snapshot. */
+  oldestAt: z.string().optional(),
   action: datacenterAction.nullable(),
 });
 export type TimelineRow = z.infer<typeof timelineRow>;
@@ -136,6 +172,42 @@ export const timelinePage = z.object({
 });
 export type TimelinePage = z.infer<typeof timelinePage>;
 
+export const changeDetailsInput = datacenterRef.extend({
+  snapshotId: z.string().min(1).max(60),
+  /** `first`: only four lines, and none for the background. */
+  lines: z.enum(["first", "all"]).default("first"),
+});
+
+/** The changes of one folder, key or record type. */
+const changeLine = z.object({
+  type: z.enum(["folder", "key", "records"]),
+  title: phrase,
+  /** "3 changed, 1 added", or "Changed" for a key. */
+  countText: z.string(),
+  /** Selects only what this line counts in a list of differences. Empty for keys whose folders are unknown. */
+  within: z.string(),
+});
+export type ChangeLine = z.infer<typeof changeLine>;
+
+/** `isKept`: false if the snapshot was deleted or is damaged. */
+const changeSide = snapshotMoment.extend({ isKept: z.boolean() });
+
+export const changeDetails = z.object({
+  /** null: the snapshot wasn't compared with an earlier one. */
+  change: changeSide
+    .extend({
+      before: changeSide.extend({ origin: snapshotOrigin.nullable() }),
+      /** Selects all changes outside the background. Empty unless they share one first-level folder or record type. */
+      within: z.string(),
+      /** Without the background, the largest first. */
+      lines: z.array(changeLine),
+      lineCount: z.number(),
+      background: z.object({ title: phrase, count: z.number(), lines: z.array(changeLine) }),
+    })
+    .nullable(),
+});
+export type ChangeDetails = z.infer<typeof changeDetails>;
+
 export const pickedSnapshotInput = datacenterRef.extend({
   snapshotId: z.string().min(1).max(60),
   /** Only this key or folder, which is then preselected. */
@@ -165,6 +237,8 @@ export type PickGroup = z.infer<typeof pickGroup>;
 
 export const pickedSnapshot = z.object({
   snapshot: snapshotRow,
+  /** How many keys it has. null until it has been compared. */
+  keys: z.number().nullable(),
   /** Losses first. Routine removals are one group at the end. */
   comesBack: z.array(pickGroup),
   /** What the lists don't cover, or that they are empty. */

@@ -76,7 +76,10 @@ export type LeftOutReason = DifferenceList["leftOut"][number]["reason"];
 
 /** The change that the user picked, usually a row of the timeline. Only its keys and records are preselected. */
 export const differenceFocus = z.object({
-  /** Folders, keys and record types with commas: `prefix:ID`, `key:ID` and `kind:TYPE`. IDs are in base64url. */
+  /**
+   * Folders, keys and record types with commas: `prefix:ID`, `key:ID`, `kind:TYPE`, and `folder:ID` for a folder without
+   * its subfolders. IDs are in base64url. A part that ends in `:changed`, `:removed` or `:added` only has those differences.
+   */
   within: z.string().max(100_000).optional(),
   /** The first snapshot that has the picked change. Records that were written again since then are `rewritten`. */
   changedIn: z.string().min(1).max(60).optional(),

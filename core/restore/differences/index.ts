@@ -1,3 +1,3 @@
-export { formatWithinParameter } from "./focus.ts";
+export { formatWithinParameter, formatWithinPart, parseWithinFilter } from "./focus.ts";
 export { createDifferenceOperations } from "./operations.ts";
 export { createDifferenceService } from "./service.ts";

@@ -9,7 +9,7 @@ import { formatRecordNames } from "#core/inspect/changes/names.ts";
 import type { PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { PhraseText } from "./phrase-text.tsx";
-import css from "./picked-snapshot-panel.module.css";
+import css from "./rail.module.css";
 
 const firstNames = 6;
 

@@ -13,8 +13,7 @@ import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/con
 import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { usePlanAndOpenPartialRestore } from "../_lib/use-plan-partial-restore.ts";
-import css from "./picked-snapshot-panel.module.css";
-import split from "./split.module.css";
+import css from "./rail.module.css";
 
 const MissingRecordGroups = lazy(() =>
   import("./missing-record-groups.tsx").then((module) => ({ default: module.MissingRecordGroups })),
@@ -29,12 +28,7 @@ type Props = {
 };
 
 /** What Snapkeep knows without a comparison: the missing names. */
-export function MissingRecordsForm({
-  picked: { snapshot, comesBack, note },
-  dc,
-  onChoose,
-  preselects,
-}: Props) {
+export function MissingRecordsForm({ picked: { snapshot, comesBack }, dc, onChoose, preselects }: Props) {
   const [choices, setChoices] = useState<ReadonlyMap<string, boolean>>(new Map());
   const { accessorIds: leftOutTokens, toggle: toggleLeftOut } = useLeftOutTokens();
   const [token, setToken] = useState("");
@@ -53,47 +47,43 @@ export function MissingRecordsForm({
     leftOutTokens,
   );
   const unusable = explainNotRestorable(snapshot);
+  if (comesBack.length === 0) return null;
   return (
     <>
-      {comesBack.length > 0 && (
-        <LazyContent>
-          <MissingRecordGroups
-            title="Deleted since this snapshot"
-            label="Would come back"
-            groups={comesBack}
-            isChosen={isChosen}
-            onToggle={toggleGroupSelection}
-            onToggleToken={toggleToken}
-          />
-        </LazyContent>
-      )}
-      {note !== "" && <p className={split.note}>{note}</p>}
-      {comesBack.length > 0 && (
-        <div className={css.way}>
-          <p>Restores only the selected items. You can review the plan first, and undo the restore later.</p>
-          <GuardedButton
-            permission="restore.run"
-            scopes={[dc]}
-            fullWidth
-            reason={unusable ?? explainPlanBlocker(selections.length)}
-            leftSection={<IconArrowBackUp aria-hidden />}
-            loading={plan.isPending}
-            onClick={() =>
-              plan.mutate({ ...dc, snapshotId: snapshot.id, selections, ...(token === "" ? {} : { token }) })
-            }
-          >
-            Restore selected…
-          </GuardedButton>
-          {/* The saved token may have lost its permissions with the ACL records. */}
-          {(token !== "" ||
-            selections.some((selection) => "kind" in selection && isAclKind(selection.kind))) && (
-            <div>
-              <OneOffTokenField value={token} onChange={setToken} purpose="this plan" />
-            </div>
-          )}
-          {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
-        </div>
-      )}
+      <LazyContent>
+        <MissingRecordGroups
+          title="Deleted since this snapshot"
+          label="Would come back"
+          groups={comesBack}
+          isChosen={isChosen}
+          onToggle={toggleGroupSelection}
+          onToggleToken={toggleToken}
+        />
+      </LazyContent>
+      <div className={css.way}>
+        <p>Restores only the selected items. You can review the plan first, and undo the restore later.</p>
+        <GuardedButton
+          permission="restore.run"
+          scopes={[dc]}
+          fullWidth
+          reason={unusable ?? explainPlanBlocker(selections.length)}
+          leftSection={<IconArrowBackUp aria-hidden />}
+          loading={plan.isPending}
+          onClick={() =>
+            plan.mutate({ ...dc, snapshotId: snapshot.id, selections, ...(token === "" ? {} : { token }) })
+          }
+        >
+          Restore selected…
+        </GuardedButton>
+        {/* The saved token may have lost its permissions with the ACL records. */}
+        {(token !== "" ||
+          selections.some((selection) => "kind" in selection && isAclKind(selection.kind))) && (
+          <div>
+            <OneOffTokenField value={token} onChange={setToken} purpose="this plan" />
+          </div>
+        )}
+        {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
+      </div>
     </>
   );
 }

@@ -5,7 +5,7 @@ import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { OutageStep } from "#core/monitoring/datacenters/contract.ts";
 import { ActionButton } from "./action-button.tsx";
-import css from "./picked-snapshot-panel.module.css";
+import css from "./rail.module.css";
 import split from "./split.module.css";
 
 const sections: Record<OutageStep["name"], string> = {

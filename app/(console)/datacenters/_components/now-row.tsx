@@ -26,11 +26,12 @@ function Row({ children }: { children: ReactNode }) {
 }
 
 /** `href` leads to the losses, or from them to the full timeline. */
-type NowProps = { now: TimelineLiveState; href: string; isOnlyLosses: boolean };
+type NowProps = { now: TimelineLiveState; href: string; compareHref: string | null; isOnlyLosses: boolean };
 
 /** The stored result of the deletion check with its age, and Consul's health. */
-export function TimelineNowRow({ now, href, isOnlyLosses }: NowProps) {
+export function TimelineNowRow({ now, href, compareHref, isOnlyLosses }: NowProps) {
   const { tone, title, detail, losses, checkedAt, keys, healthText, servers } = now;
+  const facts = [keys !== null && formatCountWithNoun(keys, "key"), healthText].filter(Boolean).join(" · ");
   const hasLink = isOnlyLosses || losses.recent + losses.older > 0;
   return (
     <Row>
@@ -38,11 +39,15 @@ export function TimelineNowRow({ now, href, isOnlyLosses }: NowProps) {
         <b className="med">{title}</b>{" "}
         {checkedAt !== null && (
           <span className={`nowrap ${css.detail}`}>
-            · {tone === "good" ? "checked" : "last checked"} <Ago at={checkedAt} suffix=" ago" />
+            {tone === "good" ? "checked" : "last checked"} <Ago at={checkedAt} suffix=" ago" />
           </span>
         )}
       </span>
-      <span className={css.end}>{keys !== null && formatCountWithNoun(keys, "key")}</span>
+      {compareHref !== null && (
+        <Link className={`link ${css.compare}`} href={compareHref} prefetch={false}>
+          Compare with the latest snapshot
+        </Link>
+      )}
       {(detail !== "" || hasLink) && (
         <span className={css.below}>
           {detail}{" "}
@@ -55,7 +60,7 @@ export function TimelineNowRow({ now, href, isOnlyLosses }: NowProps) {
           )}
         </span>
       )}
-      {healthText !== "" && <span className={css.below}>{healthText}</span>}
+      {facts !== "" && <span className={css.below}>{facts}</span>}
       {servers.length > 0 && (
         <ul className={css.servers} aria-label="Servers">
           {servers.map((server) => (

@@ -1,8 +1,9 @@
 "use client";
 
 import { Button } from "@mantine/core";
+import { IconChevronDown, IconChevronUp } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { lazy } from "react";
+import { lazy, useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -17,6 +18,7 @@ import { Ago } from "#app/_ui/text/time.tsx";
 import { drillQuery } from "#app/(console)/drills/index.ts";
 import { type Datacenter, everywhere } from "#core/kernel/operations/scope.ts";
 import type { DatacenterStatusRow, Safeguard } from "#core/monitoring/datacenters/contract.ts";
+import { safeguardLabels } from "#core/monitoring/protection/names.ts";
 import { stateNameBySafeguardState } from "../_lib/tones.ts";
 import { markNeeded, runDrill, testDestination } from "../actions.ts";
 import { actionButtonLooks } from "./action-button.tsx";
@@ -43,6 +45,7 @@ export function SafeguardsPanel({ row, isFolded }: { row: DatacenterStatusRow; i
   const forms = useDialog<SafeguardFormRequest>();
   const test = useActionAndRefresh(testDestination);
   const unmark = useActionAndRefresh(markNeeded);
+  const [showsDetails, setShowsDetails] = useState(false);
   const gaps = row.facts.filter(({ state }) => state === "gap").map(({ title }) => title);
   const list = (
     <ul className={css.facts}>
@@ -74,19 +77,19 @@ export function SafeguardsPanel({ row, isFolded }: { row: DatacenterStatusRow; i
     </ul>
   );
   return (
-    <Panel className={css.factsPanel} aria-label="Protection">
-      {isFolded ? (
-        <Fold
-          look="foot"
-          title="Safeguards"
-          sub={
-            gaps.length === 0 ? (
-              "All required ones are in place"
-            ) : (
-              <span className="c-warn">{gaps.join(" · ")}</span>
-            )
-          }
-        >
+    <Panel className={css.factsPanel} aria-label="Protection" data-has-gaps={gaps.length > 0 || undefined}>
+      {gaps.length === 0 ? (
+        <>
+          <SafeguardLine
+            facts={row.facts}
+            isOpen={showsDetails}
+            onToggle={() => setShowsDetails(!showsDetails)}
+            onOpen={forms.open}
+          />
+          {showsDetails && list}
+        </>
+      ) : isFolded ? (
+        <Fold look="foot" title="Safeguards" sub={<span className="c-warn">{gaps.join(" · ")}</span>}>
           {list}
         </Fold>
       ) : (
@@ -105,6 +108,54 @@ export function SafeguardsPanel({ row, isFolded }: { row: DatacenterStatusRow; i
         {(common, fact) => <SafeguardNotNeededDialog {...common} fact={fact} row={row} />}
       </DialogSlot>
     </Panel>
+  );
+}
+
+type LineProps = { facts: readonly Safeguard[]; isOpen: boolean; onToggle: () => void; onOpen: OpenForm };
+
+const shortTitles: Partial<Record<Safeguard["name"], string>> = {
+  schedule: "Scheduled",
+  notified: "Notifications",
+};
+
+function describeBriefly({ name, state, short, at }: Safeguard) {
+  if (state === "not_needed") return "not needed";
+  if (name === "drill") return at !== null && <Ago at={at} suffix=" ago" />;
+  return { schedule: short.toLowerCase(), copy: `in ${short}`, retention: "", notified: `to ${short}` }[name];
+}
+
+/** While no safeguard is missing, one line has all five. A phone only has room for their number. */
+function SafeguardLine({ facts, isOpen, onToggle, onOpen }: LineProps) {
+  const Chevron = isOpen ? IconChevronUp : IconChevronDown;
+  const summary = `All ${facts.every(({ state }) => state === "ok") ? facts.length : "required"} safeguards are in place`;
+  return (
+    <div className={css.line} data-open={isOpen || undefined}>
+      {!isOpen && (
+        <ul>
+          {facts.map((fact) => (
+            <li key={fact.name} data-state={fact.state}>
+              <StateIcon state={stateNameBySafeguardState[fact.state]} />
+              <Title
+                fact={{
+                  ...fact,
+                  title:
+                    fact.state === "ok" ? (shortTitles[fact.name] ?? fact.title) : safeguardLabels[fact.name],
+                }}
+                onOpen={onOpen}
+              />{" "}
+              <span className="t3 trunc">{describeBriefly(fact)}</span>
+            </li>
+          ))}
+        </ul>
+      )}
+      <button type="button" aria-expanded={isOpen} onClick={onToggle}>
+        <span>
+          <StateIcon state="ok" /> {summary}
+        </span>{" "}
+        <small>{isOpen ? "Hide details" : "Show details"}</small>
+        <Chevron size={14} aria-hidden />
+      </button>
+    </div>
   );
 }
 

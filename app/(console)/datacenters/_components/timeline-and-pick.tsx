@@ -1,8 +1,10 @@
 "use client";
 
-import { IconSearch } from "@tabler/icons-react";
-import { useInfiniteQuery } from "@tanstack/react-query";
+import { ActionIcon, Button } from "@mantine/core";
+import { IconSearch, IconX } from "@tabler/icons-react";
+import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { lazy, useRef, useState } from "react";
+import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
 import { buildTimelineHref, datacenterParams } from "#app/_client/url/datacenter-url.ts";
 import { useUrlState } from "#app/_client/url/use-url-state.ts";
 import { LazyContent } from "#app/_ui/layout/lazy.tsx";
@@ -10,12 +12,13 @@ import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import input from "#app/_ui/theme/input.module.css";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
-import { chooseDifferenceFocus } from "../_lib/difference-focus.ts";
+import type { DatacenterPage, TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { isIncident } from "../_lib/incident.ts";
-import { chooseShownSnapshotId } from "../_lib/shown-snapshot.ts";
-import { timelineQuery } from "../queries.ts";
-import { PickedSnapshotPanel } from "./picked-snapshot-panel.tsx";
+import { chooseTimelineSelection, isSuggestingRestore } from "../_lib/timeline-selection.ts";
+import { changeDetailsQuery, timelineQuery } from "../queries.ts";
+import { actionButtonLooks } from "./action-button.tsx";
+import { Rail } from "./rail.tsx";
+import { RailFrame } from "./rail-frame.tsx";
 import css from "./split.module.css";
 import { TimelinePanel } from "./timeline.tsx";
 
@@ -30,7 +33,7 @@ const BothSnapshots = lazy(() =>
 );
 
 /**
- * The timeline, and beside it the picked snapshot or the steps for a lost leader. The versions of a single key replace
+ * The timeline, and beside it the selected change or the steps for a lost leader. The versions of a single key replace
  * both. The address has their state.
  */
 export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datacenter }) {
@@ -38,6 +41,17 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
   const list = useInfiniteQuery(timelineQuery(dc, url, useTimeFormatters().timeZone));
   const side = useRef<HTMLDivElement>(null);
   const [hasSearched, setSearched] = useState(false);
+  const isWide = useIsWideScreen();
+  const selection = chooseTimelineSelection(
+    url,
+    page,
+    list.isPlaceholderData ? [] : (list.data?.pages ?? []),
+  );
+  const { snapshotId, changeId } = selection;
+  const { data: details } = useQuery({
+    ...changeDetailsQuery(dc, changeId ?? ""),
+    enabled: changeId !== null,
+  });
   const keyMatch = url.key === "" ? null : list.data?.pages[0]?.key;
   const searchKey = (key: string) => {
     setSearched(true);
@@ -70,64 +84,92 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
       </LazyContent>
     );
   }
-  const pages = list.isPlaceholderData ? [] : (list.data?.pages ?? []);
-  const pickedId = chooseShownSnapshotId(url, page, pages[0]);
   const hasSteps = page.steps.length > 0;
   const { toRestore } = page;
   const mustChoose = toRestore?.pick === "none" && url.key === "";
-  const selectSnapshotAndScroll = (snapshot: string, isPointer: boolean, row: string | null = null) => {
-    setUrl({ snapshot, row });
-    // On a phone, the picked snapshot isn't beside the timeline. With the keyboard, the focus has to stay visible.
-    if (isPointer) side.current?.scrollIntoView({ block: "nearest" });
+  const isEmpty = snapshotId === null && changeId === null;
+  const place =
+    url.key !== "" ? "last" : isIncident(page) ? "first" : isSuggestingRestore(page) ? "last" : "sheet";
+  const isSheet = place === "sheet" && !isWide;
+  const isSheetOpen = isSheet && (url.snapshot !== null || url.row !== null);
+  const isRailShown = !isSheet || isSheetOpen;
+  const change = details?.change;
+  const before =
+    isRailShown && change?.snapshotId === changeId && change.lineCount > 0 ? change.before : null;
+  const clearSelection = () => setUrl({ snapshot: null, row: null });
+  const selectRow = (row: TimelineRow, isPointer: boolean) => {
+    setUrl({ snapshot: row.snapshotId, row: row.id });
+    // On a small screen, the rail isn't beside the timeline. With the keyboard, the focus has to stay visible.
+    if (isPointer && !isSheet && window.matchMedia("(max-width: 1023.98px)").matches)
+      side.current?.scrollIntoView({ block: "nearest" });
   };
+  const tools = (
+    <>
+      {hasSteps && (
+        <Button {...actionButtonLooks.link} onClick={() => setUrl({ snapshot: null, row: null, key: null })}>
+          Next steps
+        </Button>
+      )}
+      {isSheetOpen && (
+        <ActionIcon variant="ghost" size="lg" aria-label="Close" onClick={clearSelection}>
+          <IconX aria-hidden />
+        </ActionIcon>
+      )}
+    </>
+  );
   return (
     <div className={css.split}>
       <TimelinePanel
         page={page}
         list={list}
-        view={{ dc, url, pickedId, offeredId: page.offer?.snapshotId, onPick: selectSnapshotAndScroll }}
+        view={{
+          dc,
+          url,
+          selection: isRailShown ? selection : null,
+          before,
+          offeredId: page.offer?.snapshotId,
+          onPick: selectRow,
+        }}
         search={search}
         onFind={searchKey}
         onUrl={setUrl}
       />
-      <div className={css.side} data-first={(isIncident(page) && url.key === "") || undefined}>
-        <div ref={side} className={css.sticky}>
-          {pickedId !== null && (
-            <PickedSnapshotPanel
-              dc={dc}
-              id={pickedId}
-              url={url}
-              focus={chooseDifferenceFocus(url, pages, pickedId === page.offer?.snapshotId)}
-              onKeep={() => setUrl({ snapshot: pickedId })}
-              onSteps={hasSteps ? () => setUrl({ snapshot: null, row: null, key: null }) : null}
-            />
-          )}
-          {pickedId === toRestore?.complete?.id && (
-            <p className={css.note}>This is the last complete snapshot. {toRestore.reason}</p>
-          )}
-          {pickedId === null && hasSteps && (
+      <RailFrame ref={side} place={place} isSheetOpen={isSheetOpen} onClose={clearSelection}>
+        {!isEmpty && (
+          <Rail
+            dc={dc}
+            page={page}
+            selection={selection}
+            searched={url.key}
+            onKeep={() => setUrl({ snapshot: url.snapshot ?? snapshotId })}
+            tools={tools}
+          />
+        )}
+        {snapshotId === toRestore?.complete?.id && (
+          <p className={css.note}>This is the last complete snapshot. {toRestore.reason}</p>
+        )}
+        {isEmpty && hasSteps && (
+          <LazyContent>
+            <NoLeaderSteps steps={page.steps} dc={dc} />
+          </LazyContent>
+        )}
+        {isEmpty && !hasSteps && mustChoose && (
+          <section aria-label="Choose a snapshot">
+            <header className={css.tools}>
+              <h2>Choose a snapshot</h2>
+            </header>
             <LazyContent>
-              <NoLeaderSteps steps={page.steps} dc={dc} />
+              <BothSnapshots
+                choice={toRestore}
+                buildSnapshotHref={(snapshot) => buildTimelineHref(dc, { ...url, snapshot })}
+              />
             </LazyContent>
-          )}
-          {pickedId === null && !hasSteps && mustChoose && (
-            <section aria-label="Choose a snapshot">
-              <header className={css.tools}>
-                <h2>Choose a snapshot</h2>
-              </header>
-              <LazyContent>
-                <BothSnapshots
-                  choice={toRestore}
-                  buildSnapshotHref={(snapshot) => buildTimelineHref(dc, { ...url, snapshot })}
-                />
-              </LazyContent>
-            </section>
-          )}
-          {pickedId === null && !hasSteps && !mustChoose && (
-            <p className={css.note}>Select a snapshot to see what you can restore from it.</p>
-          )}
-        </div>
-      </div>
+          </section>
+        )}
+        {isEmpty && !hasSteps && !mustChoose && (
+          <p className={css.note}>Select a snapshot to see what you can restore from it.</p>
+        )}
+      </RailFrame>
     </div>
   );
 }

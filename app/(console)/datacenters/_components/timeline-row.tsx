@@ -5,38 +5,41 @@ import {
   IconArrowBackUp,
   IconBell,
   IconCamera,
+  IconChevronRight,
   IconFlask,
   IconHistory,
   IconMinus,
-  IconPlus,
   IconQuestionMark,
   IconRestore,
-  IconTilde,
   IconX,
 } from "@tabler/icons-react";
-import type { MouseEvent } from "react";
 import { shouldHighlightStaleness } from "#app/_client/shared-data/snapshot-state.ts";
 import type { DatacenterUrl } from "#app/_client/url/datacenter-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { StateBadge } from "#app/_ui/status/state-badge.tsx";
+import { StateBadge, Tag } from "#app/_ui/status/state-badge.tsx";
 import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { appendUtcToPhraseTimes, appendUtcToTimes } from "#app/_ui/text/server-times.ts";
 import { Time, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { formatStalenessBadge } from "#app/(console)/snapshots/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
+import { describeSnapshotRemark, describeSnapshotSource } from "../_lib/snapshot-origin.ts";
+import type { TimelineSelection } from "../_lib/timeline-selection.ts";
 import { ActionButton } from "./action-button.tsx";
 import { PhraseText } from "./phrase-text.tsx";
+import { SideTag } from "./side-tag.tsx";
 import css from "./timeline.module.css";
 
 export type TimelineView = {
   dc: Datacenter;
   url: DatacenterUrl;
-  pickedId: string | null;
+  /** null while a phone doesn't show the rail. */
+  selection: TimelineSelection | null;
+  /** The snapshot before the selected change. */
+  before: { snapshotId: string; takenAt: string } | null;
   offeredId: string | undefined;
   /** @param isPointer false for the keyboard */
-  onPick: (snapshotId: string, isPointer: boolean, rowId?: string | null) => void;
+  onPick: (row: TimelineRow, isPointer: boolean) => void;
 };
 
 type Props = { row: TimelineRow; view: TimelineView };
@@ -45,8 +48,6 @@ const icons: Partial<Record<TimelineRow["kind"], Icon>> = {
   snapshot: IconCamera,
   loss: IconMinus,
   removed: IconMinus,
-  added: IconPlus,
-  changed: IconTilde,
   alert: IconBell,
   drill: IconFlask,
   restore: IconRestore,
@@ -55,18 +56,24 @@ const icons: Partial<Record<TimelineRow["kind"], Icon>> = {
   lostWrites: IconHistory,
 };
 
+/** A snapshot with what changed in it, or a step in the history of a folder. Other rows are events. */
 export function TimelineListRow({ row, view }: Props) {
   const times = useTimeFormatters();
-  const { snapshot, snapshotId } = row;
-  if (snapshot === null || snapshotId === null) return <EventRow row={row} view={view} />;
-  const isPicked = snapshotId === view.pickedId;
+  const { snapshot, change } = row;
+  if (change === undefined) return <EventRow row={row} view={view} />;
+  const { selection, before } = view;
+  const isHistory = view.url.key !== "";
+  const isPicked = change.snapshotId === (selection?.changeId ?? selection?.snapshotId);
+  const side = before !== null && (isPicked ? "After" : row.id === before.snapshotId && "Before");
+  const title = appendUtcToPhraseTimes(change.title);
+  const remark = snapshot === null ? isHistory && row.detail : describeSnapshotRemark(snapshot);
   return (
-    <li>
-      <label
-        className={`${css.row} ${css.snapshot}`}
-        data-picked={isPicked || undefined}
-        onPointerUp={({ button }) => button === 0 && view.onPick(snapshotId, true)}
-      >
+    <li
+      className={`${css.row} ${css.snapshot}`}
+      data-picked={isPicked || undefined}
+      data-side={side || undefined}
+    >
+      <label>
         <Time at={row.at} as="minute" />
         <span className={css.mark}>
           <input
@@ -74,51 +81,69 @@ export function TimelineListRow({ row, view }: Props) {
             name="snapshot"
             aria-description={`Taken at ${times.exact(row.at)}`}
             checked={isPicked}
-            onChange={() => view.onPick(snapshotId, false)}
+            onChange={() => view.onPick(row, false)}
+            // Unlike a change, this also comes for the row that is already selected.
+            onClick={({ currentTarget }) => view.onPick(row, !currentTarget.matches(":focus-visible"))}
           />
         </span>
         <span className={css.text}>
-          <PhraseText phrase={row.title} />{" "}
-          {shouldHighlightStaleness(snapshot) && (
+          <span className={change.isQuiet ? "t3" : "med"}>
+            <PhraseText phrase={title} />
+          </span>{" "}
+          {snapshot !== null && shouldHighlightStaleness(snapshot) && (
             <StateBadge state="stale" word={formatStalenessBadge(snapshot)} />
           )}{" "}
-          <span className={css.detail}>{row.detail}</span>
-        </span>
-        <span className={css.end}>{snapshot.keys !== null && formatCountWithNoun(snapshot.keys, "key")}</span>
+          {remark && <span className={css.detail}>{remark}</span>}
+        </span>{" "}
+        {!isHistory && (
+          <span className={css.end}>
+            {snapshot?.isLatest && <Tag>{snapshot.hasNewer ? "Latest good" : "Latest"}</Tag>}{" "}
+            {side && <SideTag side={side} />}{" "}
+            <span className={css.by}>
+              {snapshot === null ? "snapshot is gone" : describeSnapshotSource(snapshot)}
+            </span>
+          </span>
+        )}
       </label>
+      {isHistory && row.href !== null && (
+        <Link
+          className={css.open}
+          href={row.href}
+          aria-label={`Open: ${title.map(({ text }) => text).join("")}`}
+        >
+          <IconChevronRight size={14} aria-hidden />
+        </Link>
+      )}
     </li>
   );
 }
 
-/** A change, an alert, a drill or a restore. A click on a change picks the snapshot before it. */
+/** A loss picks the snapshot before it. An alert, a drill or a restore opens its page. */
 function EventRow({ row, view }: Props) {
   const { snapshotId, href } = row;
   // A loss of the offered snapshot is part of the lost writes, and the status has the buttons for those.
   const action = row.kind === "loss" && snapshotId === view.offeredId ? null : row.action;
   const Picture = icons[row.kind] ?? IconX;
-  const phrase = appendUtcToPhraseTimes(row.title);
-  const title = <PhraseText phrase={phrase} />;
+  const title = <PhraseText phrase={appendUtcToPhraseTimes(row.title)} />;
   // The other details have notes and reasons, which users wrote.
   const hasServerTimes = row.kind === "alert" || row.kind === "failed";
-  const rowId = row.kind === "loss" || row.focus !== undefined ? row.id : null;
-  // The history of a key has no rows of snapshots, so its oldest row stands for one.
-  const isPicked =
-    snapshotId === view.pickedId && rowId === view.url.row && (rowId !== null || view.url.key !== "");
-  const selectRowSnapshot = (event: MouseEvent) =>
-    snapshotId !== null && view.onPick(snapshotId, event.detail > 0, rowId);
   return (
-    <li className={css.row} data-tone={row.tone} data-picked={isPicked || undefined}>
+    <li className={css.row} data-tone={row.tone} data-picked={row.id === view.selection?.rowId || undefined}>
       {row.hasTime ? <Time at={row.at} as="minute" /> : <span />}
       <span className={css.mark}>
         <Picture size={12} stroke={2.4} className={css.sign} aria-hidden />
       </span>
       <span className={css.text}>
-        {snapshotId === null ? (
-          title
-        ) : (
-          <button type="button" className={css.plain} onClick={selectRowSnapshot}>
+        {snapshotId !== null ? (
+          <button type="button" className={css.plain} onClick={({ detail }) => view.onPick(row, detail > 0)}>
             {title}
           </button>
+        ) : href !== null ? (
+          <Link className={css.event} href={href}>
+            {title}
+          </Link>
+        ) : (
+          title
         )}{" "}
         <span className={css.detail}>
           {hasServerTimes ? <LocalTimes text={appendUtcToTimes(row.detail)} /> : row.detail}
@@ -126,15 +151,7 @@ function EventRow({ row, view }: Props) {
       </span>
       <span className={css.end} data-wide={action !== null || undefined}>
         {action !== null && <ActionButton action={action} dc={view.dc} look="link" />}
-        {href !== null && (
-          <Link
-            className={css.open}
-            href={href}
-            aria-label={`Open: ${phrase.map(({ text }) => text).join("")}`}
-          >
-            Open
-          </Link>
-        )}
+        {href !== null && <IconChevronRight size={14} aria-hidden />}
       </span>
     </li>
   );

@@ -8,6 +8,7 @@ import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { TimelineRow } from "#core/monitoring/datacenters/contract.ts";
 import { timelineQuery } from "../queries.ts";
 import { PhraseText } from "./phrase-text.tsx";
+import { SideTag } from "./side-tag.tsx";
 import css from "./timeline.module.css";
 import { TimelineListRow, type TimelineView } from "./timeline-row.tsx";
 
@@ -21,9 +22,10 @@ type Props = {
 /** Rows with a heading before each earlier day. */
 export function TimelineRows({ rows, view, after }: Props) {
   const times = useTimeFormatters();
-  return rows.map((row, index) => (
+  const drawnRows = rows.filter(({ partOf }) => partOf === undefined);
+  return drawnRows.map((row, index) => (
     <Fragment key={row.id}>
-      {times.dayKey(row.at) !== times.dayKey(rows[index - 1]?.at ?? after ?? times.now) && (
+      {times.dayKey(row.at) !== times.dayKey(drawnRows[index - 1]?.at ?? after ?? times.now) && (
         <li className={css.day}>{times.dayHeading(row.at)}</li>
       )}
       {row.cursor === null ? (
@@ -35,11 +37,13 @@ export function TimelineRows({ rows, view, after }: Props) {
   ));
 }
 
-/** Uneventful snapshots, folded into one row. They are requested when the user opens it. */
+/** Snapshots with only background writes, folded into one row. They are requested when the user opens it. */
 function FoldedSnapshotsRow({ row, cursor, view }: { row: TimelineRow; cursor: string; view: TimelineView }) {
-  const { timeZone } = useTimeFormatters();
+  const { timeZone, minute } = useTimeFormatters();
   const [isOpen, setOpen] = useState(false);
   const list = useInfiniteQuery({ ...timelineQuery(view.dc, view.url, timeZone, cursor), enabled: isOpen });
+  const { at, oldestAt = at } = row;
+  const beforeAt = view.before?.takenAt ?? "";
   const Chevron = isOpen ? IconChevronUp : IconChevronDown;
   return (
     <>
@@ -47,6 +51,12 @@ function FoldedSnapshotsRow({ row, cursor, view }: { row: TimelineRow; cursor: s
         <button type="button" className={css.plain} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           <PhraseText phrase={row.title} /> <Chevron size={12} aria-hidden />
         </button>
+        <span className={css.end}>
+          {!isOpen && beforeAt >= oldestAt && beforeAt <= at && <SideTag side="Before" />}{" "}
+          <span className={css.by}>
+            {minute(oldestAt)}–{minute(at)}
+          </span>
+        </span>
         {isOpen && list.isError && (
           <span className={css.below} role="alert">
             Could not load these snapshots. {getErrorMessage(list.error)}

@@ -4,7 +4,9 @@ import { Button } from "@mantine/core";
 import type { InfiniteData, UseInfiniteQueryResult } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { pickPanelError } from "#app/_client/requests/staleness.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
 import { buildTimelineHref, type DatacenterUrl, timelinePeriods } from "#app/_client/url/datacenter-url.ts";
+import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
 import { withQuery } from "#app/_client/url/with-query.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -13,6 +15,7 @@ import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DatacenterPage, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
+import { isIncident } from "../_lib/incident.ts";
 import { actionButtonLooks } from "./action-button.tsx";
 import { KeyNowRow, TimelineNowRow } from "./now-row.tsx";
 import split from "./split.module.css";
@@ -48,6 +51,8 @@ export function TimelinePanel({ page, list, view, search, onFind, onUrl }: Props
   const since = url.since ?? timelinePeriods[0];
   const pages = list.data?.pages ?? [];
   const [first] = pages;
+  const latestId = first?.rows.find(({ snapshot }) => snapshot?.isLatest)?.id;
+  const canCompare = useCan("snapshot.take", dc).allowed && !isIncident(page);
   return (
     <section className={split.line} aria-label="Timeline">
       <header className={split.tools}>
@@ -74,6 +79,7 @@ export function TimelinePanel({ page, list, view, search, onFind, onUrl }: Props
         {first?.key == null && (
           <TimelineNowRow
             now={page.now}
+            compareHref={canCompare && latestId !== undefined ? buildDifferencesHref(latestId, dc) : null}
             isOnlyLosses={url.only === "losses"}
             href={buildTimelineHref(dc, { since: url.since, only: url.only === "losses" ? null : "losses" })}
           />

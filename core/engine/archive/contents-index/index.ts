@@ -2,7 +2,7 @@ export type { IndexSource } from "./blocks.ts";
 export * from "./contract.ts";
 export { ContentsIndexError, ContentsQueryError, ignoreDamagedIndex } from "./errors.ts";
 export { parseGlob } from "./glob.ts";
-export { decodeKvKeyId, findSharedFolder, toKeyName, toShortName } from "./key-bytes.ts";
+export { decodeKvKeyId, findSharedFolder, hasKeyPrefix, toKeyName, toShortName } from "./key-bytes.ts";
 export { isSameNamespace, type ParsedKeyId, parseKeyId, toNamespacedKeyId } from "./key-namespaces.ts";
 export { toPrefixRange } from "./kv-reader.ts";
 export { pageKeyBytesFull } from "./limits.ts";

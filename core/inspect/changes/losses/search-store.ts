@@ -143,7 +143,6 @@ export function createSearchStore({ prisma }: Database) {
           takenAt: true,
           removalId: true,
           kindsJson: true,
-          mostlyInJson: true,
           removedFromJson: true,
         },
       });
@@ -155,7 +154,6 @@ export function createSearchStore({ prisma }: Database) {
           id: row.id,
           takenAt: row.takenAt.toISOString(),
           kinds: parseKindChanges(row.kindsJson),
-          mostlyIn: parsePathChanges(row.mostlyInJson),
           removedFrom: parsePathChanges(row.removedFromJson),
         }));
     },

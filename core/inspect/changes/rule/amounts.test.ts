@@ -2,16 +2,14 @@ import { expect, it } from "vitest";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import { createRecurringChangeFilter, type SummaryAmounts } from "./amounts.ts";
 
-function summary(hoursAgo: number, text: string, count: number, change = "removed"): SummaryAmounts {
-  const counts = { added: 0, changed: 0, removed: 0, [change]: count };
+function summary(hoursAgo: number, text: string, removed: number): SummaryAmounts {
+  const counts = { added: 0, changed: 0, removed };
   const takenAt = new Date(1e12 - hoursAgo * hourMs).toISOString();
-  if (text === "acl-role")
-    return { takenAt, kinds: [{ kind: text, ...counts }], mostlyIn: [], removedFrom: [] };
-  const keyPaths = [{ keyId: text, text, isUtf8: true, isFolder: text.endsWith("/"), ...counts }];
-  return { takenAt, kinds: [], mostlyIn: keyPaths, removedFrom: change === "removed" ? keyPaths : [] };
+  if (text === "acl-role") return { takenAt, kinds: [{ kind: text, ...counts }], removedFrom: [] };
+  const removedFrom = [{ keyId: text, text, isUtf8: true, isFolder: text.endsWith("/"), ...counts }];
+  return { takenAt, kinds: [], removedFrom };
 }
-const thrice = (text: string, count: number, change?: string) =>
-  [1, 2, 3].map((hours) => summary(hours, text, count, change));
+const thrice = (text: string, count: number) => [1, 2, 3].map((hours) => summary(hours, text, count));
 
 it.each<[string, SummaryAmounts[], string, number]>([
   ["three deletions of half as many", thrice("a/b/c/", 10), "a/b/d/", 0],
@@ -35,15 +33,4 @@ it.each<[string, SummaryAmounts[], string, number]>([
   ["three deletions of the same record type", thrice("acl-role", 10), "acl-role", 0],
 ])("decides whether deleting 20 records is unusual, given %s", (_, history, text, count) => {
   expect(createRecurringChangeFilter(history).findUnusualRemovals(summary(0, text, 20)).count).toBe(count);
-});
-
-it("ten deleted keys or one role stand out, and writes are judged separately from deletions", () => {
-  const { findUnusualRemovals, findUnusualWrites } = createRecurringChangeFilter(thrice("a/b/", 50, "added"));
-  const leads = [summary(0, "a/b/", 9), summary(0, "a/b/", 10), summary(0, "acl-role", 1)].map(
-    findUnusualRemovals,
-  );
-  expect(leads.map((one) => one.leads)).toEqual([false, true, true]);
-  expect([100, 101].map((count) => findUnusualWrites(summary(0, "a/b/", count, "changed")).count)).toEqual([
-    0, 101,
-  ]);
 });

@@ -6,70 +6,58 @@ import { type LossKind, lossKinds } from "../names.ts";
 /** What the rule reads of a summary. */
 export type SummaryAmounts = Pick<SnapshotChange, "takenAt"> & {
   kinds: readonly Pick<SnapshotChange["kinds"][number], "kind" | "added" | "changed" | "removed">[];
-  mostlyIn: readonly PathChange[];
   removedFrom: readonly PathChange[];
 };
 
-/** The part of a summary's removals, or of its additions and changes, that isn't recurring. */
-export type UnusualChanges = {
-  keyPaths: PathChange[];
+/** The part of a summary's removals, or of its additions, that isn't recurring. */
+type UnusualChanges<Path> = {
+  keyPaths: Path[];
   /** By record type, with the keys of `keyPaths` as `kv`. */
   kinds: { kind: LossKind; count: number }[];
   count: number;
-  /** Ten or more records, or any ACL policy, role or config entry. */
-  leads: boolean;
 };
 
 /** How far back the rule looks. */
 export const recurringWindowMs = 7 * dayMs;
 const occurrencesMin = 3;
 
-/** The number of records of a type at which a change stands out. */
-const getStandoutThreshold = (kind: LossKind): number =>
-  kind === "acl-policy" || kind === "acl-role" || kind === "config-entry" ? 1 : 10;
-
-const reachesStandoutThreshold = (parts: readonly { kind: LossKind; count: number }[]): boolean =>
-  parts.reduce((sum, { count }) => sum + count, 0) >= getStandoutThreshold("kv") ||
-  parts.some(({ kind, count }) => count >= getStandoutThreshold(kind));
-
 /** The first two levels of folders in a name: `a/b/` for `a/b/c/d`, and `a/` for the key `a/b`. */
 export const toTwoLevelFolder = (name: string): string => /^(?:[^/]*\/){0,2}/.exec(name)?.[0] ?? "";
 
 /**
  * Tells recurring removals from losses. A removal is recurring if the same folder or record type lost at least half as many in three
- * summaries of the seven days before. Additions and changes are judged in the same way. Summaries leave out locks.
+ * summaries of the seven days before. Summaries leave out locks.
  * @param history the summaries of one datacenter in any order. It can include the judged one and later ones.
  */
 export const createRecurringChangeFilter = (history: readonly SummaryAmounts[]) => ({
   /** The removals that are losses. */
-  findUnusualRemovals: createUnusualChangeFinder(history, "removedFrom", (counts) => counts.removed),
-  /** The additions and changes that aren't recurring. */
-  findUnusualWrites: createUnusualChangeFinder(
-    history,
-    "mostlyIn",
-    (counts) => counts.added + counts.changed,
-  ),
+  findUnusualRemovals: createUnusualChangeFinder(history, "removed", ({ removedFrom }) => removedFrom),
 });
 
-type Counts = Pick<PathChange, "added" | "changed" | "removed">;
 /** `name`: a folder or record type. `group`: the folder's first level, or the record type. */
 type Amount = { name: string; group: string; count: number };
 type TimedAmount = Amount & { atMs: number };
 
-function createUnusualChangeFinder(
-  history: readonly SummaryAmounts[],
-  list: "removedFrom" | "mostlyIn",
-  getCount: (counts: Counts) => number,
-): (summary: SummaryAmounts) => UnusualChanges {
-  const countByFolder = (summary: SummaryAmounts): Amount[] => {
+/** The same rule for removals or for additions, in the folders and keys that `listPaths` names. */
+export function createUnusualChangeFinder<
+  Change extends "added" | "removed",
+  Summary extends Pick<SummaryAmounts, "takenAt" | "kinds">,
+  Path extends { text: string } & Record<Change, number>,
+>(
+  history: readonly Summary[],
+  change: Change,
+  listPaths: (summary: Summary) => readonly Path[],
+): (summary: Summary) => UnusualChanges<Path> {
+  const getCount = (counts: Record<Change, number>): number => counts[change];
+  const countByFolder = (summary: Summary): Amount[] => {
     const counts = new Map<string, number>();
-    for (const keyPath of summary[list]) {
+    for (const keyPath of listPaths(summary)) {
       const name = toTwoLevelFolder(keyPath.text);
       counts.set(name, (counts.get(name) ?? 0) + getCount(keyPath));
     }
     return [...counts].map(([name, count]) => ({ name, group: name.slice(0, name.indexOf("/") + 1), count }));
   };
-  const countByRecordType = (summary: SummaryAmounts) =>
+  const countByRecordType = (summary: Summary) =>
     summary.kinds
       .map((counts) => {
         const kind = lossKinds.find((lossKind) => lossKind === counts.kind && lossKind !== "kv");
@@ -102,16 +90,11 @@ function createUnusualChangeFinder(
       ...(keys > 0 ? [{ kind: "kv" as const, count: keys }] : []),
       ...unusualTypes.map(({ kind, count }) => ({ kind, count })),
     ];
-    const keyPaths = summary[list].filter(
-      (keyPath) =>
-        getCount(keyPath) > 0 && folders.some(({ name }) => name === toTwoLevelFolder(keyPath.text)),
+    const folderNames = new Set(folders.map(({ name }) => name));
+    const keyPaths = listPaths(summary).filter(
+      (keyPath) => getCount(keyPath) > 0 && folderNames.has(toTwoLevelFolder(keyPath.text)),
     );
-    return {
-      keyPaths,
-      kinds,
-      count: kinds.reduce((sum, { count }) => sum + count, 0),
-      leads: reachesStandoutThreshold(kinds),
-    };
+    return { keyPaths, kinds, count: kinds.reduce((sum, { count }) => sum + count, 0) };
   };
 }
 

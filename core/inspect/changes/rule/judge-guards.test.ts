@@ -32,7 +32,6 @@ const summaries = [1, 2, 3].map(
   (hours): SummaryAmounts => ({
     takenAt: new Date(hours * hourMs).toISOString(),
     kinds: [{ ...entry, ...counts }],
-    mostlyIn: [],
     removedFrom: [{ ...toFolderKeyPath(""), ...counts }],
   }),
 );

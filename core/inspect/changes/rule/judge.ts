@@ -196,7 +196,6 @@ function createUnusualLossTest(
   const unusual = createRecurringChangeFilter(history).findUnusualRemovals({
     takenAt: new Date(atMs + 1).toISOString(),
     kinds: amounts.map(({ kind, count }) => ({ kind, added: 0, changed: 0, removed: count })),
-    mostlyIn: [],
     removedFrom: keyPaths,
   });
   const isInFolder = createKeyPathMatcher(unusual.keyPaths);

@@ -46,15 +46,17 @@ function buildStepRow(step: HistoryStep, history: KeyHistory, nowMs: number): Ti
     ...(keys > 0 ? [formatByteSize(valueBytes)] : []),
     ...(modifyIndex === null ? [] : [`ModifyIndex ${modifyIndex}`]),
   ];
+  const title = buildPhrase(
+    `${word} ${before === null ? oldest : formatTimeSpan(before.takenAt, takenAt, nowMs)}`,
+  );
   return createTimelineRow({
     id: toStepRowId(step),
     kind: change === "first" ? "added" : change,
     at: takenAt,
     snapshotId: (before ?? step).snapshotId,
     ...(before !== null && { focus: { changedIn: step.snapshotId, within: toPreselection(history) } }),
-    title: buildPhrase(
-      `${word} ${before === null ? oldest : formatTimeSpan(before.takenAt, takenAt, nowMs)}`,
-    ),
+    title,
+    change: { snapshotId: step.snapshotId, before, title, isQuiet: before === null },
     detail: details.join(", "),
     href: `/snapshots/${shownId}?${new URLSearchParams(kind === "key" ? { key: keyId } : { prefix: keyId })}`,
   });

@@ -17,7 +17,6 @@ const part = (text: string, count: number, lossId: string | null = null) => ({
 const history = [1, 2, 3, 4].map((hours) => ({
   takenAt: ago(hours),
   kinds: [],
-  mostlyIn: [],
   removedFrom: ["nomad/jobs/", "ci/runs/", "web/sessions/"].map((text) => ({
     ...folder(text),
     added: 0,

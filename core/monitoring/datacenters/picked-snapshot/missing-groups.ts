@@ -71,9 +71,7 @@ export function createRecurringPartPredicate(
     const counts = { added: 0, changed: 0, removed: Math.ceil(count / times) };
     const removedFrom = keyPath === null ? [] : [{ ...keyPath, ...counts }];
     const takenAt = new Date(nowMs).toISOString();
-    return (
-      findUnusualRemovals({ takenAt, kinds: [{ kind, ...counts }], mostlyIn: [], removedFrom }).count === 0
-    );
+    return findUnusualRemovals({ takenAt, kinds: [{ kind, ...counts }], removedFrom }).count === 0;
   };
 }
 

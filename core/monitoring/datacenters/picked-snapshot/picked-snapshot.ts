@@ -14,6 +14,8 @@ import { groupNamesMax, type PickedSnapshot, type PickGroup, type pickedSnapshot
 import { readKeyPresence } from "../key-history/key-presence.ts";
 import type { OutageService } from "../outages/service.ts";
 import { buildPhrase, joinSentences, toNamePhrase } from "../phrase.ts";
+import type { DatacenterStore } from "../store.ts";
+import { countSummaryKeys } from "../timeline/change-rows.ts";
 import { buildMissingGroups, createRecurringPartPredicate } from "./missing-groups.ts";
 
 type Deps = {
@@ -21,6 +23,7 @@ type Deps = {
   contents: Pick<ContentsService, "openForSinglePass">;
   losses: Pick<LossService, "findRestorableRecords" | "hasKey" | "listSummaries">;
   outages: Pick<OutageService, "showsAccident">;
+  store: Pick<DatacenterStore, "findChangeSummary">;
   clock: Clock;
 };
 type ChangedData = ChangedKeys & { configEntries: string[] };
@@ -43,7 +46,7 @@ const unreadableLists: PickLists = {
 };
 
 /** What a restore of one snapshot would change. Reads only indexes and the stored deletion check. */
-export function createPickedSnapshotReader({ snapshots, contents, losses, outages, clock }: Deps) {
+export function createPickedSnapshotReader({ snapshots, contents, losses, outages, store, clock }: Deps) {
   const changesByPair = new Map<string, ChangedData>();
   const openIndexOrNull = (id: string) => contents.openForSinglePass(id, null).catch(() => null);
 
@@ -151,11 +154,13 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
       key === ""
         ? await loadRestoreChoices({ ...dc, rowId }, snapshot.takenAt, missingRecords, changed)
         : await loadKeyRestoreChoices({ ...dc, rowId }, id, key);
+    const summary = await store.findChangeSummary(dc, id);
+    const keys = summary && countSummaryKeys(summary);
     if (await outages.showsAccident(dc, id))
-      return { snapshot, ...lists, everythingText: accidentText, showsAccident: true };
+      return { snapshot, keys, ...lists, everythingText: accidentText, showsAccident: true };
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
     const everythingText = `A full restore discards the changes made since this snapshot (${ageMs < minuteMs ? "less than a minute" : formatElapsedTime(ageMs)} ago)${describeRemovedKeys(missingRecords, changed)}`;
-    return { snapshot, ...lists, everythingText };
+    return { snapshot, keys, ...lists, everythingText };
   };
 }
 

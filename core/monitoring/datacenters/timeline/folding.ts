@@ -3,6 +3,8 @@ import { formatUtcShort, toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import type { TimeZoneConverter } from "#core/kernel/time/time-zone.ts";
 import type { TimelineRow } from "../contract.ts";
 import { buildPhrase } from "../phrase.ts";
+import { type BackgroundTotal, sumBackground } from "./change-digests.ts";
+import { describeBackground } from "./change-text.ts";
 import { createTimelineRow } from "./timeline-rows.ts";
 
 /** Which rows a request is for: those from `fromMs` up to, but without, `untilMs`. */
@@ -23,15 +25,16 @@ export type FoldedTimelineRow = { row: TimelineRow; oldestMs: number };
 /**
  * Folds consecutive routine snapshots of one day into one row. The same goes for failures with the same text.
  * @param rows newest first
+ * @param routine the background writes of each row that can fold, by its ID
  */
 export function foldRoutineRows(
   rows: readonly TimelineRow[],
-  isRoutine: (timelineRow: TimelineRow) => boolean,
+  routine: ReadonlyMap<string, readonly BackgroundTotal[]>,
   nowMs: number,
   zone: TimeZoneConverter,
 ): FoldedTimelineRow[] {
   const toGroupKey = (timelineRow: TimelineRow): string | null =>
-    isRoutine(timelineRow)
+    routine.has(timelineRow.id)
       ? JSON.stringify([
           toUtcDayKey(zone.toLocal(Date.parse(timelineRow.at))),
           timelineRow.kind,
@@ -54,7 +57,12 @@ export function foldRoutineRows(
       const detail = `${run.length} attempts since ${formatUtcShort(oldest.at, nowMs)}. ${newest.detail}`;
       return { row: { ...newest, detail }, oldestMs };
     }
-    const title = buildPhrase(`${formatCountWithNoun(run.length, "snapshot")} with no unusual changes`);
+    const background = sumBackground(run.flatMap(({ id }) => routine.get(id) ?? []));
+    const title = buildPhrase(
+      formatCountWithNoun(run.length, "snapshot"),
+      background.length === 0 ? " without changes" : " with only background writes in ",
+      describeBackground(background),
+    );
     const cursor = encodeTimelineCursor({
       fromMs: oldestMs,
       untilMs: Date.parse(newest.at) + 1,
@@ -69,6 +77,7 @@ export function foldRoutineRows(
         hasTime: false,
         title,
         cursor,
+        oldestAt: oldest.at,
       }),
       oldestMs,
     };

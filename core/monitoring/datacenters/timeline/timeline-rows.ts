@@ -8,7 +8,7 @@ import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import type { PlannedSelection } from "#core/restore/partial/contract.ts";
 import { formatSelectionNames, parseSelections, parseStoredPlanFacts } from "#core/restore/partial/index.ts";
-import type { Phrase, TimelineRow } from "../contract.ts";
+import type { Phrase, SnapshotOrigin, TimelineRow } from "../contract.ts";
 import {
   buildPhrase,
   joinPhraseList,
@@ -69,9 +69,14 @@ function formatNote(note: string): string {
 /** The snapshot that the status is based on. `hasNewer`: a stale or uploaded snapshot is newer. */
 export type LatestGoodMarker = { id: string; hasNewer: boolean };
 
+export function toSnapshotOrigin(snapshot: SnapshotEntry): SnapshotOrigin {
+  const { source, byName, note, pinned } = snapshot;
+  return { source, byName, note, pinned, isFoundCopy: isFoundCopy(snapshot) };
+}
+
 export function buildSnapshotRow(
   snapshot: SnapshotEntry,
-  keys: number | null,
+  { keys, change }: { keys: number | null; change: TimelineRow["change"] },
   latest: LatestGoodMarker | null,
 ): TimelineRow {
   const isLatest = snapshot.id === latest?.id;
@@ -101,7 +106,20 @@ export function buildSnapshotRow(
       snapshot.note !== "" && formatNote(snapshot.note),
       snapshot.pinned && "pinned",
     ),
-    snapshot: { state, mode, leader, knownLeader, lastContactMs, maxStaleMs, behindIndex, keys, isLatest },
+    ...(state !== "taking" && { change }),
+    snapshot: {
+      ...toSnapshotOrigin(snapshot),
+      state,
+      mode,
+      leader,
+      knownLeader,
+      lastContactMs,
+      maxStaleMs,
+      behindIndex,
+      keys,
+      isLatest,
+      ...(isLatest && latest.hasNewer && { hasNewer: true }),
+    },
   });
 }
 

@@ -1,13 +1,6 @@
 import type { z } from "zod";
-import type { Loss, SnapshotChange } from "#core/inspect/changes/contract.ts";
-import {
-  createRecurringChangeFilter,
-  type LossService,
-  parseSince,
-  recurringWindowMs,
-  toSnapshotChange,
-  type UnusualChanges,
-} from "#core/inspect/changes/index.ts";
+import type { Loss } from "#core/inspect/changes/contract.ts";
+import { type LossService, parseSince } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import {
@@ -19,7 +12,8 @@ import type { TimelinePage, TimelineRow, timelineInput } from "../contract.ts";
 import type { OutageService } from "../outages/service.ts";
 import { buildLostWritesRow } from "../outages/timeline-row.ts";
 import type { DatacenterStore, SnapshotEntry, TimelinePeriod } from "../store.ts";
-import { buildChangeRow } from "./change-row.ts";
+import type { ChangeDigestReader } from "./change-digests.ts";
+import { buildChangeRows, countSummaryKeys, describeMissingSummary, describeSummary } from "./change-rows.ts";
 import {
   encodeTimelineCursor,
   foldRoutineRows,
@@ -42,16 +36,14 @@ import {
 
 /** How many snapshots one request reads: six weeks of hourly ones. */
 const scannedMax = 1_000;
-const noSnapshots: ReadonlySet<string> = new Set();
 
 type Deps = {
   store: DatacenterStore;
-  losses: Pick<LossService, "listEndedBeforeSnapshot" | "listSummaries" | "readState">;
+  losses: Pick<LossService, "listEndedBeforeSnapshot" | "readState">;
   outages: Pick<OutageService, "listWithPossibleDataLoss">;
   goodAmong: (ids: string[]) => Promise<ReadonlySet<string>>;
   clock: Clock;
 };
-type Routine = ReturnType<typeof createRecurringChangeFilter>;
 /** Between rows with the same time, a snapshot comes before the changes that it shows. */
 const compareNewestFirst = (a: TimelineRow, b: TimelineRow): number =>
   b.at.localeCompare(a.at) || Number(b.kind === "snapshot") - Number(a.kind === "snapshot");
@@ -61,39 +53,11 @@ const isFoldableSnapshot = ({ state, source, note, pinned }: SnapshotEntry): boo
   state === "failed" ||
   (state === "verified" && source !== "manual" && source !== "safety" && note === "" && !pinned);
 
-function classifyWrites({ keyPaths, kinds }: UnusualChanges, change: SnapshotChange) {
-  const counts = [
-    ...keyPaths,
-    ...change.kinds.filter(
-      ({ kind }) => kind !== "kv" && kinds.some((unusualKind) => unusualKind.kind === kind),
-    ),
-  ];
-  const isAdded = counts.some(({ added }) => added > 0);
-  const isChanged = counts.some(({ changed }) => changed > 0);
-  return {
-    kind: isChanged ? "changed" : "added",
-    verb: isAdded && isChanged ? "added or changed" : undefined,
-  } as const;
-}
-
-/** A removal that is still missing has the row of its loss instead, so that one event has one count. */
-function buildChangeRows(change: SnapshotChange, routine: Routine, losses: readonly Loss[]): TimelineRow[] {
-  const { snapshotId: id, takenAt, before, isComparable } = change;
-  if (before === null) return [];
-  const href = isComparable ? `/comparisons?${new URLSearchParams({ a: before.snapshotId, b: id })}` : null;
-  const between = { id, takenAt, href, beforeId: isComparable ? before.snapshotId : null };
-  const lost = routine.findUnusualRemovals(change);
-  const written = routine.findUnusualWrites(change);
-  const isOpen = losses.some(({ missingIn }) => missingIn?.snapshotId === id);
-  const { kind, verb } = classifyWrites(written, change);
-  return [
-    ...(lost.count > 0 && !isOpen ? [buildChangeRow("removed", lost, between)] : []),
-    ...(written.leads ? [buildChangeRow(kind, written, between, verb)] : []),
-  ];
-}
-
 /** The history of a datacenter, newest first. A request reads a bounded part of it. */
-export function createTimelineReader({ store, losses, outages, goodAmong, clock }: Deps) {
+export function createTimelineReader(
+  { store, losses, outages, goodAmong, clock }: Deps,
+  digestReader: ChangeDigestReader,
+) {
   /** The snapshots and summaries of a period, which is shortened if it has too many. */
   async function scanPeriod(dc: Datacenter, wanted: TimelinePeriod) {
     const snapshots = await store.listSnapshots(dc, wanted, scannedMax);
@@ -102,7 +66,7 @@ export function createTimelineReader({ store, losses, outages, goodAmong, clock 
       (scannedRows) => scannedRows[scannedMax - 1]?.takenAt.getTime() ?? 0,
     );
     const from = new Date(Math.max(wanted.from.getTime(), ...ends));
-    // A snapshot stays visible if the summary after it is unusual, also at the top of a later page.
+    // A snapshot stays visible if it wasn't compared with the next one, also at the top of a later page.
     const next = wanted.until === null ? null : await store.findNextChangeSummary(dc, wanted.until);
     const earlier = records
       .filter(({ beforeAt }) => beforeAt !== null && beforeAt < from)
@@ -113,13 +77,11 @@ export function createTimelineReader({ store, losses, outages, goodAmong, clock 
     return {
       period: { from, until: wanted.until },
       snapshots: snapshots.filter(({ takenAt }) => takenAt >= from),
-      changes: records
-        .filter(({ takenAt }) => takenAt >= from)
-        .map((record) => toSnapshotChange(record, keptIds)),
+      summaries: records.filter(({ takenAt }) => takenAt >= from),
+      keptIds,
       uncompared: [...(next === null ? [] : [next]), ...records].filter(
         ({ beforeId, beforeAt }) => beforeId !== null && beforeAt === null,
       ),
-      next: next === null ? [] : [toSnapshotChange(next, noSnapshots)],
     };
   }
 
@@ -159,26 +121,23 @@ export function createTimelineReader({ store, losses, outages, goodAmong, clock 
     now: { latest: LatestGoodMarker | null; losses: Loss[]; zone: TimeZoneConverter; label: string },
   ) {
     const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
-    const { period, snapshots, changes, next, uncompared } = await scanPeriod(dc, wanted);
-    const keys = new Map(
-      changes.map((change) => [
-        change.snapshotId,
-        change.kinds.find(({ kind }) => kind === "kv")?.after ?? 0,
-      ]),
+    const { period, snapshots, summaries, keptIds, uncompared } = await scanPeriod(dc, wanted);
+    const summariesById = new Map(summaries.map((summary) => [summary.id, summary]));
+    const digests = await digestReader.readDigests(
+      dc,
+      summaries.filter(({ beforeAt }) => beforeAt !== null),
     );
-    const snapshotRows = snapshots.map((snapshot) =>
-      buildSnapshotRow(snapshot, keys.get(snapshot.id) ?? null, now.latest),
-    );
+    const snapshotRows = snapshots.map((snapshot) => {
+      const summary = summariesById.get(snapshot.id);
+      const contents =
+        summary === undefined
+          ? { keys: null, change: describeMissingSummary(snapshot, clock.nowMs()) }
+          : { keys: countSummaryKeys(summary), change: describeSummary(summary, digests.get(snapshot.id)) };
+      return buildSnapshotRow(snapshot, contents, now.latest);
+    });
     if (at.isUnfolded)
-      return { period, foldedRows: foldRoutineRows(snapshotRows, () => false, clock.nowMs(), now.zone) };
+      return { period, foldedRows: foldRoutineRows(snapshotRows, new Map(), clock.nowMs(), now.zone) };
 
-    const newest = at.untilMs === null ? undefined : new Date(next[0]?.takenAt ?? at.untilMs);
-    const oldestMs = Date.parse([...next, ...changes].at(-1)?.takenAt ?? "");
-    const routine = createRecurringChangeFilter(
-      Number.isNaN(oldestMs)
-        ? []
-        : await losses.listSummaries(dc, new Date(oldestMs - recurringWindowMs), newest),
-    );
     const lostWrites = await loadLostWritesRows(dc);
     const unfoldedIds = new Set([
       ...lostWrites.map(({ snapshotId }) => snapshotId),
@@ -190,16 +149,16 @@ export function createTimelineReader({ store, losses, outages, goodAmong, clock 
       ]),
       ...uncompared.flatMap(({ id, beforeId }) => [id, beforeId]),
     ]);
-    const unusual = [...next, ...changes].flatMap((change) => {
-      const rows = buildChangeRows(change, routine, now.losses);
-      if (rows.length > 0) unfoldedIds.add(change.snapshotId).add(change.before?.snapshotId);
-      return rows;
+    const changeRows = summaries.flatMap((summary) => {
+      const digest = digests.get(summary.id);
+      const hasOpenLoss = now.losses.some(({ missingIn }) => missingIn?.snapshotId === summary.id);
+      return digest === undefined ? [] : buildChangeRows(summary, digest, { keptIds, hasOpenLoss });
     });
     const isInPeriod = ({ at: time }: TimelineRow) =>
       Date.parse(time) >= period.from.getTime() && Date.parse(time) < (at.untilMs ?? Infinity);
     const others = [
       ...now.losses.map(buildLossRow),
-      ...unusual,
+      ...changeRows,
       ...lostWrites,
       ...uncompared.map(buildUncheckedRow),
     ].filter(isInPeriod);
@@ -208,16 +167,17 @@ export function createTimelineReader({ store, losses, outages, goodAmong, clock 
       ...others,
       ...(await loadEventRows(dc, now.label, period, limit + 1)),
     ].sort(compareNewestFirst);
-    // Changes that weren't compared yet can't be called routine.
-    const isCompared = (snapshot: SnapshotEntry) => snapshot.state === "failed" || keys.has(snapshot.id);
-    const folded = new Set(
+    // Changes that weren't compared can't be called routine.
+    const isRoutine = ({ id, state }: SnapshotEntry) =>
+      state === "failed" || digests.get(id)?.foreground.length === 0;
+    const routine = new Map(
       snapshots
         .filter(
-          (snapshot) => isFoldableSnapshot(snapshot) && isCompared(snapshot) && !unfoldedIds.has(snapshot.id),
+          (snapshot) => isFoldableSnapshot(snapshot) && isRoutine(snapshot) && !unfoldedIds.has(snapshot.id),
         )
-        .map(({ id }) => id),
+        .map(({ id }) => [id, digests.get(id)?.background ?? []]),
     );
-    return { period, foldedRows: foldRoutineRows(rows, ({ id }) => folded.has(id), clock.nowMs(), now.zone) };
+    return { period, foldedRows: foldRoutineRows(rows, routine, clock.nowMs(), now.zone) };
   }
 
   /** @param latest the latest good snapshot, or a later copy that was found */

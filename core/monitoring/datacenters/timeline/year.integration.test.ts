@@ -11,6 +11,8 @@ const nowMs = Date.now();
 const count = 180 * 6;
 /** The snapshot that shows an accident, by its position. It is the last one that the first request reads. */
 const accident = 999;
+/** Retention has deleted this one. */
+const deletedAccident = 700;
 const toSnapshotId = (age: number) => `s-year${String(age).padStart(5, "0")}`;
 const toSnapshotTime = (age: number) => new Date(nowMs - (age + 0.5) * 4 * hourMs);
 const ages = Array.from({ length: count }, (_, age) => age);
@@ -18,7 +20,8 @@ let snapkeep: TestRuntime;
 let consul: Awaited<ReturnType<typeof startConsulServer>>;
 
 function changeOf(age: number) {
-  const [text, removed] = age === accident ? ["payments/routes/", 30] : ["deploy/locks/", 2];
+  const [text, removed] =
+    age === accident || age === deletedAccident ? ["payments/routes/", 30] : ["deploy/locks/", 2];
   const counts = { added: 0, changed: 0, removed };
   const keyPaths = JSON.stringify([{ keyId: "", text, isUtf8: true, isFolder: true, ...counts }]);
   return {
@@ -41,23 +44,25 @@ beforeAll(async () => {
   const db = await openTestDatabase(snapkeep.dataFolder);
   await db.prisma.snapshotChange.createMany({ data: ages.map(changeOf) });
   await db.prisma.snapshot.createMany({
-    data: ages.map((age) => ({
-      id: toSnapshotId(age),
-      takenAt: toSnapshotTime(age),
-      startedAt: toSnapshotTime(age),
-      clusterId,
-      clusterName: "prod",
-      datacenter: "dc1",
-      state: age === 500 ? ("stale" as const) : ("verified" as const),
-      ...({
-        source: "schedule",
-        mode: "consistent",
-        byName: "schedule",
-        recordChangesJson: '{"added":0,"changed":0,"removed":2,"isFirst":false}',
-      } as const),
-      pinned: age === 1_050,
-      correlationId: `x-${age}`,
-    })),
+    data: ages
+      .filter((age) => age !== deletedAccident)
+      .map((age) => ({
+        id: toSnapshotId(age),
+        takenAt: toSnapshotTime(age),
+        startedAt: toSnapshotTime(age),
+        clusterId,
+        clusterName: "prod",
+        datacenter: "dc1",
+        state: age === 500 ? ("stale" as const) : ("verified" as const),
+        ...({
+          source: "schedule",
+          mode: "consistent",
+          byName: "schedule",
+          recordChangesJson: '{"added":0,"changed":0,"removed":2,"isFirst":false}',
+        } as const),
+        pinned: age === 1_050,
+        correlationId: `x-${age}`,
+      })),
   });
   await db.close();
 });
@@ -81,6 +86,7 @@ it("shows a day of snapshots in a few rows, which unfold", async () => {
   expect(rows.length).toBeLessThanOrEqual(3);
   expect(rows[0]).toMatchObject({ snapshotId: toSnapshotId(0), snapshot: { isLatest: true, keys: 500 } });
   const folded = rows.find(({ kind }) => kind === "folded") as TimelineRow;
+  expect(toPlainText(folded.title)).toMatch(/^\d snapshots with only background writes in deploy\/$/);
   expect((await ask({ cursor: folded.cursor ?? "" })).rows).toHaveLength(countSnapshots([folded]));
 });
 
@@ -107,14 +113,21 @@ it.each([
       rows.push(...page.rows);
       cursor = page.nextCursor ?? page.earlierCursor;
     }
-    expect(countSnapshots(rows)).toBe(count);
+    expect(countSnapshots(rows)).toBe(count - 1);
     expect(new Set(rows.map(({ id }) => id)).size).toBe(rows.length);
     expect(rows.map(({ id }) => id)).toEqual(
-      expect.arrayContaining([accident, accident + 1, 500, 1_050].map(toSnapshotId)),
+      expect.arrayContaining([accident, 500, 1_050].map(toSnapshotId)),
     );
+    // A page draws a change with its snapshot, or else on its own.
+    expect(
+      [accident, deletedAccident].map((age) => rows.find(({ id }) => id === `removed:${toSnapshotId(age)}`)),
+    ).toMatchObject([
+      { partOf: toSnapshotId(accident) },
+      { change: { snapshotId: toSnapshotId(deletedAccident) } },
+    ]);
     // The first three removals have no history that makes them routine.
     expect(rows.filter(({ kind }) => kind === "removed").map(({ title }) => toPlainText(title))).toEqual([
-      "30 keys deleted from payments/routes/",
+      ...Array(2).fill("30 keys deleted from payments/routes/"),
       ...Array(3).fill("2 keys deleted from deploy/locks/"),
     ]);
   },

@@ -1,0 +1,81 @@
+import { expect, it } from "vitest";
+import { createChangeStore } from "#core/inspect/changes/index.ts";
+import { buildSummaryColumns, listKeys, type MadeUpChanges } from "#testing/data/summaries.ts";
+import { daysAgo, dc1 } from "#testing/fixtures/deletion-fixture.ts";
+import { prepareHistoryFixtures } from "#testing/fixtures/history-fixture.ts";
+import { toPlainText } from "../phrase.ts";
+import { createDatacenterStore } from "../store.ts";
+import { createChangeDetailsReader } from "./change-details.ts";
+import { createChangeDigestReader } from "./change-digests.ts";
+
+const newFixture = prepareHistoryFixtures();
+const beats = listKeys("beats/", 3);
+
+async function prepareDeploy(deploy: MadeUpChanges = { keys: [...beats, ...listKeys("shop/", 2)] }) {
+  const fixture = await newFixture();
+  const store = createDatacenterStore(fixture.db);
+  const goodAmong = createChangeStore(fixture.db).filterGoodIds;
+  const read = createChangeDetailsReader({ store, goodAmong }, createChangeDigestReader(store));
+  const before = { beforeId: "before", beforeAt: daysAgo(6) };
+  await fixture.addSummary({ id: "after", takenAt: daysAgo(1), ...before, ...buildSummaryColumns(deploy) });
+  return {
+    fixture,
+    readChange: async (input = {}) =>
+      (await read({ ...dc1, snapshotId: "after", lines: "first", ...input })).change,
+    async addHeartbeats(columns = {}): Promise<void> {
+      for (let at = 0; at < 12; at += 1)
+        await fixture.addSummary({
+          id: `beat-${at}`,
+          takenAt: daysAgo(2 + at / 4),
+          ...before,
+          ...buildSummaryColumns({ keys: beats }),
+          ...columns,
+        });
+    },
+  };
+}
+
+it.each([
+  ["its datacenter", 3, {}],
+  ["another datacenter", 0, { datacenter: "dc2" }],
+  ["a datacenter with the same name in another cluster", 0, { clusterId: "other" }],
+  ["uploaded snapshots", 0, { isTaken: false }],
+  ["restores", 0, { removalId: "r-1" }],
+])("heartbeats that are imported later from %s make %i writes background", async (_, count, columns) => {
+  const { readChange, addHeartbeats } = await prepareDeploy();
+  expect(await readChange()).toMatchObject({ lineCount: 2, within: "" });
+  await addHeartbeats(columns);
+  expect((await readChange())?.background.count).toBe(count);
+});
+
+it("doesn't show the change of another datacenter", async () => {
+  const { readChange } = await prepareDeploy();
+  expect([await readChange({ datacenter: "dc2" }), await readChange({ clusterId: "other" })]).toEqual([
+    null,
+    null,
+  ]);
+});
+
+it("says which of its snapshots a change has outlived", async () => {
+  const { fixture, readChange } = await prepareDeploy();
+  expect(await readChange()).toMatchObject({ isKept: false, before: { isKept: false, origin: null } });
+  await fixture.addSnapshots({ before: { note: "before deploy 414" }, after: { state: "corrupt" } });
+  expect(await readChange()).toMatchObject({
+    isKept: false,
+    before: { isKept: true, origin: { note: "before deploy 414" } },
+  });
+});
+
+it("lists four lines at first, and on request all of them and the background", async () => {
+  const { readChange, addHeartbeats } = await prepareDeploy({
+    keys: [...beats, ...listKeys("shop/s{n}/port", 6)],
+  });
+  await addHeartbeats();
+  expect(await readChange()).toMatchObject({ lineCount: 6, lines: { length: 4 }, background: { lines: [] } });
+  const change = await readChange({ lines: "all" });
+  const lines = [...(change?.lines ?? []), ...(change?.background.lines ?? [])];
+  expect(lines.map(({ title, countText }) => `${toPlainText(title)} ${countText}`).slice(-2)).toEqual([
+    "shop/s5/port Changed",
+    "beats/ 3 changed",
+  ]);
+});

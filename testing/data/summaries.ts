@@ -1,0 +1,32 @@
+import { type ChangeType, createKeyChangeTally } from "#core/engine/archive/changes/index.ts";
+import type { RecordKind } from "#core/engine/archive/contract.ts";
+
+export type MadeUpChanges = {
+  keys?: Iterable<readonly [name: string, change: ChangeType]>;
+  records?: readonly ({ kind: RecordKind } & Partial<Record<ChangeType, number>>)[];
+};
+
+/** `count` keys in a folder, or that folder's keys for `{n}` from 0 on. */
+export const listKeys = (pattern: string, count: number, change: ChangeType = "changed") =>
+  Array.from({ length: count }, (_, at): [string, ChangeType] => [
+    pattern.includes("{n}") ? pattern.replace("{n}", String(at)) : `${pattern}k${at}`,
+    change,
+  ]);
+
+/** The stored columns of a summary with these changes, counted as in a real comparison. */
+export function buildSummaryColumns({ keys = [], records = [] }: MadeUpChanges) {
+  const tally = createKeyChangeTally();
+  const counts = { kind: "kv", added: 0, changed: 0, removed: 0 };
+  const sorted = [...keys].map(([name, change]) => ({ key: Buffer.from(name), change }));
+  for (const { key, change } of sorted.sort((a, b) => a.key.compare(b.key))) {
+    tally.add(change, key, 0, key.length);
+    counts[change] += 1;
+  }
+  const { mostlyIn, removedFrom, writes } = tally.summarize();
+  return {
+    kindsJson: JSON.stringify([counts, ...records]),
+    mostlyInJson: JSON.stringify(mostlyIn),
+    removedFromJson: JSON.stringify(removedFrom),
+    writesJson: JSON.stringify(writes),
+  };
+}
