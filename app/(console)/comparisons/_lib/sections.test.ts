@@ -25,11 +25,11 @@ it.each([
   [
     "kind:config-entry",
     [createGroup("config-entry", true), createGroup("kv", false)],
-    /^No keys are preselected/,
+    /other teams.*other keys/,
   ],
-  ["prefix:YS8", [createGroup("kv", true), createGroup("kv", false)], /^Keys outside this change's folders/],
+  ["prefix:YS8", [createGroup("kv", true), createGroup("kv", false)], /other teams.*other keys/],
   ["prefix:YS8", [createGroup("kv", false)], /^Nothing is preselected/],
-  ["prefix:YS8", [createGroup("kv", true)], /^Preselected, but/],
+  ["prefix:YS8", [createGroup("kv", true)], /other teams' writes.$/],
 ])("the list of a change within %j says which keys aren't preselected (%#)", (within, groups, hint) => {
   expect(toGroupSections(groups, { within, changedIn: "s-2" }, "")[0]?.hint).toMatch(hint);
 });

@@ -4,14 +4,6 @@ import { changeTitles } from "./difference-text.ts";
 export type DifferenceListSection = { title: string; hint: string; folders: readonly OutlineFolder[] };
 type GroupSection = { title: string; hint: string; groups: readonly DifferenceGroup[] };
 
-/** A change can reach further than the folders that its row names, and restoring half of it must not look complete. */
-function explainUnselectedKeys(unselected: readonly DifferenceGroup[], within: string): string {
-  if (!unselected.some(({ kind }) => kind === "kv")) return "";
-  return /(?:^|,)(?:prefix|key):/.test(within)
-    ? "Keys outside this change's folders aren't preselected. Check below whether you need any of them too."
-    : "No keys are preselected, because this change isn't limited to a folder, and other teams may have written some of them. Select the folders that you want to restore.";
-}
-
 /** Snapshots don't say who wrote a record, so only the user can tell an accident from other writes of that time. */
 function describePreselection(
   groups: readonly DifferenceGroup[],
@@ -22,11 +14,12 @@ function describePreselection(
     if (within === undefined) return "";
     return hasPreselection ? "What you searched for is preselected." : "Nothing here matches your search.";
   }
-  const unselected = groups.filter(({ isPreselected }) => !isPreselected);
-  const keysHint = explainUnselectedKeys(unselected, within ?? "");
-  if (hasPreselection) return keysHint || "Preselected, but may include other teams' writes.";
-  return !within && keysHint !== ""
-    ? keysHint
+  const hasOtherKeys = groups.some(({ kind, isPreselected }) => kind === "kv" && !isPreselected);
+  // A change can reach further than what the user has picked of it, and restoring half of it must not look complete.
+  if (hasPreselection)
+    return `Preselected, but may include other teams' writes.${hasOtherKeys ? " Check whether you need any of the other keys, too." : ""}`;
+  return !within && hasOtherKeys
+    ? "No keys are preselected, because other teams may have written some of them. Select the folders that you want to restore."
     : "Nothing is preselected. Select deletions, ACL records and records that changed again later yourself.";
 }
 
