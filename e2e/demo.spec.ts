@@ -45,7 +45,7 @@ async function restoreWithTwoClicks(page: Page, demo: Demo): Promise<void> {
   await tryItOf(page).getByRole("button", { name: "Restore it…" }).click();
   await page.getByRole("button", { name: "Restore 30 keys in dc1" }).click();
   await expect(page.getByRole("heading", { name: "30 keys restored in dc1" })).toBeVisible();
-  await expect(tryItOf(page)).toContainText("2 of 6");
+  await expect(tryItOf(page)).toContainText("2 of 7");
   await page.getByRole("link", { name: "Back to dc1" }).click();
   await expect(partsOf(page).headline).toHaveText("dc1 is protected");
   await expectStatuses(page, { dc1: "protected", dc2: "protected" });
@@ -76,6 +76,22 @@ async function restoreOverwrittenValue(page: Page): Promise<void> {
   await expect(rows.filter({ hasText: "In Consul" })).toContainText(goodSize ?? "no size");
 }
 
+async function undoDeploy(page: Page): Promise<void> {
+  await tryItOf(page).getByRole("button", { name: "Next step" }).click();
+  await tryItOf(page).getByRole("link", { name: "dc1" }).click();
+  const { timeline, picked } = partsOf(page);
+  const deploy = timeline.getByRole("listitem").filter({ hasText: "after deploy 411" });
+  await expect(deploy).toContainText("3 keys changed in shop/");
+  await deploy.click();
+  await expect(picked.getByRole("button", { name: /12 background writes/ })).toBeVisible();
+  await picked.getByRole("link", { name: "Review and undo…" }).click();
+  await page.getByRole("button", { name: "Restore 2 keys…" }).click();
+  await expect(page.getByRole("region", { name: "Plan" })).toContainText(/cart-ttl.*page-size/);
+  await page.getByLabel("Reason").fill("deploy 411 was wrong");
+  await page.getByRole("button", { name: "Restore 2 keys in dc1" }).click();
+  await expect(page.getByRole("heading", { name: "2 keys restored in dc1" })).toBeVisible();
+}
+
 async function followLinks(page: Page): Promise<void> {
   await tryItOf(page).getByRole("button", { name: "Next step" }).click();
   for (const [name, text] of [
@@ -94,6 +110,8 @@ async function expectOnlyAllowedLinks(page: Page, demo: Demo): Promise<void> {
   await page.goto("about:blank");
   await demo.signIn(page, "developer");
   await expect(tryItOf(page)).toContainText("Sign in as admin to see the line");
+  await tryItOf(page).getByRole("button", { name: "Next step" }).click();
+  await expect(tryItOf(page)).toContainText("Sign in as admin to undo the deploy");
   await tryItOf(page).getByRole("button", { name: "Next step" }).click();
   await expect(tryItOf(page).getByRole("link")).toHaveText(["history", "drills"]);
   await commandOf(page, "curl -o");
@@ -152,6 +170,7 @@ test("the demo opens with a lost folder, two clicks restore it, and each step to
     await expectStory(page);
     await restoreWithTwoClicks(page, demo);
     await restoreOverwrittenValue(page);
+    await undoDeploy(page);
     await followLinks(page);
     await deleteAndRestore(page, demo);
     await saveAndUpload(page, demo);

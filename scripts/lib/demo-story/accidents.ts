@@ -2,7 +2,15 @@ import { isAppError } from "#core/kernel/errors.ts";
 import type { Caller, UserCaller } from "#core/kernel/operations/operation.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { ConsulTarget } from "#testing/consul-http.ts";
-import { deleteFolder, overwriteTimeout, routesFolder, searchFolder } from "./applications.ts";
+import {
+  deleteFolder,
+  overwriteShopSettings,
+  overwriteTimeout,
+  routesFolder,
+  searchFolder,
+  writeHeartbeats,
+  writeShopHotfix,
+} from "./applications.ts";
 import { takeSnapshot } from "./safeguards.ts";
 import { dc1, newRequest, type Stage, until } from "./stage.ts";
 import type { Team } from "./team.ts";
@@ -54,6 +62,26 @@ export async function loseAndRestoreSearch(stage: Stage, team: Team, atMs: numbe
   await followUp(stage);
   jumpTo(atMs + 24.7 * minuteMs);
   await download(stage, onCall, id);
+}
+
+/** No alert follows from three overwritten keys. The demo's user finds the deploy among the heartbeats, and undoes it. */
+export async function deployAndHotfixShop(
+  stage: Stage,
+  team: Team,
+  atMs: number,
+  hour: number,
+): Promise<void> {
+  const { consul, jumpTo } = stage;
+  const pipeline = await team.pipeline();
+  await takeSnapshot(stage, pipeline, { ...dc1, note: "before deploy 411" });
+  jumpTo(atMs + 4 * minuteMs);
+  await overwriteShopSettings(consul.dc1);
+  await writeHeartbeats(consul.dc1, hour);
+  await takeSnapshot(stage, pipeline, { ...dc1, note: "after deploy 411" });
+  jumpTo(atMs + 47 * minuteMs);
+  await writeShopHotfix(consul.dc1);
+  await writeHeartbeats(consul.dc1, hour + 1);
+  await takeSnapshot(stage, team.admin, { ...dc1, note: "after the hotfix" });
 }
 
 /** This loss and an overwritten value are left for the demo's user. */

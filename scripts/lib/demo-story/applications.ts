@@ -11,6 +11,13 @@ export const searchFolder = "search/";
 /** The file that has a history, a password inside it, and a wrong value when the demo opens. */
 const checkoutConfigKey = "checkout/config.yaml";
 
+/** A deploy overwrites these keys, and a hotfix then corrects the last one. */
+const shopSettings = [
+  { key: "shop/cart-ttl", good: "30m", bad: "30s" },
+  { key: "shop/page-size", good: "48", bad: "4" },
+  { key: "shop/pool-size", good: "20", bad: "2" },
+];
+
 const providers = ["ach", "adyen", "amex", "bacs", "ideal", "klarna", "paypal", "sepa", "stripe", "visa"];
 const routes = providers.flatMap((name) =>
   ["eu", "uk", "us"].map((region): [string, string] => [
@@ -24,6 +31,8 @@ const settings = {
   "payments/gateway/timeout-ms": "2500",
   "payments/gateway/currencies": '["EUR","GBP","USD"]',
   [`${searchFolder}api-key`]: seedBytes("a sample key", 16).toString("hex"),
+  "shop/currency": "EUR",
+  ...Object.fromEntries(shopSettings.map(({ key, good }) => [key, good])),
   ...Object.fromEntries(languages.map((name) => [`${searchFolder}indexes/${name}`, `products-${name}-v42`])),
 };
 const services = ["web", "api", "payments", "search"];
@@ -34,9 +43,27 @@ const write = (consul: ConsulTarget, entries: [string, string][]): Promise<void>
     entries.map(([key, value]) => ({ key, value: Buffer.from(value), flags: 0 })),
   );
 
+/** Every worker overwrites its key all the time. */
+const listHeartbeats = (hour: number): [string, string][] =>
+  services.flatMap((service) =>
+    [1, 2, 3].map((worker): [string, string] => [`heartbeats/${service}-${worker}`, `up for ${hour} h`]),
+  );
+
+export const writeHeartbeats = (consul: ConsulTarget, hour: number): Promise<void> =>
+  write(consul, listHeartbeats(hour));
+
+export const overwriteShopSettings = (consul: ConsulTarget): Promise<void> =>
+  write(
+    consul,
+    shopSettings.map(({ key, bad }) => [key, bad]),
+  );
+
+export const writeShopHotfix = (consul: ConsulTarget): Promise<void> =>
+  write(consul, [["shop/pool-size", "40"]]);
+
 /** The first snapshot has to have these keys. Otherwise they count as new, and their deletion is only a notice. */
 export const writeSettings = (consul: ConsulTarget): Promise<void> =>
-  write(consul, [...routes, ...Object.entries(settings)]);
+  write(consul, [...routes, ...Object.entries(settings), ...listHeartbeats(0)]);
 
 export const deleteFolder = (consul: ConsulTarget, folder: string): Promise<unknown> =>
   callConsul(consul, "DELETE", `/v1/kv/${folder}?recurse`);
@@ -79,6 +106,7 @@ export function work(consul: ConsulTarget, datacenter: string, hours: readonly n
   const hour = hours.at(-1) ?? 0;
   return write(consul, [
     ...builds,
+    ...listHeartbeats(hour),
     ["jobs/reports/last-run", String(hour)],
     [checkoutConfigKey, checkoutConfigOn(Math.floor(hour / 24))],
   ]);

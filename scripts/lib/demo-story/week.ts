@@ -1,6 +1,6 @@
 import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { sayDoing } from "../demo-program.ts";
-import { lastAccidentMs, loseAndRestoreSearch, loseRoutes } from "./accidents.ts";
+import { deployAndHotfixShop, lastAccidentMs, loseAndRestoreSearch, loseRoutes } from "./accidents.ts";
 import { work, writeSettings } from "./applications.ts";
 import { protect, scheduleDrill, takeSnapshot, waitForDrill, waitForSchedule } from "./safeguards.ts";
 import { dc1, dc2, openStage, type Setting, type Stage } from "./stage.ts";
@@ -69,6 +69,8 @@ function teamScenes(stage: Stage, team: Team, startMs: number): Scene[] {
   const fromFollower = { ...dc1, note: "from a follower", mode: "stale" } as const;
   return [
     { atMs: at(2, 8.43), play: () => takeSnapshot(stage, team.admin, pinned) },
+    // Heartbeats only count as background writes after twelve snapshots.
+    { atMs: at(6, 0.52), play: (atMs) => deployAndHotfixShop(stage, team, atMs, 6 * 24) },
     { atMs: at(6, 7.21), play: () => takeSnapshot(stage, team.admin, fromFollower) },
     { atMs: at(6, 10.68), play: (atMs) => loseAndRestoreSearch(stage, team, atMs) },
   ];

@@ -44,7 +44,7 @@ export function renderDemoSteps(
     <>
       <p>
         {aboutTheWeek}{" "}
-        {loss === null ? "Step 4 deletes a folder for you to restore." : `At its end, ${loss.headline}.`}
+        {loss === null ? "Step 5 deletes a folder for you to restore." : `At its end, ${loss.headline}.`}
       </p>
       {loss !== null && <RestoreButton dc={dc} action={loss.action} />}
     </>,
@@ -54,6 +54,14 @@ export function renderDemoSteps(
       {may("restore.run")
         ? "Find the changed line in its history, and restore the version before."
         : "Sign in as admin to see the line and restore it."}
+    </p>,
+    <p key="deploy">
+      Deploy 411 overwrote three keys in shop/, and a hotfix corrected one.{" "}
+      {may("restore.run") ? (
+        <>Select it in the timeline of {toDatacenter}, and then “Review and undo…”. The hotfix stays.</>
+      ) : (
+        "Sign in as admin to undo the deploy."
+      )}
     </p>,
     <p key="week">
       {aboutTheWeek} See it in the <StepLink href="/snapshots">history</StepLink> and the{" "}
