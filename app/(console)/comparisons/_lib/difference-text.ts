@@ -12,7 +12,6 @@ import type {
   OutlineRow,
 } from "#core/restore/differences/contract.ts";
 import { countSelectedDifferences, type DifferenceChoice } from "./difference-choice.ts";
-import { countFolderRows, type ListedFolder } from "./entries.ts";
 import { formatMinute, formatSideTimes } from "./side-text.ts";
 
 /** The word at the end of a row that a partial restore leaves out. */
@@ -59,8 +58,8 @@ export const formatFolderChangeCounts = (parts: readonly OutlineFolder[]): strin
     .map(({ change, count }) => `${formatNumber(count)} ${changeTitles[change].toLowerCase()}`)
     .join(", ");
 
-export function describeDifferenceFolder({ parts }: ListedFolder): string {
-  const count = countFolderRows(parts);
+export function describeDifferenceFolder({ parts }: { parts: readonly OutlineFolder[] }): string {
+  const count = parts.reduce((sum, part) => sum + part.count, 0);
   const [reason, ...otherReasons] = new Set(parts.map(describeReason));
   const counts =
     !reason || otherReasons.length > 0

@@ -1,32 +1,19 @@
-import { formatKeyName } from "#app/_ui/values/key-name.tsx";
-import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { describeDifferenceFolder, describeDifferenceRow } from "./difference-text.ts";
 import type { DifferenceListEntry } from "./entries.ts";
+import { columnsMin, findLineTag, formatLineName, type LineName } from "./line-text.ts";
 import { type NameToFit, shortenNames } from "./shorten-names.ts";
-
-/** `number` counts the different keys or records that would otherwise look the same, from the second one on. */
-export type LineName = { text: string; number: number | null };
 
 /** `owner` is what the name stands for. Names with the same `context` must not look alike. */
 type NamedLine = NameToFit & { id: string; owner: string; context: string };
 
 /** The sizes of `panel.module.css`. `frame` has the padding, the checkbox, the icon and the gaps. */
 const sizesPx = { frame: 100, indent: 20, nameLetter: 7.1, summaryLetter: 6.2 };
-/** If a line has less room, its summary is cut instead. */
-const columnsMin = 14;
-
-/** The type of a record whose line doesn't stand below that of its type. */
-export const findLineTag = ({ row, folder, level }: Extract<DifferenceListEntry, { type: "row" }>) =>
-  row.kind !== "kv" && level === 2 && folder.reason === undefined
-    ? getRecordKindLabels(row.kind, "").one
-    : null;
 
 function toNamedLine(entry: DifferenceListEntry, widthPx: number): NamedLine | null {
   if (entry.type !== "row" && (entry.type !== "folder" || entry.folder.path === "")) return null;
   const { id, level, parentPath } = entry;
   const isRow = entry.type === "row";
-  const name = isRow ? entry.row.label : entry.folder.path;
   const summary = isRow
     ? describeDifferenceRow(entry.row, entry.folder)
     : describeDifferenceFolder(entry.folder);
@@ -35,9 +22,9 @@ function toNamedLine(entry: DifferenceListEntry, widthPx: number): NamedLine | n
   const namePx = widthPx - sizesPx.frame - (level - 2) * sizesPx.indent - summaryPx;
   return {
     id,
-    text: formatKeyName((name.startsWith(parentPath) && name.slice(parentPath.length)) || name, 2_000),
+    text: formatLineName(entry),
     columns: Math.max(columnsMin, Math.floor(namePx / sizesPx.nameLetter)),
-    owner: isRow ? entry.row.id : name,
+    owner: isRow ? entry.row.id : entry.folder.path,
     context: `${isRow ? entry.row.kind : "folder"} ${parentPath}`,
   };
 }

@@ -12,12 +12,11 @@ import {
 } from "react";
 import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
 import { useVirtualRows } from "#app/_client/browser/use-virtual-rows.ts";
-import { useWidth } from "#app/_client/browser/use-width.ts";
 import type { DifferenceListEntry, EntryCheckboxState } from "../../_lib/entries.ts";
-import { fitLineNames } from "../../_lib/line-names.ts";
 import css from "./panel.module.css";
 import { TreeLine } from "./tree-line.tsx";
 import type { DifferenceEntriesState } from "./use-entries.ts";
+import { useLineNames } from "./use-line-names.ts";
 
 type Props = {
   ref: RefObject<HTMLDivElement | null>;
@@ -35,8 +34,6 @@ const touchRowPx = 44;
 /** Sections are measured, because their hints wrap. Until then, they count as one line for each text. */
 const sectionPx = { plain: 44, withHint: 60 };
 const pageRows = 12;
-/** Until the list is measured, and while a phone hides it. */
-const usualWidthPx = 380;
 
 const steps: Record<string, (position: number, count: number) => number> = {
   ArrowDown: (position) => position + 1,
@@ -71,8 +68,7 @@ export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle
       }),
     [entries, linePx, measured],
   );
-  const widthPx = useWidth(ref) || usualWidthPx;
-  const names = useMemo(() => fitLineNames(entries, widthPx), [entries, widthPx]);
+  const nameLine = useLineNames(ref, entries);
   const { seen, tops, show } = useVirtualRows(ref, heights);
   // The current line is always rendered, because screen readers are on it.
   const rendered = current === -1 || seen.includes(current) ? seen : [...seen, current].sort((a, b) => a - b);
@@ -134,7 +130,7 @@ export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle
               key={entry.id}
               id={`${id}-${entry.id}`}
               entry={entry}
-              name={names.get(entry.id)}
+              name={nameLine(entry)}
               list={list}
               top={tops[position] ?? 0}
               height={linePx}

@@ -18,15 +18,14 @@ import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { describeDifferenceFolder, describeDifferenceRow } from "../../_lib/difference-text.ts";
 import { countFolderRows, type DifferenceListEntry, type EntryCheckboxState } from "../../_lib/entries.ts";
-import { findLineTag, type LineName } from "../../_lib/line-names.ts";
+import { findLineTag, type LineName } from "../../_lib/line-text.ts";
 import css from "./panel.module.css";
 import type { DifferenceEntriesState } from "./use-entries.ts";
 
 type Props = {
   id: string;
   entry: DifferenceListEntry;
-  /** Only for a row, or a folder of keys. */
-  name: LineName | undefined;
+  name: LineName;
   list: DifferenceEntriesState;
   top: number;
   /** A section has the height of its text instead, and reports it. */
@@ -141,14 +140,14 @@ export function TreeLine({
   );
 }
 
-type NameProps<Type> = { entry: Extract<DifferenceListEntry, { type: Type }>; name: LineName | undefined };
+type NameProps<Type> = { entry: Extract<DifferenceListEntry, { type: Type }>; name: LineName };
 
 function FolderName({ entry: { folder, isOpen }, name }: NameProps<"folder">) {
   const Chevron = isOpen ? IconChevronDown : IconChevronRight;
   return (
     <>
       <Chevron size={14} aria-hidden />
-      {name === undefined ? (
+      {folder.path === "" ? (
         <span className="med">{folder.title}</span>
       ) : (
         <Path name={name} whole={folder.path} />
@@ -168,7 +167,7 @@ function RowName({ entry, name }: NameProps<"row">) {
       ) : (
         <IconLock size={14} role="img" aria-label="Redacted" />
       )}
-      {name !== undefined && <Path name={name} whole={row.label} isPlain={level > 2} />}
+      <Path name={name} whole={row.label} isPlain={level > 2} />
       {tag !== null && <Tag>{tag}</Tag>}
     </>
   );
