@@ -1,23 +1,19 @@
 "use client";
 
 import { IconArrowBackUp } from "@tabler/icons-react";
-import { lazy, useState } from "react";
+import { useState } from "react";
 import { explainNotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
-import { LazyContent } from "#app/_ui/layout/lazy.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
 import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { usePlanAndOpenPartialRestore } from "../_lib/use-plan-partial-restore.ts";
+import { MissingRecordGroups } from "./missing-record-groups.tsx";
 import css from "./rail.module.css";
-
-const MissingRecordGroups = lazy(() =>
-  import("./missing-record-groups.tsx").then((module) => ({ default: module.MissingRecordGroups })),
-);
 
 type Props = {
   picked: PickedSnapshot;
@@ -47,19 +43,16 @@ export function MissingRecordsForm({ picked: { snapshot, comesBack }, dc, onChoo
     leftOutTokens,
   );
   const unusable = explainNotRestorable(snapshot);
-  if (comesBack.length === 0) return null;
   return (
     <>
-      <LazyContent>
-        <MissingRecordGroups
-          title="Deleted since this snapshot"
-          label="Would come back"
-          groups={comesBack}
-          isChosen={isChosen}
-          onToggle={toggleGroupSelection}
-          onToggleToken={toggleToken}
-        />
-      </LazyContent>
+      <MissingRecordGroups
+        title="Deleted since this snapshot"
+        label="Would come back"
+        groups={comesBack}
+        isChosen={isChosen}
+        onToggle={toggleGroupSelection}
+        onToggleToken={toggleToken}
+      />
       <div className={css.way}>
         <p>Restores only the selected items. You can review the plan first, and undo the restore later.</p>
         <GuardedButton
