@@ -101,7 +101,7 @@ const integrationTests = {
 
 export default defineConfig({
   test: {
-    globalSetup: ["scripts/lib/generated-client.mjs"],
+    globalSetup: ["scripts/lib/database/generated-client.mjs"],
     sequence: { sequencer: LongestFirst },
     projects: [
       {

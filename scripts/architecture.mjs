@@ -6,8 +6,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { cruise } from "dependency-cruiser";
 import config from "../.dependency-cruiser.cjs";
-import { classesOf, findMissingClasses } from "./lib/missing-classes.mjs";
-import { findUncheckedJson } from "./lib/unchecked-json.mjs";
+import { findMissingClasses, parseClasses } from "./lib/checks/missing-classes.mjs";
+import { findUncheckedJson } from "./lib/checks/unchecked-json.mjs";
 
 const { forbidden, options } = /** @type {import("dependency-cruiser").IConfiguration} */ (config);
 const cruised = await cruise(
@@ -18,16 +18,18 @@ const cruised = await cruise(
 );
 const output = /** @type {import("dependency-cruiser").ICruiseResult} */ (cruised.output);
 
-const graphOf = (importsOf) =>
-  new Map(output.modules.map((one) => [one.source, importsOf(one).map(({ resolved }) => resolved)]));
+const buildGraph = (listImports) =>
+  new Map(
+    output.modules.map((module) => [module.source, listImports(module).map(({ resolved }) => resolved)]),
+  );
 
 /** The shortest chain of imports from `start` to a file that `isEnd` accepts, or null. */
 function findChain(graph, start, isEnd) {
   const importers = new Map([[start, null]]);
-  const chainTo = (file) => (file === null ? [] : [...chainTo(importers.get(file)), file]);
+  const buildChainTo = (file) => (file === null ? [] : [...buildChainTo(importers.get(file)), file]);
   for (const file of importers.keys()) {
     for (const next of graph.get(file) ?? []) {
-      if (isEnd(next)) return [...chainTo(file), next];
+      if (isEnd(next)) return [...buildChainTo(file), next];
       if (!importers.has(next)) importers.set(next, file);
     }
   }
@@ -35,8 +37,8 @@ function findChain(graph, start, isEnd) {
 }
 
 /** Imports of types count, too: a type belongs in the lower of two files. Prisma's client has its own cycles. */
-function cycles() {
-  const graph = graphOf(({ dependencies }) => dependencies);
+function findCycles() {
+  const graph = buildGraph(({ dependencies }) => dependencies);
   return [...graph.keys()]
     .filter((file) => !file.startsWith("core/engine/db/generated/"))
     .map((file) => findChain(graph, file, (next) => next === file));
@@ -59,9 +61,11 @@ function isLoaded(file, { module, dependencyTypes }) {
 const onlyForServer = /^core\/(engine\/db|runtime)\/|node_modules\/(server-only|@prisma|zod)\//;
 
 /** A "use server" file is a remote call for its importers, so a chain ends there. */
-function chainsFromClientToServer() {
-  const graph = graphOf(({ source, dependencies }) =>
-    hasDirective(source, "use server") ? [] : dependencies.filter((one) => isLoaded(source, one)),
+function findChainsFromClientToServer() {
+  const graph = buildGraph(({ source, dependencies }) =>
+    hasDirective(source, "use server")
+      ? []
+      : dependencies.filter((dependency) => isLoaded(source, dependency)),
   );
   return [...graph.keys()]
     .filter((file) => hasDirective(file, "use client"))
@@ -69,7 +73,7 @@ function chainsFromClientToServer() {
 }
 
 /** The server's JSON needs a schema. Prisma's client and tests aren't checked. */
-function uncheckedJson() {
+function listUncheckedJson() {
   return output.modules
     .map(({ source }) => source)
     .filter(
@@ -79,27 +83,29 @@ function uncheckedJson() {
     .flatMap((file) => findUncheckedJson(readFileSync(file, "utf8")).map((line) => `${file}:${line}`));
 }
 
-function missingClasses() {
+function listMissingClasses() {
   const files = readdirSync("app", { recursive: true }).map((name) => `app/${name}`);
   const read = (/** @type {string} */ file) => readFileSync(file, "utf8");
   const globalSheets = files.filter((file) => /(?<!\.module)\.css$/.test(file));
-  const globalClasses = classesOf(globalSheets.map(read).join("\n"));
+  const globalClasses = parseClasses(globalSheets.map(read).join("\n"));
   return files
     .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
     .flatMap((file) => {
-      const ofModule = (/** @type {string} */ name) =>
-        classesOf(read(name.startsWith("#") ? name.slice(1) : path.join(file, "..", name)));
-      return findMissingClasses(read(file), ofModule, globalClasses).map((name) => `${file} → ${name}`);
+      const readModuleClasses = (/** @type {string} */ name) =>
+        parseClasses(read(name.startsWith("#") ? name.slice(1) : path.join(file, "..", name)));
+      return findMissingClasses(read(file), readModuleClasses, globalClasses).map(
+        (name) => `${file} → ${name}`,
+      );
     });
 }
 
-const linesOf = (rule, chains) => chains.filter(Boolean).map((chain) => `${rule}: ${chain.join(" → ")}`);
+const formatChains = (rule, chains) => chains.filter(Boolean).map((chain) => `${rule}: ${chain.join(" → ")}`);
 const violations = [
   ...output.summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${to}`),
-  ...linesOf("no-cycles", cycles()),
-  ...linesOf("client-never-reaches-server", chainsFromClientToServer()),
-  ...uncheckedJson().map((call) => `json-needs-a-schema: ${call} (see core/kernel/stored-json.ts)`),
-  ...missingClasses().map((use) => `css-class-exists: ${use}`),
+  ...formatChains("no-cycles", findCycles()),
+  ...formatChains("client-never-reaches-server", findChainsFromClientToServer()),
+  ...listUncheckedJson().map((call) => `json-needs-a-schema: ${call} (see core/kernel/stored-json.ts)`),
+  ...listMissingClasses().map((use) => `css-class-exists: ${use}`),
 ];
 for (const line of violations) console.log(line);
 process.exitCode = violations.length === 0 ? 0 : 1;

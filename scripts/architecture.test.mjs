@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } fr
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { inRepo } from "./lib/paths.mjs";
+import { toRepoPath } from "./lib/paths.mjs";
 
 /**
  * Proves that the checker resolves imports: each of these files breaks one rule, in a small copy of the layout in a
@@ -90,13 +90,13 @@ let violations;
 
 beforeAll(() => {
   folder = mkdtempSync(path.join(tmpdir(), "snapkeep-architecture-"));
-  cpSync(inRepo("package.json"), path.join(folder, "package.json"));
-  symlinkSync(inRepo("node_modules"), path.join(folder, "node_modules"));
+  cpSync(toRepoPath("package.json"), path.join(folder, "package.json"));
+  symlinkSync(toRepoPath("node_modules"), path.join(folder, "node_modules"));
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
     writeFileSync(path.join(folder, name), text);
   }
-  const ended = spawnSync(process.execPath, [inRepo("scripts/architecture.mjs"), "app", "core"], {
+  const ended = spawnSync(process.execPath, [toRepoPath("scripts/architecture.mjs"), "app", "core"], {
     cwd: folder,
   });
   status = ended.status;

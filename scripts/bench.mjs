@@ -16,7 +16,7 @@ import { findProgram } from "../testing/programs/find-program.mjs";
 import { measureAccidents } from "./bench/accident-figures.mjs";
 import { measureAudit } from "./bench/audit-figures.mjs";
 import { measureChanges } from "./bench/change-figures.mjs";
-import { isThere } from "./bench/commands.mjs";
+import { canStart } from "./bench/commands.mjs";
 import { measureCrowd } from "./bench/crowd-figures.mjs";
 import { measureFleet } from "./bench/fleet/figures.mjs";
 import { measurePages } from "./bench/fleet/page-figures.mjs";
@@ -31,14 +31,14 @@ import { openStage } from "./bench/stage.mjs";
 import { toTable } from "./bench/statistics.mjs";
 import { measureTakeOver } from "./bench/take-over-figures.mjs";
 import { measureValues } from "./bench/value-figures.mjs";
-import { appFolder, ensureBuilt } from "./build.mjs";
-import { checkNode } from "./lib/bootstrap.mjs";
-import { bundle } from "./lib/bundle.mjs";
-import { freeBytesIn } from "./lib/free-bytes.mjs";
+import { ensureBuilt, readAppFolder } from "./build.mjs";
+import { bundle } from "./lib/build/bundle.mjs";
+import { readFreeBytes } from "./lib/free-bytes.mjs";
+import { checkNode } from "./lib/install/bootstrap.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { say, withStep } from "./lib/say.mjs";
-import { TestSandbox } from "./lib/test-sandbox.mjs";
-import { runMain, Trouble } from "./lib/trouble.mjs";
+import { runMain, ScriptError } from "./lib/script-error.mjs";
+import { TestSandbox } from "./lib/tests/test-sandbox.mjs";
 
 const findPostgresql = async () => (await findProgram("postgresql", { fetch: true, say })).path;
 
@@ -115,16 +115,17 @@ function readArguments() {
   });
   const runs = values.runs === undefined ? undefined : Number(values.runs);
   if (runs !== undefined && (!Number.isInteger(runs) || runs < 1))
-    throw new Trouble(`--runs ${values.runs} is no number of rounds.`);
+    throw new ScriptError(`--runs ${values.runs} is no number of rounds.`);
   const only = values.only.split(",").map((name) => name.trim());
   const unknown = only.find((name) => !names.includes(name));
   if (unknown !== undefined)
-    throw new Trouble(`There is no figure "${unknown}". The figures are ${names.join(", ")}.`);
+    throw new ScriptError(`There is no figure "${unknown}". The figures are ${names.join(", ")}.`);
   const size = sizes[values.quick ? "quick" : "full"];
   const fleet = { days: Number(values.days ?? size.fleetDays), databases: values.databases.split(",") };
-  if (!Number.isInteger(fleet.days) || fleet.days < 4) throw new Trouble("--days needs a number from 4 on.");
+  if (!Number.isInteger(fleet.days) || fleet.days < 4)
+    throw new ScriptError("--days needs a number from 4 on.");
   if (fleet.databases.some((name) => name !== "sqlite" && name !== "postgresql"))
-    throw new Trouble("--databases takes sqlite and postgresql.");
+    throw new ScriptError("--databases takes sqlite and postgresql.");
   return {
     runs,
     fleet,
@@ -137,23 +138,23 @@ function readArguments() {
 
 async function checkMachine(size) {
   checkNode();
-  if (!(await isThere("curl", ["--version"])))
-    throw new Trouble("The bench needs curl, which isn't installed.");
-  const freeBytes = freeBytesIn(os.tmpdir());
-  const gigabytes = (bytes) => (bytes / 1e9).toFixed(0);
+  if (!(await canStart("curl", ["--version"])))
+    throw new ScriptError("The bench needs curl, which isn't installed.");
+  const freeBytes = readFreeBytes(os.tmpdir());
+  const formatGigabytes = (bytes) => (bytes / 1e9).toFixed(0);
   if (freeBytes >= size.diskBytes) return;
-  throw new Trouble(
-    `The bench needs ${gigabytes(size.diskBytes)} GB in ${os.tmpdir()}, and ${gigabytes(freeBytes)} GB are free there. Set TMPDIR to a larger disk, or use --quick.`,
+  throw new ScriptError(
+    `The bench needs ${formatGigabytes(size.diskBytes)} GB in ${os.tmpdir()}, and ${formatGigabytes(freeBytes)} GB are free there. Set TMPDIR to a larger disk, or use --quick.`,
   );
 }
 
 /** Consul collects its garbage as it does in production, not as in the tests. */
-const environmentOf = (sandbox) => ({ ...sandbox.environment(), GOGC: undefined });
+const createBenchEnvironment = (sandbox) => ({ ...sandbox.createEnvironment(), GOGC: undefined });
 
 /** Opens a stage, runs `work` on it, and removes it. */
-async function onStage(sandbox, options, step, work) {
+async function withStage(sandbox, options, step, work) {
   step.detail(`starting a Consul with ${options.keys} keys`);
-  const environment = { ...environmentOf(sandbox), NODE_ENV: undefined };
+  const environment = { ...createBenchEnvironment(sandbox), NODE_ENV: undefined };
   const stage = await openStage({ ...options, folder: sandbox.folder, environment });
   try {
     return await work(stage);
@@ -165,10 +166,11 @@ async function onStage(sandbox, options, step, work) {
 /** By name: a function that measures one part of the benchmark, and returns its figures. */
 function createParts({ runs: chosenRuns, size, fleet, baseline }, sandbox, consulBinary) {
   const { folder } = sandbox;
-  const environment = environmentOf(sandbox);
+  const environment = createBenchEnvironment(sandbox);
   const fleetEnvironment = { ...environment, CONSUL_BIN: consulBinary, NODE_ENV: undefined };
   const runs = chosenRuns ?? 5;
-  const onNoise = (name, keys, step, work) => onStage(sandbox, { name, kind: "noise", keys }, step, work);
+  const withNoiseStage = (name, keys, step, work) =>
+    withStage(sandbox, { name, kind: "noise", keys }, step, work);
   const timedParts = timedStates.map(({ name, sizeName = name, kind, rounds, measure = measureRestores }) => {
     const kit = {
       label: name,
@@ -180,21 +182,21 @@ function createParts({ runs: chosenRuns, size, fleet, baseline }, sandbox, consu
       environment,
     };
     const options = { name, kind, keys: size.keys[sizeName] };
-    return [name, (step) => onStage(sandbox, options, step, (stage) => measure({ ...kit, stage }, step))];
+    return [name, (step) => withStage(sandbox, options, step, (stage) => measure({ ...kit, stage }, step))];
   });
   return {
     ...Object.fromEntries(timedParts),
-    crowd: (step) => onNoise("crowd", size.keys.small, step, (stage) => measureCrowd({ stage }, step)),
+    crowd: (step) => withNoiseStage("crowd", size.keys.small, step, (stage) => measureCrowd({ stage }, step)),
     async memory(step) {
       const measure = (name) =>
-        onNoise(name, size.keys[name], step, (stage) => measureMemory({ stage }, step));
+        withNoiseStage(name, size.keys[name], step, (stage) => measureMemory({ stage }, step));
       return toMemoryFigures(await measure("small"), await measure("large"));
     },
     async keys(step) {
       const file = path.join(folder, "many-keys.snap");
       return [
         ...(await measureChanges({ runs, folder, file }, step)),
-        ...(await onNoise("keys", 0, step, (stage) => measureManyKeys({ stage, file }))),
+        ...(await withNoiseStage("keys", 0, step, (stage) => measureManyKeys({ stage, file }))),
       ];
     },
     search: () => measureSearch({ runs, keys: size.keys.usual, environment }),
@@ -222,7 +224,7 @@ async function measureAll(options, sandbox, consulBinary) {
       for (const { cells } of measured) say(`  ${cells.filter((cell) => cell !== "").join(", ")}`);
       figures.push(...measured);
     } catch (error) {
-      if (!(error instanceof Trouble)) throw error;
+      if (!(error instanceof ScriptError)) throw error;
       say(`  ${error.message}`);
       failures.push(name);
     }
@@ -244,7 +246,7 @@ await runMain(async () => {
   await checkMachine(options.size);
   const consul = await findConsul({ fetch: true, say });
   if (options.build) await ensureBuilt();
-  else await bundle(appFolder());
+  else await bundle(readAppFolder());
   const cores = os.availableParallelism();
   say(
     `${cores} cores, load ${os.loadavg()[0].toFixed(1)}, Node ${process.versions.node}, Consul ${consul.version}`,

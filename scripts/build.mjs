@@ -6,26 +6,26 @@ import { copyFileSync, existsSync, readdirSync, renameSync, rmSync, writeFileSyn
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { withLock } from "../testing/programs/lock.mjs";
-import { ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
-import { isInUse, startOf } from "./lib/build-users.mjs";
-import { bundle } from "./lib/bundle.mjs";
-import { markProgram, wantedStamp } from "./lib/checkout-command.mjs";
+import { buildStartProgram, isInUse } from "./lib/build/build-users.mjs";
+import { bundle } from "./lib/build/bundle.mjs";
+import { computeCommandStamp, markProgram } from "./lib/build/checkout-command.mjs";
 import { fileProgram, recordsProgram } from "./lib/command-names.mjs";
-import { inRepo, repoRoot } from "./lib/paths.mjs";
+import { ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/install/bootstrap.mjs";
+import { repoRoot, toRepoPath } from "./lib/paths.mjs";
 import { runNode } from "./lib/run.mjs";
 import { say, withStep } from "./lib/say.mjs";
+import { runMain, ScriptError } from "./lib/script-error.mjs";
 import { hashFiles, listFiles, readStamp, writeStamp } from "./lib/stamp.mjs";
-import { runMain, Trouble } from "./lib/trouble.mjs";
 import { completeAppFolder, manualFiles } from "./package/app-folder.mjs";
 
-const stampFile = inRepo("dist", ".stamp");
+const stampFile = toRepoPath("dist", ".stamp");
 const sources = [
   "app",
   "core",
   "server",
   "prisma",
   "public",
-  "scripts/lib/bundle.mjs",
+  "scripts/lib/build/bundle.mjs",
   "scripts/package",
   "scripts/sqlite-chooser",
   "proxy.ts",
@@ -41,45 +41,45 @@ const sources = [
 ];
 
 /** Tests and generated files don't affect the build. */
-function isBesideThePoint(name) {
+function isIrrelevantToBuild(name) {
   return (
     name === "testing" || name === "core/engine/db/generated" || /\.test\.(?:tsx?|mjs)$|\.md$/.test(name)
   );
 }
 
-function wantedBuild() {
+function computeBuildStamp() {
   const files = [
-    ...listFiles(repoRoot, sources, isBesideThePoint),
+    ...listFiles(repoRoot, sources, isIrrelevantToBuild),
     ...listFiles(repoRoot, manualFiles, () => false),
   ];
   return hashFiles(repoRoot, files, process.versions.modules);
 }
 
-const folderOf = (stamp) => inRepo("dist", stamp.slice(0, 12));
+const getBuildFolder = (stamp) => toRepoPath("dist", stamp.slice(0, 12));
 
 /** The folder of the latest build. */
-export function appFolder() {
-  return folderOf(readStamp(stampFile) ?? "none");
+export function readAppFolder() {
+  return getBuildFolder(readStamp(stampFile) ?? "none");
 }
 
 /** Whether there is any build, also of older sources. */
 export function isBuilt() {
-  return existsSync(inRepo("dist", "main.mjs")) && existsSync(path.join(appFolder(), "main.mjs"));
+  return existsSync(toRepoPath("dist", "main.mjs")) && existsSync(path.join(readAppFolder(), "main.mjs"));
 }
 
 export function isBuildFresh() {
-  return isBuilt() && readStamp(stampFile) === wantedBuild();
+  return isBuilt() && readStamp(stampFile) === computeBuildStamp();
 }
 
 async function buildPages(step) {
-  const { code, output } = await runNode([inRepo("node_modules/next/dist/bin/next"), "build"], {
+  const { code, output } = await runNode([toRepoPath("node_modules/next/dist/bin/next"), "build"], {
     env: { NEXT_TELEMETRY_DISABLED: "1", NODE_ENV: "production" },
     onLine: (line) => {
       if (line.trim() !== "") step.detail(line);
     },
   });
   if (code === 0) return;
-  throw new Trouble(
+  throw new ScriptError(
     `${output.trim().split("\n").slice(-60).join("\n")}\n\nnext build failed. See the output above.`,
   );
 }
@@ -93,33 +93,35 @@ function replaceFile(file, write) {
 
 /** Activates a finished build. The previous one stays for servers that still use it. */
 function publish(folder) {
-  const before = existsSync(stampFile) ? appFolder() : folder;
+  const before = existsSync(stampFile) ? readAppFolder() : folder;
   for (const name of [recordsProgram, "archive-thread", "postgresql-driver", fileProgram]) {
-    replaceFile(inRepo("dist", `${name}.mjs`), (file) =>
+    replaceFile(toRepoPath("dist", `${name}.mjs`), (file) =>
       copyFileSync(path.join(folder, `${name}.mjs`), file),
     );
   }
-  replaceFile(inRepo("dist", "main.mjs"), (file) => writeFileSync(file, startOf(path.basename(folder))));
-  const kept = [folder, before].map((one) => path.basename(one));
-  for (const { name } of readdirSync(inRepo("dist"), { withFileTypes: true }).filter((one) =>
-    one.isDirectory(),
+  replaceFile(toRepoPath("dist", "main.mjs"), (file) =>
+    writeFileSync(file, buildStartProgram(path.basename(folder))),
+  );
+  const keptNames = [folder, before].map((keptFolder) => path.basename(keptFolder));
+  for (const { name } of readdirSync(toRepoPath("dist"), { withFileTypes: true }).filter((entry) =>
+    entry.isDirectory(),
   )) {
-    if (!kept.includes(name) && !isInUse(inRepo("dist", name)))
-      rmSync(inRepo("dist", name), { recursive: true, force: true });
+    if (!keptNames.includes(name) && !isInUse(toRepoPath("dist", name)))
+      rmSync(toRepoPath("dist", name), { recursive: true, force: true });
   }
 }
 
 /** @param {Promise<void>} driverReady */
 async function build(driverReady) {
   // Calculated before the build, so that edits during the build cause another one.
-  const stamp = wantedBuild();
-  const commands = [recordsProgram, fileProgram].map((name) => ({ name, stamp: wantedStamp(name) }));
-  const partial = inRepo("dist", ".new");
+  const stamp = computeBuildStamp();
+  const commands = [recordsProgram, fileProgram].map((name) => ({ name, stamp: computeCommandStamp(name) }));
+  const partial = toRepoPath("dist", ".new");
   rmSync(partial, { recursive: true, force: true });
   const bundled = await withStep("Bundling the server", () => bundle(partial));
   await Promise.all([withStep("Building the pages (next build)", buildPages), driverReady]);
   completeAppFolder(partial, bundled);
-  const folder = folderOf(stamp);
+  const folder = getBuildFolder(stamp);
   rmSync(folder, { recursive: true, force: true });
   renameSync(partial, folder);
   publish(folder);

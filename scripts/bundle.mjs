@@ -2,8 +2,8 @@
 //
 //   node scripts/bundle.mjs FOLDER               the single-file command
 //   node scripts/bundle.mjs FOLDER NAME SOURCE   another program, with the files that it loads
-import { besidePrograms, bundleCommand, bundleInto } from "./lib/bundle.mjs";
+import { bundleCommand, bundleInto, companionPrograms } from "./lib/build/bundle.mjs";
 
 const [folder, name, source] = process.argv.slice(2);
 if (name === undefined) await bundleCommand(folder);
-else await bundleInto(folder, { [name]: source, ...besidePrograms });
+else await bundleInto(folder, { [name]: source, ...companionPrograms });

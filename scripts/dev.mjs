@@ -1,19 +1,20 @@
 // npm run dev: runs the server from its sources. A change in core/ or server/ restarts it. Next.js applies changes in
 // app/ without a restart. Without a Consul or data of the contributor's own, it has those of the demo.
-import { ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
-import { inCheckout } from "./lib/demo-checkout.mjs";
-import { runDemo } from "./lib/demo-run.mjs";
-import { devArguments, devEnvironment, whyNoDemo } from "./lib/dev-server.mjs";
+
+import { checkoutPrograms } from "./lib/demo/demo-checkout.mjs";
+import { runDemo } from "./lib/demo/demo-run.mjs";
+import { devArguments, devEnvironment, explainWhyNoDemo } from "./lib/demo/dev-server.mjs";
+import { ensureGenerated, ensurePackages } from "./lib/install/bootstrap.mjs";
 import { repoRoot } from "./lib/paths.mjs";
-import { isPortFree, wantedAddress } from "./lib/port.mjs";
+import { isPortFree, readWantedAddress } from "./lib/port.mjs";
 import { endOnSignals, runNode, stopAll } from "./lib/run.mjs";
 import { say } from "./lib/say.mjs";
-import { runMain, Trouble } from "./lib/trouble.mjs";
+import { runMain, ScriptError } from "./lib/script-error.mjs";
 
 async function checkPort() {
-  const { host, port } = wantedAddress();
+  const { host, port } = readWantedAddress();
   if (await isPortFree(port, host)) return;
-  throw new Trouble(
+  throw new ScriptError(
     `Port ${port} on ${host} is in use. Use another port: SNAPKEEP_PORT=${port + 1} npm run dev`,
   );
 }
@@ -27,7 +28,7 @@ async function runServer() {
 await runMain(async () => {
   await ensurePackages();
   await ensureGenerated();
-  const reason = whyNoDemo(process.env, repoRoot);
+  const reason = explainWhyNoDemo(process.env, repoRoot);
   if (reason !== null) {
     say(`Starting without the demo, because ${reason}.`);
     return runServer();
@@ -37,6 +38,6 @@ await runMain(async () => {
     reloads: true,
     // The server's log would push the password off the screen.
     env: { SNAPKEEP_LOG_LEVEL: process.env.SNAPKEEP_LOG_LEVEL || "warn" },
-    ...inCheckout,
+    ...checkoutPrograms,
   });
 });

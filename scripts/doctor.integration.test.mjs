@@ -3,7 +3,7 @@ import { createServer } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { loadDriver } from "./lib/checkout-driver.mjs";
+import { loadDriver } from "./lib/install/checkout-driver.mjs";
 import { runNode } from "./lib/run.mjs";
 
 it("npm run doctor passes on a host that has the requirements, and names those that are missing", async () => {

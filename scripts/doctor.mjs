@@ -4,26 +4,26 @@ import path from "node:path";
 import { findProgram, programsOfThisSystem, sourcesOf } from "../testing/programs/find-program.mjs";
 import { programs } from "../testing/programs/programs.mjs";
 import { isBuildFresh, isBuilt } from "./build.mjs";
-import { arePackagesReady, checkNode, isClientReady } from "./lib/bootstrap.mjs";
-import { loadDriver } from "./lib/checkout-driver.mjs";
-import { freeBytesIn } from "./lib/free-bytes.mjs";
-import { compilerHint, missingCompilerParts } from "./lib/install.mjs";
-import { inRepo, shortPath } from "./lib/paths.mjs";
-import { isPortFree, wantedAddress } from "./lib/port.mjs";
+import { readFreeBytes } from "./lib/free-bytes.mjs";
+import { arePackagesReady, checkNode, isClientReady } from "./lib/install/bootstrap.mjs";
+import { loadDriver } from "./lib/install/checkout-driver.mjs";
+import { compilerHint, listMissingCompilerParts } from "./lib/install/install.mjs";
+import { formatShortPath, toRepoPath } from "./lib/paths.mjs";
+import { isPortFree, readWantedAddress } from "./lib/port.mjs";
 import { run } from "./lib/run.mjs";
 import { progress } from "./lib/say.mjs";
 
 const freeBytesMin = 2_000_000_000;
 
-const ok = (text) => ({ state: "ok", text });
+const toOkLine = (text) => ({ state: "ok", text });
 /** The commands create it on demand. */
-const later = (text) => ({ state: "later", text });
+const toLaterLine = (text) => ({ state: "later", text });
 /** Worth fixing, or needed for some of the commands. */
-const missing = (text) => ({ state: "missing", text });
+const toMissingLine = (text) => ({ state: "missing", text });
 /** Required by `npm start`. */
-const blocking = (text) => ({ state: "blocking", text });
+const toBlockingLine = (text) => ({ state: "blocking", text });
 
-async function versionOf(command) {
+async function readVersion(command) {
   const { code, output } = await run(command, ["--version"]);
   return code === 0 ? output.trim().split("\n")[0] : null;
 }
@@ -34,42 +34,44 @@ function checkNodeVersion() {
     const version = process.versions.node;
     const major = Number.parseInt(version, 10);
     return major < 22 || major === 23 || major === 25
-      ? missing(`${version} no longer gets security fixes. Install Node 24.`)
-      : ok(version);
+      ? toMissingLine(`${version} no longer gets security fixes. Install Node 24.`)
+      : toOkLine(version);
   } catch (error) {
-    return blocking(error.message);
+    return toBlockingLine(error.message);
   }
 }
 
 async function checkNpm() {
-  const version = await versionOf("npm");
-  return version === null ? blocking("npm is missing. It comes with Node.") : ok(version);
+  const version = await readVersion("npm");
+  return version === null ? toBlockingLine("npm is missing. It comes with Node.") : toOkLine(version);
 }
 
 async function checkCompiler() {
-  const parts = missingCompilerParts();
-  if (parts.length === 0) return ok("python3, make, g++");
+  const parts = listMissingCompilerParts();
+  if (parts.length === 0) return toOkLine("python3, make, g++");
   if ((await loadDriver()).driver === "portable")
-    return ok("not needed, because the portable SQLite driver loads");
+    return toOkLine("not needed, because the portable SQLite driver loads");
   const text = `${parts.join(", ")}: needed where no prebuilt better-sqlite3 can be fetched. ${compilerHint}`;
-  return missing(text);
+  return toMissingLine(text);
 }
 
 function checkPackages() {
-  if (arePackagesReady()) return ok("match package-lock.json");
-  const state = existsSync(inRepo("node_modules"))
+  if (arePackagesReady()) return toOkLine("match package-lock.json");
+  const state = existsSync(toRepoPath("node_modules"))
     ? "not yet checked against package-lock.json"
     : "not installed";
-  return later(`${state}; installed automatically by every command, or run npm ci`);
+  return toLaterLine(`${state}; installed automatically by every command, or run npm ci`);
 }
 
 function checkClient() {
-  return isClientReady() ? ok("up to date") : later("not generated; created automatically by every command");
+  return isClientReady()
+    ? toOkLine("up to date")
+    : toLaterLine("not generated; created automatically by every command");
 }
 
 function checkBuild() {
-  if (isBuildFresh()) return ok("up to date");
-  return later(
+  if (isBuildFresh()) return toOkLine("up to date");
+  return toLaterLine(
     isBuilt() ? "older than the sources; `npm run build`" : "none; `npm run build` or `npm start`",
   );
 }
@@ -78,54 +80,56 @@ function checkBuild() {
 async function checkProgram(id) {
   try {
     const program = await findProgram(id);
-    return ok(`${program.version}, ${shortPath(program.path)}`);
+    return toOkLine(`${program.version}, ${formatShortPath(program.path)}`);
   } catch (error) {
     const need = `only needed for ${id === "consul" ? "the demo and the tests" : "`npm test -- --all`"}`;
     const sources = sourcesOf(id).map(({ name }) => name);
     return sources.length === 0 || process.env[programs[id].variable]
-      ? missing(`${need}. ${error.message}`)
-      : later(`${need}; fetched automatically from ${sources.join(" or ")}`);
+      ? toMissingLine(`${need}. ${error.message}`)
+      : toLaterLine(`${need}; fetched automatically from ${sources.join(" or ")}`);
   }
 }
 
 /** The nearest existing parent, because the data folder may not exist yet. */
-function existingParent(folder) {
-  return existsSync(folder) ? folder : existingParent(path.dirname(folder));
+function findExistingParent(folder) {
+  return existsSync(folder) ? folder : findExistingParent(path.dirname(folder));
 }
 
 function checkDisk(dataFolder) {
-  const freeBytes = freeBytesIn(existingParent(dataFolder));
+  const freeBytes = readFreeBytes(findExistingParent(dataFolder));
   const text = `${(freeBytes / 1e9).toFixed(1)} GB free`;
   return freeBytes < freeBytesMin
-    ? missing(`${text}: low disk space for archives. Set SNAPKEEP_DATA to a larger disk.`)
-    : ok(text);
+    ? toMissingLine(`${text}: low disk space for archives. Set SNAPKEEP_DATA to a larger disk.`)
+    : toOkLine(text);
 }
 
 async function checkDataFolder(dataFolder) {
   try {
-    await fs.access(existingParent(dataFolder), constants.W_OK | constants.X_OK);
-    return ok(`${shortPath(dataFolder)}${existsSync(dataFolder) ? "" : " (will be made)"}`);
+    await fs.access(findExistingParent(dataFolder), constants.W_OK | constants.X_OK);
+    return toOkLine(`${formatShortPath(dataFolder)}${existsSync(dataFolder) ? "" : " (will be made)"}`);
   } catch {
-    return blocking(
+    return toBlockingLine(
       `Can't write to ${dataFolder}. Change its owner, or set SNAPKEEP_DATA to another folder.`,
     );
   }
 }
 
 async function checkPort() {
-  const { host, port } = wantedAddress();
-  if (await isPortFree(port, host)) return ok(`${port} on ${host} is free`);
-  return blocking(
+  const { host, port } = readWantedAddress();
+  if (await isPortFree(port, host)) return toOkLine(`${port} on ${host} is free`);
+  return toBlockingLine(
     `${port} on ${host} is in use. Stop the other process, or set SNAPKEEP_PORT to another port.`,
   );
 }
 
 async function checkGit() {
-  const version = await versionOf("git");
-  return version === null ? missing("only needed for development.") : ok(version.replace("git version ", ""));
+  const version = await readVersion("git");
+  return version === null
+    ? toMissingLine("only needed for development.")
+    : toOkLine(version.replace("git version ", ""));
 }
 
-const dataFolder = path.resolve(inRepo(), process.env.SNAPKEEP_DATA?.trim() || ".snapkeep");
+const dataFolder = path.resolve(toRepoPath(), process.env.SNAPKEEP_DATA?.trim() || ".snapkeep");
 const lines = {
   Node: checkNodeVersion,
   npm: checkNpm,

@@ -2,14 +2,14 @@
 // platforms that the registry didn't have. Without them, `npm ci` fails in a new clone. Also renews the list of the
 // files that Next's server loads.
 import { readFileSync, writeFileSync } from "node:fs";
-import { denyNodeGyp } from "./lib/deny-node-gyp.mjs";
-import { completeLock } from "./lib/lock-file.mjs";
-import { inRepo } from "./lib/paths.mjs";
+import { denyNodeGyp } from "./lib/install/deny-node-gyp.mjs";
+import { completeLock } from "./lib/install/lock-file.mjs";
+import { toRepoPath } from "./lib/paths.mjs";
 import { writeServerFileList } from "./package/next-files.mjs";
 
 denyNodeGyp();
 await writeServerFileList();
-const file = inRepo("package-lock.json");
+const file = toRepoPath("package-lock.json");
 const { lock, added, unknown } = completeLock(JSON.parse(readFileSync(file, "utf8")));
 if (added.length > 0) writeFileSync(file, `${JSON.stringify(lock, null, 2)}\n`);
 console.log(added.length === 0 ? "Nothing to add." : `Added ${added.length}: ${added.join(", ")}`);

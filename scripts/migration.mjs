@@ -6,14 +6,14 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import path from "node:path";
 import { outputOf } from "../testing/programs/commands.mjs";
 import { findProgram } from "../testing/programs/find-program.mjs";
-import { ensurePackages } from "./lib/bootstrap.mjs";
+import { ensurePackages } from "./lib/install/bootstrap.mjs";
 import { say } from "./lib/say.mjs";
-import { runMain, Trouble } from "./lib/trouble.mjs";
+import { runMain, ScriptError } from "./lib/script-error.mjs";
 
 const schemaPath = "prisma/schema.prisma";
 const usage = "Usage: npm run db:migration -- <name_with_underscores> | --check [sqlite|postgresql]";
 
-const migrationsIn = (folder) =>
+const listMigrations = (folder) =>
   existsSync(folder)
     ? readdirSync(folder)
         .filter((name) => /^\d{14}_/.test(name))
@@ -21,12 +21,12 @@ const migrationsIn = (folder) =>
     : [];
 
 /** Applies all migrations to an empty database and compares the result with the schema. */
-async function check({ folder, write, shapeOf }) {
-  const names = migrationsIn(folder);
-  const applied = await shapeOf(
+async function check({ folder, write, readShape }) {
+  const names = listMigrations(folder);
+  const applied = await readShape(
     names.map((name) => readFileSync(path.join(folder, name, "migration.sql"), "utf8")),
   );
-  const wanted = await shapeOf([await write({ from: null, to: readFileSync(schemaPath, "utf8") })]);
+  const wanted = await readShape([await write({ from: null, to: readFileSync(schemaPath, "utf8") })]);
   if (applied === wanted) return console.log(`${folder}: ${names.length} add up to ${schemaPath}.`);
   console.error(
     `${folder} doesn't add up to ${schemaPath}. Write a migration: npm run db:migration -- <name>`,
@@ -35,29 +35,29 @@ async function check({ folder, write, shapeOf }) {
 }
 
 /** @param {string[]} args */
-const git = (...args) =>
+const runGit = (...args) =>
   outputOf("git", args).catch((error) => {
-    throw new Trouble(`A migration needs the earlier schema from git. ${error.message}`);
+    throw new ScriptError(`A migration needs the earlier schema from git. ${error.message}`);
   });
 
 /** @param {string[]} folders @returns the schema in the commit of the last migration */
-async function migratedSchema(folders) {
-  const uncommitted = await git("status", "--porcelain", "--untracked-files=normal", "--", ...folders);
+async function readMigratedSchema(folders) {
+  const uncommitted = await runGit("status", "--porcelain", "--untracked-files=normal", "--", ...folders);
   if (uncommitted !== "")
-    throw new Trouble(
+    throw new ScriptError(
       `${uncommitted}A new migration would repeat these. Delete them, or commit them with their schema.`,
     );
-  const commit = await git("rev-list", "--max-count=1", "HEAD", "--", ...folders);
-  return git("show", `${commit.trim()}:${schemaPath}`);
+  const commit = await runGit("rev-list", "--max-count=1", "HEAD", "--", ...folders);
+  return runGit("show", `${commit.trim()}:${schemaPath}`);
 }
 
 async function write(name, databases) {
   // Without it, only one of the two migrations would be written.
   await findProgram("postgresql", { fetch: true, say });
   const stamp = new Date().toISOString().replace(/\D/g, "").slice(0, 14);
-  const before = await migratedSchema(databases.map(({ folder }) => folder));
+  const before = await readMigratedSchema(databases.map(({ folder }) => folder));
   for (const database of databases) {
-    const from = migrationsIn(database.folder).length === 0 ? null : before;
+    const from = listMigrations(database.folder).length === 0 ? null : before;
     const sql = await database.write({ from, to: readFileSync(schemaPath, "utf8") });
     if (sql.trim() === "" || /empty migration/i.test(sql)) {
       console.log(`${database.folder}: nothing changed.`);
@@ -73,12 +73,12 @@ async function write(name, databases) {
 
 await runMain(async () => {
   const args = process.argv.slice(2);
-  if (!/^(\w[\w-]*|--check( sqlite| postgresql)?)$/.test(args.join(" "))) throw new Trouble(usage);
+  if (!/^(\w[\w-]*|--check( sqlite| postgresql)?)$/.test(args.join(" "))) throw new ScriptError(usage);
   const [name, only] = args;
   await ensurePackages();
   // These need packages, which a new clone didn't have until now.
-  const { sqliteMigrations } = await import("./lib/sqlite-migrations.mjs");
-  const { postgresqlMigrations } = await import("./lib/postgresql-migrations.mjs");
+  const { sqliteMigrations } = await import("./lib/database/sqlite-migrations.mjs");
+  const { postgresqlMigrations } = await import("./lib/database/postgresql-migrations.mjs");
   const databases = [sqliteMigrations, postgresqlMigrations];
   if (name !== "--check") return write(name, databases);
   for (const database of databases)

@@ -3,24 +3,26 @@
 import { createHash } from "node:crypto";
 import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { currentCommit, dirtyMark } from "./lib/commit.mjs";
-import { inRepo } from "./lib/paths.mjs";
+import { dirtyMark, readCurrentCommit } from "./lib/build/commit.mjs";
+import { toRepoPath } from "./lib/paths.mjs";
 import { run } from "./lib/run.mjs";
 import { say } from "./lib/say.mjs";
-import { runMain, Trouble } from "./lib/trouble.mjs";
-import { missingFallbacks } from "./package/fallback-drivers.mjs";
+import { runMain, ScriptError } from "./lib/script-error.mjs";
+import { listMissingFallbacks } from "./package/fallback-drivers.mjs";
 import { sbomName } from "./package/sbom.mjs";
 
-const { name, version } = JSON.parse(readFileSync(inRepo("package.json"), "utf8"));
+const { name, version } = JSON.parse(readFileSync(toRepoPath("package.json"), "utf8"));
 const packageName = `${name}-${version}.tgz`;
 const ownSbomName = `${name}-${version}.cdx.json`;
 
-function cleanCommit() {
-  const commit = currentCommit();
+function requireCleanCommit() {
+  const commit = readCurrentCommit();
   if (commit === null)
-    throw new Trouble("The commit of these sources is unknown. Use a clone, or an archive of `git archive`.");
+    throw new ScriptError(
+      "The commit of these sources is unknown. Use a clone, or an archive of `git archive`.",
+    );
   if (commit.endsWith(dirtyMark))
-    throw new Trouble(
+    throw new ScriptError(
       "The checkout has uncommitted changes, which `git status` lists. Commit or remove them.",
     );
   return commit;
@@ -30,35 +32,37 @@ async function pack(folder) {
   // The user's own settings must not turn off the build.
   const args = ["pack", "--ignore-scripts=false", "--foreground-scripts", "--loglevel=error"];
   const { code } = await run("npm", [...args, `--pack-destination=${folder}`], { show: true });
-  if (code !== 0) throw new Trouble("npm pack failed. See the output above.");
-  const missing = missingFallbacks(inRepo("dist", "app"));
+  if (code !== 0) throw new ScriptError("npm pack failed. See the output above.");
+  const missing = listMissingFallbacks(toRepoPath("dist", "app"));
   if (missing.length > 0)
-    throw new Trouble(
+    throw new ScriptError(
       `The package has no fallback SQLite driver for Node ${missing.join(" and ")}. See the output above.`,
     );
 }
 
 /** In the format of `sha256sum --check`. */
 function writeChecksums(folder, files) {
-  const checksumOf = (file) =>
+  const computeChecksum = (file) =>
     createHash("sha256")
       .update(readFileSync(path.join(folder, file)))
       .digest("hex");
   writeFileSync(
     path.join(folder, "SHA256SUMS"),
-    files.map((file) => `${checksumOf(file)}  ${file}\n`).join(""),
+    files.map((file) => `${computeChecksum(file)}  ${file}\n`).join(""),
   );
 }
 
 await runMain(async () => {
-  const commit = cleanCommit();
+  const commit = requireCleanCommit();
   // A failed release leaves no release/, neither an incomplete one nor that of another commit.
-  const [partial, folder] = [inRepo(".cache", "release"), inRepo("release")];
-  for (const one of [partial, folder]) rmSync(one, { recursive: true, force: true });
+  const partial = toRepoPath(".cache", "release");
+  const folder = toRepoPath("release");
+  for (const oldFolder of [partial, folder]) rmSync(oldFolder, { recursive: true, force: true });
   mkdirSync(partial, { recursive: true });
   await pack(partial);
-  if (cleanCommit() !== commit) throw new Trouble("The commit has changed during the build. Run it again.");
-  copyFileSync(inRepo("dist", "app", sbomName), path.join(partial, ownSbomName));
+  if (requireCleanCommit() !== commit)
+    throw new ScriptError("The commit has changed during the build. Run it again.");
+  copyFileSync(toRepoPath("dist", "app", sbomName), path.join(partial, ownSbomName));
   writeChecksums(partial, [packageName, ownSbomName]);
   renameSync(partial, folder);
   say(`\nSnapkeep ${version}+${commit} is in release/: ${packageName}, ${ownSbomName} and SHA256SUMS.`);

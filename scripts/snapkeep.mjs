@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { programOf, recordsProgram } from "./lib/command-names.mjs";
+import { chooseProgram, recordsProgram } from "./lib/command-names.mjs";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const isCheckout = existsSync(path.join(root, "core", "cli", "main.ts"));
@@ -12,14 +12,14 @@ const packed = path.join(root, "dist", "app");
 /** Without sources and without a package, the build was copied manually. */
 const programs = !isCheckout && existsSync(packed) ? packed : path.join(root, "dist");
 const [command = "", ...args] = process.argv.slice(2);
-const program = programOf(command);
+const program = chooseProgram(command);
 const isPacked = programs === packed;
 const isHelp = args.includes("--help") || args.includes("-h");
 const isServer = command === "serve" && !isHelp;
 const isDemo = command === "demo" && !isHelp && (isPacked || isCheckout);
 
 /** A UID without a name has no home folder. */
-function homeFolder() {
+function findHomeFolder() {
   try {
     return homedir();
   } catch {
@@ -32,7 +32,7 @@ function homeFolder() {
 
 // An installed package belongs to root and is replaced by updates, so its data is in the user's home folder.
 if (isPacked && !process.env.SNAPKEEP_DATA?.trim()) {
-  const shared = process.env.XDG_DATA_HOME || path.join(homeFolder(), ".local", "share");
+  const shared = process.env.XDG_DATA_HOME || path.join(findHomeFolder(), ".local", "share");
   process.env.SNAPKEEP_DATA = path.join(shared, "snapkeep");
   // A command can then prefer the data of this host's service (core/cli/service/settings.ts).
   Object.assign(globalThis, { [Symbol.for("snapkeep.defaultData")]: true });
@@ -66,6 +66,6 @@ if (isServer) {
 } else if (isDemo) {
   await import(pathToFileURL(path.join(isPacked ? packed : path.join(root, "scripts"), "demo.mjs")).href);
 } else {
-  if (isCheckout) await (await import("./lib/checkout-command.mjs")).prepare(program);
+  if (isCheckout) await (await import("./lib/build/checkout-command.mjs")).prepareCommand(program);
   await import(pathToFileURL(path.join(programs, `${program}.mjs`)).href);
 }

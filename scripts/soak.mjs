@@ -10,12 +10,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { findConsul } from "../testing/consul-binary.mjs";
 import { findProgram } from "../testing/programs/find-program.mjs";
-import { ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
-import { codeFolders, inRepo } from "./lib/paths.mjs";
+import { ensureGenerated, ensurePackages } from "./lib/install/bootstrap.mjs";
+import { codeFolders, toRepoPath } from "./lib/paths.mjs";
 import { endOnSignals, runNode, stopAll } from "./lib/run.mjs";
 import { say } from "./lib/say.mjs";
-import { TestSandbox } from "./lib/test-sandbox.mjs";
-import { runMain, Trouble } from "./lib/trouble.mjs";
+import { runMain, ScriptError } from "./lib/script-error.mjs";
+import { TestSandbox } from "./lib/tests/test-sandbox.mjs";
 
 function readArguments() {
   try {
@@ -30,13 +30,13 @@ function readArguments() {
       if (!/^[1-9]\d{0,8}$/.test(value)) throw new Error(`--${name} needs a number from 1 to 999999999.`);
     return { count: Number(values.seeds), first: Number(values.from), filters: positionals };
   } catch (error) {
-    throw new Trouble(
+    throw new ScriptError(
       `${error.message}\nUsage: npm run soak -- [--seeds <count>] [--from <seed>] [filter …]`,
     );
   }
 }
 
-const vitest = [inRepo("node_modules/vitest/vitest.mjs"), "run", "--retry=0"];
+const vitest = [toRepoPath("node_modules/vitest/vitest.mjs"), "run", "--retry=0"];
 const endurance = {
   name: "endurance",
   args: ["--config=testing/endurance/vitest.config.ts"],
@@ -48,7 +48,7 @@ const endurance = {
  * @param {number} first
  * @param {number} count
  */
-const incidents = (first, count) => ({
+const createIncidentsRun = (first, count) => ({
   name: "incidents",
   args: ["--config=testing/incidents/vitest.config.ts"],
   env: { SOAK_SEED: String(first), SOAK_SEEDS: String(count) },
@@ -59,25 +59,27 @@ const incidents = (first, count) => ({
 const isChosen = (path, filters) => filters.length === 0 || filters.some((filter) => path.includes(filter));
 
 /** @param {string[]} filters */
-function propertyTests(filters) {
+function listPropertyTests(filters) {
   return codeFolders
-    .flatMap((folder) => readdirSync(inRepo(folder), { recursive: true }).map((name) => `${folder}/${name}`))
+    .flatMap((folder) =>
+      readdirSync(toRepoPath(folder), { recursive: true }).map((name) => `${folder}/${name}`),
+    )
     .filter(
-      (file) => /\.test\.\w+$/.test(file) && readFileSync(inRepo(file), "utf8").includes('"fast-check"'),
+      (file) => /\.test\.\w+$/.test(file) && readFileSync(toRepoPath(file), "utf8").includes('"fast-check"'),
     )
     .filter((file) => isChosen(file, filters));
 }
 
 await runMain(async () => {
   const { count, first, filters } = readArguments();
-  const files = propertyTests(filters);
+  const files = listPropertyTests(filters);
   const databases = ["sqlite", "postgresql"].filter((name) => isChosen(`nth-fault/${name}`, filters));
   const hasEndurance = process.platform === "linux" && isChosen("endurance", filters);
   const hasIncidents = isChosen("incidents", filters);
   if (files.length + databases.length === 0 && !hasEndurance && !hasIncidents)
-    throw new Trouble(`No test of the soak matches ${filters.join(" or ")}.`);
+    throw new ScriptError(`No test of the soak matches ${filters.join(" or ")}.`);
   await findConsul({ fetch: true, say });
-  const needsS3 = files.some((file) => readFileSync(inRepo(file), "utf8").includes("startS3Server"));
+  const needsS3 = files.some((file) => readFileSync(toRepoPath(file), "utf8").includes("startS3Server"));
   if (needsS3 && !process.env.S3_TEST_ENDPOINT) await findProgram("s3", { fetch: true, say });
   if (databases.includes("postgresql")) await findProgram("postgresql", { fetch: true, say });
   await ensurePackages();
@@ -95,7 +97,7 @@ await runMain(async () => {
       env: { SOAK_SEED: String(seed) },
       again: [`--from ${seed} --seeds 1`, ...(filters.length === 0 ? [".test."] : filters)].join(" "),
     })),
-    ...(hasIncidents ? [incidents(first, count)] : []),
+    ...(hasIncidents ? [createIncidentsRun(first, count)] : []),
     ...databases.map((database) => ({
       name: `nth-fault/${database}`,
       args: ["--config=testing/nth-fault/vitest.config.ts", `--project=${database}`],
@@ -107,7 +109,7 @@ await runMain(async () => {
   const failed = [];
   for (const [index, run] of runs.entries()) {
     say(`\n${run.name} (${index + 1} of ${runs.length})`);
-    const env = { ...sandbox.environment(), ...run.env };
+    const env = { ...sandbox.createEnvironment(), ...run.env };
     if ((await runNode([...vitest, ...run.args], { env, show: true })).code !== 0) failed.push(run);
   }
   await sandbox.close();

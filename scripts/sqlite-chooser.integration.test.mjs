@@ -3,7 +3,7 @@ import path from "node:path";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { pathOfProgram } from "#testing/programs/find-program.mjs";
-import { inRepo, repoRoot } from "./lib/paths.mjs";
+import { repoRoot, toRepoPath } from "./lib/paths.mjs";
 import { run } from "./lib/run.mjs";
 import { chooserFolder, fallbackFolder, portableFolder } from "./package/driver.mjs";
 import { addFallbacks } from "./package/fallback-drivers.mjs";
@@ -24,8 +24,8 @@ function copyDrivers() {
   onTestFinished(() => removeTempFolder(folder));
   const filter = (file) => !/better-sqlite3-\d+\/(?:deps|src|build)$/.test(file);
   for (const name of [chooserFolder, portableFolder, fallbackFolder])
-    cpSync(inRepo(name), path.join(folder, name), { recursive: true, dereference: true, filter });
-  symlinkSync(inRepo("node_modules/bindings"), path.join(folder, "node_modules/bindings"));
+    cpSync(toRepoPath(name), path.join(folder, name), { recursive: true, dereference: true, filter });
+  symlinkSync(toRepoPath("node_modules/bindings"), path.join(folder, "node_modules/bindings"));
   return folder;
 }
 

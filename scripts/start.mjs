@@ -3,17 +3,17 @@
 import { existsSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { ensureBuilt, isBuildFresh, isBuilt } from "./build.mjs";
-import { checkNode } from "./lib/bootstrap.mjs";
-import { inRepo, repoRoot } from "./lib/paths.mjs";
-import { isPortFree, wantedAddress } from "./lib/port.mjs";
+import { checkNode } from "./lib/install/bootstrap.mjs";
+import { repoRoot, toRepoPath } from "./lib/paths.mjs";
+import { isPortFree, readWantedAddress } from "./lib/port.mjs";
 import { leaveSignals } from "./lib/run.mjs";
 import { say } from "./lib/say.mjs";
-import { runMain, Trouble } from "./lib/trouble.mjs";
+import { runMain, ScriptError } from "./lib/script-error.mjs";
 
 /** An installation can consist of the build alone, without sources. */
 async function prepare() {
   if (isBuilt()) {
-    if (existsSync(inRepo("server", "main.ts")) && !isBuildFresh())
+    if (existsSync(toRepoPath("server", "main.ts")) && !isBuildFresh())
       say("The build is older than the sources. Run `npm run build` to update it.");
     return;
   }
@@ -22,10 +22,10 @@ async function prepare() {
 }
 
 async function checkPort() {
-  const { host, port } = wantedAddress();
+  const { host, port } = readWantedAddress();
   // The server reports an invalid port with a better message, and removes quotes and comments.
   if (!(port > 0 && port < 65_536) || /["'\s]/.test(host) || (await isPortFree(port, host))) return;
-  throw new Trouble(
+  throw new ScriptError(
     `Port ${port} on ${host} is in use. Stop the other process, or use another port: SNAPKEEP_PORT=${port + 1} npm start`,
   );
 }
@@ -38,5 +38,5 @@ await runMain(async () => {
   leaveSignals();
   process.chdir(repoRoot);
   process.env.NODE_ENV = "production";
-  await import(pathToFileURL(inRepo("dist", "main.mjs")).href);
+  await import(pathToFileURL(toRepoPath("dist", "main.mjs")).href);
 });

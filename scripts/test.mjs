@@ -6,20 +6,25 @@
 // --fast            format, lint, types, architecture, dead code, migrations, wording, unit (npm run check)
 // --only <step>     a single step by its ID, with optional filters: --only unit core/engine/archive
 
-import { checkNode, ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/bootstrap.mjs";
-import { checks } from "./lib/checks.mjs";
-import { runInLanes } from "./lib/lanes.mjs";
+import { checkSecrets } from "./lib/checks/secrets-check.mjs";
+import { checkNode, ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/install/bootstrap.mjs";
 import { withProcessorTime } from "./lib/processor-time.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { formatDuration, progress, say } from "./lib/say.mjs";
-import { checkSecrets } from "./lib/secrets-check.mjs";
-import { planTests, whatAllAdds } from "./lib/test-plan.mjs";
-import { fetchPrograms } from "./lib/test-programs.mjs";
-import { addResults, failedOnce, passedOnce, totalLine } from "./lib/test-reports.mjs";
-import { TestSandbox } from "./lib/test-sandbox.mjs";
-import { slowest } from "./lib/test-times.mjs";
-import { firstLines } from "./lib/text.mjs";
-import { runMain, Trouble } from "./lib/trouble.mjs";
+import { runMain, ScriptError } from "./lib/script-error.mjs";
+import { checks } from "./lib/tests/checks.mjs";
+import { runInLanes } from "./lib/tests/lanes.mjs";
+import { planTests, whatAllAdds } from "./lib/tests/test-plan.mjs";
+import { fetchPrograms } from "./lib/tests/test-programs.mjs";
+import {
+  addResults,
+  createFailedResult,
+  createPassedResult,
+  formatTotals,
+} from "./lib/tests/test-reports.mjs";
+import { TestSandbox } from "./lib/tests/test-sandbox.mjs";
+import { selectSlowest } from "./lib/tests/test-times.mjs";
+import { takeFirstLines } from "./lib/text.mjs";
 
 /** Runs a check, catches all errors, and prints its failures immediately. */
 async function runCheck(check, context) {
@@ -28,19 +33,25 @@ async function runCheck(check, context) {
     try {
       return await check.run(check.name, context, step);
     } catch (error) {
-      return failedOnce(check.name, error instanceof Trouble ? error.message : String(error?.stack ?? error));
+      return createFailedResult(
+        check.name,
+        error instanceof ScriptError ? error.message : String(error?.stack ?? error),
+      );
     }
   });
   const count = result.passed + result.failed + result.skipped;
-  const note = [processorText(processorMs), count > 1 && totalLine(result)].filter(Boolean).join(", ");
+  const note = [formatProcessorTime(processorMs), count > 1 && formatTotals(result)]
+    .filter(Boolean)
+    .join(", ");
   if (result.failed === 0) step.done(note);
   else step.fail(note);
-  for (const failure of result.failures) say(indent(`${failure.name}\n${firstLines(failure.text, 130)}`));
-  return { name: check.name, durationMs: step.elapsedMs(), processorMs, result };
+  for (const failure of result.failures) say(indent(`${failure.name}\n${takeFirstLines(failure.text, 130)}`));
+  return { name: check.name, durationMs: step.getElapsedMs(), processorMs, result };
 }
 
 /** @param {number | null} processorMs */
-const processorText = (processorMs) => (processorMs === null ? "" : `${formatDuration(processorMs)} CPU`);
+const formatProcessorTime = (processorMs) =>
+  processorMs === null ? "" : `${formatDuration(processorMs)} CPU`;
 
 function indent(text) {
   return text.replace(/^/gm, "    ");
@@ -57,20 +68,23 @@ const isMissing = (outcome) => vital.has(outcome.id) && outcome.result.failed > 
 function runAll(chosen, context) {
   return runInLanes(chosen, 2, async (check, before) => {
     const missing = before.find(isMissing);
-    const run = async (name) => failedOnce(name, `Skipped because "${missing.name}" failed.`);
+    const run = async (name) => createFailedResult(name, `Skipped because "${missing.name}" failed.`);
     return { id: check.id, ...(await runCheck(missing ? { ...check, run } : check, context)) };
   });
 }
 
 async function closeSandbox(sandbox) {
   const killed = await sandbox.close();
-  if (killed.length === 0) return passedOnce();
+  if (killed.length === 0) return createPassedResult();
   const list = killed.map(({ pid, command }) => `${pid} ${command.slice(0, 160)}`).join("\n");
-  return failedOnce("nothing left running", `These processes outlived their test and were killed:\n${list}`);
+  return createFailedResult(
+    "nothing left running",
+    `These processes outlived their test and were killed:\n${list}`,
+  );
 }
 
 function printSlowest(outcomes) {
-  const files = slowest(outcomes.flatMap(({ result }) => result.times ?? []));
+  const files = selectSlowest(outcomes.flatMap(({ result }) => result.times ?? []));
   if (files.length === 0) return;
   say("\nThe slowest test files");
   for (const { name, durationMs } of files) say(`${formatDuration(durationMs).padStart(9)}   ${name}`);
@@ -81,20 +95,20 @@ function printSummary(outcomes, total, startedAt) {
   say();
   for (const { name, durationMs, processorMs = null, result } of outcomes) {
     const mark = result.failed === 0 ? progress.paint("green", "✓") : progress.paint("red", "✗");
-    const times = formatDuration(durationMs).padStart(12) + processorText(processorMs).padStart(18);
-    say(`${mark} ${name.padEnd(28)}${times}   ${totalLine(result)}`);
+    const times = formatDuration(durationMs).padStart(12) + formatProcessorTime(processorMs).padStart(18);
+    say(`${mark} ${name.padEnd(28)}${times}   ${formatTotals(result)}`);
   }
   printSlowest(outcomes);
   for (const name of total.skips) say(`  skipped: ${name}`);
   for (const { name, text } of total.retried) {
-    say(`  passed only on the second try: ${name}\n${indent(firstLines(text, 12))}`);
+    say(`  passed only on the second try: ${name}\n${indent(takeFirstLines(text, 12))}`);
   }
   if (total.failures.length > 0) say(`\n${progress.paint("bold", "Failures")}`);
   for (const { name, text } of total.failures) {
-    say(`${progress.paint("red", "✗")} ${name}\n${indent(firstLines(text, 12))}`);
+    say(`${progress.paint("red", "✗")} ${name}\n${indent(takeFirstLines(text, 12))}`);
   }
   const totalProcessorMs = outcomes.reduce((sumMs, { processorMs }) => sumMs + (processorMs ?? 0), 0);
-  const totalTimes = [formatDuration(Date.now() - startedAt), processorText(totalProcessorMs || null)];
+  const totalTimes = [formatDuration(Date.now() - startedAt), formatProcessorTime(totalProcessorMs || null)];
   say(`\nTotal time: ${totalTimes.filter(Boolean).join(", ")}.`);
 }
 
@@ -135,7 +149,7 @@ async function main() {
     await stopAll({ graceMs: 3_000 });
     await sandbox.close(500);
   });
-  const environment = { ...sandbox.environment(), ...programs };
+  const environment = { ...sandbox.createEnvironment(), ...programs };
   const outcomes = await runAll(chosen, { environment, filters, part });
   if (args[0] === "--all") {
     const name = "no secret in logs and pages";
@@ -149,7 +163,7 @@ async function main() {
 }
 
 function finish(total) {
-  console.log(totalLine(total));
+  console.log(formatTotals(total));
   process.exitCode = total.failed > 0 ? 1 : 0;
 }
 

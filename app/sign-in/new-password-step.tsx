@@ -21,7 +21,7 @@ export function NewPasswordStep({ given, onStep, onBack }: Props) {
   });
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    void attempt.run(String(new FormData(event.currentTarget).get("newPassword") ?? ""));
+    void attempt.submitStep(String(new FormData(event.currentTarget).get("newPassword") ?? ""));
   };
   return (
     <form method="post" onSubmit={submit} className="stack" style={{ gap: 16 }} noValidate>

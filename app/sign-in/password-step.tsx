@@ -18,7 +18,7 @@ export function PasswordStep({ first, onStep }: Props) {
     event.preventDefault();
     const data = new FormData(event.currentTarget);
     const getFormText = (name: string) => String(data.get(name) ?? "");
-    void attempt.run({ username: getFormText("username"), password: getFormText("password") });
+    void attempt.submitStep({ username: getFormText("username"), password: getFormText("password") });
   };
   return (
     <form method="post" onSubmit={submit} className="stack" style={{ gap: 16 }}>

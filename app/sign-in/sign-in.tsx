@@ -80,7 +80,7 @@ function ProviderButton({ provider, next }: { provider: string; next: string }) 
         variant="primary"
         icon={<IconIdBadge2 size={18} aria-hidden />}
         busy={begin.busy}
-        onClick={() => void begin.run(next)}
+        onClick={() => void begin.submitStep(next)}
       >
         Continue with {provider}
       </PlainButton>
@@ -102,7 +102,7 @@ function PasskeyButton({ onStep }: { onStep: (missing: SignInStep) => void }) {
       <PlainButton
         icon={<IconKey size={18} aria-hidden />}
         busy={attempt.busy}
-        onClick={() => void attempt.run(undefined)}
+        onClick={() => void attempt.submitStep(undefined)}
       >
         Sign in with a passkey
       </PlainButton>
@@ -124,7 +124,7 @@ function CodeStep({ newPassword, onStep, onBack }: Props) {
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const code = String(new FormData(event.currentTarget).get("code") ?? "");
-    void attempt.run({
+    void attempt.submitStep({
       ...(recovery ? { recoveryCode: code } : { code }),
       ...(newPassword === undefined ? {} : { newPassword }),
     });

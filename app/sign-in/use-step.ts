@@ -26,5 +26,5 @@ export function useSignInStep<Input, Answer>(
       ends.failed?.();
     }
   }
-  return { ...state, run: submitStep, forget: () => setState({ busy: false, error: null }) };
+  return { ...state, submitStep, forget: () => setState({ busy: false, error: null }) };
 }

@@ -321,7 +321,7 @@ async function makeIndex(archive: Buffer): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
   const writer = createContentsIndexWriter({
     onBytes: (chunk) => chunks.push(chunk),
-    computeFingerprint: computeFingerprint,
+    computeFingerprint,
   });
   async function* source() {
     yield archive;

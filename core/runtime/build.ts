@@ -173,11 +173,11 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     /** The setup token to print if there are no users yet. */
     setupToken: await access.issueSetupTokenIfNoUsers(),
 
-    runSchedules: scheduler.scheduleClock.checkNow,
+    runSchedules: scheduler.scheduleClock.replanAndStartDueRuns,
     followOutages: services.outages.runRound,
     sweep: scheduler.sweep,
     watch: scheduler.watch,
-    summarize: services.summarizer.compareAllNow,
+    summarize: services.summarizer.compareAllInTurn,
     checkRemovals: scheduler.checkRemovals,
     checkLive: scheduler.checkLive,
     copy: scheduler.copy,

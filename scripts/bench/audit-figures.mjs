@@ -1,21 +1,21 @@
-import { inRepo } from "../lib/paths.mjs";
+import { toRepoPath } from "../lib/paths.mjs";
 import { runNode } from "../lib/run.mjs";
-import { Trouble } from "../lib/trouble.mjs";
+import { ScriptError } from "../lib/script-error.mjs";
 import { toRow } from "./statistics.mjs";
 
-const ms = (value) => `${value.toFixed(1)} ms`;
+const formatMs = (value) => `${value.toFixed(1)} ms`;
 
 function toFigure(name, { p50, p95 }, targetMs) {
   const target = { text: `p95 < ${targetMs} ms`, isMet: p95 < targetMs };
-  return toRow({ name, ours: `p50 ${ms(p50)}, p95 ${ms(p95)}`, target });
+  return toRow({ name, ours: `p50 ${formatMs(p50)}, p95 ${formatMs(p95)}`, target });
 }
 
 /** Reads pages of a large audit log, and adds entries to it. */
 export async function measureAudit({ entries, environment }) {
   // From the sources, because it needs the database's native code.
-  const args = ["--import", "tsx", inRepo("scripts", "bench", "audit.ts"), String(entries)];
+  const args = ["--import", "tsx", toRepoPath("scripts", "bench", "audit.ts"), String(entries)];
   const { code, output } = await runNode(args, { env: environment });
-  if (code !== 0) throw new Trouble(`The audit log could not be measured:\n${output.slice(-2_000)}`);
+  if (code !== 0) throw new ScriptError(`The audit log could not be measured:\n${output.slice(-2_000)}`);
   const { pages, writes } = JSON.parse(output.slice(output.indexOf("{")));
   return [
     toFigure("a filtered page of the audit log", pages, 30),

@@ -19,35 +19,38 @@ const file = path.join(folder, "snapkeep.db");
 const fromMs = Date.UTC(2025, 0, 1);
 const rounds = 20;
 
-const open = await openDatabase({ file, migrationsFolder });
-await fillLog(open, plausibleRows(entries, fromMs));
+const db = await openDatabase({ file, migrationsFolder });
+await fillLog(db, plausibleRows(entries, fromMs));
 const log = createLogger("warn");
 const audit = createAuditService({
-  db: open,
+  db,
   clock: systemClock,
   log,
   chainKey: testChainKey,
   folder: path.join(folder, "audit"),
 });
-const plain = new Sqlite(file, { readonly: true });
+const plainDb = new Sqlite(file, { readonly: true });
 
-const percentile = (times: number[], share: number) => {
+const computePercentile = (times: number[], share: number) => {
   const sorted = [...times].sort((a, b) => a - b);
   return Number((sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0).toFixed(2));
 };
-const summary = (times: number[]) => ({ p50: percentile(times, 0.5), p95: percentile(times, 0.95) });
+const summarizeTimes = (times: number[]) => ({
+  p50: computePercentile(times, 0.5),
+  p95: computePercentile(times, 0.95),
+});
 
-async function timed(work: () => unknown): Promise<number> {
+async function measureMs(work: () => unknown): Promise<number> {
   const startedMs = performance.now();
   await work();
   return performance.now() - startedMs;
 }
 
-const at = (share: number) => new Date(fromMs + share * entries * 30_000).toISOString();
-const some =
-  plain.prepare(`SELECT "targetId", "requestId", "correlationId", "address", "clusterId" FROM "AuditEntry"
+const toTimeAtShare = (share: number) => new Date(fromMs + share * entries * 30_000).toISOString();
+const sampleQuery =
+  plainDb.prepare(`SELECT "targetId", "requestId", "correlationId", "address", "clusterId" FROM "AuditEntry"
   WHERE "targetId" IS NOT NULL AND "address" <> 'local' AND "entry" > ? LIMIT 1`);
-const sample = some.get(Math.floor(entries / 2)) as Record<string, string>;
+const sample = sampleQuery.get(Math.floor(entries / 2)) as Record<string, string>;
 
 const filters: Record<string, AuditListInput> = {
   none: {},
@@ -57,8 +60,8 @@ const filters: Record<string, AuditListInput> = {
   "outcome denied": { outcome: "denied" },
   "outcome ok": { outcome: "ok" },
   actor: { actor: "night-shift" },
-  "time long ago": { from: at(0.05), to: at(0.06) },
-  "outcome and time": { outcome: "failed", from: at(0.3), to: at(0.6) },
+  "time long ago": { from: toTimeAtShare(0.05), to: toTimeAtShare(0.06) },
+  "outcome and time": { outcome: "failed", from: toTimeAtShare(0.3), to: toTimeAtShare(0.6) },
   "action and outcome": { action: "snapshot.download", outcome: "denied" },
   "actor and action": { actor: "grace", action: "secret.reveal" },
   "actor, action, outcome": { actor: "ada", action: "snapshot.pin", outcome: "failed" },
@@ -79,10 +82,10 @@ const filters: Record<string, AuditListInput> = {
   "text and action": { q: "dc1", action: "snapshot.download" },
   "text and rare action": { q: "dc1", action: "restore.run" },
   "text and outcome": { q: "ops-second", outcome: "denied" },
-  "text and time": { q: "eu-west", from: at(0.2), to: at(0.25) },
+  "text and time": { q: "eu-west", from: toTimeAtShare(0.2), to: toTimeAtShare(0.25) },
 };
 
-async function pages() {
+async function measurePages() {
   const times: number[] = [];
   for (const filter of Object.values(filters)) {
     const first = await audit.list(auditListInput.parse(filter));
@@ -93,9 +96,9 @@ async function pages() {
     };
     for (let round = 0; round < rounds; round += 1)
       for (const input of [filter, second, back])
-        times.push(await timed(() => audit.list(auditListInput.parse(input))));
+        times.push(await measureMs(() => audit.list(auditListInput.parse(input))));
   }
-  return summary(times);
+  return summarizeTimes(times);
 }
 
 const caller: UserCaller = {
@@ -108,7 +111,7 @@ const caller: UserCaller = {
   grants: [{ role: "operator", clusterId: "c-1", datacenter: "dc1" }],
 };
 
-async function writing() {
+async function measureWrites() {
   const datacenters = [{ clusterId: "c-1", datacenter: "dc1" }];
   const subject = {
     action: "snapshot.pin",
@@ -122,12 +125,12 @@ async function writing() {
   const times: number[] = [];
   // A change has a transaction anyway, so only the additional entry counts.
   for (let round = 0; round < 300; round += 1)
-    await open.transaction(async (tx) => {
-      times.push(await timed(() => audit.write(subject, "ok", null, tx)));
+    await db.transaction(async (tx) => {
+      times.push(await measureMs(() => audit.write(subject, "ok", null, tx)));
     });
-  return summary(times);
+  return summarizeTimes(times);
 }
 
-console.log(JSON.stringify({ pages: await pages(), writes: await writing() }));
-plain.close();
-await open.close();
+console.log(JSON.stringify({ pages: await measurePages(), writes: await measureWrites() }));
+plainDb.close();
+await db.close();

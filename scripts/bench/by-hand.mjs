@@ -1,11 +1,11 @@
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { nextFreePort } from "../lib/port.mjs";
+import { findNextFreePort } from "../lib/port.mjs";
 import { start } from "../lib/run.mjs";
-import { lastLines } from "../lib/text.mjs";
-import { Trouble } from "../lib/trouble.mjs";
-import { timed } from "./commands.mjs";
+import { ScriptError } from "../lib/script-error.mjs";
+import { takeLastLines } from "../lib/text.mjs";
+import { timeCommand } from "./commands.mjs";
 
 const host = "127.0.0.1";
 /** Above the ports of the stage's Snapkeep. */
@@ -20,8 +20,8 @@ const firstPort = 8800;
 export function restoreFolderByHand({ consulBinary, archive, prefix, address, folder }) {
   const file = path.join(folder, "folder.json");
   return withLoadedArchive(consulBinary, archive, async (loadedAt) => {
-    writeFileSync(file, (await runAt(consulBinary, loadedAt, ["kv", "export", prefix])).output);
-    await runAt(consulBinary, address, ["kv", "import", `@${file}`]);
+    writeFileSync(file, (await runConsul(consulBinary, loadedAt, ["kv", "export", prefix])).output);
+    await runConsul(consulBinary, address, ["kv", "import", `@${file}`]);
     return {};
   });
 }
@@ -33,14 +33,14 @@ export function restoreFolderByHand({ consulBinary, archive, prefix, address, fo
 export function readValueByHand({ consulBinary, archive, key }) {
   const startedAt = performance.now();
   return withLoadedArchive(consulBinary, archive, async (loadedAt) => {
-    const { output } = await runAt(consulBinary, loadedAt, ["kv", "get", key]);
+    const { output } = await runConsul(consulBinary, loadedAt, ["kv", "get", key]);
     return { values: [output.trim()], ms: performance.now() - startedAt };
   });
 }
 
-/** @type {(consulBinary: string, address: string, args: string[]) => ReturnType<typeof timed>} */
-const runAt = (consulBinary, address, args) =>
-  timed(consulBinary, args, { env: { CONSUL_HTTP_ADDR: address } });
+/** @type {(consulBinary: string, address: string, args: string[]) => ReturnType<typeof timeCommand>} */
+const runConsul = (consulBinary, address, args) =>
+  timeCommand(consulBinary, args, { env: { CONSUL_HTTP_ADDR: address } });
 
 /**
  * @template Result
@@ -51,7 +51,7 @@ const runAt = (consulBinary, address, args) =>
 async function withLoadedArchive(consulBinary, archive, work) {
   const agent = await startDevAgent(consulBinary);
   try {
-    await runAt(consulBinary, agent.address, ["snapshot", "restore", archive]);
+    await runConsul(consulBinary, agent.address, ["snapshot", "restore", archive]);
     return await work(agent.address);
   } finally {
     await agent.stop();
@@ -74,7 +74,8 @@ async function startDevAgent(consulBinary) {
     lastOutput = output;
   });
   while (!(await hasLeader(address))) {
-    if (lastOutput !== null) throw new Trouble(`consul agent -dev ended.\n${lastLines(lastOutput, 10)}`);
+    if (lastOutput !== null)
+      throw new ScriptError(`consul agent -dev ended.\n${takeLastLines(lastOutput, 10)}`);
     await sleep(10);
   }
   return { address, stop: () => agent.stop() };
@@ -84,8 +85,8 @@ async function startDevAgent(consulBinary) {
 async function choosePorts(names) {
   const chosen = [];
   for (const name of names) {
-    const port = await nextFreePort((chosen.at(-1)?.port ?? firstPort) + 1, host);
-    if (port === null) throw new Trouble(`No port after ${firstPort} is free.`);
+    const port = await findNextFreePort((chosen.at(-1)?.port ?? firstPort) + 1, host);
+    if (port === null) throw new ScriptError(`No port after ${firstPort} is free.`);
     chosen.push({ name, port });
   }
   return chosen;

@@ -1,7 +1,7 @@
 import path from "node:path";
-import { bundleInto } from "../lib/bundle.mjs";
-import { timed } from "./commands.mjs";
-import { median, toRow } from "./statistics.mjs";
+import { bundleInto } from "../lib/build/bundle.mjs";
+import { timeCommand } from "./commands.mjs";
+import { computeMedian, toRow } from "./statistics.mjs";
 
 const targetSeconds = 1.5;
 
@@ -10,7 +10,7 @@ export async function measureChanges({ runs, folder, file }, step) {
   // The folder has no packages next to it.
   await bundleInto(folder, { changes: "scripts/bench/changes.ts", keys: "scripts/bench/many-keys.ts" });
   const run = (program, ...args) =>
-    timed(process.execPath, [path.join(folder, program), ...args], { env: { NODE_ENV: "production" } });
+    timeCommand(process.execPath, [path.join(folder, program), ...args], { env: { NODE_ENV: "production" } });
   const indexes = [];
   for (const [version, archive] of Object.entries({ first: file, next: `${file}.next` })) {
     step.detail(`writing the ${version} snapshot`);
@@ -21,7 +21,7 @@ export async function measureChanges({ runs, folder, file }, step) {
   const results = [];
   for (let round = 0; round < runs; round++)
     results.push(JSON.parse((await run("changes.mjs", "summarize", ...indexes)).output));
-  const seconds = median(results.map(({ cpuMs }) => cpuMs)) / 1_000;
+  const seconds = computeMedian(results.map(({ cpuMs }) => cpuMs)) / 1_000;
   const peakMb = Math.max(...results.map(({ peakBytes }) => peakBytes)) / 1e6;
   const [{ changed, removed }] = results[0].kinds;
   const name = "a million keys, what changed";

@@ -28,7 +28,8 @@ async function openIndex(file: string) {
 }
 
 async function summarize(): Promise<void> {
-  const [before, after] = [await openIndex(first), await openIndex(second)];
+  const before = await openIndex(first);
+  const after = await openIndex(second);
   const cpuBefore = process.cpuUsage();
   const { kinds } = await summarizeChanges(before, after);
   const { user, system } = process.cpuUsage(cpuBefore);

@@ -38,11 +38,11 @@ async function seed(client: ConsulTarget): Promise<void> {
 /** Loading the snapshot of an earlier run is faster than writing each record again. */
 async function loadOrSeed(client: ConsulTarget, address: string, folder: string): Promise<void> {
   const file = path.join(folder, `${kind}-${keyCount}.snap`);
-  const curl = (...args: string[]) =>
+  const runCurl = (...args: string[]) =>
     promisify(execFile)("curl", ["-fsS", ...args, `${address}/v1/snapshot`]);
-  if (existsSync(file)) return void (await curl("--upload-file", file));
+  if (existsSync(file)) return void (await runCurl("--upload-file", file));
   await seed(client);
-  await curl("--create-dirs", "--output", `${file}.partial`);
+  await runCurl("--create-dirs", "--output", `${file}.partial`);
   renameSync(`${file}.partial`, file);
 }
 

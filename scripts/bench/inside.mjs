@@ -17,19 +17,19 @@ subscribe("undici:request:trailers", (/** @type {any} */ { request }) => {
   if (request.method === "GET" && request.path.startsWith("/v1/snapshot")) hasConsulFinished = true;
 });
 
-const runtime = () => globalThis[Symbol.for("snapkeep.runtime")];
-const callerOf = (cookie) => runtime().sessions.authenticate(new Headers({ cookie }));
+const getRuntime = () => globalThis[Symbol.for("snapkeep.runtime")];
+const authenticate = (cookie) => getRuntime().sessions.authenticate(new Headers({ cookie }));
 
 async function execute({ cookie, name, input, caller = null }) {
   const request = { requestId: "req-bench", address: "127.0.0.1", userAgent: "bench", door: "route" };
-  return runtime().execute(name, caller ?? (await callerOf(cookie)), input, request);
+  return getRuntime().execute(name, caller ?? (await authenticate(cookie)), input, request);
 }
 
 /** Starts a long operation and waits for its end. The interval of the checks is configurable, to simulate pages. */
 async function runToEnd({ cookie, name, input, read, everyMs }) {
   hasConsulFinished = false;
   const startedAt = performance.now();
-  const caller = await callerOf(cookie);
+  const caller = await authenticate(cookie);
   const { id } = await execute({ cookie, name, input, caller });
   for (;;) {
     const row = await execute({ cookie, name: read, input: { id }, caller });
@@ -43,10 +43,11 @@ const answers = {
   runToEnd,
   /** With PostgreSQL, a server listens before it has the lease. */
   async untilActive() {
-    while (runtime() === undefined) await sleep(50);
+    while (getRuntime() === undefined) await sleep(50);
   },
-  endpoints: () => runtime().endpoints,
-  job: async ({ job }) => void (await (job === "metrics" ? runtime().metrics(null, {}) : runtime()[job]())),
+  endpoints: () => getRuntime().endpoints,
+  job: async ({ job }) =>
+    void (await (job === "metrics" ? getRuntime().metrics(null, {}) : getRuntime()[job]())),
   lap: () => globalThis[Symbol.for("snapkeep.bench.lap")](),
   /** Of all threads. */
   cpuMs: () => (process.cpuUsage().user + process.cpuUsage().system) / 1_000,

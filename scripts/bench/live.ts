@@ -6,44 +6,46 @@ import { startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { deleteTree } from "#testing/fixtures/partial-restore-fixture.ts";
 import { startRuntime } from "#testing/runtime.ts";
-import { cpuMsOf } from "./cpu-time.ts";
+import { readCpuMs } from "./cpu-time.ts";
 
 const [runs = 5, ...sizes] = process.argv.slice(2).map(Number);
 const consul = await startConsulServer({ dev: true, acl: true });
 const target = consul.target();
 const snapkeep = await startRuntime({ consulAddress: target.httpAddress, token: target.token });
 
-const keyAt = (at: number) =>
+const formatKey = (at: number) =>
   `apps/team-${String(Math.floor(at / 1_000)).padStart(4, "0")}/settings/key-${at}`;
 
 async function fill(from: number, to: number): Promise<void> {
   const starts = Array.from({ length: Math.ceil((to - from) / 64) }, (_, at) => from + at * 64);
   await inParallel(starts, 4, (start) => {
-    const keys = Array.from({ length: Math.min(64, to - start) }, (_, at) => keyAt(start + at));
+    const keys = Array.from({ length: Math.min(64, to - start) }, (_, at) => formatKey(start + at));
     const writes = keys.map((Key) => ({ KV: { Verb: "set", Key, Value: "eA==" } }));
     return callConsul(target, "PUT", "/v1/txn", writes);
   });
 }
 
-const memoryKb = (name: string): number =>
+const readMemoryKb = (name: string): number =>
   Number(new RegExp(`${name}:\\s*(\\d+)`).exec(readFileSync("/proc/self/status", "utf8"))?.[1]);
 
 /** The means include the garbage collections that only some rounds have. */
 async function measure(prepare: (run: number) => Promise<unknown>) {
-  const found = { consulMs: 0, snapkeepMs: 0, wallMs: Number.POSITIVE_INFINITY };
+  const times = { consulMs: 0, snapkeepMs: 0, wallMs: Number.POSITIVE_INFINITY };
   // Resets the peak.
   writeFileSync("/proc/self/clear_refs", "5");
-  const beforeKb = memoryKb("VmRSS");
+  const beforeKb = readMemoryKb("VmRSS");
   for (let run = 0; run < runs; run += 1) {
     await prepare(run);
-    const [consulMs, own, startedMs] = [cpuMsOf(consul), process.cpuUsage(), performance.now()];
+    const consulMs = readCpuMs(consul);
+    const cpuBefore = process.cpuUsage();
+    const startedMs = performance.now();
     await snapkeep.runtime.checkLive();
-    const { user, system } = process.cpuUsage(own);
-    found.wallMs = Math.min(found.wallMs, performance.now() - startedMs);
-    found.snapkeepMs += (user + system) / 1_000 / runs;
-    found.consulMs += (cpuMsOf(consul) - consulMs) / runs;
+    const { user, system } = process.cpuUsage(cpuBefore);
+    times.wallMs = Math.min(times.wallMs, performance.now() - startedMs);
+    times.snapkeepMs += (user + system) / 1_000 / runs;
+    times.consulMs += (readCpuMs(consul) - consulMs) / runs;
   }
-  return { ...found, grownMb: (memoryKb("VmHWM") - beforeKb) / 1_000 };
+  return { ...times, grownMb: (readMemoryKb("VmHWM") - beforeKb) / 1_000 };
 }
 
 const results = [];

@@ -7,7 +7,7 @@ import { startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { startServerProcess } from "#testing/server-process.ts";
-import { cpuMsOf } from "./cpu-time.ts";
+import { readCpuMs } from "./cpu-time.ts";
 import { seedUsualState } from "./usual-state.ts";
 
 const [keys = 30_000, minutes = 4] = process.argv.slice(2).map(Number);
@@ -38,12 +38,12 @@ async function takeSnapshot(): Promise<void> {
 
 async function measure(name: string, { hasWrites }: { hasWrites: boolean }) {
   await proxy.clear();
-  const beforeMs = cpuMsOf(consul);
+  const beforeMs = readCpuMs(consul);
   for (let atMs = 0; atMs < minutes * minuteMs; atMs += writeEveryMs)
     await Promise.all([sleep(writeEveryMs), hasWrites && writeKey(target, "jobs/last-run", String(atMs))]);
   return {
     name,
-    cpuMs: (cpuMsOf(consul) - beforeMs) / minutes,
+    cpuMs: (readCpuMs(consul) - beforeMs) / minutes,
     requests: proxy.requests.length / minutes,
     bytes: proxy.requests.reduce((sum, { responseBodyBytes }) => sum + responseBodyBytes, 0) / minutes,
     // Each deletion check lists the services once.

@@ -1,16 +1,16 @@
-import { inRepo } from "../lib/paths.mjs";
+import { toRepoPath } from "../lib/paths.mjs";
 import { runNode } from "../lib/run.mjs";
-import { Trouble } from "../lib/trouble.mjs";
+import { ScriptError } from "../lib/script-error.mjs";
 import { toRow } from "./statistics.mjs";
 
-const figure = (name, text) => toRow({ name: name.slice(0, 50), ours: text });
+const toFigure = (name, text) => toRow({ name: name.slice(0, 50), ours: text });
 
 /** Counts the alerts without an accident, and the accidents that are sent, in made-up clusters. */
 export async function measureLosses() {
   const { code, output } = await runNode(
-    ["--import", "tsx", inRepo("scripts", "bench", "losses", "run.ts")],
+    ["--import", "tsx", toRepoPath("scripts", "bench", "losses", "run.ts")],
     {},
   );
-  if (code !== 0) throw new Trouble(`The losses could not be simulated:\n${output.slice(-2_000)}`);
-  return JSON.parse(output.slice(output.indexOf("{"))).figures.map(([name, text]) => figure(name, text));
+  if (code !== 0) throw new ScriptError(`The losses could not be simulated:\n${output.slice(-2_000)}`);
+  return JSON.parse(output.slice(output.indexOf("{"))).figures.map(([name, text]) => toFigure(name, text));
 }

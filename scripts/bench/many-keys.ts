@@ -8,17 +8,17 @@ const [file = "", version = "first"] = process.argv.slice(2);
 const isNext = version === "next";
 const kvsType = 2;
 
-function raw(text: string): Buffer {
+function encodeText(text: string): Buffer {
   const bytes = Buffer.from(text);
   // Both kinds of strings have less than 32 bytes here, so the first byte contains the length.
   return Buffer.concat([Buffer.from([0xa0 + bytes.length]), bytes]);
 }
 
 const field = {
-  start: Buffer.concat([Buffer.from([kvsType, 0x87]), raw("CreateIndex")]),
-  key: Buffer.concat([raw("Flags"), Buffer.from([0]), raw("Key")]),
-  modified: Buffer.concat([raw("LockIndex"), Buffer.from([0]), raw("ModifyIndex")]),
-  value: Buffer.concat([raw("Session"), raw(""), raw("Value")]),
+  start: Buffer.concat([Buffer.from([kvsType, 0x87]), encodeText("CreateIndex")]),
+  key: Buffer.concat([encodeText("Flags"), Buffer.from([0]), encodeText("Key")]),
+  modified: Buffer.concat([encodeText("LockIndex"), Buffer.from([0]), encodeText("ModifyIndex")]),
+  value: Buffer.concat([encodeText("Session"), encodeText(""), encodeText("Value")]),
 };
 
 function encodeIndex(index: number): Buffer {
@@ -28,24 +28,26 @@ function encodeIndex(index: number): Buffer {
   return number;
 }
 
-function record(key: string, index: number): Buffer {
+function encodeRecord(key: string, index: number): Buffer {
   return Buffer.concat([
     field.start,
     encodeIndex(index),
     field.key,
-    raw(key),
+    encodeText(key),
     field.modified,
     encodeIndex(isNext && index % 97 === 0 ? 1_000_000 + index : index),
     field.value,
-    raw(`value ${index}`),
+    encodeText(`value ${index}`),
   ]);
 }
 
-const padded = (number: number, digits: number) => String(number).padStart(digits, "0");
+const padNumber = (number: number, digits: number) => String(number).padStart(digits, "0");
 const pieces: Buffer[] = [encodeMsgpack({ LastIndex: 1_000_000 })];
 for (let at = 0; at < 900_000; at++) {
   if (isNext && Math.floor(at / 900) === 500) continue;
-  pieces.push(record(`apps/team-${padded(Math.floor(at / 900), 4)}/key-${padded(at % 900, 4)}`, at + 1));
+  pieces.push(
+    encodeRecord(`apps/team-${padNumber(Math.floor(at / 900), 4)}/key-${padNumber(at % 900, 4)}`, at + 1),
+  );
 }
-for (let at = 0; at < 100_000; at++) pieces.push(record(`flat/key-${padded(at, 6)}`, 900_001 + at));
+for (let at = 0; at < 100_000; at++) pieces.push(encodeRecord(`flat/key-${padNumber(at, 6)}`, 900_001 + at));
 writeFileSync(file, writeArchive({ state: Buffer.concat(pieces) }));

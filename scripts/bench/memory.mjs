@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { Trouble } from "../lib/trouble.mjs";
-import { curl } from "./commands.mjs";
+import { ScriptError } from "../lib/script-error.mjs";
+import { timeCurl } from "./commands.mjs";
 import { toRow } from "./statistics.mjs";
 
 const memoryTargetBytes = 200_000_000;
@@ -8,7 +8,7 @@ const memoryTargetBytes = 200_000_000;
 const memorySpread = 1.15;
 
 /** The process's peak memory since `forgetPeak`. Only Linux can reset it; elsewhere, it covers the whole process. */
-export async function peakBytes(stage) {
+export async function readPeakBytes(stage) {
   if (process.platform !== "linux") return (await stage.ask("peakMemory")).bytes;
   const [, kilobytes] = /^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${stage.pid}/status`, "utf8")) ?? [];
   return Number(kilobytes) * 1024;
@@ -20,38 +20,44 @@ export function forgetPeak(stage) {
 
 /** Uploads an archive like a browser. Resolves with the snapshot's ID after it is verified and stored. */
 async function upload(stage, file) {
-  const { url, id } = await stage.uploadTarget(file);
+  const { url, id } = await stage.beginUpload(file);
   const headers = [`Cookie: ${stage.cookie}`, `Origin: ${stage.url}`].flatMap((line) => ["--header", line]);
-  await curl("--output", "/dev/null", "--upload-file", file, ...headers, url);
-  if (!existsSync(stage.archiveFile(id))) throw new Trouble("The upload was not stored.");
+  await timeCurl("--output", "/dev/null", "--upload-file", file, ...headers, url);
+  if (!existsSync(stage.getArchiveFile(id))) throw new ScriptError("The upload was not stored.");
   return id;
 }
 
 /** Measures the peak memory of each operation with the archive of this stage's Consul. Also returns its size. */
 export async function measureMemory({ stage }, step) {
   const peaks = {};
-  const during = async (name, work) => {
+  const measureDuring = async (name, work) => {
     step.detail(name);
     forgetPeak(stage);
     const value = await work();
     // The index of a new snapshot counts toward the operation that created it.
     await stage.finishBackgroundWork();
-    peaks[name] = await peakBytes(stage);
+    peaks[name] = await readPeakBytes(stage);
     return value;
   };
-  await during("idle", () => undefined);
-  const { row } = await during("take", () => stage.take());
-  const token = await stage.backupToken();
-  await during("save", () =>
-    curl("--output", "/dev/null", "--header", `X-Consul-Token: ${token}`, `${stage.url}/v1/snapshot`),
+  await measureDuring("idle", () => undefined);
+  const { row } = await measureDuring("take", () => stage.take());
+  const token = await stage.createBackupToken();
+  await measureDuring("save", () =>
+    timeCurl("--output", "/dev/null", "--header", `X-Consul-Token: ${token}`, `${stage.url}/v1/snapshot`),
   );
-  await stage.remove((await stage.newest()).id);
-  const file = stage.archiveFile(row.id);
-  await stage.remove(await during("upload", () => upload(stage, file)));
-  await during("download", async () =>
-    curl("--output", "/dev/null", "--header", `Cookie: ${stage.cookie}`, await stage.downloadUrl(row.id)),
+  await stage.remove((await stage.waitForNewestSnapshot()).id);
+  const file = stage.getArchiveFile(row.id);
+  await stage.remove(await measureDuring("upload", () => upload(stage, file)));
+  await measureDuring("download", async () =>
+    timeCurl(
+      "--output",
+      "/dev/null",
+      "--header",
+      `Cookie: ${stage.cookie}`,
+      await stage.createDownloadUrl(row.id),
+    ),
   );
-  await during("restore", () => stage.restore(row.id));
+  await measureDuring("restore", () => stage.restore(row.id));
   return { archiveBytes: row.archiveBytes, peaks };
 }
 
@@ -59,14 +65,14 @@ export async function measureMemory({ stage }, step) {
 export async function measureManyKeys({ stage, file }) {
   forgetPeak(stage);
   await upload(stage, file);
-  const peak = await peakBytes(stage);
+  const peak = await readPeakBytes(stage);
   const name = "a million keys, taken in: memory";
   const targetBytes = 250e6;
-  const target = { text: `< ${megabytes(targetBytes)}`, isMet: peak < targetBytes };
-  return [toRow({ name, ours: megabytes(peak), target })];
+  const target = { text: `< ${formatMegabytes(targetBytes)}`, isMet: peak < targetBytes };
+  return [toRow({ name, ours: formatMegabytes(peak), target })];
 }
 
-const megabytes = (bytes) => `${(bytes / 1_000_000).toFixed(0)} MB`;
+const formatMegabytes = (bytes) => `${(bytes / 1_000_000).toFixed(0)} MB`;
 
 /** One line per operation. Its peak must not depend on the size of the archive. */
 export function toMemoryFigures(small, large) {
@@ -74,12 +80,18 @@ export function toMemoryFigures(small, large) {
     const name = `memory: ${operation}`;
     const ratio = large.peaks[operation] / small.peaks[operation];
     const peakBytes = Math.max(small.peaks[operation], large.peaks[operation]);
-    const peakText = ({ peaks, archiveBytes }) =>
-      `${megabytes(peaks[operation])} with a ${megabytes(archiveBytes)} archive`;
+    const formatPeak = ({ peaks, archiveBytes }) =>
+      `${formatMegabytes(peaks[operation])} with a ${formatMegabytes(archiveBytes)} archive`;
     const target = {
-      text: `< ${megabytes(memoryTargetBytes)}, ≤ ${memorySpread}`,
+      text: `< ${formatMegabytes(memoryTargetBytes)}, ≤ ${memorySpread}`,
       isMet: peakBytes < memoryTargetBytes && ratio <= memorySpread,
     };
-    return toRow({ name, ours: peakText(large), rival: peakText(small), ratio: ratio.toFixed(2), target });
+    return toRow({
+      name,
+      ours: formatPeak(large),
+      rival: formatPeak(small),
+      ratio: ratio.toFixed(2),
+      target,
+    });
   });
 }

@@ -1,7 +1,7 @@
 import path from "node:path";
 import { timeConsulSnapshotCommand } from "./commands.mjs";
-import { forgetPeak, peakBytes } from "./memory.mjs";
-import { afterLoss, alternate, deleteFolder, isAnswered } from "./rounds.mjs";
+import { forgetPeak, readPeakBytes } from "./memory.mjs";
+import { alternate, deleteFolder, isAnswered, measureAfterLoss } from "./rounds.mjs";
 import { formatSeconds, toFigure, toRow } from "./statistics.mjs";
 
 const memoryTargetBytes = 250e6;
@@ -13,78 +13,116 @@ const snapshotTargets = { usual: 1, tenfold: 1.3 };
  */
 export async function measureRestores({ stage, label, hasLargeValues, runs, folder, consulBinary }, step) {
   forgetPeak(stage);
-  const idleBytes = await peakBytes(stage);
+  const idleBytes = await readPeakBytes(stage);
   const { row } = await stage.take();
-  const command = (...args) => timeConsulSnapshotCommand({ consulBinary, stage }, ...args);
-  const onlyRestore = () => command("restore", stage.archiveFile(row.id));
+  const timeSnapshotCommand = (...args) => timeConsulSnapshotCommand({ consulBinary, stage }, ...args);
+  const restoreOnly = () => timeSnapshotCommand("restore", stage.getArchiveFile(row.id));
   const body = Buffer.from(stage.consul.emptyArchive, "base64");
   const deleteAll = () => isAnswered(stage, "snapshot", { method: "PUT", body });
   const saveAndRestore = async () => {
-    const { ms: saveMs } = await command("save", path.join(folder, "before.snap"));
-    return { saveMs, restoreMs: (await onlyRestore()).ms };
+    const { ms: saveMs } = await timeSnapshotCommand("save", path.join(folder, "before.snap"));
+    return { saveMs, restoreMs: (await restoreOnly()).ms };
   };
   const restore = () => stage.restore(row.id);
   const sides = Object.entries({
-    full: () => afterLoss(stage, deleteFolder, restore),
-    consul: () => afterLoss(stage, deleteFolder, saveAndRestore),
+    full: () => measureAfterLoss(stage, deleteFolder, restore),
+    consul: () => measureAfterLoss(stage, deleteFolder, saveAndRestore),
     ...(!hasLargeValues && {
-      empty: () => afterLoss(stage, deleteAll, restore),
-      consulEmpty: () => afterLoss(stage, deleteAll, onlyRestore),
-      partial: () => afterLoss(stage, deleteFolder, () => stage.restoreDifferences(row.id)),
+      empty: () => measureAfterLoss(stage, deleteAll, restore),
+      consulEmpty: () => measureAfterLoss(stage, deleteAll, restoreOnly),
+      partial: () => measureAfterLoss(stage, deleteFolder, () => stage.restoreDifferences(row.id)),
     }),
     take: () => takeAndIndex(stage),
   });
   await stage.finishBackgroundWork();
   const results = await alternate(runs, sides, step);
-  const of = (side, name = "ms") => results[side].map((result) => result[name]);
-  const comparisons = hasLargeValues ? toLargeComparisons(of) : toComparisons(of, snapshotTargets[label]);
-  const time = (name, allMs) => toRow({ name, ours: formatSeconds(allMs) });
+  const pickTimes = (side, name = "ms") => results[side].map((result) => result[name]);
+  const comparisons = hasLargeValues
+    ? toLargeComparisons(pickTimes)
+    : toComparisons(pickTimes, snapshotTargets[label]);
+  const toTimeRow = (name, allMs) => toRow({ name, ours: formatSeconds(allMs) });
   return [
     ...comparisons.map((comparison) => toFigure({ ...comparison, name: `${label}: ${comparison.name}` })),
-    time(`${label}: index after the snapshot`, of("take", "indexMs")),
-    time(`${label}: background work after a full restore`, of("full", "backgroundMs")),
+    toTimeRow(`${label}: index after the snapshot`, pickTimes("take", "indexMs")),
+    toTimeRow(`${label}: background work after a full restore`, pickTimes("full", "backgroundMs")),
     toMemoryFigure(`${label}: memory before the first snapshot`, idleBytes),
-    toMemoryFigure(`${label}: memory at its peak`, await peakBytes(stage)),
+    toMemoryFigure(`${label}: memory at its peak`, await readPeakBytes(stage)),
   ];
 }
 
-const againstSave = (of) => ({ against: "consul snapshot save", rival: of("consul", "saveMs") });
-const againstBoth = (of, name) => ({ against: "save and restore", rival: of("consul", name) });
-const fromConfirmation = (of) => ({
+const compareWithSave = (pickTimes) => ({
+  against: "consul snapshot save",
+  rival: pickTimes("consul", "saveMs"),
+});
+const compareWithSaveAndRestore = (pickTimes, name) => ({
+  against: "save and restore",
+  rival: pickTimes("consul", name),
+});
+const toConfirmationComparison = (pickTimes) => ({
   name: "full restore, from the confirmation",
-  ours: of("full", "sinceConfirmedMs"),
-  ...againstBoth(of, "backMs"),
+  ours: pickTimes("full", "sinceConfirmedMs"),
+  ...compareWithSaveAndRestore(pickTimes, "backMs"),
   target: 1.1,
 });
 
-function toComparisons(of, snapshotTarget) {
-  const restore = (name) => ({ against: "consul snapshot restore", rival: of("consulEmpty", name) });
-  const both = (name) => againstBoth(of, name);
+function toComparisons(pickTimes, snapshotTarget) {
+  const compareWithRestore = (name) => ({
+    against: "consul snapshot restore",
+    rival: pickTimes("consulEmpty", name),
+  });
+  const compareWithBoth = (name) => compareWithSaveAndRestore(pickTimes, name);
   return [
-    { name: "empty servers, data is back", ours: of("empty", "backMs"), ...restore("backMs"), target: 1.25 },
+    {
+      name: "empty servers, data is back",
+      ours: pickTimes("empty", "backMs"),
+      ...compareWithRestore("backMs"),
+      target: 1.25,
+    },
     {
       name: "empty servers, from the confirmation",
-      ours: of("empty", "sinceConfirmedMs"),
-      ...restore("backMs"),
+      ours: pickTimes("empty", "sinceConfirmedMs"),
+      ...compareWithRestore("backMs"),
     },
-    { name: "empty servers, result checked", ours: of("empty"), ...restore("ms"), target: 2.5 },
-    { name: "full restore, data is back", ours: of("full", "backMs"), ...both("backMs"), target: 1.8 },
-    fromConfirmation(of),
-    { name: "full restore, result checked", ours: of("full"), ...both("ms"), target: 2.8 },
-    { name: "restore what differs", ours: of("partial"), ...both("ms") },
-    { name: "comparison with the live data", ours: of("partial", "comparedMs"), ...againstSave(of) },
-    { name: "snapshot", ours: of("take"), ...againstSave(of), target: snapshotTarget },
+    {
+      name: "empty servers, result checked",
+      ours: pickTimes("empty"),
+      ...compareWithRestore("ms"),
+      target: 2.5,
+    },
+    {
+      name: "full restore, data is back",
+      ours: pickTimes("full", "backMs"),
+      ...compareWithBoth("backMs"),
+      target: 1.8,
+    },
+    toConfirmationComparison(pickTimes),
+    { name: "full restore, result checked", ours: pickTimes("full"), ...compareWithBoth("ms"), target: 2.8 },
+    { name: "restore what differs", ours: pickTimes("partial"), ...compareWithBoth("ms") },
+    {
+      name: "comparison with the live data",
+      ours: pickTimes("partial", "comparedMs"),
+      ...compareWithSave(pickTimes),
+    },
+    { name: "snapshot", ours: pickTimes("take"), ...compareWithSave(pickTimes), target: snapshotTarget },
   ];
 }
 
-function toLargeComparisons(of) {
-  const restore = { against: "consul snapshot restore", rival: of("consul", "restoreMs") };
+function toLargeComparisons(pickTimes) {
+  const restore = { against: "consul snapshot restore", rival: pickTimes("consul", "restoreMs") };
   return [
-    { name: "full restore, data is back", ours: of("full", "backMs"), ...againstBoth(of, "backMs") },
-    fromConfirmation(of),
-    { name: "full restore, result checked", ours: of("full"), ...againstBoth(of, "ms") },
-    { name: "only sending the archive", ours: of("full", "sentMs"), ...restore },
-    { name: "snapshot", ours: of("take"), ...againstSave(of), target: 0.75 },
+    {
+      name: "full restore, data is back",
+      ours: pickTimes("full", "backMs"),
+      ...compareWithSaveAndRestore(pickTimes, "backMs"),
+    },
+    toConfirmationComparison(pickTimes),
+    {
+      name: "full restore, result checked",
+      ours: pickTimes("full"),
+      ...compareWithSaveAndRestore(pickTimes, "ms"),
+    },
+    { name: "only sending the archive", ours: pickTimes("full", "sentMs"), ...restore },
+    { name: "snapshot", ours: pickTimes("take"), ...compareWithSave(pickTimes), target: 0.75 },
   ];
 }
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { Trouble } from "../lib/trouble.mjs";
+import { ScriptError } from "../lib/script-error.mjs";
 import { settleDisk } from "./commands.mjs";
 
 export const lostFolder = "config/app-0/";
@@ -25,22 +25,22 @@ export async function alternate(runs, sides, step) {
 }
 
 /** Deletes data, and measures when Consul serves the whole folder again and when `bringBack` ends. */
-export async function afterLoss(stage, lose, bringBack) {
-  if (!(await lose(stage))) throw new Trouble("Consul didn't delete the data.");
+export async function measureAfterLoss(stage, lose, bringBack) {
+  if (!(await lose(stage))) throw new ScriptError("Consul didn't delete the data.");
   const startedAt = performance.now();
   let endedAt = 0;
-  const untilBack = async () => {
+  const waitUntilBack = async () => {
     for (;;) {
       const isLastTry = endedAt > 0;
       if ((await countKeys(stage)) === lostKeyCount) return performance.now() - startedAt;
-      if (isLastTry) throw new Trouble("The deleted folder didn't come back.");
+      if (isLastTry) throw new ScriptError("The deleted folder didn't come back.");
       await sleep(40);
     }
   };
   const work = bringBack().finally(() => {
     endedAt = performance.now();
   });
-  const [result, backMs] = await Promise.all([work, untilBack()]);
+  const [result, backMs] = await Promise.all([work, waitUntilBack()]);
   await stage.finishBackgroundWork();
   const sinceConfirmedMs = startedAt + backMs - (result.confirmedAt ?? startedAt);
   return {

@@ -1,21 +1,26 @@
-import { inRepo } from "../lib/paths.mjs";
+import { toRepoPath } from "../lib/paths.mjs";
 import { runNode } from "../lib/run.mjs";
-import { Trouble } from "../lib/trouble.mjs";
-import { median, toRow } from "./statistics.mjs";
+import { ScriptError } from "../lib/script-error.mjs";
+import { computeMedian, toRow } from "./statistics.mjs";
 
 /** About as many as the default retention rules keep. */
 const snapshots = 140;
 
 /** The time until the key search first answers, and until it has searched every snapshot. */
 export async function measureSearch({ runs, keys, environment }) {
-  const args = ["--import", "tsx", inRepo("scripts/bench/search.ts"), ...[runs, keys, snapshots].map(String)];
+  const args = [
+    "--import",
+    "tsx",
+    toRepoPath("scripts/bench/search.ts"),
+    ...[runs, keys, snapshots].map(String),
+  ];
   const { code, output } = await runNode(args, { env: environment });
-  if (code !== 0) throw new Trouble(`The key search could not be measured:\n${output.slice(-2_000)}`);
+  if (code !== 0) throw new ScriptError(`The key search could not be measured:\n${output.slice(-2_000)}`);
   return JSON.parse(output.slice(output.indexOf('{"results"'))).results.map(({ name, rounds }) => {
-    const ms = (field) => `${median(rounds.map((round) => round[field])).toFixed(0)} ms`;
+    const formatMedian = (field) => `${computeMedian(rounds.map((round) => round[field])).toFixed(0)} ms`;
     return toRow({
       name: `searching ${snapshots} snapshots for ${name}`,
-      ours: `first answer ${ms("firstMs")}, whole ${ms("wholeMs")}, CPU ${ms("cpuMs")}`,
+      ours: `first answer ${formatMedian("firstMs")}, whole ${formatMedian("wholeMs")}, CPU ${formatMedian("cpuMs")}`,
     });
   });
 }

@@ -9,14 +9,14 @@ const consul = await startConsulServer({ dev: true });
 const target = consul.target();
 const snapkeep = await startRuntime({ consulAddress: target.httpAddress });
 
-const keyAt = (at: number): string => `apps/team-${at % 300}/settings/key-${at}.json`;
+const formatKey = (at: number): string => `apps/team-${at % 300}/settings/key-${at}.json`;
 
 /** Each snapshot has lost a key. The oldest third is thinned as by retention, so its summaries don't help the search. */
 async function takeHistory(): Promise<void> {
   const thinnedIds: string[] = [];
   for (let at = 0; at < snapshots; at += 1) {
     await snapkeep.takeIndexed();
-    await deleteTree(target, keyAt(at));
+    await deleteTree(target, formatKey(at));
     if (at < snapshots / 3) thinnedIds.push((await snapkeep.takeIndexed()).id);
   }
   await snapkeep.runtime.summarize();
@@ -24,7 +24,8 @@ async function takeHistory(): Promise<void> {
 }
 
 async function measure(q: string) {
-  const [cpuBefore, startedMs] = [process.cpuUsage(), performance.now()];
+  const cpuBefore = process.cpuUsage();
+  const startedMs = performance.now();
   let page: FoundKeys = await snapkeep.execute("changes.findKeys", { q });
   const firstMs = performance.now() - startedMs;
   let matches = page.rows.length;
@@ -39,7 +40,7 @@ async function measure(q: string) {
 
 await writeKeys(
   target,
-  Array.from({ length: keys }, (_, at) => ({ key: keyAt(at), value: "x" })),
+  Array.from({ length: keys }, (_, at) => ({ key: formatKey(at), value: "x" })),
 );
 await takeHistory();
 const searches = {

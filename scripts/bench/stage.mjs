@@ -1,11 +1,11 @@
 import { mkdirSync, statSync } from "node:fs";
 import path from "node:path";
-import { startSnapkeep } from "../lib/demo-server.mjs";
-import { inRepo } from "../lib/paths.mjs";
-import { nextFreePort } from "../lib/port.mjs";
+import { startSnapkeep } from "../lib/demo/demo-server.mjs";
+import { toRepoPath } from "../lib/paths.mjs";
+import { findNextFreePort } from "../lib/port.mjs";
 import { start } from "../lib/run.mjs";
-import { lastLines } from "../lib/text.mjs";
-import { Trouble } from "../lib/trouble.mjs";
+import { ScriptError } from "../lib/script-error.mjs";
+import { takeLastLines } from "../lib/text.mjs";
 
 const host = "127.0.0.1";
 /** Doesn't collide with the ports of the console and the demo. */
@@ -15,15 +15,15 @@ const firstPort = 8700;
 export function startConsul({ kind, keys }, environment) {
   const child = start(
     process.execPath,
-    ["--import", "tsx", inRepo("scripts/bench/consul.ts"), kind, String(keys)],
+    ["--import", "tsx", toRepoPath("scripts/bench/consul.ts"), kind, String(keys)],
     { ipc: true, env: environment },
   );
   return new Promise((resolve, reject) => {
     child.child.on("message", (/** @type {any} */ message) => {
       if (message.kind === "ready") resolve({ ...message, stop: () => child.stop() });
-      else reject(new Trouble(`The bench's Consul did not start: ${message.text}`));
+      else reject(new ScriptError(`The bench's Consul did not start: ${message.text}`));
     });
-    void child.ended.then(({ output }) => reject(new Trouble(`The bench's Consul ended.\n${output}`)));
+    void child.ended.then(({ output }) => reject(new ScriptError(`The bench's Consul ended.\n${output}`)));
   });
 }
 
@@ -35,7 +35,7 @@ export async function signIn(url, setupToken) {
     body: JSON.stringify({ setupToken, username: "bench", password: "a-password-for-one-bench" }),
   });
   if (!response.ok)
-    throw new Trouble(`Signing in answered ${response.status}: ${(await response.text()).slice(0, 300)}`);
+    throw new ScriptError(`Signing in answered ${response.status}: ${(await response.text()).slice(0, 300)}`);
   return response.headers
     .getSetCookie()
     .map((line) => line.split(";")[0])
@@ -52,11 +52,11 @@ export async function openStage({ name, kind, keys, folder, environment }) {
 }
 
 /** A new Snapkeep for a running Consul. `checkout` is the folder with its build. */
-export async function openStageOnConsul(consul, { name, folder, environment, checkout = inRepo(".") }) {
+export async function openStageOnConsul(consul, { name, folder, environment, checkout = toRepoPath(".") }) {
   const data = path.join(folder, name);
   mkdirSync(data);
-  const port = await nextFreePort(firstPort, host);
-  if (port === null) throw new Trouble(`No port from ${firstPort} to ${firstPort + 99} is free.`);
+  const port = await findNextFreePort(firstPort, host);
+  if (port === null) throw new ScriptError(`No port from ${firstPort} to ${firstPort + 99} is free.`);
   const { server, setupToken } = await startSnapkeep({
     host,
     port,
@@ -69,7 +69,7 @@ export async function openStageOnConsul(consul, { name, folder, environment, che
       CONSUL_HTTP_ADDR: consul.address,
     },
     program: path.resolve(checkout, "dist/main.mjs"),
-    preload: [inRepo("scripts/bench/inside.mjs")],
+    preload: [toRepoPath("scripts/bench/inside.mjs")],
   });
   const url = `http://${host}:${port}`;
   const stage = new Stage({ consul, server, url, data, cookie: await signIn(url, setupToken) });
@@ -94,11 +94,11 @@ export class Stage {
       if (question === undefined) return;
       this.#questions.delete(number);
       if (failure === undefined) question.resolve(value);
-      else question.reject(Object.assign(new Trouble(`Snapkeep said: ${failure}`), { code }));
+      else question.reject(Object.assign(new ScriptError(`Snapkeep said: ${failure}`), { code }));
     });
     void server.ended.then(({ output }) => {
       for (const { reject } of this.#questions.values())
-        reject(new Trouble(`Snapkeep stopped unexpectedly.\n${lastLines(output, 20)}`));
+        reject(new ScriptError(`Snapkeep stopped unexpectedly.\n${takeLastLines(output, 20)}`));
     });
   }
 
@@ -117,7 +117,7 @@ export class Stage {
 
   async #get(address) {
     const response = await fetch(`${this.url}${address}`, { headers: { cookie: this.cookie } });
-    if (!response.ok) throw new Trouble(`Snapkeep responded with ${response.status} to ${address}.`);
+    if (!response.ok) throw new ScriptError(`Snapkeep responded with ${response.status} to ${address}.`);
     return response;
   }
 
@@ -149,16 +149,16 @@ export class Stage {
       input,
       everyMs,
     });
-    if (done.row.state !== "verified") throw new Trouble(`The snapshot failed: ${done.row.failureText}`);
+    if (done.row.state !== "verified") throw new ScriptError(`The snapshot failed: ${done.row.failureText}`);
     return done;
   }
 
   /** Runs a complete preflight, including the comparison of the live state with the snapshot. */
-  async preflight(snapshotId) {
+  async runPreflight(snapshotId) {
     const input = { snapshotId, clusterId: this.#clusterId, datacenter: "dc1" };
     const ask = { name: "restores.startPreflight", read: "restores.preflight", input };
     const done = await this.ask("runToEnd", ask);
-    if (done.row.impact === null) throw new Trouble(`The preflight failed: ${done.row.failureText}`);
+    if (done.row.impact === null) throw new ScriptError(`The preflight failed: ${done.row.failureText}`);
     return done;
   }
 
@@ -170,7 +170,7 @@ export class Stage {
   /** Runs one step of a partial restore, which must end in `state`. */
   async #runStep(name, read, input, state) {
     const done = await this.ask("runToEnd", { name, read, input, everyMs: 20 });
-    if (done.row.state !== state) throw new Trouble(`${name} ended as ${done.row.state}.`);
+    if (done.row.state !== state) throw new ScriptError(`${name} ended as ${done.row.state}.`);
     return { id: done.row.id, ms: done.ms };
   }
 
@@ -200,7 +200,7 @@ export class Stage {
 
   /** Runs a preflight and a full restore. `sentMs` only covers sending the archive and applying it in Consul. */
   async restore(snapshotId) {
-    const { row: preflight } = await this.preflight(snapshotId);
+    const { row: preflight } = await this.runPreflight(snapshotId);
     const input = {
       snapshotId,
       clusterId: this.#clusterId,
@@ -213,33 +213,33 @@ export class Stage {
     const ask = { name: "restores.start", read: "restores.get", input, everyMs: 200 };
     const confirmedAt = performance.now();
     const done = await this.ask("runToEnd", ask);
-    if (done.row.state !== "succeeded") throw new Trouble(`The restore failed: ${done.row.outcomeText}`);
+    if (done.row.state !== "succeeded") throw new ScriptError(`The restore failed: ${done.row.outcomeText}`);
     return { confirmedAt, sentMs: done.row.steps.find(({ step }) => step === "sent").tookMs };
   }
 
-  async downloadUrl(id) {
+  async createDownloadUrl(id) {
     const { url } = await this.execute("snapshots.download", { id });
     return `${this.url}${url}`;
   }
 
-  async uploadTarget(file) {
+  async beginUpload(file) {
     const input = { fileName: "bench.snap", bytes: statSync(file).size };
     const { url, snapshotId } = await this.execute("snapshots.beginUpload", input);
     return { url: `${this.url}${url}`, id: snapshotId };
   }
 
   /** Creates the token of a backup script. */
-  async backupToken() {
+  async createBackupToken() {
     const input = { name: "bench", grants: [{ role: "backup" }] };
     return (await this.execute("tokens.create", input)).text;
   }
 
   /** Waits for the latest snapshot. Its client has the archive a moment before it is listed as stored. */
-  async newest() {
+  async waitForNewestSnapshot() {
     for (;;) {
       const [row] = (await this.execute("snapshots.list", { limit: 1 })).rows;
       if (row.state === "verified") return row;
-      if (row.state !== "taking") throw new Trouble(`The snapshot failed: ${row.failureText}`);
+      if (row.state !== "taking") throw new ScriptError(`The snapshot failed: ${row.failureText}`);
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
   }
@@ -248,7 +248,7 @@ export class Stage {
     return this.execute("snapshots.delete", { id });
   }
 
-  archiveFile(id) {
+  getArchiveFile(id) {
     return path.join(this.data, "archives", `${id}.snap`);
   }
 

@@ -1,4 +1,4 @@
-export function median(numbers) {
+export function computeMedian(numbers) {
   if (numbers.length === 0) return Number.NaN;
   const sorted = [...numbers].sort((a, b) => a - b);
   const half = Math.floor(sorted.length / 2);
@@ -9,7 +9,7 @@ export function median(numbers) {
 export function formatSeconds(allMs) {
   const seconds = allMs.map((ms) => ms / 1_000);
   const range = `${Math.min(...seconds).toFixed(2)}-${Math.max(...seconds).toFixed(2)}`;
-  return `${median(seconds).toFixed(2)} s${seconds.length > 1 ? ` (${range})` : ""}`;
+  return `${computeMedian(seconds).toFixed(2)} s${seconds.length > 1 ? ` (${range})` : ""}`;
 }
 
 /**
@@ -18,7 +18,7 @@ export function formatSeconds(allMs) {
  */
 export function compare(ours, rival) {
   const ratios = ours.map((value, run) => value / rival[run]);
-  return { ratio: median(ratios), low: Math.min(...ratios), high: Math.max(...ratios) };
+  return { ratio: computeMedian(ratios), low: Math.min(...ratios), high: Math.max(...ratios) };
 }
 
 /**
@@ -46,8 +46,12 @@ export function toFigure({ name, ours, against, rival, target = Number.POSITIVE_
 
 /** Lines of a table in Markdown, which also reads well on a terminal. */
 export function toTable(head, rows) {
-  const all = [head, ...rows];
-  const widths = head.map((_, column) => Math.max(...all.map((row) => row[column].length)));
-  const line = (row) => `| ${row.map((cell, column) => cell.padEnd(widths[column])).join(" | ")} |`;
-  return [line(head), `|${widths.map((width) => "-".repeat(width + 2)).join("|")}|`, ...rows.map(line)];
+  const allRows = [head, ...rows];
+  const widths = head.map((_, column) => Math.max(...allRows.map((row) => row[column].length)));
+  const formatLine = (row) => `| ${row.map((cell, column) => cell.padEnd(widths[column])).join(" | ")} |`;
+  return [
+    formatLine(head),
+    `|${widths.map((width) => "-".repeat(width + 2)).join("|")}|`,
+    ...rows.map(formatLine),
+  ];
 }

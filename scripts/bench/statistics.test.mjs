@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { compare, formatSeconds, median, toFigure, toTable } from "./statistics.mjs";
+import { compare, computeMedian, formatSeconds, toFigure, toTable } from "./statistics.mjs";
 
 describe("median", () => {
   it("is the middle number, or the mean of the middle two, for any order", () => {
-    expect(median([30, 10, 20])).toBe(20);
-    expect(median([40, 10, 20, 30])).toBe(25);
+    expect(computeMedian([30, 10, 20])).toBe(20);
+    expect(computeMedian([40, 10, 20, 30])).toBe(25);
   });
 
   it("is NaN without any run", () => {
-    expect(median([])).toBeNaN();
+    expect(computeMedian([])).toBeNaN();
   });
 });
 

@@ -3,10 +3,10 @@ import { chmodSync, mkdirSync } from "node:fs";
 import path from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { startPostgresqlServer } from "../../testing/postgresql-server.mjs";
-import { appFolder } from "../build.mjs";
-import { freePort } from "../lib/port.mjs";
+import { readAppFolder } from "../build.mjs";
+import { findFreePort } from "../lib/port.mjs";
+import { ScriptError } from "../lib/script-error.mjs";
 import { serverEnvironment, serverFlags } from "../lib/server-flags.mjs";
-import { Trouble } from "../lib/trouble.mjs";
 import { toRow } from "./statistics.mjs";
 
 const patienceMs = 120_000;
@@ -15,13 +15,14 @@ const patienceMs = 120_000;
 async function openPair({ folder, environment, programs }) {
   const workFolder = path.join(folder, "take-over");
   mkdirSync(path.join(workFolder, "postgresql"), { recursive: true });
-  for (const one of [folder, workFolder, path.join(workFolder, "postgresql")]) chmodSync(one, 0o755);
+  for (const sharedFolder of [folder, workFolder, path.join(workFolder, "postgresql")])
+    chmodSync(sharedFolder, 0o755);
   const options = { programs, folder: path.join(workFolder, "postgresql"), isDurable: true };
-  const database = await startPostgresqlServer({ ...options, port: await freePort() });
+  const database = await startPostgresqlServer({ ...options, port: await findFreePort() });
   const start = async () => {
-    const port = await freePort();
+    const port = await findFreePort();
     const address = `http://127.0.0.1:${port}`;
-    const child = spawn(process.execPath, [...serverFlags, path.join(appFolder(), "main.mjs")], {
+    const child = spawn(process.execPath, [...serverFlags, path.join(readAppFolder(), "main.mjs")], {
       stdio: "ignore",
       env: {
         ...serverEnvironment,
@@ -40,7 +41,7 @@ async function openPair({ folder, environment, programs }) {
 }
 
 /** @returns {Promise<"active" | "standing by" | null>} null: it can't work now */
-async function stateOf({ address }) {
+async function fetchState({ address }) {
   try {
     const answer = await fetch(`${address}/readyz`, { signal: AbortSignal.timeout(1_000) });
     if (!answer.ok) return null;
@@ -50,10 +51,10 @@ async function stateOf({ address }) {
   }
 }
 
-async function until(what, isTrue) {
+async function measureUntil(what, isTrue) {
   const startedMs = performance.now();
   while (!(await isTrue())) {
-    if (performance.now() - startedMs > patienceMs) throw new Trouble(`It took too long: ${what}.`);
+    if (performance.now() - startedMs > patienceMs) throw new ScriptError(`It took too long: ${what}.`);
     await pause(25);
   }
   return performance.now() - startedMs;
@@ -69,17 +70,17 @@ export async function measureTakeOver({ runs, ...options }) {
   const times = [];
   let active = await start();
   try {
-    const isActive = async (server) => (await stateOf(server)) === "active";
-    await until("the first start", () => isActive(active));
+    const isActive = async (server) => (await fetchState(server)) === "active";
+    await measureUntil("the first start", () => isActive(active));
     for (let run = 0; run < runs; run += 1) {
       const other = await start();
-      await until("standing by", async () => (await stateOf(other)) === "standing by");
+      await measureUntil("standing by", async () => (await fetchState(other)) === "standing by");
       // The pages are loaded soon after.
       await pause(3_000);
       active.child.kill("SIGKILL");
-      const ms = await until("the takeover", () => isActive(other));
+      const ms = await measureUntil("the takeover", () => isActive(other));
       const page = await fetch(`${other.address}/sign-in`);
-      if (!page.ok) throw new Trouble(`The page after the takeover answered ${page.status}.`);
+      if (!page.ok) throw new ScriptError(`The page after the takeover answered ${page.status}.`);
       times.push(ms);
       active = other;
     }
@@ -88,9 +89,10 @@ export async function measureTakeOver({ runs, ...options }) {
     database.child.kill("SIGKILL");
   }
   times.sort((a, b) => a - b);
-  const seconds = (ms) => `${(ms / 1_000).toFixed(1)} s`;
-  const [middle = 0, worst = 0] = [times[Math.floor(times.length / 2)], times.at(-1)];
+  const formatSeconds = (ms) => `${(ms / 1_000).toFixed(1)} s`;
+  const middle = times[Math.floor(times.length / 2)] ?? 0;
+  const worst = times.at(-1) ?? 0;
   const name = "another instance takes over after kill -9";
   const target = { text: "< 15 s", isMet: worst < 15_000 };
-  return [toRow({ name, ours: `${seconds(middle)}, worst ${seconds(worst)}`, target })];
+  return [toRow({ name, ours: `${formatSeconds(middle)}, worst ${formatSeconds(worst)}`, target })];
 }

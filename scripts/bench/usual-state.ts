@@ -5,12 +5,12 @@ import { type ConsulTarget, callConsul } from "../../testing/consul-http.ts";
 /** Consul's limit for one transaction. */
 const operationsMax = 64;
 export const keysPerFolder = 100;
-const hex = (number: number, length: number) => hash("sha256", String(number)).slice(0, length);
-const nodeOf = (instance: number) => Math.floor(instance / 20);
+const hashToHex = (number: number, length: number) => hash("sha256", String(number)).slice(0, length);
+const getNode = (instance: number) => Math.floor(instance / 20);
 /** Nothing connects to these addresses. */
-const addressOf = (node: number) => `192.0.2.${1 + (node % 250)}`;
-const serviceOf = (instance: number) => `app-${Math.floor(instance / 10)}`;
-const idOf = (instance: number) => `${serviceOf(instance)}-${hex(instance, 10)}`;
+const formatAddress = (node: number) => `192.0.2.${1 + (node % 250)}`;
+const formatServiceName = (instance: number) => `app-${Math.floor(instance / 10)}`;
+const formatInstanceId = (instance: number) => `${formatServiceName(instance)}-${hashToHex(instance, 10)}`;
 
 /** Writes small keys in folders of 100, and one service instance with a check for every six keys. */
 export async function seedUsualState(client: ConsulTarget, keys: number): Promise<void> {
@@ -23,14 +23,14 @@ export async function seedUsualState(client: ConsulTarget, keys: number): Promis
     });
   };
   const instances = Math.ceil(keys / 6);
-  await write(nodeOf(instances - 1) + 1, setNode);
+  await write(getNode(instances - 1) + 1, setNode);
   await write(instances, setService);
   await write(instances, setCheck);
   await write(keys, setKey);
 }
 
 function setNode(node: number) {
-  const Address = addressOf(node);
+  const Address = formatAddress(node);
   const Node = {
     Node: `host-${node}`,
     Address,
@@ -42,23 +42,23 @@ function setNode(node: number) {
 
 function setService(instance: number) {
   const Service = {
-    ID: idOf(instance),
-    Service: serviceOf(instance),
+    ID: formatInstanceId(instance),
+    Service: formatServiceName(instance),
     Tags: ["http", `v${instance % 7}`],
-    Address: addressOf(nodeOf(instance)),
+    Address: formatAddress(getNode(instance)),
     Port: 20_000 + (instance % 9_000),
-    Meta: { team: `team-${instance % 40}`, commit: hex(instance, 12) },
+    Meta: { team: `team-${instance % 40}`, commit: hashToHex(instance, 12) },
   };
-  return { Service: { Verb: "set", Node: `host-${nodeOf(instance)}`, Service } };
+  return { Service: { Verb: "set", Node: `host-${getNode(instance)}`, Service } };
 }
 
 function setCheck(instance: number) {
   const Check = {
-    Node: `host-${nodeOf(instance)}`,
-    CheckID: `service:${idOf(instance)}`,
-    Name: `Service '${serviceOf(instance)}' check`,
+    Node: `host-${getNode(instance)}`,
+    CheckID: `service:${formatInstanceId(instance)}`,
+    Name: `Service '${formatServiceName(instance)}' check`,
     Status: "passing",
-    ServiceID: idOf(instance),
+    ServiceID: formatInstanceId(instance),
     Output: 'HTTP GET /health: 200 OK Output: {"status":"UP"}',
   };
   return { Check: { Verb: "set", Check } };
@@ -70,7 +70,7 @@ function setKey(key: number) {
     owner: `team-${key % 40}`,
     timeoutMs: key % 5_000,
     endpoint: `app-${key % 500}.service.consul:8080`,
-    revision: hex(key, 64),
+    revision: hashToHex(key, 64),
   };
   const Key = `config/app-${Math.floor(key / keysPerFolder)}/setting-${key % keysPerFolder}`;
   return { KV: { Verb: "set", Key, Value: btoa(JSON.stringify(value)) } };

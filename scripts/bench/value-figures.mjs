@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { Trouble } from "../lib/trouble.mjs";
+import { ScriptError } from "../lib/script-error.mjs";
 import { alternate, isAnswered } from "./rounds.mjs";
 import { openStageOnConsul } from "./stage.mjs";
 import { formatSeconds, toFigure, toRow } from "./statistics.mjs";
@@ -38,7 +38,7 @@ export async function measureValues({ stage, label, runs, folder, baseline, envi
 async function writeKeys(stage, body) {
   for (const key of keys)
     if (!(await isAnswered(stage, `kv/${key}`, { method: "PUT", body })))
-      throw new Trouble("Consul didn't write the key.");
+      throw new ScriptError("Consul didn't write the key.");
 }
 
 /** @returns one round: a new comparison, and the milliseconds for its first value and the mean of the others */
@@ -61,7 +61,7 @@ async function measureMeanCpuMs(stage, id, openedKeys) {
     const keyId = Buffer.from(key).toString("base64url");
     const { before, after } = await stage.execute("comparisons.value", { id, keyId, masked: true });
     const values = [before, after].map((side) => atob(side.value.base64)).join(" and ");
-    if (values !== "before and after") throw new Trouble(`${key} was read as ${values}.`);
+    if (values !== "before and after") throw new ScriptError(`${key} was read as ${values}.`);
   }
   return ((await stage.ask("cpuMs")) - startMs) / openedKeys.length;
 }

@@ -1,3 +1,3 @@
 export const recordsProgram: string;
 export const fileProgram: string;
-export function programOf(command?: string): string;
+export function chooseProgram(command?: string): string;

@@ -21,4 +21,5 @@ export const recordsProgram = "snapkeep-admin";
 export const fileProgram = "snapkeep";
 
 /** The program that a command belongs to. */
-export const programOf = (command = "") => (recordsCommands.includes(command) ? recordsProgram : fileProgram);
+export const chooseProgram = (command = "") =>
+  recordsCommands.includes(command) ? recordsProgram : fileProgram;

@@ -1,10 +1,10 @@
 import path from "node:path";
-import { inRepo, repoRoot } from "../../testing/programs/checkout.mjs";
+import { repoRoot, toRepoPath } from "../../testing/programs/checkout.mjs";
 
-export { inRepo, repoRoot };
+export { repoRoot, toRepoPath };
 
 /** A path as users in the checkout would type it. */
-export function shortPath(file) {
+export function formatShortPath(file) {
   const relative = path.relative(repoRoot, file);
   return relative.startsWith("..") ? file : relative || ".";
 }

@@ -10,7 +10,7 @@ export function isPortFree(port, host) {
 }
 
 /** The first free port from `port` on, or null when none of the next hundred is. */
-export async function nextFreePort(port, host) {
+export async function findNextFreePort(port, host) {
   for (let candidate = port; candidate < port + 100 && candidate < 65_536; candidate++) {
     if (await isPortFree(candidate, host)) return candidate;
   }
@@ -20,7 +20,7 @@ export async function nextFreePort(port, host) {
 export const defaultPort = 8680;
 
 /** The server's address, by the rules of core/kernel/env.ts. */
-export function wantedAddress(env = process.env) {
+export function readWantedAddress(env = process.env) {
   const written = env.SNAPKEEP_PORT?.trim() ?? "";
   // Kubernetes sets tcp://… for a service called snapkeep.
   const text = written.includes("://") ? "" : written;
@@ -32,7 +32,7 @@ export function wantedAddress(env = process.env) {
 }
 
 /** Any free port on loopback. */
-export function freePort() {
+export function findFreePort() {
   return new Promise((resolve, reject) => {
     const server = createServer();
     server.once("error", reject);

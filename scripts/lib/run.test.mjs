@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { createLineSplitter, run, start } from "./run.mjs";
-import { TestSandbox, withoutOwnSettings } from "./test-sandbox.mjs";
+import { TestSandbox, withoutOwnSettings } from "./tests/test-sandbox.mjs";
 
 function isAlive(pid) {
   try {
@@ -87,7 +87,7 @@ describe("the environment of a test run", () => {
       const child = require("node:child_process").spawn("sleep", ["60"], { stdio: "ignore", detached: true });
       console.log(child.pid);
       child.unref();`;
-    const { output } = await run(process.execPath, ["-e", script], { env: sandbox.environment() });
+    const { output } = await run(process.execPath, ["-e", script], { env: sandbox.createEnvironment() });
     const killed = await sandbox.close(100);
     expect(killed).toEqual([{ pid: Number(output), command: "sleep 60" }]);
     expect(await untilGone(Number(output))).toBe(true);

@@ -30,7 +30,7 @@ class Step {
     this.name = name;
   }
 
-  elapsedMs() {
+  getElapsedMs() {
     return this.#now() - this.#startedAt;
   }
 
@@ -40,10 +40,10 @@ class Step {
   }
 
   /** The line for a log, or null if the last one is recent. */
-  signOfLife() {
+  takeSignOfLife() {
     if (this.#now() - this.#saidAt < signOfLifeMs) return null;
     this.#saidAt = this.#now();
-    return `  ${this.name}, ${formatDuration(this.elapsedMs())}${this.text === "" ? "" : `: ${this.text}`}`;
+    return `  ${this.name}, ${formatDuration(this.getElapsedMs())}${this.text === "" ? "" : `: ${this.text}`}`;
   }
 
   done(note = "") {
@@ -101,7 +101,7 @@ export class Progress {
 
   end(step, mark, colour, note) {
     this.#active.delete(step);
-    const time = this.paint("dim", formatDuration(step.elapsedMs()));
+    const time = this.paint("dim", formatDuration(step.getElapsedMs()));
     this.say(`${this.paint(colour, mark)} ${step.name}  ${time}${note === "" ? "" : `  ${note}`}`);
     if (this.#active.size > 0 || this.#timer === null) return;
     clearInterval(this.#timer);
@@ -115,7 +115,7 @@ export class Progress {
       return this.#drawLine();
     }
     for (const step of this.#active) {
-      const line = step.signOfLife();
+      const line = step.takeSignOfLife();
       if (line !== null) this.say(line);
     }
   }
@@ -129,7 +129,7 @@ export class Progress {
   #drawLine() {
     if (!this.#live || this.#active.size === 0) return;
     const parts = [...this.#active].map((step) =>
-      [step.name, formatDuration(step.elapsedMs()), step.text].filter((part) => part !== "").join(" · "),
+      [step.name, formatDuration(step.getElapsedMs()), step.text].filter((part) => part !== "").join(" · "),
     );
     const widthMax = (this.#stream.columns || 80) - 3;
     const frame = frames[this.#frame % frames.length];

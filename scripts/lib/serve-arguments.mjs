@@ -17,14 +17,14 @@ export function readServeArguments(args) {
   const unknown = [];
   for (const token of tokens) {
     if (token.kind === "option" && Object.hasOwn(variables, token.name))
-      env[variables[token.name]] = checked(token.name, token.value?.trim() ?? "");
+      env[variables[token.name]] = requireValidValue(token.name, token.value?.trim() ?? "");
     else if (token.kind !== "option-terminator")
       unknown.push(token.kind === "option" ? token.rawName : token.value);
   }
   return { env, unknown };
 }
 
-function checked(name, value) {
+function requireValidValue(name, value) {
   if (value === "") throw new Error(`--${name} needs a value.`);
   if (name === "port" && !(/^\d+$/.test(value) && Number(value) < 65_536))
     throw new Error(`Invalid value '${value}' for --port. Use a whole number from 0 to 65535.`);

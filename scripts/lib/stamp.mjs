@@ -11,19 +11,19 @@ import path from "node:path";
  * @param {(name: string) => boolean} [skip]
  */
 export function listFiles(root, entries, skip = () => false) {
-  const found = [];
+  const files = [];
   const visit = (name) => {
     if (skip(name)) return;
     const stats = statSync(path.join(root, name), { throwIfNoEntry: false });
     if (stats === undefined) return;
     if (!stats.isDirectory()) {
-      found.push(name);
+      files.push(name);
       return;
     }
     for (const child of readdirSync(path.join(root, name))) visit(`${name}/${child}`);
   };
   for (const entry of entries) visit(entry);
-  return found.sort();
+  return files.sort();
 }
 
 /** A hash over names and contents: a checkout, a copy or a touched file must not cause a new build. */

@@ -1,8 +1,8 @@
-export function lastLines(text, count) {
+export function takeLastLines(text, count) {
   return text.trimEnd().split("\n").slice(-count).join("\n");
 }
 
-export function firstLines(text, count) {
+export function takeFirstLines(text, count) {
   const lines = text.trim().split("\n");
   return lines.length <= count
     ? lines.join("\n")
@@ -10,7 +10,7 @@ export function firstLines(text, count) {
 }
 
 /** The start and end of a long output, because tools report errors at either. */
-export function bothEnds(text, head, tail) {
+export function takeBothEnds(text, head, tail) {
   const lines = text.trim().split("\n");
   if (lines.length <= head + tail) return lines.join("\n");
   const left = lines.length - head - tail;

@@ -3,19 +3,19 @@
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { gzipSync } from "node:zlib";
-import { inRepo, repoRoot } from "../lib/paths.mjs";
+import { repoRoot, toRepoPath } from "../lib/paths.mjs";
 import {
-  bindingOf,
   chooserFolder,
   compiledFile,
   fallbackFolder,
+  getBindingPath,
   lockName,
   portableFolder,
 } from "./driver.mjs";
-import { fallbackLock } from "./fallback-drivers.mjs";
-import { nextFiles } from "./next-files.mjs";
-import { noticeOf, packageFolderOf, packagesOfPages } from "./notice.mjs";
-import { sbomName, sbomOf } from "./sbom.mjs";
+import { buildFallbackLock } from "./fallback-drivers.mjs";
+import { listNextFiles } from "./next-files.mjs";
+import { buildNotice, findPackageFolder, listPackagesOfPages } from "./notice.mjs";
+import { buildSbom, sbomName } from "./sbom.mjs";
 
 /** Files that only Next's next build needs. */
 const besidePages = /^(?:cache|types|diagnostics|build|trace.*|turbopack|lock|dev|required-server-files.*)$/;
@@ -30,25 +30,25 @@ const portableSystems = ["linux", "linuxmusl", "darwin"].flatMap((system) => [
 /** @param {string} name a file or folder of the checkout */
 function add(folder, name, to = name) {
   const isWanted = (file) => !/\.(?:map|md|nft\.json)$|\/(?:test|\.npmignore|\.travis\.yml)$/.test(file);
-  cpSync(inRepo(name), path.join(folder, to), { recursive: true, dereference: true, filter: isWanted });
+  cpSync(toRepoPath(name), path.join(folder, to), { recursive: true, dereference: true, filter: isWanted });
 }
 
 function addPages(folder) {
-  for (const name of readdirSync(inRepo(".next"))) {
+  for (const name of readdirSync(toRepoPath(".next"))) {
     if (!besidePages.test(name)) add(folder, `.next/${name}`);
   }
   // Next stores the build's path, which is wrong elsewhere.
-  const settings = readFileSync(inRepo(pagesSettings), "utf8").replaceAll(repoRoot, ".");
+  const settings = readFileSync(toRepoPath(pagesSettings), "utf8").replaceAll(repoRoot, ".");
   writeFileSync(path.join(folder, pagesSettings), settings);
   compressFiles(path.join(folder, ".next", "static"));
 }
 
 /** The files that `/manual` shows, by their names in the checkout. @type {string[]} */
-export const manualFiles = JSON.parse(readFileSync(inRepo("app/manual/_lib/files.json"), "utf8"));
+export const manualFiles = JSON.parse(readFileSync(toRepoPath("app/manual/_lib/files.json"), "utf8"));
 
 function addManual(folder) {
   for (const name of manualFiles)
-    cpSync(inRepo(name), path.join(folder, "manual", name), { recursive: true });
+    cpSync(toRepoPath(name), path.join(folder, "manual", name), { recursive: true });
 }
 
 /** Compresses the files for browsers. Below a kilobyte, that saves nothing. */
@@ -66,13 +66,13 @@ function addDrivers(folder) {
   for (const name of [chooserFolder, ...fallbackLoaders]) add(folder, name);
   for (const driver of drivers) for (const name of ["lib", "package.json"]) add(folder, `${driver}/${name}`);
   for (const system of portableSystems) add(folder, `${portableFolder}/prebuilds/${system}.node`);
-  if (existsSync(inRepo(fallbackFolder, compiledFile)))
+  if (existsSync(toRepoPath(fallbackFolder, compiledFile)))
     add(
       folder,
       `${fallbackFolder}/${compiledFile}`,
-      `${fallbackFolder}/${bindingOf(process.versions.modules)}`,
+      `${fallbackFolder}/${getBindingPath(process.versions.modules)}`,
     );
-  writeFileSync(path.join(folder, fallbackFolder, lockName), fallbackLock());
+  writeFileSync(path.join(folder, fallbackFolder, lockName), buildFallbackLock());
 }
 
 /**
@@ -88,17 +88,17 @@ export function completeAppFolder(folder, bundled) {
   add(folder, "prisma/migrations", "migrations");
   add(folder, "prisma/migrations-postgresql", "migrations-postgresql");
   addDrivers(folder);
-  const files = nextFiles();
+  const files = listNextFiles();
   for (const file of files) add(folder, file);
   const packages = [
     ...bundled,
-    ...packagesOfPages(),
+    ...listPackagesOfPages(),
     ...drivers,
     ...fallbackLoaders,
     // The portable driver's binaries contain it.
     "node_modules/node-addon-api",
-    ...files.flatMap((file) => packageFolderOf(file) ?? []),
+    ...files.flatMap((file) => findPackageFolder(file) ?? []),
   ];
-  writeFileSync(path.join(folder, "NOTICE"), noticeOf(packages, files));
-  writeFileSync(path.join(folder, sbomName), `${JSON.stringify(sbomOf(packages, files), null, 2)}\n`);
+  writeFileSync(path.join(folder, "NOTICE"), buildNotice(packages, files));
+  writeFileSync(path.join(folder, sbomName), `${JSON.stringify(buildSbom(packages, files), null, 2)}\n`);
 }

@@ -2,12 +2,12 @@
 import { accessSync, constants, mkdirSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
-import { runDemo } from "../lib/demo-run.mjs";
-import { inRepo } from "../lib/paths.mjs";
-import { runMain } from "../lib/trouble.mjs";
+import { runDemo } from "../lib/demo/demo-run.mjs";
+import { toRepoPath } from "../lib/paths.mjs";
+import { runMain } from "../lib/script-error.mjs";
 
 /** The package belongs to root, so a downloaded Consul is kept for the user. Without a home folder, it isn't kept. */
-function consulCache(demoFolder) {
+function prepareConsulCache(demoFolder) {
   try {
     const folder = path.join(
       process.env.XDG_CACHE_HOME || path.join(homedir(), ".cache"),
@@ -25,9 +25,9 @@ function consulCache(demoFolder) {
 await runMain(() =>
   runDemo(process.argv.slice(3), {
     command: "snapkeep demo",
-    server: inRepo("dist", "app", "main.mjs"),
-    consulArguments: [inRepo("dist", "app", "demo-consul.mjs")],
-    story: async () => inRepo("dist", "app", "demo-story.mjs"),
-    consulCache,
+    server: toRepoPath("dist", "app", "main.mjs"),
+    consulArguments: [toRepoPath("dist", "app", "demo-consul.mjs")],
+    story: async () => toRepoPath("dist", "app", "demo-story.mjs"),
+    consulCache: prepareConsulCache,
   }),
 );

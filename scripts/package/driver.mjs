@@ -23,7 +23,7 @@ export const fallbackFolder = "node_modules/better-sqlite3-12";
  * @param {string} app a folder with the programs
  * @returns {string | null} why no driver loads there, with a way out
  */
-export function driverFault(app) {
+export function findDriverFault(app) {
   try {
     createRequire(import.meta.url)(path.join(app, chooserFolder));
     return null;
@@ -51,7 +51,7 @@ export const lockName = "lock.json";
 /** Where npm leaves the fallback's binary. */
 export const compiledFile = "build/Release/better_sqlite3.node";
 /** @type {(abi: string) => string} where a package has it, so that one folder can contain several */
-export const bindingOf = (abi) =>
+export const getBindingPath = (abi) =>
   `lib/binding/node-v${abi}-${process.platform}-${process.arch}/better_sqlite3.node`;
 
 /**
@@ -85,7 +85,7 @@ export function installFallback(folder) {
       throw new Error("The driver was installed, but can't be loaded.");
     cpSync(
       path.join(location, "node_modules", name, compiledFile),
-      path.join(folder, bindingOf(process.versions.modules)),
+      path.join(folder, getBindingPath(process.versions.modules)),
     );
   } finally {
     rmSync(location, { recursive: true, force: true });
@@ -94,7 +94,7 @@ export function installFallback(folder) {
 
 /** @param {string} app the folder with the programs of an installed package */
 export function ensureDriver(app) {
-  const fault = driverFault(app);
+  const fault = findDriverFault(app);
   if (fault === null) return;
   console.error(fault);
   const folder = path.join(app, fallbackFolder);

@@ -3,13 +3,13 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { downloadNode, nodeReleases } from "../../testing/programs/node-releases.mjs";
-import { cachedFallback, copyWhole } from "../lib/checkout-driver.mjs";
-import { headersEnvironment } from "../lib/install.mjs";
-import { lockOf } from "../lib/lock-file.mjs";
+import { copyAtomically, getCachedFallbackFile } from "../lib/install/checkout-driver.mjs";
+import { readHeadersEnvironment } from "../lib/install/install.mjs";
+import { extractLock } from "../lib/install/lock-file.mjs";
 import { run } from "../lib/run.mjs";
 import { progress, say } from "../lib/say.mjs";
-import { lastLines } from "../lib/text.mjs";
-import { bindingOf, fallbackFolder, lockName } from "./driver.mjs";
+import { takeLastLines } from "../lib/text.mjs";
+import { fallbackFolder, getBindingPath, lockName } from "./driver.mjs";
 import { readJson } from "./libraries.mjs";
 
 /** @typedef {import("../../testing/programs/node-releases.mjs").NodeRelease} NodeRelease */
@@ -19,11 +19,11 @@ const pinnedNodes = Object.values(nodeReleases);
 const ownNode = { version: process.versions.node, abi: process.versions.modules, checksums: {} };
 
 /** @returns {string} the lock file with which a host installs the fallback */
-export const fallbackLock = () =>
-  JSON.stringify(lockOf(readJson("package-lock.json"), path.basename(fallbackFolder)));
+export const buildFallbackLock = () =>
+  JSON.stringify(extractLock(readJson("package-lock.json"), path.basename(fallbackFolder)));
 
 /** @type {(app: string, abi: string) => string} */
-const fallbackIn = (app, abi) => path.join(app, fallbackFolder, bindingOf(abi));
+const getFallbackPath = (app, abi) => path.join(app, fallbackFolder, getBindingPath(abi));
 
 /**
  * Adds the optimized fallback. If it can't be compiled, a host that needs it installs it at its first start.
@@ -31,10 +31,10 @@ const fallbackIn = (app, abi) => path.join(app, fallbackFolder, bindingOf(abi));
  * @param {string} app @param {NodeRelease} node
  */
 async function addFallback(app, node) {
-  const file = cachedFallback(node.abi);
+  const file = getCachedFallbackFile(node.abi);
   if (!existsSync(file)) await compileFallback(node, file);
-  if (existsSync(file)) await copyWhole(file, fallbackIn(app, node.abi));
-  else rmSync(fallbackIn(app, node.abi), { force: true });
+  if (existsSync(file)) await copyAtomically(file, getFallbackPath(app, node.abi));
+  else rmSync(getFallbackPath(app, node.abi), { force: true });
 }
 
 /**
@@ -49,12 +49,12 @@ export async function addFallbacks(app) {
 
 /** @param {string} app only has a fallback if this host needs one, and then the checkout's, which is less optimized */
 export async function optimizeOwnFallback(app) {
-  if (existsSync(fallbackIn(app, ownNode.abi))) await addFallback(app, ownNode);
+  if (existsSync(getFallbackPath(app, ownNode.abi))) await addFallback(app, ownNode);
 }
 
 /** @type {(app: string) => string[]} the pinned versions of Node for which a package has no fallback */
-export const missingFallbacks = (app) =>
-  pinnedNodes.filter(({ abi }) => !existsSync(fallbackIn(app, abi))).map(({ version }) => version);
+export const listMissingFallbacks = (app) =>
+  pinnedNodes.filter(({ abi }) => !existsSync(getFallbackPath(app, abi))).map(({ version }) => version);
 
 /** @param {NodeRelease} node @param {string} file */
 async function compileFallback(node, file) {
@@ -62,12 +62,12 @@ async function compileFallback(node, file) {
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-driver-"));
   try {
     const { command, env } = await prepareNode(node, path.join(folder, "node"));
-    writeFileSync(path.join(folder, lockName), fallbackLock());
+    writeFileSync(path.join(folder, lockName), buildFallbackLock());
     const program = `import { installFallback } from ${JSON.stringify(new URL("driver.mjs", import.meta.url))};
       installFallback(${JSON.stringify(folder)});`;
     const { code, output } = await run(command, ["--input-type=module", "--eval", program], { env });
-    if (code !== 0) throw new Error(lastLines(output, 15));
-    await copyWhole(path.join(folder, bindingOf(node.abi)), file);
+    if (code !== 0) throw new Error(takeLastLines(output, 15));
+    await copyAtomically(path.join(folder, getBindingPath(node.abi)), file);
     step.done();
   } catch (error) {
     step.fail();
@@ -83,7 +83,7 @@ async function compileFallback(node, file) {
  * @returns {Promise<{ command: string, env: Record<string, string> }>}
  */
 async function prepareNode(node, folder) {
-  if (node === ownNode) return { command: process.execPath, env: await headersEnvironment() };
+  if (node === ownNode) return { command: process.execPath, env: await readHeadersEnvironment() };
   await downloadNode(node, folder);
   const env = { PATH: `${path.join(folder, "bin")}:${process.env.PATH}`, npm_config_nodedir: folder };
   return { command: path.join(folder, "bin", "node"), env };

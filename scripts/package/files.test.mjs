@@ -1,18 +1,21 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
-import { inRepo } from "../lib/paths.mjs";
+import { toRepoPath } from "../lib/paths.mjs";
 
 it("the package has every file that its documents lead to", () => {
-  const { files } = JSON.parse(readFileSync(inRepo("package.json"), "utf8"));
+  const { files } = JSON.parse(readFileSync(toRepoPath("package.json"), "utf8"));
   const isPacked = (file) =>
     (files.includes("*.md") && /^[^/]+\.md$/.test(file)) ||
     files.some((packed) => file === packed || file.startsWith(`${packed}/`));
-  const documents = [...readdirSync(inRepo()), ...readdirSync(inRepo("docs")).map((name) => `docs/${name}`)];
+  const documents = [
+    ...readdirSync(toRepoPath()),
+    ...readdirSync(toRepoPath("docs")).map((name) => `docs/${name}`),
+  ];
   const links = documents
     .filter((file) => file.endsWith(".md"))
     .flatMap((document) => {
-      const text = readFileSync(inRepo(document), "utf8");
+      const text = readFileSync(toRepoPath(document), "utf8");
       return [...text.matchAll(/(?:\]\(|src=")([^)#":]+)(?:#[^)]*)?[)"]/g)].map(([, link]) =>
         path.join(path.dirname(document), link),
       );

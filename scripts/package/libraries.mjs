@@ -1,43 +1,46 @@
 // Libraries that npm doesn't know, because other packages contain them. NOTICE and the SBOM both list them.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { inRepo } from "../lib/paths.mjs";
+import { toRepoPath } from "../lib/paths.mjs";
 import { fallbackFolder, portableFolder } from "./driver.mjs";
 
 const compiled = "node_modules/next/dist/compiled";
 
 export const readJson = (...file) =>
-  existsSync(inRepo(...file)) ? JSON.parse(readFileSync(inRepo(...file), "utf8")) : {};
+  existsSync(toRepoPath(...file)) ? JSON.parse(readFileSync(toRepoPath(...file), "utf8")) : {};
 
-function filesBelow(folder) {
+function listFilesBelow(folder) {
   return readdirSync(folder, { withFileTypes: true, recursive: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.join(entry.parentPath, entry.name));
 }
 
 /** The packages below a folder that are in the pages. The source maps of Next's bundles contain their names. */
-export function namesInPages(folder) {
+export function listNamesInPages(folder) {
   const pattern = new RegExp(`${folder}/((?:%40[^/"]+/)?[^/"%]+)/`, "g");
-  const found = new Set();
-  for (const file of filesBelow(inRepo(".next", "server"))) {
+  const names = new Set();
+  for (const file of listFilesBelow(toRepoPath(".next", "server"))) {
     if (!file.endsWith(".map")) continue;
     for (const [, name] of readFileSync(file, "utf8").matchAll(pattern))
-      found.add(decodeURIComponent(name ?? ""));
+      names.add(decodeURIComponent(name ?? ""));
   }
-  return [...found];
+  return [...names];
 }
 
 /** @param {string} driverFolder */
-function sqliteOf(driverFolder) {
-  const header = readFileSync(inRepo(driverFolder, "deps/sqlite3/sqlite3.h"), "utf8");
+function readSqliteManifest(driverFolder) {
+  const header = readFileSync(toRepoPath(driverFolder, "deps/sqlite3/sqlite3.h"), "utf8");
   const [, version] = /#define SQLITE_VERSION\s+"([\d.]+)"/.exec(header) ?? [];
   const cpe = `cpe:2.3:a:sqlite:sqlite:${version}:*:*:*:*:*:*:*`;
   return { name: "sqlite", version, cpe, licenceText: "SQLite is in the public domain." };
 }
 
 /** Next has its polyfills only as one minified file, which names their copyright and license. */
-function coreJs() {
-  const code = readFileSync(inRepo("node_modules/next/dist/build/polyfills/polyfill-nomodule.js"), "utf8");
+function readCoreJsManifest() {
+  const code = readFileSync(
+    toRepoPath("node_modules/next/dist/build/polyfills/polyfill-nomodule.js"),
+    "utf8",
+  );
   const [, copyright, address, version] =
     /copyright:"([^"]+)",license:"([^"]+\/v([\d.]+)\/LICENSE)"/.exec(code) ?? [];
   if (version === undefined) throw new Error("Next's polyfills no longer name their version of core-js.");
@@ -45,7 +48,7 @@ function coreJs() {
 }
 
 /** Pages run Next's own React, on the server and in the browser. No file or source map names all of it. */
-function reactVersions() {
+function readReactVersions() {
   const { dependencies, peerDependencies } = readJson(compiled, "react-dom/package.json");
   const react = ["react", "react-dom", "react-server-dom-turbopack", "react-server-dom-webpack"];
   return {
@@ -55,11 +58,11 @@ function reactVersions() {
 }
 
 /** Next removes the versions of most packages that it contains. */
-function containedInNext(files) {
-  const versions = reactVersions();
+function listContainedInNext(files) {
+  const versions = readReactVersions();
   const inFolder = new RegExp(`^${compiled}/(?!next-server/|@next/)((?:@[^/]+/)?[^/]+)/`);
   const asFiles = files.flatMap((file) => inFolder.exec(file)?.[1] ?? []);
-  return [...new Set([...asFiles, ...namesInPages(compiled), ...Object.keys(versions)])]
+  return [...new Set([...asFiles, ...listNamesInPages(compiled), ...Object.keys(versions)])]
     .sort()
     .map((name) => ({
       version: versions[name],
@@ -74,7 +77,7 @@ function containedInNext(files) {
  * @param {string[]} files unchanged files of Next
  * @returns {any[]} manifests, each with its `folder` or its `licenceText`
  */
-export function librariesInside(folder, files) {
-  if (folder === "node_modules/next") return [...containedInNext(files), coreJs()];
-  return [portableFolder, fallbackFolder].includes(folder) ? [sqliteOf(folder)] : [];
+export function listLibrariesInside(folder, files) {
+  if (folder === "node_modules/next") return [...listContainedInNext(files), readCoreJsManifest()];
+  return [portableFolder, fallbackFolder].includes(folder) ? [readSqliteManifest(folder)] : [];
 }

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
-import { inRepo, repoRoot } from "../lib/paths.mjs";
-import { Trouble } from "../lib/trouble.mjs";
+import { repoRoot, toRepoPath } from "../lib/paths.mjs";
+import { ScriptError } from "../lib/script-error.mjs";
 
 const require = createRequire(import.meta.url);
 
@@ -21,9 +21,9 @@ const unused = [
 const isUsed = (file) => !unused.some((pattern) => pattern.test(file));
 
 /** Next's own list of files for a built server. It lacks those that a custom server needs. */
-function listedByBuild() {
-  const { files } = JSON.parse(readFileSync(inRepo(".next", "next-server.js.nft.json"), "utf8"));
-  return files.map((file) => path.relative(repoRoot, inRepo(".next", file)));
+function readBuildFileList() {
+  const { files } = JSON.parse(readFileSync(toRepoPath(".next", "next-server.js.nft.json"), "utf8"));
+  return files.map((file) => path.relative(repoRoot, toRepoPath(".next", file)));
 }
 
 /**
@@ -35,7 +35,7 @@ function listedByBuild() {
 export async function traceServerFiles() {
   // Next contains the tracer. Its separate package has a dozen dependencies.
   const { nodeFileTrace } = require("next/dist/compiled/@vercel/nft");
-  const next = inRepo("node_modules", "next", "dist");
+  const next = toRepoPath("node_modules", "next", "dist");
   const runtimes = path.join(next, "compiled", "next-server");
   const entries = [
     path.join(next, "server", "next.js"),
@@ -54,7 +54,7 @@ export async function traceServerFiles() {
   return [...fileList].filter((file) => file.startsWith("node_modules/") && isUsed(file)).sort();
 }
 
-const serverFileList = inRepo("scripts", "package", "next-files.txt");
+const serverFileList = toRepoPath("scripts", "package", "next-files.txt");
 
 /** @returns {string[]} the committed result of {@link traceServerFiles} */
 export const readServerFileList = () => readFileSync(serverFileList, "utf8").trim().split(/\r?\n/);
@@ -68,13 +68,15 @@ export async function writeServerFileList() {
  *
  * @returns {string[]}
  */
-export function nextFiles() {
+export function listNextFiles() {
   const serverFiles = readServerFileList();
-  const missingFile = serverFiles.find((file) => !existsSync(inRepo(file)));
+  const missingFile = serverFiles.find((file) => !existsSync(toRepoPath(file)));
   if (missingFile !== undefined)
-    throw new Trouble(`${missingFile} is missing. If you have updated Next, run \`node scripts/lock.mjs\`.`);
-  const files = new Set([...serverFiles, ...listedByBuild()]);
+    throw new ScriptError(
+      `${missingFile} is missing. If you have updated Next, run \`node scripts/lock.mjs\`.`,
+    );
+  const files = new Set([...serverFiles, ...readBuildFileList()]);
   return [...files].filter(
-    (file) => file.startsWith("node_modules/") && isUsed(file) && statSync(inRepo(file)).isFile(),
+    (file) => file.startsWith("node_modules/") && isUsed(file) && statSync(toRepoPath(file)).isFile(),
   );
 }

@@ -1,32 +1,32 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { inRepo } from "../lib/paths.mjs";
-import { librariesInside, namesInPages, readJson } from "./libraries.mjs";
+import { toRepoPath } from "../lib/paths.mjs";
+import { listLibrariesInside, listNamesInPages, readJson } from "./libraries.mjs";
 
 const inPackage = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+/;
 const isLicence = (name) => /^(?:licen[cs]e|copying|notice)(?:[.-].*)?$/i.test(name);
 
 /** The package folder of a file, or null for our own files. */
-export function packageFolderOf(file) {
+export function findPackageFolder(file) {
   return inPackage.exec(file)?.[0] ?? null;
 }
 
-export function packagesOfPages() {
+export function listPackagesOfPages() {
   return [
     "@fontsource-variable/inter",
     "@fontsource-variable/jetbrains-mono",
-    ...namesInPages("node_modules"),
+    ...listNamesInPages("node_modules"),
   ]
     .map((name) => `node_modules/${name}`)
-    .filter((folder) => existsSync(inRepo(folder, "package.json")));
+    .filter((folder) => existsSync(toRepoPath(folder, "package.json")));
 }
 
-function licenceOf(folder) {
-  const name = existsSync(inRepo(folder)) ? readdirSync(inRepo(folder)).find(isLicence) : undefined;
-  return name === undefined ? null : readFileSync(inRepo(folder, name), "utf8").trim();
+function readLicence(folder) {
+  const name = existsSync(toRepoPath(folder)) ? readdirSync(toRepoPath(folder)).find(isLicence) : undefined;
+  return name === undefined ? null : readFileSync(toRepoPath(folder, name), "utf8").trim();
 }
 
-const titleOf = ({ name, version, license }) =>
+const formatTitle = ({ name, version, license }) =>
   [name, version, typeof license === "string" && `(${license})`].filter(Boolean).join(" ");
 
 /**
@@ -35,18 +35,18 @@ const titleOf = ({ name, version, license }) =>
  * @param {string[]} folders of packages, in the checkout
  * @param {string[]} [files] unchanged files of Next
  */
-export function noticeOf(folders, files = []) {
+export function buildNotice(folders, files = []) {
   const libraries = [...new Set(folders)]
     .sort()
     .flatMap((folder) => [
       { name: path.basename(folder), ...readJson(folder, "package.json"), folder },
-      ...librariesInside(folder, files),
+      ...listLibrariesInside(folder, files),
     ]);
   const byText = new Map();
   for (const library of libraries) {
     const text =
-      library.licenceText ?? licenceOf(library.folder) ?? "Its package has no text of the licence.";
-    byText.set(text, new Set([...(byText.get(text) ?? []), titleOf(library)]));
+      library.licenceText ?? readLicence(library.folder) ?? "Its package has no text of the licence.";
+    byText.set(text, new Set([...(byText.get(text) ?? []), formatTitle(library)]));
   }
   const parts = [...byText].map(([text, titles]) => `${[...titles].join("\n")}\n\n${text}`);
   return `Snapkeep carries these packages of others.\n\n${parts.join(`\n\n${"-".repeat(80)}\n\n`)}\n`;

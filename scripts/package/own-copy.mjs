@@ -3,8 +3,8 @@
 import { constants, cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { hostname } from "node:os";
 import path from "node:path";
-import { freeBytesIn } from "../lib/free-bytes.mjs";
-import { driverFault } from "./driver.mjs";
+import { readFreeBytes } from "../lib/free-bytes.mjs";
+import { findDriverFault } from "./driver.mjs";
 
 /** The minimum free space that must remain for snapshots. */
 const freeBytesMin = 1e9;
@@ -29,12 +29,12 @@ export function copyToRun(app, dataFolder) {
   const remove = () => folder !== "" && rmSync(folder, { recursive: true, force: true });
   try {
     mkdirSync(dataFolder, { recursive: true, mode: 0o700 });
-    if (freeBytesIn(dataFolder) < freeBytesMin) return inPlace;
+    if (readFreeBytes(dataFolder) < freeBytesMin) return inPlace;
     folder = mkdtempSync(path.join(path.resolve(dataFolder), prefix));
     const mode = constants.COPYFILE_FICLONE;
     cpSync(app, folder, { recursive: true, mode, filter: (file) => !isCommand(file) });
     // A volume can forbid native code.
-    if (driverFault(folder) === null) return { folder, remove };
+    if (findDriverFault(folder) === null) return { folder, remove };
   } catch {
     // The server itself reports an unusable data folder.
   }

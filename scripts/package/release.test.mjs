@@ -3,11 +3,11 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { expect, it } from "vitest";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
-import { inRepo } from "../lib/paths.mjs";
+import { toRepoPath } from "../lib/paths.mjs";
 import { chooserFolder, fallbackFolder, portableFolder } from "./driver.mjs";
 
 const semver = createRequire(import.meta.url)("next/dist/compiled/semver");
-const read = (file) => readFileSync(inRepo(file), "utf8");
+const read = (file) => readFileSync(toRepoPath(file), "utf8");
 const { version, engines, files } = JSON.parse(read("package.json"));
 
 it("the samples, the manual and the changelog have the version of the package", () => {

@@ -8,7 +8,7 @@ const { getEnvironmentData, setEnvironmentData } = require("node:worker_threads"
 const choiceKey = "snapkeep.sqlite-driver";
 
 /** @returns {number[]} in the order of preference */
-function versionsToTry() {
+function listVersionsToTry() {
   // A thread gets the version of its parent. It must not fall back after a passing error, such as too many open files.
   const parentsVersion = getEnvironmentData(choiceKey);
   if (typeof parentsVersion === "number") return [parentsVersion];
@@ -19,7 +19,7 @@ function versionsToTry() {
 /** @returns {unknown} the driver's class */
 function chooseDriver() {
   const failures = [];
-  for (const version of versionsToTry()) {
+  for (const version of listVersionsToTry()) {
     try {
       const Driver = require(`better-sqlite3-${version}`);
       // The binary is only loaded with the first database.

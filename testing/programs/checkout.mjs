@@ -4,6 +4,6 @@ import { fileURLToPath } from "node:url";
 export const repoRoot = fileURLToPath(new URL("../..", import.meta.url)).replace(/[/\\]$/, "");
 
 /** An absolute path inside the checkout, wherever the command was started. */
-export function inRepo(...parts) {
+export function toRepoPath(...parts) {
   return path.join(repoRoot, ...parts);
 }

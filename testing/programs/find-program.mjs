@@ -1,5 +1,5 @@
 import path from "node:path";
-import { inRepo } from "./checkout.mjs";
+import { toRepoPath } from "./checkout.mjs";
 import { findOnPath } from "./commands.mjs";
 import { withLock } from "./lock.mjs";
 import { programs } from "./programs.mjs";
@@ -28,7 +28,7 @@ export class MissingProgram extends Error {}
  * @throws {MissingProgram}
  */
 export async function findProgram(id, options = {}) {
-  const { fetch = false, say = () => {}, cacheFolder = inRepo(".cache", id) } = options;
+  const { fetch = false, say = () => {}, cacheFolder = toRepoPath(".cache", id) } = options;
   const program = programs[id];
   const installed = await findInstalled(program, cacheFolder);
   if (installed !== null) return installed;

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { inRepo } from "./checkout.mjs";
+import { toRepoPath } from "./checkout.mjs";
 import { isRunning } from "./is-running.mjs";
 
 function tryToTake(file) {
@@ -25,7 +25,7 @@ function holderIsGone(file) {
 }
 
 /** Prevents parallel installations or builds in a checkout: the second command waits for the first. */
-export async function withLock(name, onWait, work, folder = inRepo(".cache", "locks")) {
+export async function withLock(name, onWait, work, folder = toRepoPath(".cache", "locks")) {
   mkdirSync(folder, { recursive: true });
   const file = `${folder}/${name}`;
   let told = false;

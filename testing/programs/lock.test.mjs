@@ -1,11 +1,11 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, writeFileSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
-import { inRepo } from "./checkout.mjs";
+import { toRepoPath } from "./checkout.mjs";
 import { withLock } from "./lock.mjs";
 
 const name = `test-${process.pid}`;
-const file = inRepo(".cache", "locks", name);
+const file = toRepoPath(".cache", "locks", name);
 
 describe("the lock of a checkout", () => {
   it("makes a second process wait for the first, and reports it once", async () => {

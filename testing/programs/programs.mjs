@@ -3,7 +3,7 @@ import { readdir, readFile, realpath } from "node:fs/promises";
 import { homedir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { inRepo, repoRoot } from "./checkout.mjs";
+import { repoRoot, toRepoPath } from "./checkout.mjs";
 import { findOnPath, outputOf, versionOf } from "./commands.mjs";
 import { nodeReleases } from "./node-releases.mjs";
 import {
@@ -30,7 +30,7 @@ import {
  * @property {boolean} [needsLinux]
  */
 
-const azuriteLists = inRepo("testing", "azurite");
+const azuriteLists = toRepoPath("testing", "azurite");
 /** The Node that loads the other SQLite driver than this one. */
 const secondNode =
   Number(process.versions.napi) >= 10
@@ -187,7 +187,7 @@ async function postgresqlFolders() {
 
 /** @returns {Promise<string | null>} null until the packages are installed */
 function playwrightsBrowser() {
-  const entry = pathToFileURL(inRepo("node_modules/playwright-core/index.mjs"));
+  const entry = pathToFileURL(toRepoPath("node_modules/playwright-core/index.mjs"));
   return import(entry.href).then(({ chromium }) => chromium.executablePath()).catch(() => null);
 }
 

@@ -12,7 +12,7 @@ type Form<Saved, Values> = {
 };
 
 /**
- * Keeps a form from undoing another user's change. Pass `assertUnchanged` to `useActionAndRefresh`.
+ * Keeps a form from undoing another user's change. Pass `mergeAndThrowOnConflict` to `useActionAndRefresh`.
  * @param opened what the form edits, or null if it creates something.
  */
 export function useConflictCheck<Saved, Values extends Record<string, unknown>>(
@@ -34,5 +34,5 @@ export function useConflictCheck<Saved, Values extends Record<string, unknown>>(
     onMerged(conflict.merged, current);
     throw conflict.error;
   }
-  return { saved, setSaved, assertUnchanged: mergeAndThrowOnConflict };
+  return { saved, setSaved, mergeAndThrowOnConflict };
 }

@@ -40,5 +40,5 @@ export function useStreamedResults() {
     setFollowedId((current) => (current === id ? null : current));
   }
 
-  return { followedId, follow: streamResultsIntoCache };
+  return { followedId, streamResultsIntoCache };
 }

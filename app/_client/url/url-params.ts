@@ -10,9 +10,9 @@ export type UrlParams<State> = { [Name in keyof State]: UrlParam<State[Name]> };
 
 export function readParams<State extends object>(params: UrlParams<State>, query: URLSearchParams): State {
   const entries = Object.entries(params).map(([name, param]) => {
-    const { read: parseEnumList, otherwise } = param as UrlParam<unknown>;
+    const { read, otherwise } = param as UrlParam<unknown>;
     const text = query.get(name);
-    return [name, (text === null ? null : parseEnumList(text)) ?? otherwise];
+    return [name, (text === null ? null : read(text)) ?? otherwise];
   });
   return Object.fromEntries(entries) as State;
 }

@@ -87,7 +87,7 @@ function NewCluster({ onDone }: Props) {
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
-        void form.submit();
+        void form.testConnectionThenSave();
       }}
     >
       <StepBody>

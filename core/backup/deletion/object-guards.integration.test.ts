@@ -103,7 +103,7 @@ describe("an object in a destination", () => {
     }));
     for (const version of [2, 3]) writeFileSync(`${fixture.copyFile("s@a")}.${version}`, "other bytes");
     const copy = await fixture.setCopy("s@a", { version: "1", state: "expired" });
-    expect(await fixture.deletion.readCopy(driver, copy)).toBe("good");
+    expect(await fixture.deletion.verifyAndRememberCopy(driver, copy)).toBe("good");
     await fixture.deletion.removeReplacedObject(driver, copy.id, { ...copy, version: "2" });
     expect(fixture.filesIn("a")).toEqual(["s@a", "s@a.1", "s@a.3"]);
     await fixture.deletion.removeCopy(driver, copy);
@@ -153,7 +153,7 @@ describe("reading a copy", () => {
     ["loses its connection after the last byte", failing(new Error("reset")), "storage_failed"],
   ])("that %s doesn't count, and only blames the copy for its own faults", async (_, around, result) => {
     const { fixture, driver } = await fixtureWith("other", around);
-    const reading = fixture.deletion.readCopy(driver, await fixture.copy("s@a"));
+    const reading = fixture.deletion.verifyAndRememberCopy(driver, await fixture.copy("s@a"));
     expect(await reading.catch((error: AppError) => error.code)).toBe(result);
     expect(fixture.deletion.wasRecentlyVerified("s@a")).toBe(false);
   });

@@ -81,7 +81,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       removers.set(driver, { ...removableDriver, location: { id, sealedConfig, sealedKeys } });
       return driver;
     },
-    readCopy: verifyAndRememberCopy,
+    verifyAndRememberCopy,
     /** Whether a copy was read in full within the last day. */
     wasRecentlyVerified: (copyId: string): boolean => verifiedCopies.get(copyId) !== null,
 
@@ -129,7 +129,7 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
 
     /**
      * Marks a copy as deleted if its snapshot was deleted or another complete copy exists.
-     * @param verifyOtherCopy checks the location of a copy in another destination, and reads it with `readCopy` unless that
+     * @param verifyOtherCopy checks the location of a copy in another destination, and reads it with `verifyAndRememberCopy` unless that
      * happened within the last day. @returns whether the copy can be deleted.
      */
     async claimCopyIfSafeToDelete(

@@ -33,7 +33,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
   const loadAuditTarget = async (id: string) => ({
     ...destinationsTarget,
     id,
-    label: (await destinationService.find(id)).name,
+    label: (await destinationService.requireDestination(id)).name,
   });
   const manageDefaults = { permission: "destination.manage", output: destinationRef } as const;
   return {
@@ -260,7 +260,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       auditAction: "copy.bring_back",
       seenWith: "snapshot.read",
       target: async (_, { id }) => {
-        const { clusterId, datacenter, snapshotId } = await destinationService.findCopy(id);
+        const { clusterId, datacenter, snapshotId } = await destinationService.requireCopy(id);
         return { kind: "copy", id, label: snapshotId, scopes: [{ clusterId, datacenter }] };
       },
       run: async (context, { id }) => ({

@@ -31,9 +31,9 @@ export function createDestinationSaver(deps: {
   clusters: ClusterService;
   managed: ManagedSettings;
   clock: SeenClock;
-  find: (id: string) => Promise<DestinationRecord>;
+  requireDestination: (id: string) => Promise<DestinationRecord>;
 }) {
-  const { store, drivers, own, clusters, managed, clock, find } = deps;
+  const { store, drivers, own, clusters, managed, clock, requireDestination } = deps;
 
   /** The entered location, if any, and whether it differs from the saved one. */
   function resolveLocation(
@@ -59,7 +59,7 @@ export function createDestinationSaver(deps: {
      * @throws AppError if a new location overlaps with the archive folder, or lacks needed archives.
      */
     async assertLocationAllowed(input: SaveInput, { isSystem }: { isSystem: boolean }): Promise<void> {
-      const before = input.id === undefined ? null : await find(input.id);
+      const before = input.id === undefined ? null : await requireDestination(input.id);
       const { savedConfig, config, isMoved } = resolveLocation(input, before);
       if (config === undefined || (savedConfig !== null && !isMoved)) return;
       await assertNoOverlap(config, deps.archivesFolder, { isSystem });

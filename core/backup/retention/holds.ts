@@ -24,7 +24,7 @@ export type LossHoldFinder = (
 export type SharedHoldDeps = {
   /** Reads the holds of one datacenter, or of all. */
   loadLossHoldFinder: (scope?: Scope) => Promise<LossHoldFinder>;
-  oldDatabase: Pick<OldDatabase, "read">;
+  oldDatabase: Pick<OldDatabase, "readOpenFinding">;
 };
 export type HoldDeps = SharedHoldDeps & {
   /** Which of these snapshots, or of all with null, should have a copy somewhere and have none yet. */
@@ -42,7 +42,7 @@ export async function loadSharedHoldFinder(
   deps: SharedHoldDeps,
 ): Promise<(snapshot: SnapshotTimes) => RetentionHold[]> {
   const findLossHold = await deps.loadLossHoldFinder(scope);
-  const oldUntil = (await deps.oldDatabase.read())?.seenMs ?? Number.NEGATIVE_INFINITY;
+  const oldUntil = (await deps.oldDatabase.readOpenFinding())?.seenMs ?? Number.NEGATIVE_INFINITY;
   return ({ id, takenAt, receivedAt, seenAt }) => {
     const lossHold = findLossHold(scope, { id, takenAt });
     const holds: RetentionHold[] = lossHold === null ? [] : [lossHold];

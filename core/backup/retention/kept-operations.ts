@@ -12,7 +12,7 @@ type Deps = {
     acceptFoundSnapshots: (destinationId: string, tx: Tx) => Promise<number>;
     countUnacceptedSnapshots: (destinationId: string) => Promise<number>;
   };
-  oldDatabase: Pick<OldDatabase, "read" | "releaseKeptSnapshots">;
+  oldDatabase: Pick<OldDatabase, "readOpenFinding" | "releaseKeptSnapshots">;
   /** Updates open pages and the alerts. */
   onReleased: () => void;
 };
@@ -26,7 +26,7 @@ async function listSnapshotsAwaitingRelease({
   copyStore,
   oldDatabase,
 }: Deps): Promise<KeptList> {
-  const oldDatabaseFinding = await oldDatabase.read();
+  const oldDatabaseFinding = await oldDatabase.readOpenFinding();
   // The list reads all snapshots and copies, and is usually empty.
   const unacceptedCounts = await Promise.all(
     (await retentionStore.listDestinationIds()).map(copyStore.countUnacceptedSnapshots),
@@ -56,7 +56,7 @@ async function listSnapshotsAwaitingRelease({
 }
 
 async function releaseKept({ retentionStore, copyStore, oldDatabase }: Deps, tx: Tx): Promise<void> {
-  const isOld = (await oldDatabase.read(tx)) !== null;
+  const isOld = (await oldDatabase.readOpenFinding(tx)) !== null;
   if (isOld) await oldDatabase.releaseKeptSnapshots(tx);
   let acceptedCount = 0;
   for (const id of await retentionStore.listDestinationIds())

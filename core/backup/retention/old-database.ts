@@ -93,8 +93,8 @@ export function createOutdatedDatabaseGuard(deps: {
   }
 
   return {
-    read: readOpenFinding,
-    note: markDatabaseOutdated,
+    readOpenFinding,
+    markDatabaseOutdated,
     ruleOutMove,
     /** Call it for a snapshot that this database should know. An earlier finding may already explain it. */
     async markOutdatedIfUnexplained(takenAt: Date): Promise<void> {

@@ -137,7 +137,7 @@ export function createRetentionOperations(deps: {
       auditFields,
       seenWith: "snapshot.read",
       target: async (_, { id }) => ({
-        ...(await loadDatacenterAuditTarget(clusters, await retention.find(id))),
+        ...(await loadDatacenterAuditTarget(clusters, await retention.requireRetention(id))),
         kind: "retention",
         id,
       }),

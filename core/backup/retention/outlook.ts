@@ -30,7 +30,7 @@ export function createOutlook(deps: OutlookDeps) {
     const now = clock.nowMs();
     const until = now + horizonMs;
     const lossHolds = deps.loadLossHoldFinder();
-    const oldDatabaseFinding = deps.oldDatabase.read();
+    const oldDatabaseFinding = deps.oldDatabase.readOpenFinding();
     const awaitingCopyIds = deps.listAwaitingFirstCopy(null);
     const [loadCandidates, getRunTimes, attempts] = await Promise.all([
       retention.prepareCandidateLoader(datacenters.filter(({ retention }) => retention?.enabled)),
@@ -43,10 +43,10 @@ export function createOutlook(deps: OutlookDeps) {
     const holdDeps = {
       clock: deps.clock,
       loadLossHoldFinder: () => lossHolds,
-      oldDatabase: { read: () => oldDatabaseFinding },
+      oldDatabase: { readOpenFinding: () => oldDatabaseFinding },
       listAwaitingFirstCopy: () => awaitingCopyIds,
     };
-    return { now, until, candidatesOf: loadCandidates, runsOf: getRunTimes, attempts, holdDeps };
+    return { now, until, loadCandidates, getRunTimes, attempts, holdDeps };
   }
 
   /** @param before later deletions aren't shown, because other datacenters have enough earlier ones */
@@ -55,8 +55,8 @@ export function createOutlook(deps: OutlookDeps) {
     {
       now,
       until,
-      candidatesOf: loadCandidates,
-      runsOf: getRunTimes,
+      loadCandidates,
+      getRunTimes,
       attempts,
       holdDeps,
     }: Awaited<ReturnType<typeof loadSharedInputs>>,

@@ -145,7 +145,7 @@ function collectKeepReasons(
   const zone = createTimeZoneConverter(rules.timeZone);
   for (const rule of ruleNames) {
     if (rule !== "last" && rules[rule] > 0)
-      keepPeriods(counted, rule, { limit: rules[rule], zone, keep: addKeepReason, now });
+      keepPeriods(counted, rule, { limit: rules[rule], zone, addKeepReason, now });
   }
   return reasons;
 }
@@ -211,9 +211,9 @@ function keepPeriods(
   {
     limit,
     zone,
-    keep: addKeepReason,
+    addKeepReason,
     now,
-  }: { limit: number; zone: TimeZoneConverter; keep: Keep; now: number },
+  }: { limit: number; zone: TimeZoneConverter; addKeepReason: Keep; now: number },
 ): void {
   const { toNumber, toStartMs, longestMs } = periods[rule];
   const toPeriod = (utc: number): number => toNumber(zone.toLocal(utc));

@@ -25,7 +25,7 @@ describe("saving rules", () => {
   it.each<[string, Step<RetentionFixture>, string]>([
     ["rules that keep nothing", (r) => save(r, { last: 0 }), "invalid_input"],
     ["an unknown time zone", (r) => save(r, { timeZone: "Nowhere" }), "invalid_input"],
-    ["rules that no longer exist", (r) => r.retention.find("h"), "not_found"],
+    ["rules that no longer exist", (r) => r.retention.requireRetention("h"), "not_found"],
     ["an unknown cluster", (r) => save(r, { clusterId: "d" }), "not_found"],
     ["a change of managed rules", (r) => Promise.all([manage(r), save(r, { last: 1 })]), "conflict"],
     [
@@ -48,7 +48,9 @@ describe("saving rules", () => {
   ])("delays deletions until an hour after %s", async (_, change, begin) => {
     const fixture = await fixtureWith();
     const { after } = await save(fixture, change);
-    expect(fixture.retention.computeGracePeriodEnd(await fixture.retention.find(after.id))).toEqual(begin);
+    expect(
+      fixture.retention.computeGracePeriodEnd(await fixture.retention.requireRetention(after.id)),
+    ).toEqual(begin);
   });
 
   it("delays deletions by an hour also if the clock was behind, and is corrected", async () => {
@@ -56,7 +58,9 @@ describe("saving rules", () => {
     fixture.setClock(-9 * hourMs);
     await save(fixture, { last: 1 });
     fixture.setClock(0);
-    expect(fixture.retention.computeGracePeriodEnd(await fixture.retention.find("g"))).toEqual(ago(-hourMs));
+    expect(fixture.retention.computeGracePeriodEnd(await fixture.retention.requireRetention("g"))).toEqual(
+      ago(-hourMs),
+    );
   });
 
   it("changes no rules of another cluster or datacenter", async () => {

@@ -125,7 +125,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
   }
 
   return {
-    listDatacenters: listDatacenters,
+    listDatacenters,
     prepareCandidateLoader,
     loadKeepReasons,
     computeGracePeriodEnd,
@@ -174,7 +174,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     findOwnRules: ({ clusterId, datacenter }: Pick<RetentionRecord, "clusterId" | "datacenter">, tx: Tx) =>
       store.findByScope(clusterId, datacenter, tx),
 
-    async find(id: string): Promise<RetentionRecord> {
+    async requireRetention(id: string): Promise<RetentionRecord> {
       const retention = await store.find(id);
       if (retention === null) throw createNotFoundError("retention");
       return retention;

@@ -70,7 +70,7 @@ const loseWithoutSnapshot: typeof lose = (change) =>
     ...change,
   });
 const emptyAfter = (startedAt: Date) => lose({ snapshotId: null, startedAt });
-const outdate: Step<Fixture> = (r) => r.oldDatabase.note("rolled back");
+const outdate: Step<Fixture> = (r) => r.oldDatabase.markDatabaseOutdated("rolled back");
 /** The snapshot is taken at this time, and joins the history a day after the database was found to be outdated. */
 const addLater = (takenAt: Date) =>
   inTurn<Fixture>(

@@ -256,7 +256,7 @@ export function createScheduleRunner(deps: ScheduleClockDeps) {
     /** The last check on the monotonic clock. */
     getLastCheckMs: (): number => last?.monotonicMs ?? clock.monotonicMs(),
     /** Checks once, like the timer. */
-    checkNow: replanAndStartDueRuns,
+    replanAndStartDueRuns,
     /** A schedule was changed. */
     reschedule(): void {
       plannedAtMs = Number.NEGATIVE_INFINITY;

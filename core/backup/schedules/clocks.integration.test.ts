@@ -71,11 +71,11 @@ it("whenever the clock passes a time of the schedule, a snapshot is taken, howev
         wrongMs = wrong * hourMs;
         if (isStart) clock = start();
         for (let hour = 0; hour < hours; hour += 1) {
-          await clock.checkNow();
+          await clock.replanAndStartDueRuns();
           await clock.stop();
           trueMs += hourMs;
           const isDue = [2, 14].includes(new Date(trueMs + wrongMs).getUTCHours());
-          await clock.checkNow();
+          await clock.replanAndStartDueRuns();
           await clock.stop();
           if (isDue) expect(taken, new Date(trueMs + wrongMs).toISOString()).toContain(trueMs);
         }

@@ -128,7 +128,7 @@ async function live(schedules: readonly SnapshotScheduleRecord[], begin: number,
         waiting.delete(id);
         end();
       }
-    await clock.checkNow();
+    await clock.replanAndStartDueRuns();
     if (waiting.size === 0) await clock.stop();
   }
   return { verified, warnings, isIn };

@@ -122,13 +122,13 @@ export function createScheduleOperations(deps: {
       auditFields,
       seenWith: "snapshot.read",
       target: async (_, { id }) => ({
-        ...(await loadDatacenterAuditTarget(clusters, await schedules.find(id))),
+        ...(await loadDatacenterAuditTarget(clusters, await schedules.requireSchedule(id))),
         kind: "schedule",
         id,
       }),
       run: async (context, input) => {
         const { id } = input;
-        const scope = pickScope(await schedules.find(id));
+        const scope = pickScope(await schedules.requireSchedule(id));
         const rules = input.retention === "keep" ? null : await retention.findOwnRules(scope, context.tx);
         const removed = await schedules.remove(id, context.tx);
         if (rules !== null) await retention.remove(rules.id, context.tx);

@@ -128,7 +128,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
   }
 
   return {
-    listDatacenters: listDatacenters,
+    listDatacenters,
 
     /** When the snapshots of each datacenter will begin, up to a time. */
     async loadRunTimesUntil(until: Date): Promise<(dc: Datacenter) => readonly number[]> {
@@ -182,7 +182,7 @@ export function createScheduleService({ store, clusters, health, managed, clock 
       return { schedules, places: await loadLastAndNextRuns(visibleDatacenters) };
     },
 
-    async find(id: string): Promise<SnapshotScheduleRecord> {
+    async requireSchedule(id: string): Promise<SnapshotScheduleRecord> {
       const schedule = await store.find(id);
       if (schedule === null) throw createNotFoundError("schedule");
       return schedule;

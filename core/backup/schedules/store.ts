@@ -85,7 +85,7 @@ export function createScheduleStore({ prisma, dialect, transaction }: Database) 
         where: { scheduleId, datacenter, dueAt: { lte: upTo } },
         orderBy: newestFirst,
       }),
-    listLatestRuns: listLatestRuns,
+    listLatestRuns,
     /** The same as `findLastRun` for many datacenters, by `toScopeKey`. */
     async findLastRuns(
       datacenters: readonly Scheduled[],

@@ -10,7 +10,8 @@ import { toPartObjectName } from "./series.ts";
 const newFixture = prepareRetentionFixtures();
 const ownerOf = (r: RetentionFixture) =>
   readOrCreateSeriesOwner({ ...r, store: r.copies, hasBackups: async () => true });
-const restore: Step<RetentionFixture> = (r) => r.oldDatabase.note("restored").then(() => ownerOf(r));
+const restore: Step<RetentionFixture> = (r) =>
+  r.oldDatabase.markDatabaseOutdated("restored").then(() => ownerOf(r));
 const release: Step<RetentionFixture> = (r) => refusal(r.oldDatabase.releaseKeptSnapshots(r.db.prisma));
 
 it.each<[string, boolean, Step<RetentionFixture>[]]>([

@@ -31,13 +31,13 @@ export type OwnSeries = SeriesOwner & { before: readonly string[] };
 export async function readOrCreateSeriesOwner(deps: {
   db: Database;
   store: Pick<CopyStore, "readOrCreateInstallationId">;
-  oldDatabase: Pick<OldDatabase, "read">;
+  oldDatabase: Pick<OldDatabase, "readOpenFinding">;
   /** Whether any destination has had a backup of this database. */
   hasBackups: () => Promise<boolean>;
 }): Promise<OwnSeries> {
   const { prisma } = deps.db;
   const text = await readSetting(prisma, settingKey);
-  const findingMs = (await deps.oldDatabase.read())?.atMs ?? null;
+  const findingMs = (await deps.oldDatabase.readOpenFinding())?.atMs ?? null;
   let savedOwner: Stored | null = storedOwner.readOr(text, null);
   if (savedOwner === null || (findingMs !== null && findingMs !== savedOwner.findingMs)) {
     const first = text === null && (await deps.hasBackups()) ? [earlierVersion] : [];

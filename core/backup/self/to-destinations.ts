@@ -26,7 +26,7 @@ type Deps = InDestinationDeps & {
   store: Pick<CopyStore, "listDestinations" | "readOrCreateInstallationId">;
   drivers: ReturnType<typeof createDrivers>;
   backupStates: ReturnType<typeof createBackupStates>;
-  oldDatabase: Pick<OldDatabase, "read">;
+  oldDatabase: Pick<OldDatabase, "readOpenFinding">;
   /** How often to check whether a backup is due; only for tests. */
   backupsEveryMs?: number | undefined;
 };
@@ -58,7 +58,8 @@ export function createDestinationBackups(deps: Deps) {
     if (!isDatabaseRecipient(destination) && !mustClear) return false;
     const last = lastTries.get(id);
     return (
-      last?.terms !== backupWriter.toSeriesTerms(destination) || clock.monotonicMs() - last.atMs >= everyMs
+      last?.terms !== backupWriter.toSeriesSettingsKey(destination) ||
+      clock.monotonicMs() - last.atMs >= everyMs
     );
   }
 
@@ -115,7 +116,7 @@ export function createDestinationBackups(deps: Deps) {
   async function backUpToAllDestinations(): Promise<void> {
     for (const destination of await store.listDestinations()) {
       if (rounds.signal.aborted || destinationJobs.isBusy(destination.id)) continue;
-      const terms = backupWriter.toSeriesTerms(destination);
+      const terms = backupWriter.toSeriesSettingsKey(destination);
       const update = destinationJobs.startUnlessBusy(destination.id, () =>
         backUpOrClearIfDue(destination, terms),
       );

@@ -45,7 +45,7 @@ export function selectUnwantedObjects(
   );
   const remainingSeries = allSeries.filter((series) => !seriesToDelete.includes(series));
   const context = {
-    isBanned: mustRemoveAllOfKind,
+    mustRemoveAllOfKind,
     remainingSeries,
     isShared: ownSeries.length < allSeries.length,
   };
@@ -59,7 +59,7 @@ export function selectUnwantedObjects(
 }
 
 type SeriesContext = {
-  isBanned: (isEncrypted: boolean) => boolean;
+  mustRemoveAllOfKind: (isEncrypted: boolean) => boolean;
   remainingSeries: readonly BackupSeries[];
   isShared: boolean;
 };
@@ -69,7 +69,7 @@ const withoutExtension = (name: string): string => name.replace(/\..*$/, "");
 function isUnwantedFile(
   object: ListedObject,
   expected: ExpectedBackupContents,
-  { isBanned: mustRemoveAllOfKind, remainingSeries, isShared }: SeriesContext,
+  { mustRemoveAllOfKind, remainingSeries, isShared }: SeriesContext,
 ): boolean {
   const [, name, sum] = /^(.+)~([0-9a-f]{16})/.exec(object.name.slice(filesPrefix.length)) ?? [];
   if (name === undefined || sum === undefined) return false;

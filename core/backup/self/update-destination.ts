@@ -111,7 +111,7 @@ export function createDestinationBackupWriter(deps: InDestinationDeps, folder: s
   }
 
   return {
-    toSeriesTerms: toSeriesSettingsKey,
+    toSeriesSettingsKey,
     /** The next backup starts a new series. */
     forget: (id: string): unknown => writtenSeries.delete(id),
 

@@ -151,7 +151,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     store,
     mountCheck,
     integrity,
-    requireRow: requireRow,
+    requireRow,
     log,
   });
 
@@ -166,13 +166,13 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
       clock,
       store,
       diskSpace,
-      requireRow: requireRow,
+      requireRow,
       getLiveProgress,
       loadSnapshotDetail,
     }),
     ...newSnapshots,
     ...opening,
-    ...createSnapshotEdits({ deletion, clock, store, mountCheck, requireRow: requireRow, earlyCounts }),
+    ...createSnapshotEdits({ deletion, clock, store, mountCheck, requireRow, earlyCounts }),
     isIndexDue: store.isIndexDue,
     /** The record counts from a snapshot's outline. null: it has a summary, or this process made no outline of it. */
     getEarlyCounts: earlyCounts.get,
@@ -197,9 +197,9 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
      * @throws AppError if the data differs. The existing file then stays.
      */
     async replaceArchive(id: string, source: Readable): Promise<void> {
-      await remoteArchives.write(id, source, () => undefined);
+      await remoteArchives.storeIfChecksumMatches(id, source, () => undefined);
       await store.updateIfInState(id, [...statesWithArchive], asLocal);
-      await integrity.check(id);
+      await integrity.verifyUnlessRunning(id);
     },
 
     /** Adds an archive to the history without moving it. */
@@ -212,8 +212,8 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
       saveEnd: jobs.saveEnd,
     }),
     setCopyReader: remoteArchives.setCopyReader,
-    fetch: downloadArchiveIfRemote,
-    /** Like `fetch`, for a user's request: it writes the outcome to the audit log instead of throwing. */
+    downloadArchiveIfRemote,
+    /** Like `downloadArchiveIfRemote`, for a user's request: it writes the outcome to the audit log instead of throwing. */
     async downloadFromCopyWithAudit(id: string, subject: AuditSubject): Promise<void> {
       const end = await downloadArchiveIfRemote(id).then(
         () => ({ outcome: "ok" as const, text: "stored on the Snapkeep host" }),
@@ -248,7 +248,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     /** Verifies a possibly damaged archive and saves the result. */
     recheckArchive: (id: string): Promise<void> =>
       integrity
-        .check(id)
+        .verifyUnlessRunning(id)
         .catch((error: unknown) =>
           log.warn({ err: error, snapshotId: id }, "suspect archive could not be checked"),
         ),

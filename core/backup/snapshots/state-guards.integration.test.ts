@@ -168,7 +168,7 @@ it.each<[string, string[], Step<Fixture>]>([
     await put(Readable.from([archive]), "disk");
     await meanwhile(fixture);
   });
-  await fixture.snapshots.fetch("s");
+  await fixture.snapshots.downloadArchiveIfRemote("s");
   expect(await fixture.archives()).toEqual(archives);
 });
 

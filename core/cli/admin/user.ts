@@ -51,12 +51,12 @@ async function runForUser(
   const { positionals } = parseArguments(args, {});
   const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the username");
   return withDatabase(async (local) => {
-    await io.out.write(`${await work(local, await findUser(local, nameOrId))}\n`);
+    await io.out.write(`${await work(local, await requireUser(local, nameOrId))}\n`);
     return exitCodes.fine;
   });
 }
 
-async function findUser(local: Local, nameOrId: string): Promise<{ id: string; name: string }> {
+async function requireUser(local: Local, nameOrId: string): Promise<{ id: string; name: string }> {
   const { people: users } = await local.execute("people.list", {});
   const match = findByIdOrName(users, nameOrId);
   if (match === undefined) throw new UsageError(`No user named ${nameOrId}.`);
@@ -68,7 +68,7 @@ async function resetPasswordAndEndSessions(args: readonly string[], io: CommandI
   const format = parseFormatFlag(values, userCommand.actions.reset.flags);
   const [nameOrId = ""] = requirePositionals(positionals, 1, 1, "the username");
   return withDatabase(async (local) => {
-    const { id, name } = await findUser(local, nameOrId);
+    const { id, name } = await requireUser(local, nameOrId);
     const { password } = await local.execute("people.resetPassword", { id });
     const text = `One-time password for ${name}. All sessions were ended.\n${password}`;
     await io.out.write(`${format === "json" ? JSON.stringify({ name, password }) : text}\n`);

@@ -48,7 +48,7 @@ export async function printChildKeys(
       const label = `${name === "" ? "(the prefix itself)" : escapeForTerminal(name)}${formatNamespaceSuffix(entry)}`;
       return table.add([{ right: formatCount(keys) }, { right: formatBinaryBytes(valueBytes) }, label]);
     });
-    await table.end();
+    await table.fixWidthsAndFlushRows();
     await io.out.write(
       `\n${formatCountWithNoun(totals.keys, "key")}, ${formatBinaryBytes(totals.valueBytes)} of values\n`,
     );
@@ -91,7 +91,7 @@ export async function printMatchingKeys(
       const name = `${escapeForTerminal(text)}${formatNamespaceSuffix(entry)}`;
       return table.add([{ right: formatBinaryBytes(valueBytes) }, { right: String(modifyIndex) }, name]);
     });
-    await table.end();
+    await table.fixWidthsAndFlushRows();
     await io.out.write(`\n${formatCountWithNoun(count, "key")}\n`);
   });
 }

@@ -119,7 +119,7 @@ function createRecordPrinter(
       return table.add(toRecordCells(kind, record));
     },
     end: async () => {
-      await table.end();
+      await table.fixWidthsAndFlushRows();
       await write(`\n${formatCountWithNoun(count, "record")}\n`);
     },
   };

@@ -267,7 +267,7 @@ async function compareAfterRestore(run: Run, sendOutcome: SendArchiveOutcome) {
     stateBytes: facts.report.stateBytes,
     tokens,
     isAnswered: sendOutcome.state === "succeeded",
-    printStep: printStep,
+    printStep,
   }).catch((error: unknown) => {
     const { code, message, reason } = toAppError(error);
     return { problem: message, code, reason };

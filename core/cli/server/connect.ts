@@ -51,7 +51,7 @@ function createServerResolver(flags: ServerFlags): () => Server {
     file === undefined ? env.SNAPKEEP_TOKEN : readSecretFile("--token-file", file, { isToken: true });
   if (address === undefined && token === undefined)
     // Read for each request, because a restart changes the token.
-    return () => findLocalServer(env.SNAPKEEP_DATA);
+    return () => requireLocalServer(env.SNAPKEEP_DATA);
   if (address === undefined)
     throw new UsageError("A token needs an address. Use --address or SNAPKEEP_ADDR.");
   if (token === undefined)
@@ -74,7 +74,7 @@ function parseAddress(enteredAddress: string): string {
 
 const noServerAdvice = "Start it, or use --address and an API token.";
 
-function findLocalServer(dataFolder: string): Server {
+function requireLocalServer(dataFolder: string): Server {
   const access = readCommandAccess(dataFolder);
   if (access === null)
     throw new RequestFailed(

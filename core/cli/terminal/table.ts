@@ -31,7 +31,7 @@ export function createTable(write: Write, headings: TerminalRow) {
       return bufferedRows.length > measuredRowsMax ? fixWidthsAndFlushRows() : undefined;
     },
     /** Once, after the last row. */
-    end: fixWidthsAndFlushRows,
+    fixWidthsAndFlushRows,
   };
 }
 
@@ -43,7 +43,7 @@ export async function writeTable(
 ): Promise<void> {
   const table = createTable(write, headings);
   for (const row of rows) await table.add(row);
-  await table.end();
+  await table.fixWidthsAndFlushRows();
 }
 
 function formatRow(row: TerminalRow, widths: readonly number[]): string {

@@ -71,7 +71,7 @@ describe("a table", () => {
     const table = createTable(write, ["A", "B"]);
     for (let i = 0; i < 1000; i += 1) await table.add([`key-${i}`, "b"]);
     expect(texts.length).toBeGreaterThan(900);
-    await table.end();
+    await table.fixWidthsAndFlushRows();
     expect(texts.length).toBe(1001);
   });
 });

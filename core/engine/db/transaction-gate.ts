@@ -69,7 +69,7 @@ export function createTransactionGate(onWritten: (tables: ReadonlySet<string>) =
     }
   }
 
-  const reportWritten = (written: ReadonlySet<string>) => {
+  const reportWrittenTables = (written: ReadonlySet<string>) => {
     if (written.size > 0) onWritten(written);
   };
 
@@ -79,7 +79,7 @@ export function createTransactionGate(onWritten: (tables: ReadonlySet<string>) =
     getOpenTransaction: () =>
       getCurrentTurnKind() === "transaction" ? (findOwnTurn()?.transaction ?? null) : null,
     runInTurn,
-    reportWrittenTables: reportWritten,
+    reportWrittenTables,
     /** Records that the current turn has written to a table. */
     recordWrittenTable: (table: string) => void findOwnTurn()?.written.add(table),
     /** Runs a statement: immediately inside a transaction, otherwise when it is its turn. */
@@ -91,7 +91,7 @@ export function createTransactionGate(onWritten: (tables: ReadonlySet<string>) =
         return await runInTurn("statement", work, written);
       } finally {
         release();
-        reportWritten(written);
+        reportWrittenTables(written);
       }
     },
   };

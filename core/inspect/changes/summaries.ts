@@ -248,7 +248,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
     retry(snapshotId: string): void {
       if (unreadable.delete(snapshotId)) hasChanges = true;
     },
-    compareAllNow: compareAllInTurn,
+    compareAllInTurn,
     start: rounds.start,
     stop(): Promise<void> {
       stopping.abort();

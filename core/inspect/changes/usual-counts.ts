@@ -141,7 +141,7 @@ export function createUsualCounts(deps: {
   return {
     readRecordCounts,
     readCountHistory,
-    findLastFullBefore: findLastCompleteSnapshot,
+    findLastCompleteSnapshot,
     findLatestFullSnapshots,
   };
 }

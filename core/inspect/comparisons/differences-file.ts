@@ -104,7 +104,7 @@ export function createDifferencesReader(
       }
       return { found: matchingLines, next: null, ended: "end" };
     },
-    streamLines: readLines,
+    readLines,
     kinds: sections.map((section) => section.kind),
   };
 }

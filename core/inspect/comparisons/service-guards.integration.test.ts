@@ -188,7 +188,10 @@ it("a postponed comparison reaches all its readers, however many others begin wh
   const postponed = await comparisons.prepare({ a: stored, b: stored }, "ada", { canWait: () => true });
   await postponed.start(null);
   expect(comparisons.get(postponed.id).summary).toBeNull();
-  const readers = Promise.all([comparisons.open(postponed.id), comparisons.open(postponed.id)]);
+  const readers = Promise.all([
+    comparisons.runIfPostponedAndGet(postponed.id),
+    comparisons.runIfPostponedAndGet(postponed.id),
+  ]);
   await Promise.all(Array.from({ length: 12 }, () => comparisons.prepare({ a: stored, b: dc1 }, "ada")));
   expect((await readers).map(({ summary }) => summary?.identical)).toEqual([true, true]);
 });
@@ -204,9 +207,9 @@ it.each([
   const b = await addArchive(`then-${state}`, writeArchive({ records: keysIn(3) }));
   const prepared = await comparisons.prepare({ a: stored, b }, "ada", { canWait: () => canWait });
   await prepared.start(null);
-  expect((await comparisons.open(prepared.id)).failureText).toContain("results");
+  expect((await comparisons.runIfPostponedAndGet(prepared.id)).failureText).toContain("results");
   rmSync(results);
   renameSync(`${results}-away`, results);
-  const again = await comparisons.open(prepared.id);
+  const again = await comparisons.runIfPostponedAndGet(prepared.id);
   expect([again.state, again.summary !== null]).toEqual([state, canWait]);
 });

@@ -91,7 +91,7 @@ export function createComparisonService(deps: ComparisonDeps) {
   async function* readLines(id: string, sections: ComparisonEntry["sections"], withChurn = false) {
     const reader = createDifferencesReader(results, id, sections);
     for (const kind of reader.kinds) {
-      for await (const { line } of reader.streamLines(kind, 0)) if (withChurn || !line.churn) yield line;
+      for await (const { line } of reader.readLines(kind, 0)) if (withChurn || !line.churn) yield line;
     }
   }
 
@@ -138,7 +138,7 @@ export function createComparisonService(deps: ComparisonDeps) {
       return { id: entry.id, start };
     },
 
-    open: runIfPostponedAndGet,
+    runIfPostponedAndGet,
     get,
     /** The datacenters of both sides. null: the comparison has expired or isn't ready. */
     findScopes(id: string): Scope[] | null {

@@ -32,10 +32,9 @@ const keptMs = 400 * 24 * 3_600_000;
 
 export type WatchDeps = {
   store: AlertStore;
-  deliveries: { write: (...args: Parameters<DeliveryQueue["write"]>) => Promise<unknown> } & Pick<
-    DeliveryQueue,
-    "idle" | "startSendingQueued" | "stop"
-  >;
+  deliveries: {
+    queueMessage: (...args: Parameters<DeliveryQueue["queueMessage"]>) => Promise<unknown>;
+  } & Pick<DeliveryQueue, "idle" | "startSendingQueued" | "stop">;
   heartbeats: Pick<Heartbeats, "startAllPings" | "idle">;
   facts: () => Promise<SystemStatus>;
   ask: ConditionContext["ask"];
@@ -134,7 +133,7 @@ export function createAlertChecker(deps: WatchDeps) {
     if (!channel.enabled || isHeartbeatKind(channel.kind)) return;
     const getReceipt = await readReceipts(store, { channel, open: alerts.open, now }, tx);
     for (const { kind, alarms: messageAlerts } of selectPendingMessages(channel, alerts, getReceipt, now)) {
-      await deliveries.write(
+      await deliveries.queueMessage(
         channel,
         buildAlertMessage(kind, messageAlerts, deps.link, formatLabel),
         now,

@@ -47,7 +47,7 @@ const createTestChecker = (
   createAlertChecker({
     store: createAlertStore(db),
     deliveries: {
-      write: async (_channel, message) => onMessage?.(message),
+      queueMessage: async (_channel, message) => onMessage?.(message),
       startSendingQueued: async () => undefined,
       idle: async () => undefined,
       stop: async () => undefined,

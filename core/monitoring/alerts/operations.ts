@@ -18,7 +18,7 @@ const channelsTarget = { kind: "channel", id: null, label: "channels", scopes: [
 
 export function createAlertOperations({ alerts }: { alerts: AlertService }) {
   const loadChannelTarget = async (id: string) => {
-    const { name } = await alerts.findChannel(id);
+    const { name } = await alerts.requireChannel(id);
     return { ...channelsTarget, id, label: name };
   };
   return {

@@ -123,7 +123,7 @@ export function createAlertService(deps: Deps) {
       });
     },
     listChannels: async (): Promise<ChannelView[]> => Promise.all((await store.listChannels()).map(toView)),
-    findChannel: requireChannel,
+    requireChannel,
     toAudited: (record: ChannelRecord) => toAuditedChannel(record, tryDecryptChannelConfig(box, record)),
 
     async saveChannel(input: z.output<typeof saveChannelInput>, byName: string, tx: Tx) {

@@ -27,7 +27,7 @@ const canChangeSettings = ({ audit, permission, whileWaiting }: Declared): boole
 export function createApprovalGuard(deps: {
   readSettings: () => Promise<ProtectionSettings>;
   clusters: Pick<ClusterService, "list">;
-  approvals: Pick<ApprovalService, "request" | "mustWait">;
+  approvals: Pick<ApprovalService, "createApprovalRequest" | "mustWaitForApprover">;
   clock: Clock;
 }) {
   const { readSettings, approvals, clock } = deps;
@@ -73,7 +73,10 @@ export function createApprovalGuard(deps: {
       const weaker = found.filter(({ clusterId }) => guarded.includes(clusterId));
       const approvalRequest =
         weaker.length === 0 ? null : { ...buildApprovalRequest(weaker, after), operation: operation.name };
-      if (approvalRequest === null || !(await approvals.mustWait(approvalRequest, context.caller))) {
+      if (
+        approvalRequest === null ||
+        !(await approvals.mustWaitForApprover(approvalRequest, context.caller))
+      ) {
         for (const work of afterCommitWork) context.afterCommit(work);
         return output;
       }
@@ -84,7 +87,7 @@ export function createApprovalGuard(deps: {
           `This would ${approvalRequest.text}, which needs approval. Change that setting first.`,
         );
       const stored = { ...input, ...operation.hiddenInRequest };
-      const id = await approvals.request(context, { ...approvalRequest, input: stored, state });
+      const id = await approvals.createApprovalRequest(context, { ...approvalRequest, input: stored, state });
       return operation.whileWaiting(id, input);
     });
   }

@@ -26,7 +26,7 @@ export function createProtectionService(deps: {
   clock: Clock;
 }) {
   const { store, copyStore, drivers, clock } = deps;
-  const lostWith = createSameDiskOrHostDetector(deps.archivesFolder);
+  const detectSharedLoss = createSameDiskOrHostDetector(deps.archivesFolder);
 
   /** Copies in a destination on hold don't count, nor do those of a datacenter that no longer gets any. */
   async function readLatestOffHostCopies(
@@ -35,7 +35,9 @@ export function createProtectionService(deps: {
   ) {
     const destinations = await copyStore.listDestinations();
     const lost = await Promise.all(
-      destinations.map((destination) => lostWith(destination.kind, drivers.tryDecryptConfig(destination))),
+      destinations.map((destination) =>
+        detectSharedLoss(destination.kind, drivers.tryDecryptConfig(destination)),
+      ),
     );
     const offHost = destinations.filter((_, at) => lost[at] === null);
     const names = new Map(

@@ -28,7 +28,7 @@ export function createProtectionStore({ prisma, dialect }: Database) {
   const readMarks = async (tx: Tx = prisma): Promise<NotNeededMarks> =>
     storedMarks.readOr(await readSetting(tx, marksKey), {});
   return {
-    readMarks: readMarks,
+    readMarks,
     /** The marks of one cluster, with the names that users read. */
     async listNotNeededSafeguards(clusterId: string) {
       const clusterMarks = (await readMarks())[clusterId];

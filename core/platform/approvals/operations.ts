@@ -11,7 +11,7 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
     audit: "act",
     seenWith: "snapshot.read",
     target: async (_: OperationRunContext, { id }: { id: string }) => {
-      const { text, clusterId, datacenter } = await approvals.find(id);
+      const { text, clusterId, datacenter } = await approvals.requirePendingRequest(id);
       return { kind: "request", id, label: text, scopes: [{ clusterId, datacenter }] };
     },
   } as const;

@@ -153,9 +153,9 @@ export function createApprovalService(deps: {
   }
 
   return {
-    find: requirePendingRequest,
-    mustWait: mustWaitForApprover,
-    request: createApprovalRequest,
+    requirePendingRequest,
+    mustWaitForApprover,
+    createApprovalRequest,
 
     /**
      * For an action that knows its own effect. Changes of settings are judged by `core/monitoring/protection`.

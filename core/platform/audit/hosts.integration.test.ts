@@ -26,7 +26,7 @@ const archiveOf = (folder: string, first: number) =>
 
 async function write(audit: AuditService, count: number): Promise<void> {
   for (let i = 0; i < count; i += 1) await audit.write(actOf(), "ok");
-  await audit.anchors.anchorNow();
+  await audit.anchors.queueAnchorRound();
   fixture.now.ms += 10 * dayMs;
 }
 async function verdict(audit: AuditService): Promise<string> {
@@ -53,7 +53,7 @@ onPostgresql("hosts with their own folders", () => {
     expect(await verdict(second)).toBe("intact, 1 elsewhere");
     const back = await startOn("one", "a");
     expect(await verdict(back)).toBe("intact, 1 elsewhere");
-    expect(await back.anchors.anchorNow()).toBe(true);
+    expect(await back.anchors.queueAnchorRound()).toBe(true);
   });
 
   it("each report a file that they had and that was deleted, even if the whole folder was emptied", async () => {
@@ -77,9 +77,9 @@ onPostgresql("hosts with their own folders", () => {
       fixture.raw((ask) => ask(`UPDATE "Setting" SET "value" = ${value} WHERE "key" = 'audit.folders'`));
     await setList(`'x' || "value"`);
     const second = await startOn("two", "b");
-    expect(await second.anchors.anchorNow()).toBe(false);
+    expect(await second.anchors.queueAnchorRound()).toBe(false);
     await setList(`substr("value", 2)`);
-    expect(await second.anchors.anchorNow()).toBe(true);
+    expect(await second.anchors.queueAnchorRound()).toBe(true);
   });
 
   it("keep rows whose archive file is on another host, and find an inserted one", async () => {

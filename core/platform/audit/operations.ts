@@ -71,7 +71,7 @@ async function createEntryDescriber(audit: AuditService, entries: readonly Audit
     return {
       ...entry,
       approval,
-      sentence: buildAuditSentence({ ...entry, cluster, formatDatacenter: formatDatacenter, approval }),
+      sentence: buildAuditSentence({ ...entry, cluster, formatDatacenter, approval }),
       edits: listFieldEdits(entry),
       mentions: getMentions(entry),
       token: tokens.find(({ id }) => id === entry.actorId) ?? null,

@@ -58,7 +58,7 @@ export function createClients(deps: {
       return client;
     },
 
-    forget: evictAndCloseClient,
+    evictAndCloseClient,
 
     async close(): Promise<void> {
       await Promise.all([...clients.values()].map((cachedClient) => cachedClient.client.close()));

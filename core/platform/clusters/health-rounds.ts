@@ -102,12 +102,13 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
       for (const name of remainingNames) {
         const reading = await readHealth(name);
         if (signal.aborted) return;
-        if (reading !== null) knownDatacenters.note(cluster, name, { ...reading, isListed: true });
+        if (reading !== null)
+          knownDatacenters.recordHealthReading(cluster, name, { ...reading, isListed: true });
         noteProgress();
       }
     };
     await Promise.all(Array.from({ length: checksAtOnce }, checkRemainingDatacenters));
-    knownDatacenters.noteUnlisted(cluster, names, needed);
+    knownDatacenters.markOrForgetUnlisted(cluster, names, needed);
   }
 
   /** Ends at a stop, and leaves its requests to end when the clients are closed. */
@@ -198,7 +199,7 @@ export function createHealthRounds(deps: HealthRoundDeps, knownDatacenters: Know
     ownServers,
     hasCompared: comparisons.hasCompared,
     getAddressSides: comparisons.getAddressSides,
-    loadSavedState: loadSavedState,
+    loadSavedState,
     refresh,
     refreshInBackground,
     refreshAfterChange,

@@ -87,7 +87,7 @@ export function createHealthMonitor(deps: HealthDeps) {
       };
       const asksAgain =
         token !== undefined && (reading.tokenProblem !== undefined || reading.lacksOperatorRead);
-      knownDatacenters.note(cluster, datacenter, {
+      knownDatacenters.recordHealthReading(cluster, datacenter, {
         // Whether Consul knows the other token says nothing about the cluster's own.
         ...(asksAgain && withoutProblems(await readHealth(client, datacenter, token))),
         ...reading,

@@ -8,7 +8,7 @@ function afterChecks(readings: readonly HealthReading[]) {
   let nowMs = 0;
   const known = createKnownDatacenters({ nowMs: () => nowMs, monotonicMs: () => nowMs });
   for (const reading of readings) {
-    known.note({ id: "c-1", name: "prod" } as ClusterView, "dc1", reading);
+    known.recordHealthReading({ id: "c-1", name: "prod" } as ClusterView, "dc1", reading);
     nowMs += 1;
   }
   return known.list()[0];

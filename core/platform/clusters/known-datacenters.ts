@@ -153,8 +153,8 @@ export function createKnownDatacenters(clock: Clock) {
     get: (key: string) => datacentersByKey.get(key),
     listUnreached: () => [...unreached.values()],
     restoreSavedState,
-    note: recordHealthReading,
-    noteUnlisted: markOrForgetUnlisted,
+    recordHealthReading,
+    markOrForgetUnlisted,
     noteFailure,
     noteReached: (cluster: ClusterView): void => void unreached.delete(cluster.id),
 

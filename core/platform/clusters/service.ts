@@ -53,7 +53,7 @@ export function createClusterService(deps: {
     isRehearsal,
     environment,
     readConnection,
-    requireRow: requireRow,
+    requireRow,
   });
   // Running operations were planned for this connection. They must not continue in another cluster.
   const { addChangeGuard, assertChangeAllowed } = createChangeGuards();
@@ -197,8 +197,8 @@ export function createClusterService(deps: {
       assertRemovable(await requireRow(id));
       managed.assertNotManaged(id);
       await assertChangeAllowed(id);
-      await store.remove(id, tx);
-      clients.forget(id);
+      await store.removeAndKeepFormerName(id, tx);
+      clients.evictAndCloseClient(id);
     },
 
     ...createConnectionTester({
@@ -208,7 +208,7 @@ export function createClusterService(deps: {
       clock,
       environment,
       readConnection,
-      requireRow: requireRow,
+      requireRow,
     }),
 
     syncEnvironment: environment.syncClusterFromEnv,

@@ -53,7 +53,7 @@ export function createClusterStore(db: Database) {
         where: { id, updatedAt: new Date(updatedAt) },
         data: { asideJson: addresses.length === 0 ? null : JSON.stringify(addresses) },
       }),
-    remove: removeAndKeepFormerName,
+    removeAndKeepFormerName,
     removeInOwnTransaction: (id: string) => db.transaction((tx) => removeAndKeepFormerName(id, tx)),
     upsert: (row: ClusterRow) =>
       db.prisma.cluster.upsert({ where: { id: row.id }, create: row, update: row }),

@@ -75,7 +75,7 @@ export function createJobQueue(limit: number) {
       const reacquireSlot = async () => (startedJobs.has(job) ? waitForSlot(job) : undefined);
       await waitForSlot(job);
       try {
-        return await work(createTurn({ stepAside: () => releaseSlot(job), comeBack: reacquireSlot }));
+        return await work(createTurn({ stepAside: () => releaseSlot(job), reacquireSlot }));
       } finally {
         waitingJobs.get(job)?.();
         waitingJobs.delete(job);

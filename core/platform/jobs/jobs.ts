@@ -29,8 +29,8 @@ export type RunningJob<Progress> = {
    * Retries a write that the job requires until it succeeds.
    * @throws only when Snapkeep stops. The next start continues with the row.
    */
-  write<T>(work: () => Promise<T>): Promise<T>;
-  /** Saves the job's final row and audit entry, with the same retries as `write`. */
+  saveWithRetries<T>(work: () => Promise<T>): Promise<T>;
+  /** Saves the job's final row and audit entry, with the same retries as `saveWithRetries`. */
   end(jobEnd: JobEnd): Promise<void>;
 };
 
@@ -90,7 +90,7 @@ export function createJobs<Progress>(deps: JobsDeps<Progress>) {
         return done;
       },
       abort: (reason: AppError) => controller.abort(reason),
-      write: saveWithRetries,
+      saveWithRetries,
       end: (jobEnd: JobEnd) => saveWithRetries(() => saveEnd(jobEnd)),
       stop(): void {
         controller.abort(new AppError({ code: "stopping", userMessage: stoppedText, retryable: true }));

@@ -21,12 +21,12 @@ export const outOfTurn: Turn = {
   streamYieldingTurnOnStall: (stream) => stream,
 };
 
-export function createTurn(queue: { stepAside(): void; comeBack(): Promise<void> }): Turn {
+export function createTurn(queue: { stepAside(): void; reacquireSlot(): Promise<void> }): Turn {
   async function awaitYieldingTurnOnStall<T>(response: Promise<T>, patienceMs: number): Promise<T> {
     if (await waitAtMost(response, patienceMs)) return response;
     queue.stepAside();
     const value = await response;
-    await queue.comeBack();
+    await queue.reacquireSlot();
     return value;
   }
 

@@ -46,7 +46,7 @@ export function createRestoreApprovals(deps: Deps) {
         "Snapkeep was restarted, so the ACL token entered for this restore is gone. Submit a new request.",
       );
     if (request.preflightId !== null)
-      await preflights.assertCurrent(await preflights.loadRecord(request.preflightId));
+      await preflights.assertPreflightNotOutdated(await preflights.loadRecord(request.preflightId));
     const archive = await snapshots.openArchive(request.snapshotId);
     if (archive.sha256 !== request.archiveSha256)
       throw createConflictError("The archive has changed since the request.");

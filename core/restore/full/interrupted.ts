@@ -46,14 +46,14 @@ export async function resumeInterruptedRestores(
     const at = new Date(deps.clock.nowMs());
     await store.addEvent({ restoreId: row.id, at, kind: "log", text: snapkeepStopped.line });
     const interrupted = await markInterrupted(deps, row, snapkeepStopped, deps.runner);
-    jobs.begin("comparing", {
+    jobs.startRestoreJobAtPhase("comparing", {
       row: interrupted,
       secrets,
       subject: createRestartSubject(interrupted, isRepeatedComparison),
     });
   }
   for (const row of await store.listAllMonitored())
-    jobs.begin("watching", { row, secrets, subject: createRestartSubject(row) });
+    jobs.startRestoreJobAtPhase("watching", { row, secrets, subject: createRestartSubject(row) });
   return { settled, openIntents };
 }
 

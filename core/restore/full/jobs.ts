@@ -52,7 +52,7 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
 
   return {
     get: jobs.get,
-    begin: startRestoreJobAtPhase,
+    startRestoreJobAtPhase,
     saveEnd: jobs.saveEnd,
     assertNotStopping: jobs.assertNotStopping,
     typedSecrets,

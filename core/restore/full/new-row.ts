@@ -57,7 +57,7 @@ export function createRestoreRowWriter(deps: NewRestoreRowDeps) {
   }
 
   return {
-    bindToPreflight: requireMatchingPreflight,
+    requireMatchingPreflight,
 
     /** @throws AppError `conflict` while something else writes there. */
     async assertNoOtherWriter(clusterId: string, datacenter: string, tx: Tx): Promise<void> {

@@ -45,7 +45,7 @@ export function createPreflightBinding(deps: {
       throw createConflictError(
         "The cluster settings have changed since the preflight. Run the checks again.",
       );
-    if ((await store.countSentSince(preflight, preflight.sendsBefore)) > 0)
+    if ((await store.countRestoresSentSince(preflight, preflight.sendsBefore)) > 0)
       throw createConflictError(
         `${preflight.datacenter} has been restored since the preflight. Run the checks again.`,
       );
@@ -106,7 +106,7 @@ export function createPreflightBinding(deps: {
       return { liveIndex: preflight.liveIndex, accepted, withoutSafety, origin: findOriginInChecks(lines) };
     },
 
-    assertCurrent: assertPreflightNotOutdated,
+    assertPreflightNotOutdated,
 
     /**
      * Checks the target again right before anything is sent.

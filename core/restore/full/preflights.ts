@@ -95,7 +95,7 @@ export function createPreflightService(deps: PreflightsDeps) {
       },
     };
     const findings = await checks
-      .runAll({ snapshotId, clusterId, datacenter }, context)
+      .runAllPreflightChecks({ snapshotId, clusterId, datacenter }, context)
       .then((rawFindings) => ({ ...rawFindings, lines: foldWarnings(rawFindings.lines) }))
       .catch((error: unknown) => {
         log.warn({ preflightId: row.id, err: error }, "a preflight failed");

@@ -59,7 +59,7 @@ export function createRestoreJobPreparer(deps: Deps) {
       throw createConflictError(
         "Restores in this cluster don't require approval. Start the restore directly.",
       );
-    const binding = await newRows.bindToPreflight(input);
+    const binding = await newRows.requireMatchingPreflight(input);
     await newRows.assertNoOtherWriter(input.clusterId, input.datacenter, tx);
     const secrets = {
       ...toRestoreSecrets(input),
@@ -163,7 +163,8 @@ export function createRestoreJobPreparer(deps: Deps) {
         throw createConflictError("A comparison is already running.");
       const secrets = { ...toRestoreSecrets({ tokenAfter: token }), saveTokenFor };
       const claimed = { ...restore, ...data };
-      const start = (subject: AuditSubject) => jobs.begin("comparing", { row: claimed, secrets, subject });
+      const start = (subject: AuditSubject) =>
+        jobs.startRestoreJobAtPhase("comparing", { row: claimed, secrets, subject });
       return { id, start };
     },
   };

@@ -10,7 +10,7 @@ export type FullRestoreQueries = {
   /** The number of the latest restore that has sent data. */
   readLastSendNumber: (tx: Tx) => Promise<number>;
   /** How many restores have sent data to the datacenter since then. */
-  countSentSince: (
+  countRestoresSentSince: (
     dc: { clusterId: string | null; datacenter: string },
     sendNumber: number,
     more: { tx: Tx },
@@ -44,7 +44,7 @@ export function createPartialRestoreGuard({
         throw createConflictError(
           "The cluster settings have changed since this plan was created. Create a new plan.",
         );
-      if ((await restoreStore.countSentSince(plan, sendsBefore, { tx })) > 0)
+      if ((await restoreStore.countRestoresSentSince(plan, sendsBefore, { tx })) > 0)
         throw createConflictError(
           `${datacenter} has been restored since this plan was created. Create a new plan.`,
         );
@@ -59,7 +59,7 @@ export function createPartialRestoreGuard({
         );
       await assertNoRestore(plan, tx);
       // A restore resets Raft's index, so an old index can belong to a newer write.
-      if ((await restoreStore.countSentSince(plan, sendsBefore, { tx })) > 0)
+      if ((await restoreStore.countRestoresSentSince(plan, sendsBefore, { tx })) > 0)
         throw createConflictError(
           `${datacenter} has been fully restored since then, so there is nothing to undo.`,
         );

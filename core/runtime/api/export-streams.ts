@@ -71,7 +71,7 @@ export function createExportStreams(
       const { a, b, summary } = await runAndAuditRefusal(auditSubject, () => {
         const comparison = comparisons.get(objectId);
         assertStillAllowed(caller, "snapshot.read", [comparison.a, comparison.b]);
-        return comparisons.open(objectId);
+        return comparisons.runIfPostponedAndGet(objectId);
       });
       return {
         contentType: "application/json; charset=utf-8",

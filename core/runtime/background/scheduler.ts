@@ -87,7 +87,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     unpin: (id, request) =>
       execute("snapshots.pin", createSystemCaller("retention"), { id, pinned: false }, request),
     listRestoringDatacenters,
-    searchLosses: losses.search.catchUp,
+    searchLosses: losses.search.summarizeAndSearchSnapshots,
   });
   const secondLooks = createLossFollowUpWorker({
     clusters,
@@ -96,7 +96,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     log,
     store: lossStore,
     take: (dc) => execute("snapshots.take", createSystemCaller(lossCheckName), dc, createSystemRequest()),
-    searchLosses: losses.search.catchUp,
+    searchLosses: losses.search.summarizeAndSearchSnapshots,
     restoringDatacenters: listRestoringDatacenters,
     everyMs: options.liveChecksEveryMs,
     findWentBackTime: services.outages.findLatestLostWritesTime,
@@ -131,7 +131,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     clock,
     log,
     store: alertStore,
-    facts: services.facts.readFresh,
+    facts: services.facts.gatherAndCacheStatus,
     ask: {
       alertStore,
       copyStore,
@@ -167,7 +167,8 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
   });
   services.events.setOwnListener((topics) => {
     if (topics.includes("snapshots")) summarizer.onChange();
-    if (topics.includes("restores") || topics.includes("recoveries")) losses.checks.onRestores();
+    if (topics.includes("restores") || topics.includes("recoveries"))
+      losses.checks.refreshRestoringInBackground();
     if (!topics.some((topic) => alertTopics.includes(topic))) return;
     services.facts.invalidate();
     alertChecks.onChange();
@@ -188,7 +189,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     checkRemovals: secondLooks.runRound,
     /** Compares new snapshots, and runs the live check of every datacenter now. */
     async checkLive(): Promise<void> {
-      await Promise.all([services.health.refresh(), summarizer.compareAllNow()]);
+      await Promise.all([services.health.refresh(), summarizer.compareAllInTurn()]);
       await losses.checks.checkAll();
     },
     /** Creates missing copies now. Runs every 15 seconds. */

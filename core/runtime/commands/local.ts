@@ -193,7 +193,7 @@ export async function openLocalRuntime({
           mayBeNew,
           audit,
           archives: deletion.archives,
-          holdEarlier: () => services.oldDatabase.note("newer archives"),
+          holdEarlier: () => services.oldDatabase.markDatabaseOutdated("newer archives"),
         });
         if (isAlone) await importer.removePartials();
         return await work(async (file, content) => {

@@ -20,7 +20,7 @@ const origin = z.object({
 const storedOrigin = defineStoredJson("the origin of its database", origin);
 type Origin = z.infer<typeof origin>;
 type Deps = Pick<Base, "dataFolder" | "db" | "env" | "images" | "isRestored" | "log"> & {
-  oldDatabase: Pick<OldDatabase, "note">;
+  oldDatabase: Pick<OldDatabase, "markDatabaseOutdated">;
 };
 
 /**
@@ -38,7 +38,7 @@ export async function detectOldDatabaseAndCountStart(deps: Deps): Promise<{ stop
   const isUnreadable = stored !== null && (before === null || counter.status === "rejected");
   const doubt = isUnreadable ? "unreadable" : detectOldDatabaseCause(before, now);
   const cause = deps.isRestored ? "restored" : doubt;
-  if (cause !== null) await deps.oldDatabase.note(cause);
+  if (cause !== null) await deps.oldDatabase.markDatabaseOutdated(cause);
 
   let count = Math.max(counted, before?.count ?? 0);
   async function incrementCounter(): Promise<void> {

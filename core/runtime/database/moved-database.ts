@@ -17,7 +17,7 @@ export async function checkDatabaseWasOnlyMoved({
   backups,
   clock,
 }: Deps): Promise<boolean> {
-  const oldDatabaseState = await oldDatabase.read();
+  const oldDatabaseState = await oldDatabase.readOpenFinding();
   if (oldDatabaseState === null || clock.seenMs() - oldDatabaseState.seenMs < proofMs) return false;
   // Only a backup of the database shows a later pin. Markers and copies don't.
   let hasBackups = false;
@@ -35,5 +35,5 @@ export async function checkDatabaseWasOnlyMoved({
     if (!hasBackups) return false;
   }
   // Read again, because one of those checks may just have ended.
-  return hasBackups && ((await oldDatabase.read())?.witnesses.length ?? 0) > 0;
+  return hasBackups && ((await oldDatabase.readOpenFinding())?.witnesses.length ?? 0) > 0;
 }

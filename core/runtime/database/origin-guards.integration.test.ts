@@ -41,7 +41,7 @@ it.each<[string, string | null, { origin?: object; isRestored?: true; isCounterU
     );
 
     await detectOldDatabaseAndCountStart({ ...deps, isRestored });
-    expect((await fixture.oldDatabase.read())?.text ?? null).toEqual(
+    expect((await fixture.oldDatabase.readOpenFinding())?.text ?? null).toEqual(
       reason && expect.stringContaining(reason),
     );
   },
@@ -73,7 +73,7 @@ it.each<[string, boolean, Partial<typeof proof>, Partial<typeof proof>?]>([
   const getObservations = ({ id }: { id: string }) => ({ ...proof, ...(id === "a" ? first : second) });
   const { enabled, afterMs, isDoubted } = getObservations({ id: "a" });
   await fixture.addDestinations({ a: { enabled }, b: {} });
-  await fixture.oldDatabase.note("copied");
+  await fixture.oldDatabase.markDatabaseOutdated("copied");
   fixture.pass(afterMs);
   const services = {
     ...fixture,

@@ -147,7 +147,7 @@ type Call = {
   operation: AnyOperation;
   subject: AuditedAction;
   /** The context for `run` and `target`, with or without an open transaction. */
-  context: (tx: Tx) => OperationRunContext;
+  createRunContext: (tx: Tx) => OperationRunContext;
 };
 
 async function authorizeAndRunOperation(
@@ -170,7 +170,7 @@ async function authorizeAndRunOperation(
       subject.changes = toAuditChanges(operation.auditFields ?? [], before, after);
     },
   });
-  const call: Call = { operation, subject, context: createRunContext };
+  const call: Call = { operation, subject, createRunContext };
   const policyError = findSessionPolicyError(caller, operation.signIn);
   if (policyError?.code === "unauthenticated") return auditAndThrowRefusal(deps, call, raw, policyError);
   // A caller without the permission anywhere learns nothing else, not even whether the input is valid.
@@ -199,7 +199,7 @@ async function authorizeAndRunOperation(
 /** Records the denied action with its target, as far as the input contains it. */
 async function auditAndThrowRefusal(
   deps: Deps,
-  { operation, subject, context: createRunContext }: Call,
+  { operation, subject, createRunContext }: Call,
   raw: unknown,
   refusal: AppError,
 ): Promise<never> {
@@ -217,7 +217,7 @@ async function auditAndThrowRefusal(
 /** Loads the target. Only the audit log distinguishes an unknown target from a forbidden one. */
 async function loadTarget(
   deps: Deps,
-  { operation, subject, context: createRunContext }: Call,
+  { operation, subject, createRunContext }: Call,
   input: unknown,
 ): Promise<OperationTarget> {
   try {
@@ -256,7 +256,7 @@ async function assertTargetAccess(
 
 async function runAudited(
   deps: Deps,
-  { operation, subject, context: createRunContext }: Call,
+  { operation, subject, createRunContext }: Call,
   input: unknown,
 ): Promise<unknown> {
   const { db, audit } = deps;

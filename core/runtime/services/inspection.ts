@@ -50,7 +50,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     clock,
     log,
     store: lossStore,
-    summarize: (): Promise<void> => summarizer.compareAllNow(),
+    summarize: (): Promise<void> => summarizer.compareAllInTurn(),
     onDownloadEnd: (): void => summarizer.retryUnreadable(),
     onSearched: (id): void => summarizer.retry(id),
     judgeHistory: outages.detectLostWritesInSnapshot,

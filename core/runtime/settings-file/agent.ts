@@ -299,9 +299,8 @@ function convertIntervalToCron(minutes: number): { text: string; minutes: number
   const findLongestStep = (steps: readonly number[]) => steps.findLast((step) => step <= minutes);
   const hours = findLongestStep([1, 2, 3, 4, 6, 8, 12, 24].map((step) => step * 60));
   if (hours !== undefined) {
-    const parseValueAsText =
-      hours === 60 ? "0 * * * *" : hours === 1_440 ? "0 0 * * *" : `0 */${hours / 60} * * *`;
-    return { text: parseValueAsText, minutes: hours };
+    const text = hours === 60 ? "0 * * * *" : hours === 1_440 ? "0 0 * * *" : `0 */${hours / 60} * * *`;
+    return { text, minutes: hours };
   }
   const step = findLongestStep([1, 2, 3, 4, 5, 6, 10, 12, 15, 20, 30]) ?? 1;
   return { text: step === 1 ? "* * * * *" : `*/${step} * * * *`, minutes: step };

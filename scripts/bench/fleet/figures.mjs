@@ -2,10 +2,10 @@ import { chmodSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { startPostgresqlServer } from "../../../testing/postgresql-server.mjs";
-import { bundleInto } from "../../lib/bundle.mjs";
-import { inRepo } from "../../lib/paths.mjs";
-import { nextFreePort } from "../../lib/port.mjs";
-import { Trouble } from "../../lib/trouble.mjs";
+import { bundleInto } from "../../lib/build/bundle.mjs";
+import { toRepoPath } from "../../lib/paths.mjs";
+import { findNextFreePort } from "../../lib/port.mjs";
+import { ScriptError } from "../../lib/script-error.mjs";
 import { startConsul } from "../stage.mjs";
 import { createInstallation } from "./installation.mjs";
 import { createMemoryLimit } from "./memory-limit.mjs";
@@ -17,8 +17,8 @@ const limitBytes = 512e6;
 
 /** It doesn't wait for the disk, so that the history is added quickly. */
 async function startPostgresql(programs, sandbox) {
-  const port = await nextFreePort(8800, "127.0.0.1");
-  if (port === null) throw new Trouble("There is no free port for PostgreSQL.");
+  const port = await findNextFreePort(8800, "127.0.0.1");
+  if (port === null) throw new ScriptError("There is no free port for PostgreSQL.");
   const folder = path.join(sandbox, "fleet-postgresql-server");
   mkdirSync(folder);
   chmodSync(sandbox, 0o755);
@@ -27,7 +27,7 @@ async function startPostgresql(programs, sandbox) {
   return { url, stop: () => (child.kill("SIGQUIT") ? ended : undefined) };
 }
 
-function backupBytes({ folder }) {
+function readBackupBytes({ folder }) {
   const backups = path.join(folder, "first");
   const names = readdirSync(backups).includes("snapkeep-database")
     ? readdirSync(path.join(backups, "snapkeep-database"), { recursive: true, encoding: "utf8" })
@@ -47,32 +47,32 @@ export async function measureFleet({ days, databases, programs, folder, environm
   const postgresql = databases.includes("postgresql") ? await startPostgresql(programs, folder) : null;
   const limit = createMemoryLimit(limitBytes);
   try {
-    const all = [];
+    const fleets = [];
     for (const database of databases) {
       step.detail(`setting up ${database}`);
-      const own = {
+      const databaseEnvironment = {
         ...environment,
         SNAPKEEP_DATABASE_URL: database === "sqlite" ? undefined : postgresql?.url,
       };
       const options = {
         folder: path.join(folder, `fleet-${database}`),
         receiver: receiver.url,
-        environment: own,
+        environment: databaseEnvironment,
       };
-      all.push({ database, installation: await createInstallation({ ...options, consul }), rounds: [] });
+      fleets.push({ database, installation: await createInstallation({ ...options, consul }), rounds: [] });
     }
     for (const [round, args] of [["history", String(days)], ["tenfold"]].entries()) {
       step.detail(`adding rows (${args[0]})`);
-      const sizes = await Promise.all(all.map(({ installation }) => installation.seed(...args)));
-      for (const [at, { installation, rounds }] of all.entries()) {
+      const sizes = await Promise.all(fleets.map(({ installation }) => installation.seed(...args)));
+      for (const [at, { installation, rounds }] of fleets.entries()) {
         const kit = { installation, inputsFor, days, through: limit?.through ?? [] };
-        const found = await runRound({ ...kit, clusterId: installation.clusterIds.at(-1 - round) }, step);
-        rounds.push({ ...found, sizes: sizes[at], backupBytes: backupBytes(installation) });
-        const laps = JSON.stringify(all.map(({ database, rounds }) => ({ database, rounds })));
-        writeFileSync(inRepo(".cache", "fleet-bench.json"), laps);
+        const measured = await runRound({ ...kit, clusterId: installation.clusterIds.at(-1 - round) }, step);
+        rounds.push({ ...measured, sizes: sizes[at], backupBytes: readBackupBytes(installation) });
+        const laps = JSON.stringify(fleets.map(({ database, rounds }) => ({ database, rounds })));
+        writeFileSync(toRepoPath(".cache", "fleet-bench.json"), laps);
       }
     }
-    return all.flatMap((one) => toRows({ ...one, isLimited: limit !== null }));
+    return fleets.flatMap((fleet) => toRows({ ...fleet, isLimited: limit !== null }));
   } finally {
     await Promise.all([consul.stop(), receiver.stop(), postgresql?.stop()]);
     limit?.remove();

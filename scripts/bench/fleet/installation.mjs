@@ -1,10 +1,10 @@
 import { mkdirSync } from "node:fs";
 import path from "node:path";
-import { startSnapkeep } from "../../lib/demo-server.mjs";
-import { inRepo } from "../../lib/paths.mjs";
-import { nextFreePort } from "../../lib/port.mjs";
+import { startSnapkeep } from "../../lib/demo/demo-server.mjs";
+import { toRepoPath } from "../../lib/paths.mjs";
+import { findNextFreePort } from "../../lib/port.mjs";
 import { runNode } from "../../lib/run.mjs";
-import { Trouble } from "../../lib/trouble.mjs";
+import { ScriptError } from "../../lib/script-error.mjs";
 import { Stage, signIn } from "../stage.mjs";
 
 const host = "127.0.0.1";
@@ -27,9 +27,9 @@ export async function createInstallation({ folder, consul, receiver, environment
 
   /** @param {string[]} through */
   async function start(through = []) {
-    const port = await nextFreePort(8700, host);
-    if (port === null) throw new Trouble("No port from 8700 to 8799 is free.");
-    const preload = [inRepo("scripts/bench/inside.mjs"), inRepo("scripts/bench/fleet/pauses.mjs")];
+    const port = await findNextFreePort(8700, host);
+    if (port === null) throw new ScriptError("No port from 8700 to 8799 is free.");
+    const preload = [toRepoPath("scripts/bench/inside.mjs"), toRepoPath("scripts/bench/fleet/pauses.mjs")];
     const { server, setupToken } = await startSnapkeep({
       host,
       port,
@@ -47,9 +47,9 @@ export async function createInstallation({ folder, consul, receiver, environment
   }
 
   async function seed(...args) {
-    const program = inRepo("scripts/bench/fleet/seed.ts");
+    const program = toRepoPath("scripts/bench/fleet/seed.ts");
     const { code, output } = await runNode(["--import", "tsx", program, ...args], { env });
-    if (code !== 0) throw new Trouble(`The history could not be added:\n${output.slice(-2_000)}`);
+    if (code !== 0) throw new ScriptError(`The history could not be added:\n${output.slice(-2_000)}`);
     return JSON.parse(output.slice(output.indexOf("{")));
   }
 
@@ -70,7 +70,8 @@ async function setUp(stage, { folder, consul, receiver, datacenters }) {
   }
   // The operations that read a value ask for this key.
   await fetch(`${consul.address}/v1/kv/a`, { method: "PUT", body: "a value" });
-  const [first, template] = [(await stage.take()).row, (await stage.take()).row];
+  const first = (await stage.take()).row;
+  const template = (await stage.take()).row;
   await stage.execute("snapshots.note", { id: template.id, note: "template" });
   for (const job of ["summarize", "copy"]) await stage.ask("job", { job });
   await stage.remove(first.id);

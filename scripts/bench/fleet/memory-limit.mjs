@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from "n
 import path from "node:path";
 
 /** The folder of this process's cgroup, and the names of its files for memory and swap. */
-function ownGroup() {
+function findOwnGroup() {
   const groups = readFileSync("/proc/self/cgroup", "utf8");
   const [, first] = /^\d+:memory:(.*)$/m.exec(groups) ?? [];
   if (first !== undefined)
@@ -29,7 +29,7 @@ export function createMemoryLimit(bytes) {
   // A signal ends the bench without its usual cleanup.
   process.once("exit", remove);
   try {
-    const { folder, memory, swap } = ownGroup();
+    const { folder, memory, swap } = findOwnGroup();
     const group = path.join(folder, `snapkeep-bench-${process.pid}`);
     mkdirSync(group);
     made = group;

@@ -2,7 +2,7 @@ import { mkdirSync } from "node:fs";
 import path from "node:path";
 
 const dayMs = 86_400_000;
-const dateOf = (daysAgo) => new Date(Date.now() - daysAgo * dayMs).toISOString().slice(0, 10);
+const formatDateDaysAgo = (daysAgo) => new Date(Date.now() - daysAgo * dayMs).toISOString().slice(0, 10);
 
 /** Operations that create what others need, in their order: the name of its ID, and the operation that shows its end. */
 const creating = {
@@ -22,18 +22,20 @@ const creating = {
 };
 
 /** Every operation of the API once: first those that create something, and last those that remove something. */
-function inOrder(endpoints) {
+function sortEndpoints(endpoints) {
   const first = Object.keys(creating);
   const rank = ({ operation, method }) =>
     first.includes(operation)
       ? first.indexOf(operation)
       : 100 + ["GET", "PUT", "POST", "PATCH", "DELETE"].indexOf(method);
   const sorted = endpoints.toSorted((a, b) => rank(a) - rank(b));
-  return sorted.filter(({ operation }, at) => sorted.findIndex((one) => one.operation === operation) === at);
+  return sorted.filter(
+    ({ operation }, at) => sorted.findIndex((endpoint) => endpoint.operation === operation) === at,
+  );
 }
 
 /** The inputs of the tests name objects and addresses that don't exist. These get the fleet's own. */
-function inputOf(name, { inputsFor, world, installation, days }) {
+function buildInput(name, { inputsFor, world, installation, days }) {
   const { consul, receiver, folder, destinationIds } = installation;
   const spare = path.join(folder, `spare-${world.clusterId}`);
   mkdirSync(spare, { recursive: true });
@@ -46,7 +48,7 @@ function inputOf(name, { inputsFor, world, installation, days }) {
     "n-nothing": world.channelId,
   };
   const changes = {
-    "evidence.report": { from: dateOf(Math.min(days, 364)), to: dateOf(0) },
+    "evidence.report": { from: formatDateDaysAgo(Math.min(days, 364)), to: formatDateDaysAgo(0) },
     "audit.export": { from: new Date(Date.now() - 7 * dayMs).toISOString() },
     // The oldest week fills a segment, which is read and checked. It stays, because it has today's setup, too.
     "audit.archive": { keepDays: Math.max(1, days - 7) },
@@ -74,8 +76,8 @@ export async function callEveryOperation({ stage, clusterId, measure, inputsFor,
   const [{ id: snapshotId, clusterName }] = (await stage.execute("snapshots.list", suffix)).rows;
   /** @type {Record<string, any>} */
   const world = { ...suffix, snapshotId, clusterName, removalId: "m-nothing" };
-  for (const { operation: name, method } of inOrder(await stage.ask("endpoints"))) {
-    const input = inputOf(name, { inputsFor, installation, days, world });
+  for (const { operation: name, method } of sortEndpoints(await stage.ask("endpoints"))) {
+    const input = buildInput(name, { inputsFor, installation, days, world });
     const [idName, read] = creating[name] ?? [];
     await measure(name, method === "GET" ? "read" : "change", async () => {
       const output = read

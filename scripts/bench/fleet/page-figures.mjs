@@ -3,7 +3,7 @@ import { startConsul } from "../stage.mjs";
 import { toRow } from "../statistics.mjs";
 import { createInstallation, fleetSize } from "./installation.mjs";
 import { startReceiver } from "./receiver.mjs";
-import { assertHealthy, pages, untilBackedUp } from "./round.mjs";
+import { assertHealthy, pages, waitForBackups } from "./round.mjs";
 
 const targetRatio = 2;
 const historyDays = 5;
@@ -14,10 +14,10 @@ const loads = 15;
 async function finishBackgroundWork(stage) {
   await stage.execute("audit.verify", {});
   for (const job of ["copy", "summarize", "sweep", "checkLive", "watch"]) await stage.ask("job", { job });
-  await untilBackedUp(stage, 0);
+  await waitForBackups(stage, 0);
 }
 
-async function cpuMsOf(stage, page) {
+async function measurePageCpuMs(stage, page) {
   await stage.ask("lap");
   await stage.load(page);
   return (await stage.ask("lap")).cpuMs;
@@ -29,7 +29,11 @@ async function comparePages(single, fleet, step) {
   for (let load = 0; load < loads; load += 1)
     for (const page of pages) {
       step.detail(page);
-      samples.push({ page, singleMs: await cpuMsOf(single, page), fleetMs: await cpuMsOf(fleet, page) });
+      samples.push({
+        page,
+        singleMs: await measurePageCpuMs(single, page),
+        fleetMs: await measurePageCpuMs(fleet, page),
+      });
     }
   return pages.map((page) => {
     const pageSamples = samples.filter((sample) => sample.page === page);

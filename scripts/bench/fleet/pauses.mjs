@@ -4,26 +4,26 @@ import { existsSync, readFileSync } from "node:fs";
 const ownThread = "/proc/thread-self/schedstat";
 const hasOwnTime = existsSync(ownThread);
 /** The CPU time of the main thread, which other work on the host doesn't change. Only Linux has it. */
-const cpuMs = () =>
+const readCpuMs = () =>
   hasOwnTime ? Number.parseInt(readFileSync(ownThread, "latin1"), 10) / 1e6 : performance.now();
-const now = () => ({ ms: performance.now(), cpuMs: cpuMs() });
+const readTimes = () => ({ ms: performance.now(), cpuMs: readCpuMs() });
 
-let began = now();
+let began = readTimes();
 let last = began;
 let longest = { pauseMs: 0, pauseCpuMs: 0 };
-function look() {
-  const next = now();
+function notePause() {
+  const next = readTimes();
   longest = {
     pauseMs: Math.max(longest.pauseMs, next.ms - last.ms),
     pauseCpuMs: Math.max(longest.pauseCpuMs, next.cpuMs - last.cpuMs),
   };
   last = next;
 }
-setInterval(look, 10).unref();
+setInterval(notePause, 10).unref();
 
 /** The times since the last call. */
 globalThis[Symbol.for("snapkeep.bench.lap")] = () => {
-  look();
+  notePause();
   const lap = { ms: last.ms - began.ms, cpuMs: last.cpuMs - began.cpuMs, ...longest };
   began = last;
   longest = { pauseMs: 0, pauseCpuMs: 0 };

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { Trouble } from "../../lib/trouble.mjs";
-import { peakBytes } from "../memory.mjs";
+import { ScriptError } from "../../lib/script-error.mjs";
+import { readPeakBytes } from "../memory.mjs";
 import { callEveryOperation } from "./operations.mjs";
 
 export const pages = [
@@ -17,11 +17,11 @@ export const pages = [
 const jobs = ["sweep", "summarize", "watch", "checkRemovals", "checkLive", "metrics"];
 
 /** Snapkeep starts the backups of SQLite within 15 seconds, one destination after the other. */
-export async function untilBackedUp(stage, since) {
+export async function waitForBackups(stage, since) {
   for (;;) {
     const { destinations } = await stage.execute("copies.destinations", {});
     const backups = destinations.flatMap(({ backup }) => backup ?? []);
-    for (const { fault } of backups) if (fault !== null) throw new Trouble(`The backup failed: ${fault}`);
+    for (const { fault } of backups) if (fault !== null) throw new ScriptError(`The backup failed: ${fault}`);
     if (backups.every(({ lastAt }) => Date.parse(lastAt) > since)) return;
     await sleep(5_000);
   }
@@ -31,7 +31,7 @@ export async function untilBackedUp(stage, since) {
 export async function assertHealthy(stage) {
   const { datacenters } = await stage.execute("datacenters.list", {});
   for (const { verdict } of datacenters)
-    if (verdict.isInTrouble) throw new Trouble(`The fleet isn't healthy: ${verdict.headline}`);
+    if (verdict.isInTrouble) throw new ScriptError(`The fleet isn't healthy: ${verdict.headline}`);
 }
 
 /** Starts Snapkeep, and runs every background job and every operation. @returns their times, and the peak of memory. */
@@ -39,10 +39,10 @@ export async function runRound({ installation, through, clusterId, inputsFor, da
   const startedAt = Date.now();
   const stage = await installation.start(through);
   const laps = [
-    { name: "start", kind: "start", ...(await stage.ask("lap")), peakBytes: await peakBytes(stage) },
+    { name: "start", kind: "start", ...(await stage.ask("lap")), peakBytes: await readPeakBytes(stage) },
   ];
 
-  async function once(work) {
+  async function measureOnce(work) {
     await stage.ask("lap");
     const error = await work().then(
       () => null,
@@ -53,20 +53,20 @@ export async function runRound({ installation, through, clusterId, inputsFor, da
   }
   async function measure(name, kind, work) {
     step.detail(name);
-    const first = await once(work);
+    const first = await measureOnce(work);
     // The first call compiles code and queries. Its pause counts, but its time only if the second is no faster.
-    const second = kind === "read" && first.ms > 100 && first.ms < 1_000 ? await once(work) : first;
+    const second = kind === "read" && first.ms > 100 && first.ms < 1_000 ? await measureOnce(work) : first;
     const times = { ms: Math.min(first.ms, second.ms), cpuMs: Math.min(first.cpuMs, second.cpuMs) };
-    laps.push({ name, kind, ...first, ...times, peakBytes: await peakBytes(stage) });
+    laps.push({ name, kind, ...first, ...times, peakBytes: await readPeakBytes(stage) });
   }
 
   try {
     await measure("copy", "job", () => stage.ask("job", { job: "copy" }));
     await measure("audit.verify", "job", async () => {
       const { broken } = await stage.execute("audit.verify", {});
-      if (broken !== null) throw new Trouble(`The audit log is broken: ${broken.words}`);
+      if (broken !== null) throw new ScriptError(`The audit log is broken: ${broken.words}`);
     });
-    await measure("backUp", "job", () => untilBackedUp(stage, startedAt));
+    await measure("backUp", "job", () => waitForBackups(stage, startedAt));
     for (const job of jobs) await measure(job, "job", () => stage.ask("job", { job }));
     await assertHealthy(stage);
     await measure("30 calls of retention.outlook", "crowd", () =>
@@ -81,7 +81,7 @@ export async function runRound({ installation, through, clusterId, inputsFor, da
       stage,
       measure: (name, kind, work) => (name === "audit.verify" ? undefined : measure(name, kind, work)),
     });
-    return { laps, peakBytes: await peakBytes(stage) };
+    return { laps, peakBytes: await readPeakBytes(stage) };
   } finally {
     await stage.close();
   }

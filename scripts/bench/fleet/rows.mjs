@@ -8,39 +8,39 @@ const rejections = ["not_found", "conflict", "invalid_input", "forbidden"];
 /** Shorter times vary too much for a ratio. */
 const shortestMs = 50;
 
-const megabytes = (bytes) => `${(bytes / 1e6).toFixed(0)} MB`;
-const count = (number) => number.toLocaleString("en-US");
-const worst = (laps, of) => laps.toSorted((a, b) => of(b) - of(a));
+const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(0)} MB`;
+const formatCount = (number) => number.toLocaleString("en-US");
+const sortWorstFirst = (laps, getValue) => laps.toSorted((a, b) => getValue(b) - getValue(a));
 
 /** The worst lap by one of its times. The note names all that miss the target. */
-function byTime(name, laps, { ms, cpuMs, targetMs }) {
-  const text = (lap) => `${lap[ms].toFixed(0)} ms, of CPU ${lap[cpuMs].toFixed(0)} ms (${lap.name})`;
-  const sorted = worst(laps, (lap) => lap[ms]);
+function toTimeRow(name, laps, { ms, cpuMs, targetMs }) {
+  const formatLap = (lap) => `${lap[ms].toFixed(0)} ms, of CPU ${lap[cpuMs].toFixed(0)} ms (${lap.name})`;
+  const sorted = sortWorstFirst(laps, (lap) => lap[ms]);
   const missed = sorted.filter((lap) => lap[ms] > targetMs);
-  return row(
+  return toFleetRow(
     name,
-    text(sorted[0]),
+    formatLap(sorted[0]),
     [`< ${targetMs} ms`, missed.length === 0],
-    missed.slice(0, 12).map(text).join("; "),
+    missed.slice(0, 12).map(formatLap).join("; "),
   );
 }
 
 /** @param {[string, boolean] | null} target */
-function row(name, value, target = null, note = "") {
+function toFleetRow(name, value, target = null, note = "") {
   return toRow({ name, ours: value, target: target && { text: target[0], isMet: target[1] }, note });
 }
 
-function sizeRow(name, { sizes: { snapshots, copies, runs, auditEntries, tables }, backupBytes }) {
+function toSizeRow(name, { sizes: { snapshots, copies, runs, auditEntries, tables }, backupBytes }) {
   const bytes = tables.reduce((sum, table) => sum + table.bytes, 0);
-  const rows = `${count(snapshots)} snapshots, ${count(copies)} copies, ${count(runs)} runs, ${count(auditEntries)} audit entries`;
-  const largest = tables.slice(0, 7).map((one) => `${one.table} ${megabytes(one.bytes)}`);
-  const backup = backupBytes === 0 ? "" : `, a whole backup ${megabytes(backupBytes)}`;
-  return row(name, `${megabytes(bytes)}${backup}`, null, `${rows}; ${largest.join(", ")}`);
+  const rows = `${formatCount(snapshots)} snapshots, ${formatCount(copies)} copies, ${formatCount(runs)} runs, ${formatCount(auditEntries)} audit entries`;
+  const largest = tables.slice(0, 7).map((entry) => `${entry.table} ${formatMegabytes(entry.bytes)}`);
+  const backup = backupBytes === 0 ? "" : `, a whole backup ${formatMegabytes(backupBytes)}`;
+  return toFleetRow(name, `${formatMegabytes(bytes)}${backup}`, null, `${rows}; ${largest.join(", ")}`);
 }
 
 /** The figures of one database. */
 export function toRows({ database, rounds: [year, tenfold], isLimited }) {
-  const of = (what) => `fleet on ${database}: ${what}`;
+  const formatName = (what) => `fleet on ${database}: ${what}`;
   const serving = year.laps.filter(({ kind }) => kind !== "start");
   const reads = serving.filter(({ kind, name }) => kind === "read" && !longReads.includes(name));
   const rejected = serving.filter(({ error }) => rejections.includes(error?.code)).map(({ name }) => name);
@@ -48,30 +48,46 @@ export function toRows({ database, rounds: [year, tenfold], isLimited }) {
     .filter(({ error }) => error && !rejections.includes(error.code))
     .map(({ name, error }) => `${name}: ${error.text.slice(0, 200)}`);
   const operations = serving.filter(({ kind }) => kind === "read" || kind === "change");
-  const growthOf = ({ name, ms }) => ms / Math.max(shortestMs, year.laps.find((lap) => lap.name === name).ms);
-  const [grown] = worst(tenfold.laps, growthOf);
+  const computeGrowth = ({ name, ms }) =>
+    ms / Math.max(shortestMs, year.laps.find((lap) => lap.name === name).ms);
+  const [grown] = sortWorstFirst(tenfold.laps, computeGrowth);
   const spread = tenfold.peakBytes / year.peakBytes;
   const limit = isLimited ? "under a limit of 512 MB" : "without a limit, because no cgroup could be created";
   return [
-    sizeRow(of("database"), year),
-    row(of("failed steps"), String(failed.length), ["0", failed.length === 0], failed.join("; ")),
-    row(of("operations"), `${operations.length}, ${rejected.length} rejected`, null, rejected.join(", ")),
-    row(
-      of("memory"),
-      megabytes(year.peakBytes),
-      [`< ${megabytes(targets.peakBytes)}`, year.peakBytes < targets.peakBytes],
+    toSizeRow(formatName("database"), year),
+    toFleetRow(
+      formatName("failed steps"),
+      String(failed.length),
+      ["0", failed.length === 0],
+      failed.join("; "),
+    ),
+    toFleetRow(
+      formatName("operations"),
+      `${operations.length}, ${rejected.length} rejected`,
+      null,
+      rejected.join(", "),
+    ),
+    toFleetRow(
+      formatName("memory"),
+      formatMegabytes(year.peakBytes),
+      [`< ${formatMegabytes(targets.peakBytes)}`, year.peakBytes < targets.peakBytes],
       limit,
     ),
-    byTime(of("longest pause"), serving, { ms: "pauseMs", cpuMs: "pauseCpuMs", targetMs: targets.pauseMs }),
-    byTime(of("slowest read"), reads, { ms: "ms", cpuMs: "cpuMs", targetMs: targets.readMs }),
-    sizeRow(of("tenfold, database"), tenfold),
-    row(of("tenfold, memory"), `${megabytes(tenfold.peakBytes)}, ${spread.toFixed(2)} times`, [
-      `≤ ${targets.memorySpread}`,
-      spread <= targets.memorySpread,
-    ]),
-    row(of("tenfold, time"), `${growthOf(grown).toFixed(1)} times (${grown.name})`, [
+    toTimeRow(formatName("longest pause"), serving, {
+      ms: "pauseMs",
+      cpuMs: "pauseCpuMs",
+      targetMs: targets.pauseMs,
+    }),
+    toTimeRow(formatName("slowest read"), reads, { ms: "ms", cpuMs: "cpuMs", targetMs: targets.readMs }),
+    toSizeRow(formatName("tenfold, database"), tenfold),
+    toFleetRow(
+      formatName("tenfold, memory"),
+      `${formatMegabytes(tenfold.peakBytes)}, ${spread.toFixed(2)} times`,
+      [`≤ ${targets.memorySpread}`, spread <= targets.memorySpread],
+    ),
+    toFleetRow(formatName("tenfold, time"), `${computeGrowth(grown).toFixed(1)} times (${grown.name})`, [
       `≤ ${targets.growth}`,
-      growthOf(grown) <= targets.growth,
+      computeGrowth(grown) <= targets.growth,
     ]),
   ];
 }

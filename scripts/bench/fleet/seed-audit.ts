@@ -26,30 +26,36 @@ export async function addAuditEntries(db: Database, chainKey: string, history: H
   const deletedAt = new Map(history.deleted.map((slot) => [slot.deletedAtMs, slot]));
   let { entry } = head;
 
-  function* entriesOf(action: string, actorName: string, slot: Slot, atMs: number): Generator<AuditColumns> {
+  function* generateSlotEntries(
+    action: string,
+    actorName: string,
+    slot: Slot,
+    atMs: number,
+  ): Generator<AuditColumns> {
     const at = toStoredTime(new Date(atMs));
-    const its = real
+    const actionRows = real
       .filter((row) => row.action === action)
       .map((row) => ({ ...row, ...bySnapkeep, actorName, at }));
     for (const { suffix, clusterId } of history.datacenters) {
       const id = `${slot.id}${suffix}`;
       const random = randomBytes(12).toString("hex");
-      const [requestId, correlationId] = [`req-${random.slice(0, 12)}`, `x-${random.slice(12)}`];
-      for (const row of its) {
+      const requestId = `req-${random.slice(0, 12)}`;
+      const correlationId = `x-${random.slice(12)}`;
+      for (const row of actionRows) {
         entry += 1;
         const target = row.target.replace(targetId ?? "", id);
         yield { ...row, entry, target, targetId: id, clusterId, requestId, correlationId };
       }
     }
   }
-  function* entries(): Generator<AuditColumns> {
+  function* generateEntries(): Generator<AuditColumns> {
     for (const slot of history.slots) {
-      yield* entriesOf("snapshot.take", "schedule", slot, slot.atMs);
+      yield* generateSlotEntries("snapshot.take", "schedule", slot, slot.atMs);
       const going = deletedAt.get(slot.atMs);
-      if (going !== undefined) yield* entriesOf("snapshot.delete", "retention", going, slot.atMs);
+      if (going !== undefined) yield* generateSlotEntries("snapshot.delete", "retention", going, slot.atMs);
     }
   }
-  await withoutIndexes(db, () => fillLog(db, entries(), chainKey, head));
+  await withoutIndexes(db, () => fillLog(db, generateEntries(), chainKey, head));
   // Snapkeep moves this mark every hour.
   await writeSetting(prisma, openFromKey, String(entry + 1));
 }

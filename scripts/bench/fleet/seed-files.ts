@@ -4,7 +4,7 @@ import { buildCopyObjectName } from "#core/backup/destinations/copying/object-na
 import type { Rows, Slot } from "./seed-rows.ts";
 
 /** Makes files with the content of a real one, as hard links. A file can only have some ten thousand of them. */
-function linksTo(file: string): (to: string) => void {
+function createLinker(file: string): (to: string) => void {
   let first = file;
   let count = 0;
   return (to) => {
@@ -22,13 +22,13 @@ export function addFiles(
   dataFolder: string,
   { stored, copied }: { stored: readonly Slot[]; copied: readonly Slot[] },
 ): void {
-  const inArchives = (name: string): string => path.join(dataFolder, "archives", name);
+  const toArchivePath = (name: string): string => path.join(dataFolder, "archives", name);
   for (const ending of [".snap", ".contents"]) {
-    const link = linksTo(inArchives(`${real.id}${ending}`));
+    const link = createLinker(toArchivePath(`${real.id}${ending}`));
     for (const { suffix } of datacenters)
-      for (const { id } of stored) link(inArchives(`${id}${suffix}${ending}`));
+      for (const { id } of stored) link(toArchivePath(`${id}${suffix}${ending}`));
   }
-  const link = linksTo(inArchives(`${real.id}.snap`));
+  const link = createLinker(toArchivePath(`${real.id}.snap`));
   for (const destination of destinationNames)
     for (const { suffix, clusterName } of datacenters) {
       const folder = path.join(dataFolder, "..", destination);

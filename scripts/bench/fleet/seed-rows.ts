@@ -8,25 +8,25 @@ export type Slot = { id: string; atMs: number; deletedAtMs: number };
 export type SeededDatacenter = { suffix: string; clusterId: string; clusterName: string; scheduleId: string };
 export type Rows = Awaited<ReturnType<typeof createRows>>;
 
-export const slotsAt = (times: readonly number[]): Slot[] =>
+export const createSlots = (times: readonly number[]): Slot[] =>
   times.map((atMs) => ({ id: newSnapshotId().slice(0, -2), atMs, deletedAtMs: atMs + 48 * hourMs }));
 
 /** As Prisma stores times in SQLite. */
-const stored = (ms: number): string => new Date(ms).toISOString().replace("Z", "+00:00");
-const quoted = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(", ");
+const toStoredTime = (ms: number): string => new Date(ms).toISOString().replace("Z", "+00:00");
+const quoteNames = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(", ");
 
 // The SQL of values, for a slot `h` and a datacenter `p`.
 const id = `h."id" || p."suffix"`;
-const idWith = (prefix: string): string => `'${prefix}' || substr(${id}, 2)`;
+const buildIdSql = (prefix: string): string => `'${prefix}' || substr(${id}, 2)`;
 const at = `h."at"`;
 const where = { clusterId: `p."clusterId"`, datacenter: "'dc1'" };
-const named = { ...where, clusterName: `p."clusterName"` };
+const whereWithName = { ...where, clusterName: `p."clusterName"` };
 
 /** Adds rows for each slot and datacenter, with one statement for each table. */
 export async function createRows({ prisma, dialect }: Database) {
   const real = await prisma.snapshot.findFirstOrThrow({ where: { note: "template" } });
   const destinations = await prisma.destination.findMany({ where: { enabled: true } });
-  const clusters = new Map((await prisma.cluster.findMany()).map((one) => [one.id, one.name]));
+  const clusters = new Map((await prisma.cluster.findMany()).map((cluster) => [cluster.id, cluster.name]));
   const datacenters = (await prisma.schedule.findMany({ orderBy: { createdAt: "asc" } })).map(
     ({ id: scheduleId, clusterId }, suffix): SeededDatacenter => ({
       suffix: String(suffix).padStart(2, "0"),
@@ -35,35 +35,35 @@ export async function createRows({ prisma, dialect }: Database) {
       clusterName: clusters.get(clusterId) ?? "",
     }),
   );
-  const text = (name: string): string => `"e"."value" ->> '${name}' AS "${name}"`;
-  const time = (name: string): string => `${dialect.toTime(`"e"."value" ->> '${name}'`)} AS "${name}"`;
-  const tables = `WITH h AS MATERIALIZED (SELECT ${["id", "before", "nameTime", "iso"].map(text)}, ${["at", "beforeAt", "deletedAt"].map(time)}
+  const selectText = (name: string): string => `"e"."value" ->> '${name}' AS "${name}"`;
+  const selectTime = (name: string): string => `${dialect.toTime(`"e"."value" ->> '${name}'`)} AS "${name}"`;
+  const tables = `WITH h AS MATERIALIZED (SELECT ${["id", "before", "nameTime", "iso"].map(selectText)}, ${["at", "beforeAt", "deletedAt"].map(selectTime)}
       FROM ${dialect.elements("?", "e")}),
-    p AS MATERIALIZED (SELECT ${["suffix", "clusterId", "clusterName", "scheduleId"].map(text)} FROM ${dialect.elements("?", "e")})`;
+    p AS MATERIALIZED (SELECT ${["suffix", "clusterId", "clusterName", "scheduleId"].map(selectText)} FROM ${dialect.elements("?", "e")})`;
 
   /** @param like the real row that provides all other columns */
   async function add(
     table: string,
     slots: readonly Slot[],
-    own: Record<string, string>,
+    ownColumns: Record<string, string>,
     like?: { id: string },
   ) {
     const others = Object.keys(like ?? {}).map((name) => [name, `t."${name}"`]);
-    const columns: Record<string, string> = { ...Object.fromEntries(others), ...own };
+    const columns: Record<string, string> = { ...Object.fromEntries(others), ...ownColumns };
     const hours = slots.map((slot, index) => {
       const before = slots[index - 1] ?? slot;
-      const nameTime = stored(slot.atMs).slice(0, 19).replaceAll(":", "-");
+      const nameTime = toStoredTime(slot.atMs).slice(0, 19).replaceAll(":", "-");
       const times = {
-        at: stored(slot.atMs),
-        beforeAt: stored(before.atMs),
-        deletedAt: stored(slot.deletedAtMs),
+        at: toStoredTime(slot.atMs),
+        beforeAt: toStoredTime(before.atMs),
+        deletedAt: toStoredTime(slot.deletedAtMs),
       };
       return { id: slot.id, before: before.id, nameTime, iso: new Date(slot.atMs).toISOString(), ...times };
     });
     const template =
       like === undefined ? "" : `(SELECT * FROM "${table}" WHERE "id" = '${like.id}') AS t CROSS JOIN`;
     await prisma.$executeRawUnsafe(
-      `${tables} INSERT INTO "${table}" (${quoted(Object.keys(columns))})
+      `${tables} INSERT INTO "${table}" (${quoteNames(Object.keys(columns))})
         SELECT ${Object.values(columns)} FROM ${template} h CROSS JOIN p`,
       JSON.stringify(hours),
       JSON.stringify(datacenters),
@@ -75,10 +75,10 @@ export async function createRows({ prisma, dialect }: Database) {
       ? { leftAt: `h."deletedAt"`, leftSeenAt: `h."deletedAt"` }
       : {};
     for (const copy of await prisma.copy.findMany({ where: { snapshotId: real.id } })) {
-      const own = {
+      const ownColumns = {
         id: `t."destinationId" || '/' || ${id}`,
         snapshotId: id,
-        ...named,
+        ...whereWithName,
         ...left,
         takenAt: at,
         startedAt: at,
@@ -86,7 +86,7 @@ export async function createRows({ prisma, dialect }: Database) {
         copiedAt: at,
         objectName: `p."clusterName" || '/dc1/' || h."nameTime" || 'Z-' || ${id} || '.snap'`,
       };
-      await add("Copy", slots, own, copy);
+      await add("Copy", slots, ownColumns, copy);
     }
   }
 
@@ -109,13 +109,13 @@ export async function createRows({ prisma, dialect }: Database) {
       await add("ScheduleRun", slots, {
         id: `p."scheduleId" || '/dc1@' || h."iso"`,
         scheduleId: `p."scheduleId"`,
-        ...named,
+        ...whereWithName,
         dueAt: at,
         finishedAt: at,
         seenAt: at,
         state: "'verified'",
         attempts: "1",
-        requestId: idWith("req"),
+        requestId: buildIdSql("req"),
         snapshotId: id,
       });
       const change = await prisma.snapshotChange.findUniqueOrThrow({ where: { id: real.id } });
@@ -125,25 +125,30 @@ export async function createRows({ prisma, dialect }: Database) {
     async addDeletions(slots: readonly Slot[]): Promise<void> {
       await add("Deletion", slots, { id, at: `h."deletedAt"` });
       const figures = { deleted: "1", freedBytes: String(real.archiveBytes), kept: "95" };
-      await add("RetentionRun", slots, { id: idWith("g"), ...named, at: `h."deletedAt"`, ...figures });
+      await add("RetentionRun", slots, {
+        id: buildIdSql("g"),
+        ...whereWithName,
+        at: `h."deletedAt"`,
+        ...figures,
+      });
     },
     async addDrillsAndAlerts(slots: readonly Slot[]): Promise<void> {
       await add("Drill", slots, {
-        id: idWith("l"),
+        id: buildIdSql("l"),
         snapshotId: id,
-        ...named,
+        ...whereWithName,
         startedAt: at,
         finishedAt: at,
-        correlationId: idWith("x"),
+        correlationId: buildIdSql("x"),
         state: "'passed'",
         phase: "'done'",
         trigger: "'manual'",
         byName: "'bench'",
       });
       await add(Prisma.ModelName.Alarm, slots, {
-        id: idWith("a"),
+        id: buildIdSql("a"),
         key: `'failing ' || p."clusterId"`,
-        ...named,
+        ...whereWithName,
         since: at,
         endedAt: `h."at"`,
         condition: "'failing'",
@@ -165,8 +170,8 @@ export async function createRows({ prisma, dialect }: Database) {
     },
     async addSnapshots(slots: readonly Slot[]): Promise<void> {
       const times = { takenAt: at, startedAt: at, seenAt: at, verifiedAt: at };
-      const ids = { id, requestId: idWith("req"), correlationId: idWith("x") };
-      await add("Snapshot", slots, { ...ids, ...named, ...times, note: "''" }, real);
+      const ids = { id, requestId: buildIdSql("req"), correlationId: buildIdSql("x") };
+      await add("Snapshot", slots, { ...ids, ...whereWithName, ...times, note: "''" }, real);
       await addCopies(slots, { haveLeft: false });
     },
   };

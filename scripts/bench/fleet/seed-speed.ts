@@ -21,7 +21,7 @@ export async function speedUp({ prisma, dialect }: Database): Promise<void> {
 }
 
 /** The measurements run with the usual settings. */
-export async function backToNormal({ prisma, dialect }: Database): Promise<void> {
+export async function resetSpeedSettings({ prisma, dialect }: Database): Promise<void> {
   if (dialect.database === "sqlite") return void (await prisma.$queryRawUnsafe("PRAGMA journal_mode = WAL"));
   for (const sql of ["VACUUM ANALYZE", "ALTER SYSTEM RESET ALL", "SELECT pg_reload_conf()"])
     await prisma.$executeRawUnsafe(sql);

@@ -12,8 +12,8 @@ import { chainKeysOf } from "#core/runtime/keyring/keyring.ts";
 import { keyOfCommand } from "#core/runtime/keyring/master-key.ts";
 import { addAuditEntries } from "./seed-audit.ts";
 import { addFiles } from "./seed-files.ts";
-import { createRows, type Slot, slotsAt } from "./seed-rows.ts";
-import { backToNormal, speedUp } from "./seed-speed.ts";
+import { createRows, createSlots, type Slot } from "./seed-rows.ts";
+import { resetSpeedSettings, speedUp } from "./seed-speed.ts";
 import { readSizes } from "./sizes.ts";
 
 const [step, days = "365"] = process.argv.slice(2);
@@ -35,7 +35,7 @@ const rows = await createRows(db);
 const nowMs = Date.now();
 
 /** What the usual rules kept an hour ago, so that each datacenter has something to delete. */
-function keptOf(slots: readonly Slot[]): Slot[] {
+function selectKeptSlots(slots: readonly Slot[]): Slot[] {
   const candidates = slots.slice(0, -1).map(({ id, atMs }) => ({
     id,
     state: "verified" as const,
@@ -52,9 +52,11 @@ async function addHistory(): Promise<void> {
   const hours = Number(days) * 24;
   // The schedules are due at the minute before the first real snapshot.
   const latestMs = Math.floor(rows.firstAtMs / 60_000 - 1) * 60_000;
-  const slots = slotsAt(Array.from({ length: hours }, (_, hour) => latestMs - (hours - 1 - hour) * hourMs));
-  const kept = keptOf(slots);
-  const deleted = slots.filter((slot) => !kept.includes(slot));
+  const slots = createSlots(
+    Array.from({ length: hours }, (_, hour) => latestMs - (hours - 1 - hour) * hourMs),
+  );
+  const keptSlots = selectKeptSlots(slots);
+  const deleted = slots.filter((slot) => !keptSlots.includes(slot));
   // Copies outlive their snapshots by 30 days. The oldest ones have just expired.
   const outliving = deleted.filter(({ deletedAtMs }) => deletedAtMs > nowMs - 30 * dayMs - hourMs);
   await rows.dateSettingsBack(
@@ -68,10 +70,10 @@ async function addHistory(): Promise<void> {
   });
   await rows.addDeletions(deleted);
   await rows.addDrillsAndAlerts(slots.filter((_, hour) => hour % 168 === 0));
-  await rows.addSnapshots(kept);
+  await rows.addSnapshots(keptSlots);
   await rows.markSearched(new Date(latestMs - hourMs));
   await rows.addCopies(outliving, { haveLeft: true });
-  await addFiles(rows, dataFolder, { stored: kept, copied: [...kept, ...outliving] });
+  await addFiles(rows, dataFolder, { stored: keptSlots, copied: [...keptSlots, ...outliving] });
   const { chainKey } = chainKeysOf(await keyOfCommand({ env, dataFolder, db }));
   await addAuditEntries(db, chainKey, { slots, deleted, datacenters: rows.datacenters });
 }
@@ -79,7 +81,7 @@ async function addHistory(): Promise<void> {
 /** They are below the minimum age, so retention has to judge all of them, and keeps them. */
 async function addNineTimesAsMany(): Promise<void> {
   const count = Math.round((9 * (await prisma.snapshot.count())) / rows.datacenters.length);
-  const slots = slotsAt(
+  const slots = createSlots(
     Array.from({ length: count }, (_, at) => nowMs - Math.round((22 - (20 * at) / count) * hourMs)),
   );
   await rows.addRuns(slots);
@@ -88,6 +90,6 @@ async function addNineTimesAsMany(): Promise<void> {
 }
 
 await (step === "history" ? addHistory() : addNineTimesAsMany());
-await backToNormal(db);
+await resetSpeedSettings(db);
 console.log(JSON.stringify(await readSizes(db)));
 await db.close();

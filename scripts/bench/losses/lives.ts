@@ -1,56 +1,81 @@
 // What clusters delete without any accident.
-import { day, from, isWorkTime, type Life, type Lifetime, month, upTo } from "./cluster.ts";
+import {
+  createLifetime,
+  day,
+  isWorkTime,
+  type Life,
+  type Lifetime,
+  listNumbersBelow,
+  month,
+} from "./cluster.ts";
 import { programLives } from "./programs.ts";
 
-const until = (deletedAt: number, hours: number): Lifetime => from(deletedAt - hours, hours);
+const createLifetimeUntil = (deletedAt: number, hours: number): Lifetime =>
+  createLifetime(deletedAt - hours, hours);
 
 const common = {
-  previews({ previews, addApplication }) {
-    for (const lifetime of previews()) addApplication(`preview${lifetime.createdAt}`, lifetime);
+  previews({ generatePreviews, addApplication }) {
+    for (const lifetime of generatePreviews()) addApplication(`preview${lifetime.createdAt}`, lifetime);
   },
-  releases({ every, addKeys }) {
-    for (const hour of every(3.5 * day)) addKeys(`releases/${hour}/`, 30, from(hour, 7 * day));
+  releases({ repeatEvery, addKeys }) {
+    for (const hour of repeatEvery(3.5 * day))
+      addKeys(`releases/${hour}/`, 30, createLifetime(hour, 7 * day));
   },
-  "blue/green"({ every, between, addKeys }) {
-    for (const hour of every(2 * day)) {
-      addKeys("shop/blue/", 40, from(hour, day + between(0, 2)));
-      addKeys("shop/green/", 40, from(hour + day, day + between(0, 2)));
+  "blue/green"({ repeatEvery, pickBetween, addKeys }) {
+    for (const hour of repeatEvery(2 * day)) {
+      addKeys("shop/blue/", 40, createLifetime(hour, day + pickBetween(0, 2)));
+      addKeys("shop/green/", 40, createLifetime(hour + day, day + pickBetween(0, 2)));
     }
   },
-  leases({ every, between, addKeys }) {
-    for (const hour of every(1)) {
-      const isBurst = between(1, 200) === 1;
-      addKeys(`vault/sys/expire/${hour}-`, isBurst ? between(30, 300) : between(0, 3), from(hour, 32 * day));
+  leases({ repeatEvery, pickBetween, addKeys }) {
+    for (const hour of repeatEvery(1)) {
+      const isBurst = pickBetween(1, 200) === 1;
+      addKeys(
+        `vault/sys/expire/${hour}-`,
+        isBurst ? pickBetween(30, 300) : pickBetween(0, 3),
+        createLifetime(hour, 32 * day),
+      );
     }
   },
-  "dated folders"({ every, between, addKeys }) {
-    for (const hour of every(day)) addKeys(`reports/${hour}/`, between(10, 25), from(hour, 3 * month + 3));
+  "dated folders"({ repeatEvery, pickBetween, addKeys }) {
+    for (const hour of repeatEvery(day))
+      addKeys(`reports/${hour}/`, pickBetween(10, 25), createLifetime(hour, 3 * month + 3));
   },
-  "monthly purge"({ every, addKeys }) {
-    for (const hour of every(month))
-      for (const date of upTo(30))
+  "monthly purge"({ repeatEvery, addKeys }) {
+    for (const hour of repeatEvery(month))
+      for (const date of listNumbersBelow(30))
         addKeys(`audit/${hour}-${date}-`, 5, { createdAt: hour + date * day, deletedAt: hour + 2 * month });
   },
-  queue({ every, between, addKeys }) {
-    for (const hour of every(1))
-      addKeys(`queue/jobs/${hour}-`, between(0, isWorkTime(hour) ? 15 : 2), from(hour, between(1, 3)));
+  queue({ repeatEvery, pickBetween, addKeys }) {
+    for (const hour of repeatEvery(1))
+      addKeys(
+        `queue/jobs/${hour}-`,
+        pickBetween(0, isWorkTime(hour) ? 15 : 2),
+        createLifetime(hour, pickBetween(1, 3)),
+      );
   },
-  Patroni({ every, addKeys }) {
+  Patroni({ repeatEvery, addKeys }) {
     addKeys("service/pg/", 5);
-    for (const hour of every(20 * day)) addKeys(`service/pg/members/${hour}-`, 3, from(hour, 20 * day));
+    for (const hour of repeatEvery(20 * day))
+      addKeys(`service/pg/members/${hour}-`, 3, createLifetime(hour, 20 * day));
   },
-  flags({ every, between, addKeys }) {
+  flags({ repeatEvery, pickBetween, addKeys }) {
     addKeys("config/flags/", 60);
-    for (const hour of every(3 * day))
-      addKeys(`config/flags/${hour}-`, between(1, 4), until(hour, between(20, 400) * day));
+    for (const hour of repeatEvery(3 * day))
+      addKeys(
+        `config/flags/${hour}-`,
+        pickBetween(1, 4),
+        createLifetimeUntil(hour, pickBetween(20, 400) * day),
+      );
   },
-  "token rotation"({ every, records }) {
-    for (const hour of every(month))
-      for (const number of upTo(12))
-        records.push({ kind: "acl-token", name: `rotated-${number}`, ...from(hour, month + day) });
+  "token rotation"({ repeatEvery, records }) {
+    for (const hour of repeatEvery(month))
+      for (const number of listNumbersBelow(12))
+        records.push({ kind: "acl-token", name: `rotated-${number}`, ...createLifetime(hour, month + day) });
   },
-  "service retired"({ every, longAgo, addApplication }) {
-    for (const hour of every(month)) addApplication(`retired${hour}`, { ...longAgo(), deletedAt: hour });
+  "service retired"({ repeatEvery, pickOldLifetime, addApplication }) {
+    for (const hour of repeatEvery(month))
+      addApplication(`retired${hour}`, { ...pickOldLifetime(), deletedAt: hour });
   },
 } satisfies Record<string, Life>;
 
@@ -58,9 +83,9 @@ const rewriteNightly: Life = ({ records }) => {
   for (const record of records) record.isRewrittenNightly = record.name.startsWith("config/");
 };
 
-const retireApplications: Life = ({ longAgo, addApplication }) => {
+const retireApplications: Life = ({ pickOldLifetime, addApplication }) => {
   for (const date of [5, 11, 17, 105, 111, 117])
-    addApplication(`old${date}`, { ...longAgo(), deletedAt: date * day });
+    addApplication(`old${date}`, { ...pickOldLifetime(), deletedAt: date * day });
 };
 
 export const lives = {
@@ -69,30 +94,41 @@ export const lives = {
     for (const life of Object.values(common)) life(cluster);
   },
   ...programLives,
-  "tenants leave"({ every, between, addKeys }) {
-    for (const number of upTo(100)) addKeys(`tenants/t${number}/`, 12);
-    for (const hour of every(day))
-      if (between(1, 5) === 1) addKeys(`tenants/former${hour}/`, 12, until(hour, between(10, 590) * day));
+  "tenants leave"({ repeatEvery, pickBetween, addKeys }) {
+    for (const number of listNumbersBelow(100)) addKeys(`tenants/t${number}/`, 12);
+    for (const hour of repeatEvery(day))
+      if (pickBetween(1, 5) === 1)
+        addKeys(`tenants/former${hour}/`, 12, createLifetimeUntil(hour, pickBetween(10, 590) * day));
   },
-  tended({ every, between, addKeys }) {
+  tended({ repeatEvery, pickBetween, addKeys }) {
     for (const folder of ["db", "web"]) addKeys(`config/store/${folder}/`, 40);
-    for (const hour of every(4 * day))
-      addKeys(`config/store/flag${hour}-`, between(1, 2), from(hour, between(100, 400) * day));
-    for (const hour of every(4 * day))
-      addKeys(`config/store/old${hour}-`, between(1, 2), until(hour, between(100, 400) * day));
+    for (const hour of repeatEvery(4 * day))
+      addKeys(
+        `config/store/flag${hour}-`,
+        pickBetween(1, 2),
+        createLifetime(hour, pickBetween(100, 400) * day),
+      );
+    for (const hour of repeatEvery(4 * day))
+      addKeys(
+        `config/store/old${hour}-`,
+        pickBetween(1, 2),
+        createLifetimeUntil(hour, pickBetween(100, 400) * day),
+      );
   },
   cleaning: retireApplications,
   "cleaning, previews"(cluster) {
     retireApplications(cluster);
     common.previews(cluster);
   },
-  "day-long cleanup"({ longAgo, addApplication }) {
-    for (const hour of upTo(day)) addApplication(`old${hour}`, { ...longAgo(), deletedAt: 10 * day + hour });
+  "day-long cleanup"({ pickOldLifetime, addApplication }) {
+    for (const hour of listNumbersBelow(day))
+      addApplication(`old${hour}`, { ...pickOldLifetime(), deletedAt: 10 * day + hour });
   },
   "nightly rewrite": rewriteNightly,
-  "one deep root"({ every, addKeys }) {
-    for (const number of upTo(20)) addKeys(`acme/prod/app-${number}/`, 25);
-    for (const hour of every(7 * day)) addKeys(`acme/prod/exports/${hour}/`, 20, from(hour, 56 * day + 1));
+  "one deep root"({ repeatEvery, addKeys }) {
+    for (const number of listNumbersBelow(20)) addKeys(`acme/prod/app-${number}/`, 25);
+    for (const hour of repeatEvery(7 * day))
+      addKeys(`acme/prod/exports/${hour}/`, 20, createLifetime(hour, 56 * day + 1));
   },
   "rewrite, previews"(cluster) {
     rewriteNightly(cluster);

@@ -12,16 +12,17 @@ import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import { type MadeDeleted, madeDeletion, noFalls } from "#testing/fixtures/made-deletion.ts";
 import type { Accident } from "./accidents.ts";
-import { type Cluster, day, existsAt, lastHour, type MadeRecord, raftIndexAt } from "./cluster.ts";
+import { type Cluster, day, getRaftIndex, isPresent, lastHour, type MadeRecord } from "./cluster.ts";
 
 export type Replay = Awaited<ReturnType<typeof replay>>;
 
-const fullName = ({ kind, name }: MadeRecord): string => `${kind} ${name}`;
-const weekBefore = (hour: number): number => Math.max(0, hour - youngRecordMs / hourMs);
-const ageAt = (hour: number, createdAt: number): number => raftIndexAt(hour - 1) - raftIndexAt(createdAt) + 1;
+const formatFullName = ({ kind, name }: MadeRecord): string => `${kind} ${name}`;
+const subtractWeek = (hour: number): number => Math.max(0, hour - youngRecordMs / hourMs);
+const computeAge = (hour: number, createdAt: number): number =>
+  getRaftIndex(hour - 1) - getRaftIndex(createdAt) + 1;
 
 export async function replay({ records }: Cluster) {
-  const namesakes = groupBy(records, fullName);
+  const namesakes = groupBy(records, formatFullName);
   const created = groupBy(records, ({ createdAt }) => createdAt);
   const deleted = groupBy(records, ({ deletedAt }) => deletedAt);
   const byLevel = [-2, -3].map((level) =>
@@ -30,12 +31,12 @@ export async function replay({ records }: Cluster) {
   const lessons: (Lesson & { atMs: number })[] = [];
 
   const hasName = (record: MadeRecord, hour: number): boolean =>
-    namesakes.get(fullName(record))?.some((one) => existsAt(one, hour)) ?? false;
+    namesakes.get(formatFullName(record))?.some((namesake) => isPresent(namesake, hour)) ?? false;
 
   function toDeleted(record: MadeRecord, hour: number): MadeDeleted {
     const { kind, name, createdAt, valueBytes = 0, isRewrittenNightly } = record;
-    const age = ageAt(hour, isRewrittenNightly ? hour - (hour % day) : createdAt);
-    return { kind, name, valueBytes, age, isYoung: !hasName(record, weekBefore(hour)), wasRestored: false };
+    const age = computeAge(hour, isRewrittenNightly ? hour - (hour % day) : createdAt);
+    return { kind, name, valueBytes, age, isYoung: !hasName(record, subtractWeek(hour)), wasRestored: false };
   }
 
   /** A folder can have thousands of deleted records, so the search begins where it last ended. */
@@ -59,7 +60,7 @@ export async function replay({ records }: Cluster) {
     const ordinary = (deleted.get(hour) ?? [])
       .filter((record) => !hasName(record, hour))
       .map((record) => ({ ...toDeleted(record, hour), isClaimed: victims.size > 0 }));
-    const isLeft = (record: MadeRecord) => existsAt(record, hour) && !victims.has(record);
+    const isLeft = (record: MadeRecord) => isPresent(record, hour) && !victims.has(record);
     const deletion = madeDeletion([...ordinary, ...victims.values()], {
       atMs,
       lessons: lessons.filter((lesson) => lesson.atMs < atMs && lesson.atMs > atMs - lessonKeptMs),
@@ -83,14 +84,14 @@ export async function replay({ records }: Cluster) {
     async sends({ deletes, ageDays, restoredDaysAgo }: Accident, application: string, hour: number) {
       const days = ageDays ?? restoredDaysAgo;
       const newer = days !== undefined && {
-        age: ageAt(hour, hour - days * day),
-        isYoung: hour - days * day > weekBefore(hour),
+        age: computeAge(hour, hour - days * day),
+        isYoung: hour - days * day > subtractWeek(hour),
         wasRestored: restoredDaysAgo !== undefined,
       };
       const hit = records.filter(
-        (one) => existsAt(one, hour - 1) && existsAt(one, hour) && deletes(one, application),
+        (record) => isPresent(record, hour - 1) && isPresent(record, hour) && deletes(record, application),
       );
-      const victims = new Map(hit.map((one) => [one, { ...toDeleted(one, hour), ...newer }]));
+      const victims = new Map(hit.map((record) => [record, { ...toDeleted(record, hour), ...newer }]));
       return (await judge(hour, victims)).isSent;
     },
   };

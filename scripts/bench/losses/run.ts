@@ -1,7 +1,7 @@
 // Prints as JSON how often the rule for losses sends ordinary life, and how often it sends an accident.
 // It fails if the rule is outside its limits.
 import { type Accident, accidentsAfterCleaning, mainAccidents, otherAccidents } from "./accidents.ts";
-import { createCluster, day, lastHour, month, upTo } from "./cluster.ts";
+import { createCluster, day, lastHour, listNumbersBelow, month } from "./cluster.ts";
 import { lives } from "./lives.ts";
 import { type Replay, replay } from "./replay.ts";
 
@@ -13,9 +13,9 @@ const replays = new Map<string, Replay[]>();
 for (const [name, life] of Object.entries(lives)) {
   const clusters = seeds.map(createCluster);
   for (const cluster of clusters) life(cluster);
-  const its = await Promise.all(clusters.map(replay));
-  replays.set(name, its);
-  const hours = its.flatMap(({ alertHours }) => alertHours);
+  const lifeReplays = await Promise.all(clusters.map(replay));
+  replays.set(name, lifeReplays);
+  const hours = lifeReplays.flatMap(({ alertHours }) => alertHours);
   const first = hours.filter((hour) => hour < month).length / seeds.length;
   const later = (hours.length / seeds.length - first) / (lastHour / month - 1);
   figures.push([name, `${first.toFixed(1)} alerts in the first month, then ${later.toFixed(1)} a month`]);
@@ -24,26 +24,26 @@ for (const [name, life] of Object.entries(lives)) {
 }
 
 /** The accident happens to four applications of each cluster, at different hours. */
-async function outcomesOn(date: number, accident: Accident, life: string): Promise<boolean[]> {
+async function playAccident(date: number, accident: Accident, life: string): Promise<boolean[]> {
   const outcomes: boolean[] = [];
   for (const { sends } of replays.get(life) ?? [])
-    for (const number of upTo(4))
+    for (const number of listNumbersBelow(4))
       outcomes.push(await sends(accident, `app-${number}`, date * day + 10 + 2 * number));
   return outcomes;
 }
 
-const share = (outcomes: readonly boolean[]): string =>
+const formatShare = (outcomes: readonly boolean[]): string =>
   `${Number(((100 * outcomes.filter(Boolean).length) / outcomes.length).toFixed(1))}%`;
 
 const mustBeSent = { ...mainAccidents, ...accidentsAfterCleaning };
 const main: boolean[] = [];
 for (const [name, accident] of Object.entries({ ...mustBeSent, ...otherAccidents }))
   for (const life of accident.lives) {
-    const byDate = await Promise.all([0, 3, 20, 120].map((date) => outcomesOn(date, accident, life)));
+    const byDate = await Promise.all([0, 3, 20, 120].map((date) => playAccident(date, accident, life)));
     if (name in mustBeSent) main.push(...byDate.slice(1).flat());
-    figures.push([`${name}: ${life}`, `sent on day 0, 3, 20 and 120: ${byDate.map(share).join(", ")}`]);
+    figures.push([`${name}: ${life}`, `sent on day 0, 3, 20 and 120: ${byDate.map(formatShare).join(", ")}`]);
   }
-figures.push(["original applications and Vault", `sent from day 3: ${share(main)} of ${main.length}`]);
+figures.push(["original applications and Vault", `sent from day 3: ${formatShare(main)} of ${main.length}`]);
 if (main.includes(false)) faults.push("An accident that has to be sent was missed.");
 
 process.stdout.write(`${[JSON.stringify({ figures }), ...faults].join("\n")}\n`);

@@ -16,7 +16,7 @@ type Props = { saved: SignInPolicy; provider: string | null; opened: boolean; on
 export function PolicyDialog({ saved, provider, ...common }: Props) {
   const [policy, setDraft] = useState(saved);
   const [force, setForce] = useState(false);
-  const { assertUnchanged } = useConflictCheck(saved, {
+  const { mergeAndThrowOnConflict } = useConflictCheck(saved, {
     fetchCurrent: () => fetchFreshBeforeSave(getSignInPolicy),
     toFormValues: (values) => values,
     typed: policy,
@@ -25,7 +25,7 @@ export function PolicyDialog({ saved, provider, ...common }: Props) {
       setForce(false);
     },
   });
-  const save = useActionAndRefresh(setSignInPolicy, common.onClose, assertUnchanged);
+  const save = useActionAndRefresh(setSignInPolicy, common.onClose, mergeAndThrowOnConflict);
   const locksOut = save.error instanceof ApiError && save.error.field === "force";
   /** Another policy may lock out other users than those that were named. */
   function editPolicyDraft(next: SignInPolicy): void {

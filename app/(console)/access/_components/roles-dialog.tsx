@@ -24,7 +24,7 @@ export function RolesDialog({ user, ...common }: Props) {
   const clusters = useClustersWithDatacenters();
   const describeGrant = ({ role, scope }: GrantDraft): string =>
     `${role} for ${describeGrantScope(parseScopeOption(scope), clusters)}`;
-  const { assertUnchanged } = useConflictCheck(user, {
+  const { mergeAndThrowOnConflict } = useConflictCheck(user, {
     fetchCurrent: async () => (await fetchFreshBeforeSave(listUsers)).people.find(({ id }) => id === user.id),
     toFormValues: (saved) => ({ roles: toGrantDrafts(saved).map(describeGrant).sort() }),
     typed: { roles: grants.map(describeGrant).sort() },
@@ -35,7 +35,7 @@ export function RolesDialog({ user, ...common }: Props) {
       setDrafts(ensureAtLeastOneDraft(roles.flatMap((name) => drafts.get(name) ?? [])));
     },
   });
-  const save = useActionAndRefresh(setGrants, common.onClose, assertUnchanged);
+  const save = useActionAndRefresh(setGrants, common.onClose, mergeAndThrowOnConflict);
   return (
     <ActionDialog
       {...common}

@@ -11,14 +11,14 @@ import { fetchChannel } from "./channel-draft.ts";
 export function useSaveAndTestChannel(
   input: SaveChannelInput & EveryField<Omit<SaveChannelInput, "id" | "config">>,
   onDone: () => void,
-  check: { assertUnchanged: () => Promise<void>; setSaved: (channel: ChannelView) => void },
+  check: { mergeAndThrowOnConflict: () => Promise<void>; setSaved: (channel: ChannelView) => void },
 ) {
   const [saved, setSaved] = useState<{ id: string } | null>(null);
   const [hasFailedTest, setHasFailedTest] = useState(false);
 
   const save = useActionAndRefresh<object, { tests: boolean }>(async ({ tests }) => {
     setHasFailedTest(false);
-    await check.assertUnchanged();
+    await check.mergeAndThrowOnConflict();
     const result = await saveChannel({ ...input, ...saved });
     // Until the approval, a test would go to the old recipient.
     if (!result.ok || toastIfAwaitingApproval(result.data) || !tests) return result;

@@ -23,7 +23,7 @@ export function ConnectionForm({ form, hasNextStep = false, onClose, children }:
       verb={form.failed ? verbAfterFailure : verb}
       failed="Could not save the cluster."
       hint="The connection is tested before saving."
-      onAct={() => void form.submit()}
+      onAct={() => void form.testConnectionThenSave()}
       onClose={onClose}
     >
       <ConnectionFields form={form}>{children}</ConnectionFields>

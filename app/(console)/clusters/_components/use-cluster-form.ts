@@ -25,7 +25,7 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
   const [draft, setDraft] = useState<ClusterDraft>(() =>
     opened === null ? createEmptyClusterDraft() : toClusterDraft(opened),
   );
-  const { saved, assertUnchanged } = useClusterConflictCheck(opened, draft, setDraft);
+  const { saved, mergeAndThrowOnConflict } = useClusterConflictCheck(opened, draft, setDraft);
   const testing = useConnectionTest();
   const save = useActionAndRefresh(
     (): Promise<ActionResult<ClusterView>> => {
@@ -36,7 +36,7 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
       toastIfAwaitingApproval(output);
       onSaved(output);
     },
-    assertUnchanged,
+    mergeAndThrowOnConflict,
   );
   const input = toConnectionTestInput(draft, saved?.id ?? null);
   const outdated = testing.testedKey !== undefined && testing.testedKey !== serializeTestInput(input);
@@ -53,7 +53,7 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
     testing,
     outdated,
     test,
-    submit: testConnectionThenSave,
+    testConnectionThenSave,
     save: () => save.mutate(),
     saving: save.isPending,
     saveError: getErrorField(save.error) === null ? save.error : null,

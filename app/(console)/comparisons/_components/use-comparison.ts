@@ -148,10 +148,10 @@ type ComparisonRequest = { pair: string; input: StartComparisonInput };
  * snapshot.
  */
 function useStartComparison(pair: string, input: StartComparisonInput | null) {
-  const { follow, followedId } = useStreamedResults();
+  const { streamResultsIntoCache, followedId } = useStreamedResults();
   const { mutate, reset, variables, data, error } = useMutation({
     mutationFn: (startRequest: ComparisonRequest) => awaitActionData(startComparison(startRequest.input)),
-    onSuccess: (started) => void follow(started),
+    onSuccess: (started) => void streamResultsIntoCache(started),
   });
   const startedPair = useRef<string | null>(null);
 

@@ -16,8 +16,8 @@ type Props = { action: DatacenterAction; dc: Datacenter; look: keyof typeof acti
 
 /** A button for an action that the server offers. */
 export function ActionButton({ action, dc, look }: Props) {
-  const { resolveEffect, isPlanning, dialogs } = useDatacenterActions(dc);
-  const { permission, icon: Picture, run } = resolveEffect(action);
+  const { toActionBehavior, isPlanning, dialogs } = useDatacenterActions(dc);
+  const { permission, icon: Picture, run } = toActionBehavior(action);
   return (
     <>
       <GuardedButton

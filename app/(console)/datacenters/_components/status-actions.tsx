@@ -22,7 +22,7 @@ const areStatusActionsOptional = ({ verdict: { kind, actions }, steps }: Datacen
 /** The status's one button, and a menu with its other actions. */
 export function StatusActions({ page, dc }: { page: DatacenterPage; dc: Datacenter }) {
   const [main] = page.verdict.actions;
-  const { resolveEffect, isPlanning, dialogs } = useDatacenterActions(dc);
+  const { toActionBehavior, isPlanning, dialogs } = useDatacenterActions(dc);
   const silence = useDialog<null>();
   return (
     <>
@@ -43,7 +43,7 @@ export function StatusActions({ page, dc }: { page: DatacenterPage; dc: Datacent
         {(close) => (
           <StatusMenu
             page={page}
-            resolveEffect={resolveEffect}
+            toActionBehavior={toActionBehavior}
             onSilence={() => silence.open(null)}
             close={close}
           />

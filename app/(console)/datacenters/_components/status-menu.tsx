@@ -7,13 +7,13 @@ import type { DatacenterActionBehavior } from "./use-datacenter-actions.tsx";
 
 type Props = {
   page: DatacenterPage;
-  resolveEffect: (action: DatacenterAction) => DatacenterActionBehavior;
+  toActionBehavior: (action: DatacenterAction) => DatacenterActionBehavior;
   onSilence: () => void;
   close: () => void;
 };
 
 /** The status's actions after the main one, and the items for its alerts. */
-export function StatusMenu({ page, resolveEffect, onSilence, close }: Props) {
+export function StatusMenu({ page, toActionBehavior, onSilence, close }: Props) {
   const decide = useAccessDecider();
   const toMenuAction = (label: string, { permission, run }: DatacenterActionBehavior): MenuAction => {
     const decision = decide(permission, page);
@@ -28,7 +28,7 @@ export function StatusMenu({ page, resolveEffect, onSilence, close }: Props) {
     .slice(1)
     .filter((action) => action.kind !== "restorePart" || action.snapshotId !== page.offer?.snapshotId);
   const items = [
-    ...others.map((action) => toMenuAction(action.label, resolveEffect(action))),
+    ...others.map((action) => toMenuAction(action.label, toActionBehavior(action))),
     { label: "Show alerts", href: "/alerts", rule: others.length > 0 },
     toMenuAction("Silence…", { permission: "alert.silence", run: { onClick: onSilence } }),
   ];

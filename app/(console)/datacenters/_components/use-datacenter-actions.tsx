@@ -82,5 +82,5 @@ export function useDatacenterActions(dc: Datacenter) {
       }
     </DialogSlot>
   );
-  return { resolveEffect: toActionBehavior, isPlanning: plan.isPending, dialogs };
+  return { toActionBehavior, isPlanning: plan.isPending, dialogs };
 }

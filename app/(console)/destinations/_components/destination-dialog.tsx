@@ -93,7 +93,7 @@ function isAdvancedFieldError(error: unknown): boolean {
 
 export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...props }: Props) {
   const [draft, setDraft] = useState(toDestinationDraft(props.saved, suggestion));
-  const { saved, assertUnchanged } = useConflictCheck(props.saved, {
+  const { saved, mergeAndThrowOnConflict } = useConflictCheck(props.saved, {
     fetchCurrent: fetchDestination,
     toFormValues: toDestinationDraft,
     typed: draft,
@@ -138,7 +138,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
       };
       if (added !== undefined) onAdded?.(added, encrypts ? enableDestination : null);
     },
-    assertUnchanged,
+    mergeAndThrowOnConflict,
   );
   const onSave = () =>
     save.mutate({

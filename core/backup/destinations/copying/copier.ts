@@ -83,7 +83,7 @@ export function createCopier(deps: CopierDeps) {
     clock,
     log,
     locks,
-    verifyOtherCopy: verifyOtherCopy,
+    verifyOtherCopy,
   });
   const localArchives = createLocalArchiveRemoval({
     store,
@@ -136,13 +136,13 @@ export function createCopier(deps: CopierDeps) {
       if (stopping.signal.aborted || !ownership.isRightLocation(destination)) return;
       const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
       const copyToVerify = await store.findNextCopyToVerify(destination.id, before, getNow());
-      if (copyToVerify !== null) await checks.check(destination, driver, copyToVerify);
+      if (copyToVerify !== null) await checks.verifyCopyAndSaveResult(destination, driver, copyToVerify);
       await localArchives.restoreLocalArchives(destination.id, driver.signal);
       if (!isStillUsable) return;
       if (destination.failingSince !== null) await store.clearFailingIfNoCopyFailed(destination.id);
       if (!ownership.mayDelete(destination) || !listingTimes.isCurrent(destination)) return;
       await localArchives.removeLocalArchives(destination, driver);
-      await retention.deleteExpired(destination, driver);
+      await retention.deleteExpiredAndExtendLocks(destination, driver);
     } finally {
       driver.close();
     }
@@ -150,7 +150,7 @@ export function createCopier(deps: CopierDeps) {
 
   /** Latest first. An unreachable destination isn't tried again for every copy. */
   async function writeWaitingCopies(destination: DestinationRecord, driver: Driver): Promise<void> {
-    await retention.planCopies(destination);
+    await retention.requeueOrSkipCopiesByRules(destination);
     while (!stopping.signal.aborted) {
       const nextCopy = await store.findNextWaitingCopy(destination.id, getNow());
       if (nextCopy === null || !(await writer.processWaitingCopy(destination, driver, nextCopy))) return;
@@ -169,7 +169,7 @@ export function createCopier(deps: CopierDeps) {
     } catch (error) {
       const failure = await noteFailingOrPutOnHold(destination, toAppError(error));
       if (nextCopy === null) createFailureLogger(destination)(failure);
-      else await writer.noteFailure(destination, driver, nextCopy, failure);
+      else await writer.noteFailureAndScheduleRetry(destination, driver, nextCopy, failure);
       return false;
     }
   }
@@ -195,7 +195,7 @@ export function createCopier(deps: CopierDeps) {
   /** Checks a copy that could not be read when an archive was opened, unless the whole location is wrong. */
   async function checkUnreadableCopy(destination: DestinationRecord, driver: Driver, copy: CopyRecord) {
     if ((await ownership.refreshHoldReason(destination, driver, { atOnce: true })) === null)
-      await checks.check(destination, driver, copy);
+      await checks.verifyCopyAndSaveResult(destination, driver, copy);
   }
 
   /** Checks the marker of a destination that is still busy, because a copy can take hours. */

@@ -17,7 +17,7 @@ const pauseMs = 500;
  * @throws AppError with what the destination doesn't allow.
  */
 export async function testDriver(
-  deletion: Pick<DeletionService, "readCopy" | "removeTestObject">,
+  deletion: Pick<DeletionService, "verifyAndRememberCopy" | "removeTestObject">,
   driver: Driver,
   { isEncrypted, listingMs = destinationTestMs / 2 }: { isEncrypted: boolean; listingMs?: number },
 ): Promise<void> {

@@ -9,7 +9,7 @@ type CopyToWrite = Pick<CopyRecord, "id" | "snapshotId" | "objectName" | "sha256
 
 /** Writes a copy and reads it back. @throws AppError if the data differs. */
 export async function writeAndVerifyCopy(
-  { readCopy }: Pick<DeletionService, "readCopy">,
+  { verifyAndRememberCopy }: Pick<DeletionService, "verifyAndRememberCopy">,
   driver: Driver,
   copy: CopyToWrite,
   source: Readable,
@@ -20,22 +20,22 @@ export async function writeAndVerifyCopy(
     .catch(async (error: unknown) => {
       // An earlier attempt wrote it without a result, and objects can't be overwritten there.
       const isLocked = isAppError(error) && error.code === "conflict";
-      if (isLocked && (await readCopy(driver, { ...copy, version: null })) === "good")
+      if (isLocked && (await verifyAndRememberCopy(driver, { ...copy, version: null })) === "good")
         return { version: null, lockedUntil: null };
       throw error;
     });
-  await assertReadsBack({ readCopy }, driver, copy, stored);
+  await assertReadsBack({ verifyAndRememberCopy }, driver, copy, stored);
   return stored;
 }
 
 /** @throws AppError if the stored object is missing or differs. */
 export async function assertReadsBack(
-  { readCopy }: Pick<DeletionService, "readCopy">,
+  { verifyAndRememberCopy }: Pick<DeletionService, "verifyAndRememberCopy">,
   driver: Driver,
   copy: CopyToWrite,
   stored: StoredObject,
 ): Promise<void> {
-  const condition: CopyCondition = await readCopy(driver, { ...copy, version: stored.version });
+  const condition: CopyCondition = await verifyAndRememberCopy(driver, { ...copy, version: stored.version });
   if (condition === "good") return;
   const userMessage =
     condition === "gone" || condition === "hidden"

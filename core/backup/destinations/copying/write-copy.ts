@@ -25,7 +25,7 @@ export type CopyWriterDeps = {
   store: CopyStore;
   drivers: Pick<Drivers, "isEncrypted">;
   ownership: Pick<DestinationOwnership, "refreshHoldReason">;
-  deletion: Pick<DeletionService, "readCopy" | "removeReplacedObject">;
+  deletion: Pick<DeletionService, "verifyAndRememberCopy" | "removeReplacedObject">;
   snapshots: Pick<SnapshotService, "addChangeGuard" | "get" | "openArchive">;
   clock: Clock;
   log: Logger;
@@ -91,11 +91,13 @@ export function createCopyWriter(
   ): Promise<{ condition: CopyCondition | AppError; version: string | null }> {
     const readVersion = async (version: string | null) => ({
       version,
-      condition: await deletion.readCopy(driver, { ...copy, version }).catch((error: unknown) => {
-        if (copy.attempts + 1 < failedReadsMax || copy.copiedAt === null || driver.signal.aborted)
-          throw error;
-        return toAppError(error);
-      }),
+      condition: await deletion
+        .verifyAndRememberCopy(driver, { ...copy, version })
+        .catch((error: unknown) => {
+          if (copy.attempts + 1 < failedReadsMax || copy.copiedAt === null || driver.signal.aborted)
+            throw error;
+          return toAppError(error);
+        }),
     });
     const recorded = await readVersion(copy.version);
     const current =
@@ -123,7 +125,7 @@ export function createCopyWriter(
       return writeCopy(destination, driver, copy, streamFromArchiveOrCopy);
     const { condition, version } = await verifyExistingFile(driver, copy);
     if (condition === "good") {
-      const lock = await locks.read(driver, { ...copy, version });
+      const lock = await locks.readLockColumns(driver, { ...copy, version });
       return { version, lockedUntil: null, copiedAt: copy.copiedAt ?? getNow(), ...lock };
     }
     if (condition === "hidden") {
@@ -141,7 +143,7 @@ export function createCopyWriter(
     if (isKnownBad && canWrite && (isLocal || (await checks.mayHaveOtherCopy(copy))))
       return writeCopy(destination, driver, copy, streamFromArchiveOrCopy);
     if (snapshot === null && copy.copiedAt === null) await store.remove(copy.id);
-    else await checks.noteBad({ ...copy, state: "copying" }, condition);
+    else await checks.markCopyBadAndSnapshotIfLast({ ...copy, state: "copying" }, condition);
     return null;
   }
 
@@ -160,12 +162,13 @@ export function createCopyWriter(
     };
     await from(writeAndVerify);
     await removeReplacedObjects(deletion, driver, copy, stored);
-    const lock = stored.lockedUntil === null ? {} : await locks.read(driver, { ...copy, ...stored });
+    const lock =
+      stored.lockedUntil === null ? {} : await locks.readLockColumns(driver, { ...copy, ...stored });
     return { ...stored, ...lock, objectName: copy.objectName, copiedAt: getNow() };
   }
 
   return {
-    noteFailure: noteFailureAndScheduleRetry,
+    noteFailureAndScheduleRetry,
     /** @returns whether the destination worked. */
     async processWaitingCopy(
       destination: DestinationRecord,

@@ -32,7 +32,7 @@ async function openFixture() {
   const ownership = createOwnership({ ...deps, home: "here", isRehearsal: false, onSurprise: () => {} });
   const fromCopies = createCopyReader({
     ...deps,
-    checkCopy: async (...given) => void (await checks.check(...given)),
+    checkCopy: async (...given) => void (await checks.verifyCopyAndSaveResult(...given)),
     signal: new AbortController().signal,
   });
   const writer = createCopyWriter({ ...deps, locks, checks, ownership, fromCopies });

@@ -127,10 +127,10 @@ export function createCoverage(deps: {
     const coverage: CopyCoverage = {
       destinations: destinations
         .filter(({ record }) => isVisible(record))
-        .map(({ record, lostWith: detectSharedLoss }) => ({
+        .map(({ record, lostWith }) => ({
           id: record.id,
           name: record.name,
-          lostWith: detectSharedLoss,
+          lostWith,
           isSealed: drivers.isEncrypted(record),
         })),
       datacenters,

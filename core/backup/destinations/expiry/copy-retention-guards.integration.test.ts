@@ -51,9 +51,12 @@ async function fixtureWith(others: Record<string, CopyChange>) {
     ...fixture,
     hooks,
     lookSoon: copyRetention.scheduleCheck,
-    plan: async () => copyRetention.planCopies(await fixture.destination("a")),
+    plan: async () => copyRetention.requeueOrSkipCopiesByRules(await fixture.destination("a")),
     sweep: async () =>
-      copyRetention.deleteExpired(await fixture.destination("a"), await fixture.open("a", around)),
+      copyRetention.deleteExpiredAndExtendLocks(
+        await fixture.destination("a"),
+        await fixture.open("a", around),
+      ),
   };
 }
 
@@ -76,7 +79,7 @@ const edit =
     r.setDestination("a", { updatedAt: ago(ms), seenAt: ago(ms) });
 const empty: Step<Fixture> = (r) => r.addLoss();
 const notice: Step<Fixture> = (r) => r.addLoss({ snapshotId: "old", level: "notice" });
-const outdate: Step<Fixture> = (r) => r.oldDatabase.note("rolled back");
+const outdate: Step<Fixture> = (r) => r.oldDatabase.markDatabaseOutdated("rolled back");
 const fail: Step<Fixture> = (r) => r.addSnapshots({ try: { state: "failed", takenAt: ago(0) } });
 const refuse =
   (...names: string[]): Step<Fixture> =>

@@ -54,7 +54,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     const { id } = destination;
     const now = new Date(clock.nowMs());
     if (isRetentionCheckDue(destination) && drivers.isEncrypted(destination)) {
-      const seenAfter = new Date((await deps.oldDatabase.read())?.seenMs ?? 0);
+      const seenAfter = new Date((await deps.oldDatabase.readOpenFinding())?.seenMs ?? 0);
       await store.queueEncryptedCopies(id, { now, seenAfter });
     }
     const rules = parseDestinationRules(destination);
@@ -96,7 +96,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
       );
       await deleteCopiesByRules(destination, driver);
     }
-    await locks.extend(destination, driver);
+    await locks.extendDestinationLocks(destination, driver);
   }
 
   /** Deletes the copies whose time is over, one datacenter after the other, and the oldest first. */
@@ -187,7 +187,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   /** The deletion is repeated after the foreign lock ends, or in one hour, after the copy was verified again. */
   async function postponeDeletion(driver: Driver, copy: CopyRecord, failure: AppError): Promise<void> {
     const { id, state } = copy;
-    const lock = await locks.read(driver, copy).catch(() => null);
+    const lock = await locks.readLockColumns(driver, copy).catch(() => null);
     const isLocked = (lock?.lockedUntil?.getTime() ?? 0) > clock.nowMs();
     const text = isLocked ? "The copy has expired, but someone extended its lock." : failure.userMessage;
     const retryFields = isLocked
@@ -198,8 +198,8 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   }
 
   return {
-    planCopies: requeueOrSkipCopiesByRules,
-    deleteExpired: deleteExpiredAndExtendLocks,
+    requeueOrSkipCopiesByRules,
+    deleteExpiredAndExtendLocks,
     /** Call it after snapshots were deleted. */
     scheduleCheck: () => upToDate.clear(),
   };

@@ -143,5 +143,5 @@ export function createLocks(deps: {
     }
   }
 
-  return { read: readLockColumns, planInitialLock, extend: extendDestinationLocks };
+  return { readLockColumns, planInitialLock, extendDestinationLocks };
 }

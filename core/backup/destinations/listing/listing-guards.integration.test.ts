@@ -132,7 +132,7 @@ it.each<[string, string, { adopts?: true; isRead?: true; holds?: true }]>([
     await fixture.setDestination("a", { adopts });
     await fixture.put(file);
     expect((await fixture.list())?.unknown).toMatchObject(isRead ? [{ name: file }] : []);
-    expect((await fixture.oldDatabase.read()) !== null).toBe(holds);
+    expect((await fixture.oldDatabase.readOpenFinding()) !== null).toBe(holds);
   },
 );
 

@@ -24,8 +24,11 @@ async function openFixture() {
     ...fixture,
     store: fixture.copies,
     contents: { openForSinglePass: async () => null },
-    verifyCopy: createCopyChecks({ ...fixture, store: fixture.copies, locks: { read: async () => ({}) } })
-      .verifyBeforeDeletion,
+    verifyCopy: createCopyChecks({
+      ...fixture,
+      store: fixture.copies,
+      locks: { readLockColumns: async () => ({}) },
+    }).verifyBeforeDeletion,
   });
   return {
     ...fixture,

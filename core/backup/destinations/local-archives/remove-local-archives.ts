@@ -19,7 +19,7 @@ const tryEveryMs = 60 * 60_000;
  */
 export function createLocalArchiveRemoval(deps: {
   store: CopyStore;
-  snapshots: Pick<SnapshotService, "removeLocalArchive" | "fetch">;
+  snapshots: Pick<SnapshotService, "removeLocalArchive" | "downloadArchiveIfRemote">;
   contents: Pick<ContentsService, "openForSinglePass">;
   /** Verifies a copy again, unless that has happened today. @returns whether it is good. */
   verifyCopy: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<boolean>;
@@ -40,7 +40,7 @@ export function createLocalArchiveRemoval(deps: {
         if (signal.aborted) return;
         if (nowMs - (triedMs.get(id) ?? Number.NEGATIVE_INFINITY) < tryEveryMs) continue;
         triedMs.set(id, nowMs);
-        await snapshots.fetch(id);
+        await snapshots.downloadArchiveIfRemote(id);
       }
     },
     async removeLocalArchives(destination: DestinationRecord, driver: Driver): Promise<void> {

@@ -9,20 +9,20 @@ import type { CopyRecord, DestinationRecord } from "../store.ts";
 export function createSnapshotFromCopyAdder(deps: {
   drivers: Drivers;
   snapshots: Pick<SnapshotService, "receiveUpload">;
-  findDestination: (id: string) => Promise<DestinationRecord>;
-  findCopy: (id: string) => Promise<CopyRecord>;
+  requireDestination: (id: string) => Promise<DestinationRecord>;
+  requireCopy: (id: string) => Promise<CopyRecord>;
 }) {
-  const { drivers, snapshots, findDestination, findCopy } = deps;
+  const { drivers, snapshots, requireDestination, requireCopy } = deps;
 
   return async function bringBack(
     id: string,
     subject: AuditSubject,
     by: { userId: string | null; name: string },
   ): Promise<string> {
-    const copy = await findCopy(id);
+    const copy = await requireCopy(id);
     if (copy.leftAt === null) throw createConflictError("The snapshot is already in the history.");
     const driver = await drivers.open(
-      await findDestination(copy.destinationId),
+      await requireDestination(copy.destinationId),
       new AbortController().signal,
     );
     try {

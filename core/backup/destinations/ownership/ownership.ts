@@ -26,7 +26,10 @@ export type DestinationOwnership = ReturnType<typeof createOwnership>;
  */
 export function createOwnership(deps: {
   store: CopyStore;
-  oldDatabase: Pick<OldDatabase, "ruleOutMove" | "note" | "markDatabaseAsOriginal" | "read">;
+  oldDatabase: Pick<
+    OldDatabase,
+    "ruleOutMove" | "markDatabaseOutdated" | "markDatabaseAsOriginal" | "readOpenFinding"
+  >;
   /** Called if a location may not contain what the database says. */
   onSurprise: (destinationId: string) => void;
   /** Identifies this instance, see `fingerprintDataFolder`. */
@@ -51,7 +54,7 @@ export function createOwnership(deps: {
     currentMarker: DestinationMarker | null,
   ) {
     const { id, marker, nextMarker, heldFor } = destination;
-    const isCopy = (await oldDatabase.read())?.isCopy ?? false;
+    const isCopy = (await oldDatabase.readOpenFinding())?.isCopy ?? false;
     const number = createNextMarkerNumber(marker ?? nextMarker, currentMarker?.number ?? null);
     // Saved first, beside the number that is there now, so that a crash at any point doesn't look like another instance.
     const numberInPlace = currentMarker !== null && currentMarker.number === nextMarker ? nextMarker : marker;
@@ -143,7 +146,7 @@ export function createOwnership(deps: {
         lastWrite === undefined
           ? null
           : { isClaim: lastWrite.isClaim, ageMs: clock.monotonicMs() - lastWrite.atMs },
-      isCopy: (await oldDatabase.read())?.isCopy ?? false,
+      isCopy: (await oldDatabase.readOpenFinding())?.isCopy ?? false,
       hasYielded,
       home,
       nowMs: clock.nowMs(),
@@ -154,7 +157,7 @@ export function createOwnership(deps: {
     const action = decideOwnershipAction(situation);
     // While this instance gave way, the other one may have pinned anything.
     if (isDatabaseOutdated(situation) || (hasYielded && action === "own"))
-      await oldDatabase.note("used elsewhere");
+      await oldDatabase.markDatabaseOutdated("used elsewhere");
     if (action === "yield")
       lastWrites.set(id, { isClaim: true, isCopy: situation.isCopy, atMs: clock.monotonicMs() });
     if (action === "own" || action === "claim")

@@ -58,7 +58,7 @@ const rival =
       ...change,
     });
   };
-const asCopy: Step<Fixture> = (r) => r.oldDatabase.note("copied");
+const asCopy: Step<Fixture> = (r) => r.oldDatabase.markDatabaseOutdated("copied");
 const confirm: Step<Fixture> = (r) => r.setDestination("a", { heldFor: "confirmed" });
 const forgetMarker: Step<Fixture> = (r) => r.setDestination("a", { marker: null });
 const release: Step<Fixture> = (r) => r.db.prisma.setting.deleteMany({ where: { key: "database.old" } });
@@ -93,7 +93,7 @@ it.each<[string, "deletes" | "only writes" | "waits", keepsEarlier: boolean, Ste
   const destination = await fixture.destination("a");
   expect(destination.heldFor).toBe(verb === "waits" ? "outdated" : null);
   expect(fixture.running.ownership.mayDelete(destination)).toBe(verb === "deletes");
-  expect((await fixture.oldDatabase.read()) !== null).toBe(keepsEarlier);
+  expect((await fixture.oldDatabase.readOpenFinding()) !== null).toBe(keepsEarlier);
 });
 
 it.each<[string, isCopy: boolean, witnesses: string[], Step<Fixture>[]]>([
@@ -106,7 +106,7 @@ it.each<[string, isCopy: boolean, witnesses: string[], Step<Fixture>[]]>([
   async (...[, isCopy, witnesses, steps]) => {
     const fixture = await openFixture();
     await inTurn(asCopy, restart("clone"), ...steps, look)(fixture);
-    expect(await fixture.oldDatabase.read()).toMatchObject({ isCopy, witnesses });
+    expect(await fixture.oldDatabase.readOpenFinding()).toMatchObject({ isCopy, witnesses });
     expect(await fixture.marker()).toMatchObject({ isCopy, home: "clone" });
     expect(fixture.surprises).toEqual(steps.length === 0 ? [] : ["a"]);
     const mayHaveOriginal = fixture.running.ownership.mayBelongToOriginalInstance(

@@ -31,7 +31,7 @@ export function createFoundFileStore({ prisma, dialect }: Database) {
   }
 
   return {
-    readObjects: readKnownObjectsByCopyIds,
+    readKnownObjectsByCopyIds,
     /** The known objects in a destination, except for some IDs. */
     async *listKnownObjects(destinationId: string, except: ReadonlySet<string>): AsyncGenerator<KnownObject> {
       for (let after = ""; ; ) {

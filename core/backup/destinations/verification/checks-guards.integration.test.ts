@@ -18,7 +18,11 @@ async function openFixture() {
   await fixture.addDestinations({ a: {}, b: {} });
   await fixture.addSnapshots({ s: { awayAt: ago(0) } });
   await fixture.addCopies({ "s@a": {} });
-  const checks = createCopyChecks({ ...fixture, store: fixture.copies, locks: { read: async () => ({}) } });
+  const checks = createCopyChecks({
+    ...fixture,
+    store: fixture.copies,
+    locks: { readLockColumns: async () => ({}) },
+  });
   const hooks = { whileReading: (): unknown => null };
   async function check(): Promise<void> {
     const driver = await fixture.open("a", (whole) => ({
@@ -32,7 +36,7 @@ async function openFixture() {
         return source;
       },
     }));
-    await checks.check(await fixture.destination("a"), driver, await fixture.copy("s@a"));
+    await checks.verifyCopyAndSaveResult(await fixture.destination("a"), driver, await fixture.copy("s@a"));
   }
   return { ...fixture, hooks, checks, check };
 }

@@ -29,9 +29,9 @@ export type CopyChecks = ReturnType<typeof createCopyChecks>;
 export function createCopyChecks(deps: {
   store: Pick<CopyStore, "listBySnapshot" | "removeIfSnapshotDeleted" | "updateIfStateUnchanged">;
   audit: Pick<AuditService, "findSnapshotDeletion">;
-  deletion: Pick<DeletionService, "wasRecentlyVerified" | "readCopy">;
+  deletion: Pick<DeletionService, "wasRecentlyVerified" | "verifyAndRememberCopy">;
   snapshots: Pick<SnapshotService, "markUnavailable">;
-  locks: Pick<Locks, "read">;
+  locks: Pick<Locks, "readLockColumns">;
   clock: Clock;
   log: Logger;
 }) {
@@ -114,8 +114,8 @@ export function createCopyChecks(deps: {
     let condition: CopyCondition;
     let lock = {};
     try {
-      condition = await deletion.readCopy(driver, copy);
-      if (condition === "good" && copy.lockedUntil !== null) lock = await locks.read(driver, copy);
+      condition = await deletion.verifyAndRememberCopy(driver, copy);
+      if (condition === "good" && copy.lockedUntil !== null) lock = await locks.readLockColumns(driver, copy);
     } catch (error) {
       if (!driver.signal.aborted) await noteReadFailure(destination, copy, toAppError(error));
       return false;
@@ -141,8 +141,8 @@ export function createCopyChecks(deps: {
 
   return {
     mayHaveOtherCopy,
-    noteBad: markCopyBadAndSnapshotIfLast,
-    check: verifyCopyAndSaveResult,
+    markCopyBadAndSnapshotIfLast,
+    verifyCopyAndSaveResult,
     /**
      * Verifies a copy before something else is deleted because of it. If it was read within the last day, it only has to
      * exist.

@@ -227,14 +227,14 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
   const rounds = createRounds(runRound, { name: "archive checks", firstAfterMs: 0, everyMs, log, failure });
 
   return {
-    check: verifyUnlessRunning,
+    verifyUnlessRunning,
     /** For an archive that only exists as copies. `isDamaged`: there are copies, but none is intact. */
     async markUnavailable(id: string, text: string, { isDamaged = false } = {}): Promise<void> {
       const row = await store.find(id);
       if (row === null || !isRemoteOnly(row) || row.state === "corrupt") return;
       await saveResult(row, isDamaged ? createDamagedFault(text) : createMissingFault(text));
     },
-    checkSize: checkSizeAndSaveState,
+    checkSizeAndSaveState,
     start: rounds.start,
     async stop(): Promise<void> {
       await rounds.stop();

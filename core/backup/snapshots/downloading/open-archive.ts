@@ -21,7 +21,7 @@ export function createArchiveOpener({
   archives: ArchiveStore;
   store: Pick<SnapshotStore, "listGoodSnapshots">;
   mountCheck: Pick<MountCheck, "isMounted">;
-  integrity: Pick<ReturnType<typeof createIntegrityChecks>, "checkSize">;
+  integrity: Pick<ReturnType<typeof createIntegrityChecks>, "checkSizeAndSaveState">;
   /** @throws AppError `not_found` */
   requireRow: (id: string) => Promise<SnapshotRecord>;
 }) {
@@ -32,7 +32,7 @@ export function createArchiveOpener({
     const savedRow = await requireRow(id);
     const isKept = statesWithArchive.includes(savedRow.state);
     const facts = await archives.stat(id);
-    const snapshot = isKept ? await integrity.checkSize(savedRow, facts) : savedRow;
+    const snapshot = isKept ? await integrity.checkSizeAndSaveState(savedRow, facts) : savedRow;
     if (facts !== null && isKept) return { found: snapshot, ...facts };
     throw new AppError({ code: "not_found", userMessage: await explainMissingArchive(id, isKept) });
   }

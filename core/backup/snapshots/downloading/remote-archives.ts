@@ -127,7 +127,7 @@ export function createRemoteArchives(deps: {
   return {
     /** The archive store for all other code. */
     archives: archivesWithRemote,
-    write: storeIfChecksumMatches,
+    storeIfChecksumMatches,
     setCopyReader(reader: CopyReader): void {
       readFromCopies = reader;
     },

@@ -94,11 +94,11 @@ export async function storeArchive(options: {
       delivery?.releaseFinalBytes();
     }
     if (outline !== undefined) options.onOutline?.(outline);
-    if (!isIndexed) await contents.abort();
+    if (!isIndexed) await contents.giveUp();
     return { report, inspection, writer: combineArchiveAndIndexWriters(archive, contents) };
   } catch (error) {
     thread.abort();
-    await contents.abort();
+    await contents.giveUp();
     await archive.abort();
     const failure: unknown = signal.aborted && signal.reason instanceof Error ? signal.reason : error;
     throw await deliverIfPossible(failure, verifierFeed.getUnwritten());
@@ -171,7 +171,7 @@ function combineArchiveAndIndexWriters(
       await archive.commit();
     },
     async abort() {
-      await contents.abort();
+      await contents.giveUp();
       await archive.abort();
     },
   };
@@ -217,6 +217,6 @@ function createBestEffortIndexWriter(store: ArchiveStore, id: string) {
         await writer.write(bytes);
       }),
     commit: (): Promise<void> => runUnlessGivenUp(async () => writer?.commit()),
-    abort: giveUp,
+    giveUp,
   };
 }

@@ -60,7 +60,7 @@ const importerOf = (fixture: RetentionFixture) =>
     audit: createAuditService({ ...fixture, chainKey: testChainKey }),
     fingerprintKey: testChainKey,
     mayBeNew: false,
-    holdEarlier: () => fixture.oldDatabase.note("newer archives"),
+    holdEarlier: () => fixture.oldDatabase.markDatabaseOutdated("newer archives"),
   });
 
 function importFile(fixture: RetentionFixture, bytes = good, change: Partial<ImportOptions> = {}) {

@@ -16,7 +16,7 @@ export type KvRunReader = {
   /** The position of the first key that isn't less than `key`. null means the end. */
   readonly locate: (key: Uint8Array | null) => Promise<RunCursor>;
   /** Block number `block`; undefined beyond the last. */
-  readonly block: (block: number) => Promise<KvBlock | undefined>;
+  readonly loadBlock: (block: number) => Promise<KvBlock | undefined>;
 };
 
 /** @param cache shared by all runs: blocks are known by their position in the index */
@@ -26,7 +26,7 @@ export function createKvRunReader(
   cache: BlockCache<KvBlock>,
 ): KvRunReader {
   const blocks = run.ranges.length;
-  const load = async (number: number): Promise<KvBlock | undefined> => {
+  const loadBlock = async (number: number): Promise<KvBlock | undefined> => {
     const range = run.ranges[number];
     if (range === undefined) return undefined;
     const cachedBlock = cache.get(range.position);
@@ -49,13 +49,13 @@ export function createKvRunReader(
   const locate = async (key: Uint8Array | null): Promise<RunCursor> => {
     if (key === null || blocks === 0) return createCursor(blocks, 0, 0);
     const number = findLastBlockBefore(run, key);
-    const block = await load(number);
+    const block = await loadBlock(number);
     const index = block?.rank(key) ?? 0;
     // The position after a block's last key is the start of the next block.
     if (block === undefined || index === block.count) return createCursor(number + 1, 0, 0);
     return createCursor(number, index, block.valueBytesBefore(index));
   };
-  return { locate, block: load };
+  return { locate, loadBlock };
 }
 
 /** The last block whose separator comes before `key`, or the first block. Only there can the key's position begin. */

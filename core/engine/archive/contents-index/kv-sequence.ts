@@ -70,7 +70,7 @@ type Head = { readonly run: KvRunReader; number: number; block: KvBlock; index: 
 
 async function toHead(run: KvRunReader, runCursor: RunCursor | undefined): Promise<Head | undefined> {
   if (runCursor === undefined) return undefined;
-  const block = await run.block(runCursor.block);
+  const block = await run.loadBlock(runCursor.block);
   if (block === undefined) return undefined;
   if (runCursor.index >= block.count) throw createDamagedIndexError("a block is empty");
   return { run, number: runCursor.block, block, index: runCursor.index };
@@ -80,7 +80,7 @@ async function toHead(run: KvRunReader, runCursor: RunCursor | undefined): Promi
 async function advance(head: Head, by: number): Promise<boolean> {
   head.index += by;
   if (head.index < head.block.count) return true;
-  const next = await head.run.block(head.number + 1);
+  const next = await head.run.loadBlock(head.number + 1);
   if (next === undefined) return false;
   if (next.count === 0) throw createDamagedIndexError("a block is empty");
   head.number += 1;

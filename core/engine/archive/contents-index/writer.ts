@@ -73,7 +73,7 @@ export function createContentsIndexWriter(options: ContentsIndexWriterOptions): 
   const finish = (facts: ContentsFacts) => {
     const mainRows = new ByteWriter();
     mainRun.finish(mainRows);
-    late.finish();
+    late.flush();
     const kindRows = new ByteWriter();
     for (const kind of kinds.values()) kind.finish(kindRows);
     writeTail(sink, facts, {
@@ -124,7 +124,7 @@ function writeTail(sink: BlockSink, facts: ContentsFacts, directory: Directory):
 type LateKeys = {
   readonly add: (record: KvRecord) => void;
   /** Writes the remaining keys. Afterwards, `runs` and `directory` are complete. */
-  readonly finish: () => void;
+  readonly flush: () => void;
   readonly runs: () => number;
 };
 
@@ -156,7 +156,7 @@ function createUnsortedKeyWriter(sink: BlockSink, directory: ByteWriter, bytesFu
       bytes += record.key.length + entryBytes;
       if (bytes >= bytesFull) flush();
     },
-    finish: flush,
+    flush,
     runs: () => runs,
   };
 }

@@ -91,7 +91,7 @@ export function createSnapshotEndpoint(deps: {
       });
       if (response.statusCode !== 200) return { refusal: await readSnapshotRefusal(response, request.token) };
       const redactHeaderValue = (text: string) => sender.redactCredentials(text, request.token);
-      return { snapshot: toSnapshot(response, address, path, { startedAt, clean: redactHeaderValue }) };
+      return { snapshot: toSnapshot(response, address, path, { startedAt, redactHeaderValue }) };
     };
     let lastFailure: AppError | null = null;
     for (const address of await resolveSnapshotAddresses(request)) {
@@ -158,7 +158,7 @@ function toSnapshot(
   response: RawConsulResponse,
   address: ConsulAddress,
   path: string,
-  { startedAt, clean: redactHeaderValue }: { startedAt: number; clean: (text: string) => string },
+  { startedAt, redactHeaderValue }: { startedAt: number; redactHeaderValue: (text: string) => string },
 ): ConsulSnapshotResponse {
   // A gateway's cookie gives access to its session, and all users who see the snapshot see its headers.
   const headers = toHeaderPairs(response).map(([name, value]): HeaderPair => {

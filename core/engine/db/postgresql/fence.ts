@@ -6,7 +6,7 @@ type Factory = InstanceType<typeof PrismaPg>;
 type Transaction = Awaited<ReturnType<Awaited<ReturnType<Factory["connect"]>>["startTransaction"]>>;
 export type WriterLease = Pick<
   Lease,
-  "holder" | "getConnectionEra" | "runAcrossOutages" | "beginTransaction" | "giveUp"
+  "holder" | "getConnectionEra" | "runAcrossOutages" | "beginTransaction" | "stopAndReportLeaseLost"
 >;
 
 /** If a host disappears during a transaction, the next instance must not wait for it. */
@@ -79,7 +79,7 @@ function createCountingLock(lease: WriterLease) {
   return async (transaction: Transaction): Promise<void> => {
     const count = await lockFenceRow(transaction, lease.holder);
     if (((await confirmed) ?? count - 1) !== count - 1) {
-      lease.giveUp(databaseDivergedText);
+      lease.stopAndReportLeaseLost(databaseDivergedText);
       throw new Error(databaseDivergedText);
     }
     // After a failed statement, COMMIT rolls back without an error.

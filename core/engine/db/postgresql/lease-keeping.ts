@@ -25,7 +25,7 @@ export type Lease = {
   /** The same for the start of a transaction. Gives up if that keeps failing although the database responds. */
   beginTransaction<T>(work: () => Promise<T>): Promise<T>;
   /** Ends the process, so that the next active instance starts from what is stored. */
-  giveUp(reason: string): void;
+  stopAndReportLeaseLost(reason: string): void;
   /** Lets another instance take over at once. Call it after the last write. */
   release(): Promise<void>;
 };
@@ -160,7 +160,7 @@ export function startRenewingLease(options: Options): Lease {
     getConnectionEra: connection.countOpened,
     runAcrossOutages,
     beginTransaction,
-    giveUp: stopAndReportLeaseLost,
+    stopAndReportLeaseLost,
     async release() {
       ended.abort();
       await renewalLoop;

@@ -20,7 +20,7 @@ const lease: WriterLease = {
   getConnectionEra: () => era,
   runAcrossOutages: (work) => work(),
   beginTransaction: (work) => work(),
-  giveUp: (reason) => void gaveUp.push(reason),
+  stopAndReportLeaseLost: (reason) => void gaveUp.push(reason),
 };
 const open = (options: Partial<Parameters<typeof openPostgresql>[0]>) =>
   openPostgresql({ url, migrationsFolder: postgresqlMigrations, lease: null, ...options });

@@ -100,7 +100,7 @@ export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: Abort
     const latest = await store.findLatestTakenUntil(dc, clock.seenMs());
     if (latest === null) return { ...emptyResult, state: "waiting" };
     if (memory.basis?.latestId !== latest.id) memory.basis = null;
-    await search.catchUp(dc);
+    await search.summarizeAndSearchSnapshots(dc);
     if (!(await clusters.get(dc.clusterId)).liveCheck) {
       Object.assign(memory, createCheckMemory());
       return { ...emptyResult, state: "off" };
@@ -129,7 +129,7 @@ export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: Abort
         ? listDigests
         : null;
     // If a snapshot has arrived while the lists were read, it is searched instead of them.
-    if (memory.judged === null) await search.catchUp(dc);
+    if (memory.judged === null) await search.summarizeAndSearchSnapshots(dc);
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));
     const keys = memory.listings.get("kv")?.count ?? null;
     if (notChecked.length === 0) return { ...emptyResult, keys, state: "checked" };

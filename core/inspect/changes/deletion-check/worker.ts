@@ -237,7 +237,7 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
       getOrCreateState(toScopeKey(dc)).news ??= "snapshots";
     },
     /** A restore or partial restore has changed its state. */
-    onRestores: refreshRestoringInBackground,
+    refreshRestoringInBackground,
     /** Checks every datacenter now, whatever its pause. */
     async checkAll(): Promise<void> {
       await refreshRestoringDatacenters();

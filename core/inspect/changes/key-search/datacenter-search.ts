@@ -96,7 +96,7 @@ export function createDatacenterSearch(
 
   return {
     latest,
-    isFull: hasExceededMatchLimit,
+    hasExceededMatchLimit,
     async searchLatest(): Promise<FoundKey[] | null> {
       const matches = await searchLatestMatches();
       // The matches are mostly compared with the same snapshots.

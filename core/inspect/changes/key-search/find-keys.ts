@@ -38,7 +38,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
     while (start !== undefined) {
       const batch: OlderSnapshot[] = await listOlderSnapshots(store, dc, start);
       for (const older of batch) {
-        if (search.isFull()) return;
+        if (search.hasExceededMatchLimit()) return;
         yield { cursor: `${older.next.id} ${toScopeKey(dc)}`, search, older };
       }
       start = batch[olderSnapshotBatchSize - 1]?.source;
@@ -89,7 +89,7 @@ export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock:
       if (matches === null) unread += 1;
       else rows.push(...matches);
       steps += 1;
-      isCutOff ||= search.isFull();
+      isCutOff ||= search.hasExceededMatchLimit();
     }
     rows.sort(createKeyHitComparator(q));
     return { rows: rows.slice(0, limit), hasMore: isCutOff || rows.length > limit, unread, nextCursor };

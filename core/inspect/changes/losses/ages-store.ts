@@ -59,7 +59,7 @@ export function createAgesStore({ prisma }: Database) {
   }
 
   return {
-    listLessonsSince: listRecordAgesSince,
+    listRecordAgesSince,
     /** The time of the first snapshot with ages. Earlier versions stored none. */
     async findFirstSnapshotTime(dc: Datacenter): Promise<Date | null> {
       const first = await prisma.snapshotAges.findFirst({

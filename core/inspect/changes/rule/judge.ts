@@ -63,7 +63,7 @@ export const isJudgedByAge = ({ kind, isNeeded }: MissingRecord): boolean => isN
  * `config/payments/` includes the keys of this week, while the preview beside it and Vault's revoked leases stay out.
  * What another loss has stays out, too, because a user may have marked that as intended.
  *
- * @returns `lesson` and `cleaned`: what to remember. `withExcuses` judges the records of an earlier loss of the same snapshot again.
+ * @returns `lesson` and `cleaned`: what to remember. `markExpectedDeletions` judges the records of an earlier loss of the same snapshot again.
  */
 export async function judgeDeletion(deletion: DeletionFacts, falls: CountFalls) {
   const { records, keyPaths, summaries, firstLessonAt } = deletion;
@@ -115,7 +115,7 @@ export async function judgeDeletion(deletion: DeletionFacts, falls: CountFalls) 
     loss: countMissingItems(missing) === 0 ? null : loss,
     lesson,
     cleaned,
-    withExcuses: markExpectedDeletions,
+    markExpectedDeletions,
   };
 }
 

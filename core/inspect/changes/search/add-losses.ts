@@ -46,7 +46,7 @@ export async function detectAndMergeNewLosses(
   let losses = knownLosses.map((loss) => {
     const isWaiting = !loss.isSeenTwice && loss.endedAt === null && loss.snapshotId === base?.id;
     if (judgement === null || snapshot === null || !isWaiting || loss.missing === null) return loss;
-    return updateLossLevels({ ...loss, missing: judgement.withExcuses(loss.missing) }, at);
+    return updateLossLevels({ ...loss, missing: judgement.markExpectedDeletions(loss.missing) }, at);
   });
   if (judgement?.loss) {
     const parts = await buildMissingParts(judgement.loss.missing, base?.index ?? null);
@@ -131,7 +131,11 @@ async function buildLossFromFallenCounts(
   observation: Observation,
   usualCounts: UsualCounts,
 ): Promise<TrackedLoss> {
-  const lastFullSnapshot = await usualCounts.findLastFullBefore(observation, lostCounts, observation.at);
+  const lastFullSnapshot = await usualCounts.findLastCompleteSnapshot(
+    observation,
+    lostCounts,
+    observation.at,
+  );
   const loss = markGrown(
     {
       ...createEmptyLoss(

@@ -99,7 +99,7 @@ export async function readDeletionFacts(
     watchedFolders: observation.watchedFolders,
     added: streamAddedRecords(base.index, observation),
     survives: await readSurvivingFolders(absent.keyPaths, base.index, observation),
-    lessons: (await store.ages.listLessonsSince(observation, since)).filter(isOfOtherSnapshot),
+    lessons: (await store.ages.listRecordAgesSince(observation, since)).filter(isOfOtherSnapshot),
     firstLessonAt: await store.ages.findFirstSnapshotTime(observation),
     summaries: (
       await store.listSummaries(observation, new Date(at.getTime() - recurringWindowMs), at)

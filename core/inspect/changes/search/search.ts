@@ -127,7 +127,7 @@ export function createLossSearch(deps: LossSearchDeps) {
   return {
     findBaseSnapshot: observer.findBaseSnapshot,
     searchNewSnapshots,
-    catchUp: summarizeAndSearchSnapshots,
+    summarizeAndSearchSnapshots,
     /**
      * @param latest the latest snapshot before the lists were read
      * @returns `isSettled`: whether the same lists would show nothing new later

@@ -289,7 +289,7 @@ export function createSystemStatusReader(deps: {
     return facts;
   }
   return {
-    readFresh: gatherAndCacheStatus,
+    gatherAndCacheStatus,
     /** Returns the last result if nothing has changed since. With a hundred datacenters, reading takes a second. */
     readCached: async (): Promise<SystemStatus> => cachedStatus ?? gatherAndCacheStatus(),
     /** Call it when the underlying data has changed. */

@@ -176,7 +176,7 @@ export function createDeliveryQueue(deps: {
 
   return {
     readChannelConfig,
-    write: queueMessage,
+    queueMessage,
 
     /** Starts sending all messages that are due, independently for each channel. */
     async startSendingQueued(): Promise<void> {

@@ -38,7 +38,7 @@ const isRestoreRecipient = (
 /** Tells chat and mail channels about a full restore, because it also removes what other teams have written. */
 export function createRestoreNotifier(deps: {
   store: Pick<AlertStore, "listChannels">;
-  deliveries: Pick<DeliveryQueue, "startSendingQueued" | "write">;
+  deliveries: Pick<DeliveryQueue, "startSendingQueued" | "queueMessage">;
   clusters: Pick<ClusterService, "list">;
   /** The URL of the console. */
   link: string;
@@ -59,7 +59,11 @@ export function createRestoreNotifier(deps: {
     const link = `${deps.link}/restores/${restore.id}`;
     const channels = (await store.listChannels()).filter((channel) => isRestoreRecipient(restore, channel));
     for (const channel of channels)
-      await deliveries.write(channel, { id: newDeliveryId(), kind: "restore", alarms: [text], link }, now);
+      await deliveries.queueMessage(
+        channel,
+        { id: newDeliveryId(), kind: "restore", alarms: [text], link },
+        now,
+      );
     if (channels.length > 0) await deliveries.startSendingQueued();
   };
 }

@@ -48,7 +48,7 @@ export function createSnapshotSummaryNotifier(deps: {
         snapshot: { snapshotId, takenAt, clusterId, datacenter, before, ...counts, kinds },
         link: new URL(`/snapshots/${snapshotId}`, link).href,
       };
-      await deliveries.write(channel, message, new Date(clock.nowMs()));
+      await deliveries.queueMessage(channel, message, new Date(clock.nowMs()));
     }
     if (channels.length > 0) await deliveries.startSendingQueued();
   };

@@ -129,7 +129,7 @@ export function createSilenceOperations(deps: Deps) {
       output: silenceRef,
       auditAction: "silence.end",
       seenWith: "snapshot.read",
-      target: async (_, { id }) => toSilenceTarget(id, (await silences.find(id)).scopes),
+      target: async (_, { id }) => toSilenceTarget(id, (await silences.requireSilence(id)).scopes),
       run: async (context, { id }) => {
         context.changed(toSilenceTimes(await silences.end(id, context.tx)), null);
         context.afterCommit(onChanged);

@@ -55,7 +55,7 @@ export function createSilenceService(deps: {
   }
 
   return {
-    find: requireSilence,
+    requireSilence,
 
     async list(viewer: CallerRoles | null): Promise<SilenceView[]> {
       const reach = getViewerReach(viewer, "snapshot.read");

@@ -121,7 +121,7 @@ export function createOutageHistoryStore({ prisma }: Database) {
         where: { appliedAt: { gte: since }, state: { in: ["applied", "partial"] } },
         select: { clusterId: true, datacenter: true, snapshotId: true, appliedAt: true },
       }),
-    findRestorableSnapshot: findRestorableSnapshot,
+    findRestorableSnapshot,
     findGoodSnapshotAfter: (outage: OutageKey) => findLatestGoodSnapshot(outage, ">"),
     async readOutageSnapshots(
       outage: OutageKey & { serverIds: readonly string[] },

@@ -82,7 +82,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
   return {
     findCodeTimeStep,
     consumeTimeStep,
-    findEnabledApp: findEnabledApp,
+    findEnabledApp,
 
     /** @returns whether this is an unused code of the user's app. It is used afterwards. */
     async consumeCode(userId: string, code: string, tx: Tx): Promise<boolean> {

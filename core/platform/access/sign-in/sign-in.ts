@@ -116,7 +116,7 @@ export function createLocalSignIn(deps: {
 
   return {
     /** The user whose code this browser must still enter, or null. */
-    findPendingSignIn: findPendingSignIn,
+    findPendingSignIn,
 
     /**
      * @throws AppError `unauthenticated` with the same text for all reasons, `rate_limited` after too many failures.

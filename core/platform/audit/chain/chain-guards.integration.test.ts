@@ -96,7 +96,10 @@ async function openAnchored() {
 
 it.each<[string, (audit: AuditFixture["audit"]) => Promise<unknown>]>([
   ["the record of an archive file", (audit) => audit.archive(1)],
-  ["the record of an anchor file", (audit) => audit.anchors.anchorNow().then(() => rmSync(anchorFile()))],
+  [
+    "the record of an anchor file",
+    (audit) => audit.anchors.queueAnchorRound().then(() => rmSync(anchorFile())),
+  ],
 ])("a log of which only %s is left is broken, not empty", async (_, prepare) => {
   const audit = await openAnchored();
   await prepare(audit);

@@ -317,10 +317,10 @@ describe("anchors outside the database", () => {
   it("agree with an unchanged log, and list each head once", async () => {
     const { audit } = await anchored();
     await write(4);
-    expect(await audit.anchors.anchorNow()).toBe(true);
-    expect(await audit.anchors.anchorNow()).toBe(true);
+    expect(await audit.anchors.queueAnchorRound()).toBe(true);
+    expect(await audit.anchors.queueAnchorRound()).toBe(true);
     await write(2, 5);
-    await audit.anchors.anchorNow();
+    await audit.anchors.queueAnchorRound();
     expect(await audit.verify()).toMatchObject({ state: "intact", anchors: { checked: 2, lastEntry: 6 } });
   });
 
@@ -329,7 +329,7 @@ describe("anchors outside the database", () => {
     await write(4);
     const old = await fixture.raw(headRow);
     await write(4, 5);
-    await audit.anchors.anchorNow();
+    await audit.anchors.queueAnchorRound();
     await fixture.tamper(async (ask) => {
       await remove(ask, `"entry" > 4`);
       await putHead(ask, old);
@@ -341,7 +341,7 @@ describe("anchors outside the database", () => {
   it("detect a log that was rewritten with the stolen key", async () => {
     const { audit } = await anchored();
     await write(4);
-    await audit.anchors.anchorNow();
+    await audit.anchors.queueAnchorRound();
     const seals = createChainSigners(testChainKey);
     await fixture.tamper(async (ask) => {
       await ask(`UPDATE "AuditEntry" SET "actorName" = 'eve' WHERE "entry" = 3`);
@@ -361,10 +361,10 @@ describe("anchors outside the database", () => {
   it("report a changed line, and skip one that a crash truncated", async () => {
     const { audit } = await anchored();
     await write(4);
-    await audit.anchors.anchorNow();
+    await audit.anchors.queueAnchorRound();
     appendFileSync(anchorFile, `{"at":"2026-07-23T0`);
     await write(1, 5);
-    await audit.anchors.anchorNow();
+    await audit.anchors.queueAnchorRound();
     expect(await audit.verify()).toMatchObject({ state: "intact", anchors: { checked: 2, lastEntry: 5 } });
     writeFileSync(anchorFile, `{"at":"2026-07-23T03:14:02.005Z","entry":2,"hash":"${"b".repeat(64)}"}\n`);
     expect((await audit.verify()).broken).toMatchObject({ entry: 2, kind: "anchor" });
@@ -374,7 +374,7 @@ describe("anchors outside the database", () => {
     const { audit } = await anchored();
     await write(4);
     await fixture.tamper((ask) => ask(`UPDATE "AuditHead" SET "hash" = '${"c".repeat(64)}'`));
-    expect(await audit.anchors.anchorNow()).toBe(false);
+    expect(await audit.anchors.queueAnchorRound()).toBe(false);
     expect(fixture.logged.at(-1)).toMatchObject({ where: "head" });
   });
 
@@ -393,10 +393,10 @@ describe("anchors outside the database", () => {
       },
     });
     await write(2);
-    expect(await audit.anchors.anchorNow()).toBe(false);
+    expect(await audit.anchors.queueAnchorRound()).toBe(false);
     down = false;
-    expect(await audit.anchors.anchorNow()).toBe(true);
-    expect(await audit.anchors.anchorNow()).toBe(true);
+    expect(await audit.anchors.queueAnchorRound()).toBe(true);
+    expect(await audit.anchors.queueAnchorRound()).toBe(true);
     expect(taken).toEqual([2]);
   });
 });

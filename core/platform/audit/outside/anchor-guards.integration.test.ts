@@ -75,7 +75,7 @@ it.each<[string, boolean, Parameters<typeof line>, () => unknown]>([
 ])("if the last anchored entry %s, the head is anchored: %s", async (_, isAnchored, last, change) => {
   writeFileSync(file, line(...last));
   await change();
-  expect(await openAnchors().anchorNow()).toBe(isAnchored);
+  expect(await openAnchors().queueAnchorRound()).toBe(isAnchored);
   expect(await readAnchors(file)).toHaveLength(isAnchored ? 2 : 1);
 });
 
@@ -85,7 +85,7 @@ it.each([
   ["another hash", false, () => line(3, otherHash)],
 ])("a file that was rewritten with %s counts as whole: %s", async (_, isWhole, text) => {
   const anchors = openAnchors();
-  await anchors.anchorNow();
+  await anchors.queueAnchorRound();
   writeFileSync(file, text());
   expect((await anchors.read()).fault === null).toBe(isWhole);
 });
@@ -97,7 +97,7 @@ it("a file that can't be read doesn't count as empty", async () => {
 
 it("a file that can't be written doesn't count as anchored", async () => {
   symlinkSync(path.join(fixture.folder, "unmounted", "anchors.jsonl"), file);
-  expect(await openAnchors().anchorNow()).toBe(false);
+  expect(await openAnchors().queueAnchorRound()).toBe(false);
 });
 
 const { signal } = new AbortController();

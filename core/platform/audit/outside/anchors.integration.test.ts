@@ -57,13 +57,13 @@ const nextStart = async (more: Partial<AnchorSettings> = {}) => {
 
 describe("the data folder contains a file with anchors by default", () => {
   it("that gets a line with entry, hash and time each time that the log has grown", async () => {
-    expect(await audit.anchors.anchorNow()).toBe(true);
+    expect(await audit.anchors.queueAnchorRound()).toBe(true);
     expect(existsSync(own())).toBe(false);
     await write(2);
-    await audit.anchors.anchorNow();
-    await audit.anchors.anchorNow();
+    await audit.anchors.queueAnchorRound();
+    await audit.anchors.queueAnchorRound();
     await write(1);
-    await audit.anchors.anchorNow();
+    await audit.anchors.queueAnchorRound();
     const { hash } = await audit.get(3);
     expect(lines()).toEqual([
       expect.objectContaining({ entry: 2 }),
@@ -85,7 +85,7 @@ describe("the data folder contains a file with anchors by default", () => {
 describe("the anchor file reveals", () => {
   beforeEach(async () => {
     await write(5);
-    await audit.anchors.anchorNow();
+    await audit.anchors.queueAnchorRound();
   });
 
   it("a log that was emptied together with its head and its segments", async () => {
@@ -106,7 +106,7 @@ describe("the anchor file reveals", () => {
     await write(8, next);
     expect(await verdict(next)).toMatch(/^anchor 5: .*doesn't match its anchor/);
     // A new anchor can't hide this: none is written for a log that lost entries.
-    expect(await next.anchors.anchorNow()).toBe(false);
+    expect(await next.anchors.queueAnchorRound()).toBe(false);
     expect(lines()).toHaveLength(1);
     expect(fixture.logged.at(-1)).toMatchObject({ where: "file" });
   });
@@ -114,7 +114,7 @@ describe("the anchor file reveals", () => {
   it("a tail that was cut off with a once genuine head, even after new entries", async () => {
     const [head] = await fixture.raw((ask) => ask(`SELECT * FROM "AuditHead"`));
     await write(4);
-    await audit.anchors.anchorNow();
+    await audit.anchors.queueAnchorRound();
     await fixture.tamper(async (ask) => {
       await ask(`DELETE FROM "AuditEntry" WHERE "entry" > 5`);
       const values = [head?.entry, head?.hash, head?.seal];
@@ -122,7 +122,7 @@ describe("the anchor file reveals", () => {
     });
     const next = await nextStart();
     await write(10, next);
-    expect(await next.anchors.anchorNow()).toBe(false);
+    expect(await next.anchors.queueAnchorRound()).toBe(false);
     expect(await verdict(next)).toMatch(/^anchor 9: /);
   });
 
@@ -132,7 +132,7 @@ describe("the anchor file reveals", () => {
     expect(await verdict()).toMatch(/^anchor 1: Anchor file anchors.jsonl is missing or empty/);
     expect(await verdict(await nextStart())).toMatch(/^anchor 1: /);
     await write(1);
-    expect(await audit.anchors.anchorNow()).toBe(false);
+    expect(await audit.anchors.queueAnchorRound()).toBe(false);
     expect(existsSync(own())).toBe(false);
     writeFileSync(own(), "");
     expect(await verdict()).toMatch(/^anchor 1: .*is missing or empty/);
@@ -148,7 +148,7 @@ describe("the anchor file reveals", () => {
     await write(3, small);
     fixture.now.ms += 40 * 24 * 3_600_000;
     expect(await small.archive(30)).toMatchObject({ archivedThrough: 5 });
-    expect(await small.anchors.anchorNow()).toBe(true);
+    expect(await small.anchors.queueAnchorRound()).toBe(true);
     expect(lines()).toMatchObject([{ entry: 5 }, { entry: 8 }]);
     expect(await verdict(small)).toBe("intact");
   });
@@ -158,7 +158,7 @@ it("a file that a setting names and that vanished does not count for one without
   const file = path.join(fixture.folder, "elsewhere", "anchors.txt");
   const next = await nextStart({ own: false, file });
   await write(3, next);
-  await next.anchors.anchorNow();
+  await next.anchors.queueAnchorRound();
   expect(await verdict(next)).toBe("intact");
   rmSync(file);
   expect(await verdict(next)).toMatch(/^anchor 1: Anchor file anchors.txt is missing or empty/);
@@ -170,32 +170,32 @@ describe("an address gets no entry lower than", () => {
   it("its last anchor", async () => {
     const next = await nextStart({ own: false, url });
     await write(4, next);
-    await next.anchors.anchorNow();
+    await next.anchors.queueAnchorRound();
     await fixture.tamper(wipe);
     await write(2, next);
-    expect(await next.anchors.anchorNow()).toBe(false);
+    expect(await next.anchors.queueAnchorRound()).toBe(false);
     expect(posted).toEqual([4]);
     expect(fixture.logged.at(-1)).toMatchObject({ where: "url" });
   });
 
   it("the last anchor in the data folder, also after a start", async () => {
     await write(4);
-    await audit.anchors.anchorNow();
+    await audit.anchors.queueAnchorRound();
     await fixture.tamper(wipe);
     const next = await nextStart({ url });
     await write(2, next);
-    expect(await next.anchors.anchorNow()).toBe(false);
+    expect(await next.anchors.queueAnchorRound()).toBe(false);
     expect(posted).toEqual([]);
   });
 });
 
 it("a log with many anchors is compared with the latest, because the chain proves all the others", async () => {
   await write(1);
-  await audit.anchors.anchorNow();
+  await audit.anchors.queueAnchorRound();
   await write(30);
   for (let i = 0; i < 20; i += 1) {
     await write(1);
-    await audit.anchors.anchorNow();
+    await audit.anchors.queueAnchorRound();
   }
   expect(lines()).toHaveLength(21);
   expect(await audit.verify()).toMatchObject({ state: "intact", anchors: { checked: 1, lastEntry: 51 } });

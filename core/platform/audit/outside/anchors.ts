@@ -183,7 +183,7 @@ export function createAnchors(deps: {
 
   return {
     read,
-    anchorNow: queueAnchorRound,
+    queueAnchorRound,
     start(): void {
       if (files.length > 0 || settings.url !== null) rounds.start();
     },

@@ -41,7 +41,7 @@ export function createFeeds({ receivers, ...deps }: Deps & { receivers: readonly
       for (const feed of feeds) feed.start();
     },
     /** Sends the next entries now. */
-    send: async (): Promise<void> => void (await Promise.all(feeds.map((feed) => feed.send()))),
+    send: async (): Promise<void> => void (await Promise.all(feeds.map((feed) => feed.sendNextBatchIfDue()))),
     stop: async (): Promise<void> => void (await Promise.all(feeds.map((feed) => feed.stop()))),
   };
 }
@@ -85,7 +85,7 @@ function createFeed({ store, clock, log }: Deps, { name, send }: AuditReceiver) 
     readLastSentEntry,
     getFailure: (): Failing | null => failing,
     start: rounds.start,
-    send: sendNextBatchIfDue,
+    sendNextBatchIfDue,
     /** The last round includes the entries of the jobs that have just ended. */
     async stop(): Promise<void> {
       await rounds.stop();

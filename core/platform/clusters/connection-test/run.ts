@@ -95,7 +95,7 @@ async function runChecks({
     ...checkOtherAddresses(prober, probes, {
       reachedAddress: address,
       datacenter: ownDatacenter,
-      awaitInTime: awaitInTime,
+      awaitInTime,
     }),
     ...probes.map((probe) => checkAddressAllowsWrites(prober, probe, awaitInTime)),
     awaitChecksOrWarn("datacenters", checkRouting(client, reached)),

@@ -90,7 +90,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
       return null;
     });
     signal.throwIfAborted();
-    return impact ?? comparisons.open(id).then(() => loadImpact(id, index, signal));
+    return impact ?? comparisons.runIfPostponedAndGet(id).then(() => loadImpact(id, index, signal));
   }
 
   async function checkLiveData(

@@ -223,7 +223,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   }
 
   return {
-    runAll: runAllPreflightChecks,
+    runAllPreflightChecks,
 
     /** Repeats the quick checks right before a restore, which is already running at that time. */
     async repeatQuickChecks(

@@ -84,7 +84,7 @@ export function createSavedTokenRepair(deps: RepairsDeps) {
   }
 
   return {
-    hasWorkedSince: hasTokenWorkedSinceRestore,
+    hasTokenWorkedSinceRestore,
     findPreviousTokenObstacle,
     /** Saves the token that took the snapshot. */
     savePreviousToken: async (row: RestoreRecord): Promise<string> =>

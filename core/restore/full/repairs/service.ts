@@ -37,7 +37,7 @@ export const parseOpenRepairs = ({
 
 /** What is still wrong after a restore has succeeded: nodes with old addresses, and a rejected token of Snapkeep. */
 export function createRestoreRepairs(deps: RepairsDeps) {
-  const { hasWorkedSince, findPreviousTokenObstacle, savePreviousToken, saveToken } =
+  const { hasTokenWorkedSinceRestore, findPreviousTokenObstacle, savePreviousToken, saveToken } =
     createSavedTokenRepair(deps);
   const { store, clusters, snapshots, contents, clock, log } = deps;
   /** One change of a restore's repairs at a time, so that an older result can't replace a newer one. */
@@ -78,7 +78,7 @@ export function createRestoreRepairs(deps: RepairsDeps) {
       };
     const savedAccess = await loadConsulAccess(row);
     const { hasToken } = await clusters.get(row.clusterId ?? "");
-    const hasWorked = await hasWorkedSince(row);
+    const hasWorked = await hasTokenWorkedSinceRestore(row);
     const wasRejected = () => getLastKnownRepairs().isTokenRejected && !hasWorked;
     const isRejectedNow = hasToken && ((await isTokenRejectedByConsul(savedAccess)) ?? wasRejected());
     // If snapshots have worked since the restore, a new rejection has another cause, such as replaced servers.
@@ -166,7 +166,7 @@ export function createRestoreRepairs(deps: RepairsDeps) {
   }
 
   return {
-    check: queueOpenRepairsRefresh,
+    queueOpenRepairsRefresh,
     dismiss: (id: string): Promise<void> => inTurn(() => dismissOpenRepairs(id), id),
     /** For the running restore. These skip `assertRepairable`, which would refuse because of that very restore. */
     withinRun: { findOpenRepairs, savePreviousToken, saveToken, writeNodes },

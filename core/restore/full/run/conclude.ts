@@ -58,7 +58,7 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
     );
     // Before the outcome, so that the restore never looks finished while lookups return dead hosts.
     if (outcome.state === "succeeded")
-      await restoring.job.write(() => deps.repairs.check(row.id, tokenAfter));
+      await restoring.job.saveWithRetries(() => deps.repairs.queueOpenRepairsRefresh(row.id, tokenAfter));
     if (outcome.state === "unknown")
       await steps.recordSkipped(
         "watch",
@@ -170,7 +170,7 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
     examination: RestoreComparison,
   ): Promise<void> {
     if (mayServersDiffer(row, examination))
-      await job.write(() =>
+      await job.saveWithRetries(() =>
         store.update(row.id, mergeDoubtsIntoVerdictJson(row, { mayServersDiffer: true })),
       );
   }
@@ -195,7 +195,7 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
     const removed = outcome.state === "succeeded" ? removedCounts : {};
     const doubt = { mayServersDiffer: mayServersDiffer(row, result) };
     const verdictJson = JSON.stringify({ snapshot, safety, ...doubt, ...lateImpact, ...removed });
-    await job.write(() => store.update(row.id, { verdict, verdictJson, checkedAt }));
+    await job.saveWithRetries(() => store.update(row.id, { verdict, verdictJson, checkedAt }));
     return outcome;
   }
 
@@ -221,7 +221,7 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
     return health;
   }
 
-  return { conclude: verifyEndAndMonitorRestore, watch, recordSample };
+  return { verifyEndAndMonitorRestore, watch, recordSample };
 }
 
 /** In the order of use. undefined is the cluster's own token. */

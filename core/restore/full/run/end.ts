@@ -43,7 +43,7 @@ export async function endRestore(
     ...(isWatched ? {} : { runner: null }),
   } as const;
   const saveEnd = createJobOutcomeWriter(deps);
-  await job.write(async () => {
+  await job.saveWithRetries(async () => {
     const text = `${describeDataSource(row)}${outcome.text}${await loadUnacceptedWarningsText(deps, row)}`;
     const doubts =
       finalFields.outcomeText === undefined ? {} : await buildOtherServersFlagUpdate(deps, row.id, outcome);

@@ -46,7 +46,7 @@ export function createMonitoring(deps: RestoreRunDeps, recordSample: RecordSampl
           return null;
         }
         const sample = await recordSample(row, secrets.tokenAfter, count);
-        if (sample.problem === null) await deps.repairs.check(row.id, secrets.tokenAfter);
+        if (sample.problem === null) await deps.repairs.queueOpenRepairsRefresh(row.id, secrets.tokenAfter);
         return sample;
       },
       onFailure: (error) => log.warn({ err: error, restoreId: row.id }, "monitoring check failed"),
@@ -66,7 +66,7 @@ export function createMonitoring(deps: RestoreRunDeps, recordSample: RecordSampl
         "done",
         `${formatPreflightDuration(Math.max(0, watchedMs))}: ${describeSampleState(lastSample)}.${describeEarlyEnd(job.progress)}`,
       );
-    await job.write(() => store.update(row.id, { phase: "done", watchEndedAt: at, runner: null }));
+    await job.saveWithRetries(() => store.update(row.id, { phase: "done", watchEndedAt: at, runner: null }));
     job.progress.phase = "done";
   };
 }

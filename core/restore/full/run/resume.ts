@@ -24,6 +24,6 @@ export function createResume(deps: RestoreRunDeps, conclusion: ReturnType<typeof
       return;
     }
     const interrupted = await markInterrupted(deps, row, failedInternally, row.runner);
-    await conclusion.conclude({ ...restoring, row: interrupted });
+    await conclusion.verifyEndAndMonitorRestore({ ...restoring, row: interrupted });
   };
 }

@@ -26,8 +26,8 @@ export function createRestoreRun(deps: RestoreRunDeps) {
     await steps.log(outcome.text);
     if (outcome.state === "succeeded") await steps.recordDone("applied", "");
     job.progress.phase = "comparing";
-    const currentRow = await job.write(() => store.find(row.id));
-    await conclusion.conclude({ ...restoring, row: currentRow ?? row });
+    const currentRow = await job.saveWithRetries(() => store.find(row.id));
+    await conclusion.verifyEndAndMonitorRestore({ ...restoring, row: currentRow ?? row });
   }
 
   async function takeSafetySnapshotAndRestore(restoring: RunningRestore): Promise<SendArchiveOutcome> {
@@ -77,12 +77,12 @@ export function createRestoreRun(deps: RestoreRunDeps) {
       outcomeText: outcome.text,
       ...(isAnswered ? { answeredAt: now } : { interruptedAt: now }),
     } as const;
-    await job.write(() => store.update(row.id, data));
+    await job.saveWithRetries(() => store.update(row.id, data));
   }
 
   return {
     run,
-    conclude: conclusion.conclude,
+    conclude: conclusion.verifyEndAndMonitorRestore,
     watch: conclusion.watch,
     resume: createResume(deps, conclusion),
   };

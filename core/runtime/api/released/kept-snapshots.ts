@@ -30,7 +30,7 @@ export const createReleasedRetentionOperations = (
     target: async (_, { id }) => ({
       kind: "destination",
       id,
-      label: (await destinationService.find(id)).name,
+      label: (await destinationService.requireDestination(id)).name,
       scopes: [everywhere],
     }),
     run: async (context, { id }) => {

@@ -48,11 +48,7 @@ export function buildSchedulesAnswer(
   now: number,
 ): SchedulesAnswer {
   const labelDatacenter = createDatacenterLabeler(datacenters);
-  const {
-    names: formatDatacenterNames,
-    onTime,
-    next,
-  } = buildScheduleTexts(datacenters, labelDatacenter, now);
+  const { formatDatacenterNames, onTime, next } = buildScheduleTexts(datacenters, labelDatacenter, now);
   const open = alerts.filter(({ endedAt, severity }) => endedAt === null && severity !== "notice");
   const findOpenAlert = (dc: ScheduledDatacenter): AlertView | null =>
     open.find((alert) => alert.clusterId === dc.clusterId && alert.datacenter === dc.datacenter) ?? null;
@@ -136,7 +132,7 @@ function buildScheduleTexts(
     .slice(0, 2)
     .map((dc) => `${labelDatacenter(dc)} at ${formatUtcShort(dc.nextAt, now)}`);
   return {
-    names: formatDatacenterNames,
+    formatDatacenterNames,
     onTime: fine.length === 0 ? "" : `${formatDatacenterNames(fine)} ran on time.`,
     next: coming.length === 0 ? "" : `Next: ${coming.join(", ")}.`,
   };

@@ -98,7 +98,7 @@ export function ConfirmRail({ review, facts, draft, reasonRef, onChange }: Props
           reasonRef={reasonRef}
           // The panel for new servers has its own field for the token.
           needsToken={hasTokenBlocker(preflight) && !review.hasNewServers}
-          checkAgain={() => review.can.allowed && review.run(undefined, draft.token.trim())}
+          checkAgain={() => review.can.allowed && review.runPreflight(undefined, draft.token.trim())}
         />
         {preflight !== undefined && (
           <Decisions preflight={preflight} confirmedId={confirmedId} onConfirm={setConfirmedId} />

@@ -92,14 +92,14 @@ function Body({ review, facts, name }: BodyProps) {
   const isOutOfReach =
     health?.tokenProblem !== undefined || (health !== undefined && findRestoreObstacle(health) !== null);
   function runPreflightOnNewServers() {
-    review.run(undefined, draft.token.trim());
+    review.runPreflight(undefined, draft.token.trim());
     reason.current?.focus({ preventScroll: true });
   }
   function changeTargetAndRunPreflight(to: DatacenterChoice) {
     setDraft({ ...draft, typed: "", token: "", tokenAfter: "", savesToken: false });
-    review.run(to);
+    review.runPreflight(to);
   }
-  const rerunPreflight = review.can.allowed ? () => review.run(undefined, draft.token.trim()) : null;
+  const rerunPreflight = review.can.allowed ? () => review.runPreflight(undefined, draft.token.trim()) : null;
   const tokenDialog = useDialog<string>();
   const onToken =
     rerunPreflight === null || preflight === undefined ? null : () => tokenDialog.open(preflight.id);

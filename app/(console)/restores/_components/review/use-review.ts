@@ -48,7 +48,7 @@ export type ReviewState = {
   startError: Error | null;
   starting: boolean;
   /** Starts a new preflight, for another target if given. `token` is used for this run only. */
-  run: (to?: DatacenterChoice, token?: string) => void;
+  runPreflight: (to?: DatacenterChoice, token?: string) => void;
 };
 
 /** Loads the snapshot, its target and the preflight, and starts a preflight if there is none. */
@@ -61,7 +61,7 @@ export function useRestoreReview({
   onPreflight,
 }: ReviewParams): ReviewState {
   const [chosen, setChosen] = useState<DatacenterChoice | null>(null);
-  const { follow, followedId } = useStreamedResults();
+  const { streamResultsIntoCache, followedId } = useStreamedResults();
   const read = useQuery({
     ...preflightQuery(preflightId ?? ""),
     enabled: preflightId !== null && preflightId !== followedId,
@@ -85,7 +85,7 @@ export function useRestoreReview({
     gcTime: 0,
     mutationFn: (input: Parameters<typeof startPreflight>[0]) => awaitActionData(startPreflight(input)),
     onSuccess: (started, input) => {
-      void follow(started);
+      void streamResultsIntoCache(started);
       onPreflight(input.snapshotId, started.id, input);
     },
     onSettled: () => {
@@ -119,7 +119,7 @@ export function useRestoreReview({
     error: preflightId === null ? getInitialLoadError(detail) : getInitialLoadError(read),
     startError: start.error,
     starting: start.isPending,
-    run: runPreflight,
+    runPreflight,
   };
 }
 

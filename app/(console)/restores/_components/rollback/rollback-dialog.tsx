@@ -52,7 +52,7 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
     router.push(`/restores/${id}`);
   });
   const check = useRollbackPreflight(snapshotId);
-  const checkAgain = () => check.run(draft.token.trim());
+  const checkAgain = () => check.rerunPreflight(draft.token.trim());
   const blockers = check.preflight?.lines.filter(({ result }) => result === "block") ?? [];
   const lacksToken = row.openRepairs?.isTokenRejected === true && draft.token.trim() === "";
   const name = formatDatacenterLabel(row);
@@ -196,7 +196,7 @@ type RollbackCheck = {
   isRunning: boolean;
   /** The preflight has been running for longer than a rollback should wait. */
   isOverdue: boolean;
-  run: (token: string) => void;
+  rerunPreflight: (token: string) => void;
 };
 
 const waitMs = 30_000;
@@ -219,7 +219,7 @@ function useRollbackPreflight(snapshotId: string): RollbackCheck {
     setOverdue(false);
     timer.clear();
     timer.start();
-    review.run(undefined, token);
+    review.runPreflight(undefined, token);
   }
-  return { preflight, problem, isRunning: problem === null && !hasEnded, isOverdue, run: rerunPreflight };
+  return { preflight, problem, isRunning: problem === null && !hasEnded, isOverdue, rerunPreflight };
 }

@@ -13,13 +13,17 @@ import { noteSnapshot } from "../../actions.ts";
 
 export function NoteForm({ row, onClose }: { row: SnapshotDetail; onClose: () => void }) {
   const [note, setNote] = useState(row.note);
-  const { assertUnchanged } = useConflictCheck(row, {
+  const { mergeAndThrowOnConflict } = useConflictCheck(row, {
     fetchCurrent: ({ id }) => fetchFreshBeforeSave(snapshotDetailQuery(id)),
     toFormValues: (saved) => ({ note: saved.note }),
     typed: { note },
     onMerged: (merged) => setNote(merged.note),
   });
-  const save = useActionAndRefresh(() => noteSnapshot({ id: row.id, note }), onClose, assertUnchanged);
+  const save = useActionAndRefresh(
+    () => noteSnapshot({ id: row.id, note }),
+    onClose,
+    mergeAndThrowOnConflict,
+  );
   function submit(event: FormEvent) {
     event.preventDefault();
     save.mutate();

@@ -1,0 +1,90 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { toRepoPath } from "../paths.mjs";
+import { completeLock, extractLock, listMissingOptionals } from "./lock-file.mjs";
+
+describe("package-lock.json", () => {
+  it("lists every optional package, so that `npm ci` works on each platform (else: node scripts/lock.mjs)", () => {
+    const lock = JSON.parse(readFileSync(toRepoPath("package-lock.json"), "utf8"));
+    expect(listMissingOptionals(lock).map(({ name }) => name)).toEqual([]);
+  });
+
+  it("keeps npm 10 from running node-gyp for the portable SQLite driver, which node scripts/lock.mjs repairs", () => {
+    const { packages } = JSON.parse(readFileSync(toRepoPath("package-lock.json"), "utf8"));
+    expect(packages["node_modules/better-sqlite3-13"].gypfile).toBe(false);
+  });
+
+  it("names no host of a registry", () => {
+    expect(readFileSync(toRepoPath("package-lock.json"), "utf8")).not.toMatch(/"resolved": "(?!scripts\/)/);
+  });
+});
+
+describe("completing a lock file", () => {
+  const optionalDependencies = {
+    "@tool/cli-linux-x64": "1.2.3",
+    "@tool/cli-linux-arm64-musl": "1.2.3",
+    fsevents: "^2.3.0",
+  };
+  const lock = {
+    packages: {
+      "": {},
+      "node_modules/tool": { version: "1.2.3", dev: true, optionalDependencies },
+      "node_modules/@tool/cli-linux-x64": { version: "1.2.3", optional: true },
+    },
+  };
+
+  it("adds what can be derived from the name, leaves the rest and reports it", () => {
+    const completed = completeLock(lock);
+    expect(completed.added).toEqual(["@tool/cli-linux-arm64-musl"]);
+    expect(completed.unknown).toEqual(["fsevents"]);
+    expect(completed.lock.packages["node_modules/@tool/cli-linux-arm64-musl"]).toEqual({
+      version: "1.2.3",
+      cpu: ["arm64"],
+      dev: true,
+      libc: ["musl"],
+      optional: true,
+      os: ["linux"],
+    });
+  });
+
+  it("finds a package in both a nested and a parent node_modules", () => {
+    const nested = {
+      packages: {
+        "node_modules/a": { optionalDependencies: { "b-linux-x64": "1.0.0" } },
+        "node_modules/a/node_modules/b-linux-x64": { version: "1.0.0" },
+        "node_modules/a/node_modules/c": { optionalDependencies: { "b-linux-x64": "1.0.0" } },
+      },
+    };
+    expect(listMissingOptionals(nested)).toEqual([]);
+  });
+});
+
+it("a lock file for one package contains its dependencies, from where Node would find them", () => {
+  const packages = {
+    "": { devDependencies: { driver: "1.0.0", other: "1.0.0" } },
+    "node_modules/driver": { version: "1.0.0", dev: true, dependencies: { tool: "^2.0.0" } },
+    "node_modules/driver/node_modules/tool": { version: "2.1.0", dev: true, dependencies: { part: "*" } },
+    "node_modules/other": { version: "1.0.0", dev: true },
+    "node_modules/part": { version: "3.0.0", dev: true },
+    "node_modules/tool": { version: "1.0.0", dev: true },
+  };
+  expect(extractLock({ lockfileVersion: 3, packages }, "driver").packages).toEqual({
+    "": { dependencies: { driver: "1.0.0" } },
+    "node_modules/driver": { version: "1.0.0", dependencies: { tool: "^2.0.0" } },
+    "node_modules/driver/node_modules/tool": { version: "2.1.0", dependencies: { part: "*" } },
+    "node_modules/part": { version: "3.0.0" },
+  });
+});
+
+it("the lock file of an aliased package has its real name", () => {
+  const driver = { name: "driver", version: "1.0.0", dependencies: { tool: "*" } };
+  const packages = {
+    "node_modules/driver-1": driver,
+    "node_modules/driver-1/node_modules/tool": { version: "2.1.0" },
+  };
+  expect(extractLock({ lockfileVersion: 3, packages }, "driver-1").packages).toEqual({
+    "": { dependencies: { driver: "1.0.0" } },
+    "node_modules/driver": driver,
+    "node_modules/driver/node_modules/tool": { version: "2.1.0" },
+  });
+});
