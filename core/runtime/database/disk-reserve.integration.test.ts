@@ -3,7 +3,7 @@
  *
  * @module-tag linux
  */
-import { closeSync, openSync, rmSync, writeSync } from "node:fs";
+import { closeSync, openSync, rmSync, statSync, writeSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -14,7 +14,11 @@ import { refusal } from "#testing/refusal.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
-const diskBytes = 64 * 1024 * 1024;
+/**
+ * The reserve is 1% of the disk, and SQLite's log grows to 4 MB before it is reused. A smaller reserve only lasts for a
+ * few transactions, so late background work could use it up.
+ */
+const diskBytes = 500 * 1024 * 1024;
 let consul: SingleServer;
 let snapkeep: KillableServer;
 let dataFolder: string;
@@ -37,10 +41,12 @@ afterAll(async () => {
   await consul?.stop();
 });
 
+/** The disk only exists in the namespace of Snapkeep's process. */
+const getPathOnDisk = (name: string): string => path.join(`/proc/${snapkeep.pid}/root`, dataFolder, name);
+
 /** Fills the disk, like another program. @returns the file */
 function fill(): string {
-  // The disk only exists in the namespace of that process.
-  const file = path.join(`/proc/${snapkeep.pid}/root`, dataFolder, "of-another-program");
+  const file = getPathOnDisk("of-another-program");
   const handle = openSync(file, "w");
   try {
     for (let bytes = 1024 * 1024; bytes >= 512; )
@@ -57,10 +63,11 @@ function fill(): string {
 
 it("if other programs have filled the disk, users can still free space, and snapshots fail with an explanation", async (context) => {
   if (!isOwnDisk) return context.skip("this system has no small disks");
-  const [first, second] = [await snapkeep.take(), await snapkeep.take()];
-  expect(second.state).toBe("verified");
-  await waitFor("the reserve to be held", async () => (snapkeep.archiveFiles() ? true : null));
-  await new Promise((resolve) => setTimeout(resolve, 2_500));
+  const first = await snapkeep.takeIndexed();
+  expect((await snapkeep.takeIndexed()).state).toBe("verified");
+  await waitFor("the reserve to be written", async () =>
+    statSync(getPathOnDisk("reserve")).size === diskBytes / 100 ? true : null,
+  );
   const file = fill();
   await waitFor("the reserve to be released", async () =>
     snapkeep.output().includes("reserved space was released") ? true : null,
