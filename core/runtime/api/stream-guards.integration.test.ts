@@ -50,8 +50,8 @@ it.each<[Exclude<TicketKind, "folder-export">, string, string, UserCaller]>([
   ["upload", "forbidden", "has another datacenter now", elsewhere],
 ])("a link for one %s gets %s if its user %s", async (kind, outcome, _, caller) => {
   const tickets = createTicketService({ ...fixture.services, store: createAccessStore(fixture.db) });
-  const open = vi.fn(async () => comparison);
-  const comparisons = { ...fixture.services.comparisons, get: () => comparison, open };
+  const runIfPostponedAndGet = vi.fn(async () => comparison);
+  const comparisons = { ...fixture.services.comparisons, get: () => comparison, runIfPostponedAndGet };
   const streams = createStreams({ ...fixture.services, tickets, comparisons });
   const context = kind === "upload" ? upload : { format: "csv" };
   const { text } = await tickets.issue(
@@ -65,5 +65,5 @@ it.each<[Exclude<TicketKind, "folder-export">, string, string, UserCaller]>([
     upload: () => streams.upload(text, caller, request, Readable.from([]), 99),
   };
   expect(await refusal(transfers[kind]())).toMatch(new RegExp(`^${outcome}`));
-  expect(open).toHaveBeenCalledTimes(Number(kind === "export" && outcome === "ok"));
+  expect(runIfPostponedAndGet).toHaveBeenCalledTimes(Number(kind === "export" && outcome === "ok"));
 });
