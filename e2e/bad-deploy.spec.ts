@@ -166,7 +166,13 @@ test("a filter keeps the selection, a long folder loads while scrolling, and its
   const { tree, lines, line, checkbox, search } = findDifferences(page);
   await expect(page.getByText("Select what to restore")).toBeVisible();
   await checkbox("long/list/").check();
+  // Until the filter has arrived, the folder's checkbox stands above all 700 rows, and must not change them.
+  let releaseFilter = () => {};
+  const isReleased = new Promise<void>((resolve) => (releaseFilter = resolve));
+  await page.route("**/outline?*", (route) => isReleased.then(() => route.continue()), { times: 1 });
   await search.fill("long/list/00");
+  await checkbox("long/list/").click();
+  releaseFilter();
   await expect(page.getByText("690 selected are filtered out")).toBeVisible();
   await checkbox("long/list/").uncheck();
   await expect(page.getByRole("button", { name: "Restore 690 keys…" })).toBeVisible();

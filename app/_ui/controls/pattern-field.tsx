@@ -75,6 +75,8 @@ export function PatternField({
         value={text}
         onChange={(event) => handleChange(event.currentTarget.value)}
         onKeyDown={onKeyDown}
+        // Otherwise, the next click could act on rows that the typed filter hides.
+        onBlur={() => text !== sent.current && submitPatternNow(text)}
         data-filter-input
       />
       {text !== "" && (

@@ -53,6 +53,10 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
     const row = next.type === "row" && (wide || opens) ? next.row : null;
     onChange({ key: row?.id ?? null, keyKind: row === null || row.kind === "kv" ? null : row.kind });
   }
+  function toggleEntry(toggled: DifferenceListEntry): void {
+    // The lines of the previous filter stand for rows that the new one hides.
+    if (!differences.isOutdated) selectable?.toggleItems(listEntryItemIds(toggled));
+  }
   const applyFilter: UpdateCompareParams = (next, historyMode) => {
     setPickedId(null);
     onChange({ ...next, key: null, keyKind: null }, historyMode);
@@ -88,7 +92,7 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
               current={current}
               findCheck={(listedEntry) => selectable && getEntryCheckboxState(listedEntry, selectable.choice)}
               onPick={pickEntry}
-              onToggle={(toggled) => selectable?.toggleItems(listEntryItemIds(toggled))}
+              onToggle={toggleEntry}
             />
           ) : (
             <NoRows differences={differences} />
