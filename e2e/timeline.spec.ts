@@ -3,9 +3,9 @@ import type { Page } from "@playwright/test";
 import Database from "better-sqlite3";
 import type { ChangesPage } from "#core/inspect/changes/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { readKey, writeKey } from "#testing/consul-http.ts";
+import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks, expectGoodLooksOnPhone, laptop, phone } from "./support/accessible.ts";
-import { send, stored, take } from "./support/acts.ts";
+import { send, stored, take, takeCompared } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
 import { findDifferences } from "./support/differences-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
@@ -91,6 +91,21 @@ test("a search only filters the comparison with now", async () => {
   await expect(page.getByText("Select what to restore")).toBeVisible();
 });
 
+test("a folder's history says what each snapshot changed, and asks which of several changes to undo", async () => {
+  await page.goto("/?key=shop/cart/");
+  const rows = findRow(/Changed between.*shop\/cart\/limit changed/);
+  await expect(rows).toHaveCount(2);
+  await expect(page.getByText("To undo a change, select its row.")).toBeVisible();
+  await expect(parts.picked.getByRole("link", { name: "Review and undo…" })).toBeHidden();
+  await expectGoodLooks(page, "a folder's history", [phone, laptop]);
+  await rows.last().click();
+  await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
+  await expect(findDifferences(page).line("shop/cart/limit, Changed")).toHaveAttribute(
+    "aria-checked",
+    "false",
+  );
+});
+
 test("on a phone, nothing starts selected, and a tap opens the change as a sheet", async () => {
   await page.setViewportSize(phone);
   await page.goto("/");
@@ -141,4 +156,21 @@ test("a change outlives its snapshots, and says why it can't be undone", async (
     /was deleted/,
   );
   await expect(parts.picked.getByText("Restore everything…")).toBeHidden();
+});
+
+test("if defaults have replaced deleted keys, the page doesn't suggest deleting them again", async () => {
+  await callConsul(consul.target(), "DELETE", "/v1/kv/search/limit");
+  await takeCompared(page, "the accident");
+  await write(["search/limit"], "default");
+  await takeCompared(page, "the restart");
+  await page.goto("/");
+  await findRow(/search\/limit added/).click();
+  const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
+  await expect(parts.picked).toContainText("undoing it deletes them");
+  await expect(undo).toHaveAttribute("data-variant", "default");
+  await findRow(/search\/limit deleted/).click();
+  await expect(parts.picked).toContainText("may have written its defaults");
+  await undo.click();
+  await findDifferences(page).line("search/limit, Changed").click();
+  await expect(findDifferences(page).value).toContainText(/Removed: default.*Added: new/);
 });

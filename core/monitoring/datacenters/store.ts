@@ -92,6 +92,11 @@ export function createDatacenterStore(db: Database) {
         ...(take !== undefined && { take }),
         omit: { countsJson: true, archiveBytes: true },
       }),
+    listFullSummariesByIds: (dc: Datacenter, ids: string[]) =>
+      prisma.snapshotChange.findMany({
+        where: { ...pickScope(dc), ...comparedSummaries, id: { in: ids } },
+        omit: { countsJson: true, archiveBytes: true },
+      }),
     /** The times of the summaries that show which writes are usual, in ms. */
     async listUsualSummaryTimes(dc: Datacenter, period: TimelinePeriod): Promise<number[]> {
       const summaries = await prisma.snapshotChange.findMany({

@@ -202,6 +202,8 @@ export const changeDetails = z.object({
       /** Without the background, the largest first. */
       lines: z.array(changeLine),
       lineCount: z.number(),
+      /** The types of the changes outside the background. */
+      types: z.array(z.enum(["added", "changed", "removed"])),
       background: z.object({ title: phrase, count: z.number(), lines: z.array(changeLine) }),
     })
     .nullable(),

@@ -128,7 +128,11 @@ export function Rail({ dc, page, selection, searched, onKeep, tools }: Props) {
             timeText: formatSideTime(undo.before.takenAt, (undo.after ?? undo.before).takenAt, times),
           }}
           focus={undo.focus}
-          isPrimary={!isSuggestingRestore(page) && !(isMissingFromBefore && missing.data?.comesBack.length)}
+          isPrimary={
+            !isSuggestingRestore(page) &&
+            !undo.isDeleting &&
+            !(isMissingFromBefore && missing.data?.comesBack.length)
+          }
         >
           {undo.note !== "" && <p>{undo.note}</p>}
           {isMissingFromBefore && missingForm}

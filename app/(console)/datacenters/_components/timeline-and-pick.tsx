@@ -145,6 +145,12 @@ export function TimelineAndPick({ page, dc }: { page: DatacenterPage; dc: Datace
             tools={tools}
           />
         )}
+        {!isEmpty &&
+          selection.row === null &&
+          url.key !== "" &&
+          (list.data?.pages[0]?.rows.length ?? 0) > 1 && (
+            <p className={css.note}>To undo a change, select its row.</p>
+          )}
         {snapshotId === toRestore?.complete?.id && (
           <p className={css.note}>This is the last complete snapshot. {toRestore.reason}</p>
         )}

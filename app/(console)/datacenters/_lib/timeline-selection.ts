@@ -34,19 +34,23 @@ const selectSnapshot = (snapshotId: string | null): TimelineSelection => ({
 export const isSuggestingRestore = (page: DatacenterPage): boolean =>
   isIncident(page) || (page.toRestore !== null && page.toRestore.pick !== "latest");
 
-/** By default, the deletion whose keys are still missing, or else the newest change. */
+/**
+ * By default, the deletion whose keys are still missing, or else the folder's only change. Of several changes, the newest
+ * may be the hotfix, so the user has to choose.
+ */
 function selectInHistory(
   url: DatacenterUrl,
   { key, rows }: Pick<TimelinePage, "key" | "rows">,
 ): TimelineSelection {
   const changes = rows.filter(({ change }) => change?.before != null);
   const deletion = changes.find(({ snapshotId }) => snapshotId === key?.snapshotId);
+  const onlyChange = changes.filter(({ kind }) => kind !== "added").length > 1 ? undefined : changes[0];
   const row =
     url.row !== null
       ? changes.find(({ id }) => id === url.row)
       : url.snapshot !== null
         ? changes.find(({ change }) => change?.snapshotId === url.snapshot)
-        : (deletion ?? changes[0]);
+        : (deletion ?? onlyChange);
   if (row?.change === undefined) return selectSnapshot(url.snapshot ?? key?.snapshotId ?? null);
   const { snapshotId } = row.change;
   const missingFromId = row === deletion || row.kind === "removed" ? row.snapshotId : snapshotId;

@@ -4,13 +4,30 @@ import { describeSnapshotOrigin } from "./snapshot-origin.ts";
 
 type Side = { snapshotId: string; takenAt: string; isKept: boolean };
 /** What *Review and undo…* compares and preselects. `after` is null if no snapshot includes the change. */
-export type Undo = { before: Side; after: Side | null; focus: DifferenceFocus; note: string };
+export type Undo = {
+  before: Side;
+  after: Side | null;
+  focus: DifferenceFocus;
+  note: string;
+  /** Undoing the change only deletes records. They may be the repair of a loss, so the page doesn't suggest it. */
+  isDeleting?: boolean;
+};
+
+const additionNote =
+  "This change only added records, so undoing it deletes them. If they replace deleted ones, select the row of that deletion instead.";
+const deletionNote = "If deleted records exist again, an application may have written its defaults there.";
 
 function findSummaryUndo(change: NonNullable<ChangeDetails["change"]>): Undo {
-  const { snapshotId, before, isKept, within } = change;
-  const undo = { before, after: change, focus: { changedIn: snapshotId, within } };
+  const { snapshotId, before, isKept, within, types } = change;
+  const isDeleting = types.every((type) => type === "added");
+  const undo = { before, after: change, focus: { changedIn: snapshotId, within }, isDeleting };
   if (before.origin === null) return { ...undo, note: "This snapshot was deleted or is damaged." };
-  if (isKept) return { ...undo, note: describeSnapshotOrigin(before.origin) };
+  if (isKept && isDeleting) return { ...undo, note: additionNote };
+  if (isKept)
+    return {
+      ...undo,
+      note: types.includes("removed") ? deletionNote : describeSnapshotOrigin(before.origin),
+    };
   const note =
     "The snapshot with this change is gone. Snapkeep can't tell the change from later writes, so it preselects nothing.";
   return { ...undo, focus: {}, note };
@@ -38,6 +55,7 @@ export function findUndo(
       after: { snapshotId, takenAt: row.at, isKept: true },
       focus,
       note: "",
+      isDeleting: row.kind === "added",
     };
   }
   if (row?.kind !== "removed" || picked === undefined) return null;

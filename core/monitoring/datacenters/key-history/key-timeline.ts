@@ -1,18 +1,28 @@
 import type { z } from "zod";
-import type { ChangeService, LossService } from "#core/inspect/changes/index.ts";
+import {
+  type ChangeService,
+  type CountedChange,
+  type LossService,
+  parseSummaryChanges,
+} from "#core/inspect/changes/index.ts";
 import type { HistoryStep, KeyHistory } from "#core/inspect/contents/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatByteSize, formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcShort, formatUtcTimeOfDay } from "#core/kernel/text/time-text.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { formatWithinParameter } from "#core/restore/differences/index.ts";
 import type { KeyVersionList, Phrase, TimelinePage, TimelineRow, timelineInput } from "../contract.ts";
 import { buildPhrase, joinSentencePhrases, joinSentences, toNamePhrase, toPlainText } from "../phrase.ts";
+import type { DatacenterStore } from "../store.ts";
+import { describeChanges } from "../timeline/change-text.ts";
 import { createTimelineRow } from "../timeline/timeline-rows.ts";
+import { selectFolderChanges } from "./folder-changes.ts";
 import { isAnyKeyPresent, type KeyPresence, readKeyPresence } from "./key-presence.ts";
 import { describeHistoryLimits, describePresenceLimit, describeSimilarKeyLimits } from "./limit-text.ts";
 
 type Deps = {
+  store: DatacenterStore;
   contents: Pick<ContentsService, "readKeyHistory" | "openForSinglePass">;
   changes: Pick<ChangeService, "findKeys">;
   losses: Pick<LossService, "hasKey">;
@@ -34,16 +44,22 @@ const toPreselection = ({ kind, keyId }: KeyHistory): string =>
 
 export const toStepRowId = ({ change, snapshotId }: HistoryStep): string => `${change}:${snapshotId}`;
 
-function buildStepRow(step: HistoryStep, history: KeyHistory, nowMs: number): TimelineRow {
+function buildStepRow(
+  step: HistoryStep,
+  history: KeyHistory,
+  changes: CountedChange[],
+  nowMs: number,
+): TimelineRow {
   const { kind, keyId } = history;
   const { change, keys, valueBytes, modifyIndex, before, takenAt } = step;
   const word = { first: "Present", added: "Added", changed: "Changed", removed: "Deleted" }[change];
   // The link shows a removed key in the last snapshot that has it.
   const shownId = change === "removed" && before !== null ? before.snapshotId : step.snapshotId;
   const oldest = `in the oldest snapshot${history.unread === 0 && history.unsearchedUntil === null ? "" : " that was searched"}`;
+  const size = formatByteSize(valueBytes);
+  const sizeText = kind === "folder" ? `${formatCountWithNoun(keys, "key")} in all, ${size}` : size;
   const details = [
-    ...(kind === "folder" && keys > 0 ? [formatCountWithNoun(keys, "key")] : []),
-    ...(keys > 0 ? [formatByteSize(valueBytes)] : []),
+    ...(changes.length > 0 ? [toPlainText(describeChanges(changes))] : keys > 0 ? [sizeText] : []),
     ...(modifyIndex === null ? [] : [`ModifyIndex ${modifyIndex}`]),
   ];
   const title = buildPhrase(
@@ -116,7 +132,19 @@ function buildKeyVersions(history: KeyHistory, nowMs: number): KeyVersionList | 
 }
 
 /** The timeline of one key or folder: when it was added, changed and removed. */
-export function createKeyTimelineReader({ contents, changes, losses, clock }: Deps) {
+export function createKeyTimelineReader({ store, contents, changes, losses, clock }: Deps) {
+  /** By snapshot: what has changed in the folder, so that a user can tell a deploy from its hotfix. */
+  async function readFolderChanges(dc: Datacenter, name: string, { kind, steps }: KeyHistory) {
+    if (kind === "key") return new Map<string, CountedChange[]>();
+    const beforeIds = new Map(steps.map(({ snapshotId, before }) => [snapshotId, before?.snapshotId]));
+    const summaries = await store.listFullSummariesByIds(dc, [...beforeIds.keys()]);
+    return new Map(
+      summaries
+        .filter(({ id, beforeId }) => beforeId === beforeIds.get(id))
+        .map((summary) => [summary.id, selectFolderChanges(parseSummaryChanges(summary).changes, name)]),
+    );
+  }
+
   return async function readKeyTimeline(
     { clusterId, datacenter }: z.output<typeof timelineInput>,
     name: string,
@@ -134,6 +162,7 @@ export function createKeyTimelineReader({ contents, changes, losses, clock }: De
     // The deletion check can only be asked for whole keys, so a folder that no snapshot has is unknown.
     const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));
     const existsNow = presence === null ? byName : isAnyKeyPresent(presence);
+    const folderChanges = await readFolderChanges(dc, name, history);
     const nowMs = clock.nowMs();
     const textParts = joinSentencePhrases(
       describeCurrentPresence(toNamePhrase(name), presence, existsNow),
@@ -143,7 +172,9 @@ export function createKeyTimelineReader({ contents, changes, losses, clock }: De
       describeSimilarKeyLimits(similar),
     );
     return {
-      rows: history.steps.map((step) => buildStepRow(step, history, nowMs)),
+      rows: history.steps.map((step) =>
+        buildStepRow(step, history, folderChanges.get(step.snapshotId) ?? [], nowMs),
+      ),
       nextCursor: null,
       earlierCursor: null,
       snapshots: history.snapshots,

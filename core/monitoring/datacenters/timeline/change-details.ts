@@ -59,6 +59,7 @@ export function createChangeDetailsReader({ store, goodAmong }: Deps, digestRead
         },
         within: preselectForUndo(digest),
         lineCount: lines.length,
+        types: [...new Set(digest.foreground.map(({ change }) => change))],
         lines: extent === "all" ? lines : lines.slice(0, firstLinesMax),
         background: {
           title: describeBackground(digest.background),
