@@ -35,8 +35,8 @@ async function storeRecord(record: TestRecord) {
 
 it.each<[string, RegExp, TestRecord, Partial<IndexedKvEntry>]>([
   ["its key", /^ok$/, key("a"), {}],
-  ["another key", /names another key/, key("b"), {}],
-  ["a node", /names another key/, node, {}],
+  ["another key", /another key was expected/, key("b"), {}],
+  ["a node", /another key was expected/, node, {}],
   ["a part of its key", /^archive_invalid/, key("a"), { bytes: 5 }],
   ["more than any record", /^too_large/, key("a"), { bytes: 65 * 1024 * 1024 }],
 ])("reading a value whose entry points to %s says %s", async (_, result, record, change) => {

@@ -76,18 +76,20 @@ describe("a datacenter that loses its leader", () => {
 
   it("is reported as having no leader on the page and in the message, and not as a failed snapshot", async () => {
     await tellMe(snapkeep);
+    // This notice about two voters stays open while Snapkeep can't check the servers.
+    await expect.poll(() => shown(snapkeep)).toEqual(["notice servers"]);
     const other = consul.servers[1];
     await other?.kill();
     // The check runs on its own.
     await waitFor("the page to say so", async () =>
-      (await shown(snapkeep)).join() === "notice no-leader" ? true : null,
+      (await shown(snapkeep)).sort().join() === "notice no-leader,notice servers" ? true : null,
     );
     expect(received).toEqual([]);
     expect(await snapkeep.take()).toMatchObject({ state: "failed", failureCode: "consul_no_leader" });
     aheadMs += minuteMs;
     await snapkeep.runtime.watch();
     expect(received).toEqual([`alarm.raised ${clusterId}/dc1/no-leader`]);
-    expect(await shown(snapkeep)).toEqual(["critical no-leader"]);
+    expect(await shown(snapkeep)).toEqual(["critical no-leader", "notice servers"]);
 
     await other?.restart();
     await consul.waitUntilReady();

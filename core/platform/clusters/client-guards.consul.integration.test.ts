@@ -42,7 +42,7 @@ it.each([
 });
 
 it.each([
-  ["Permission denied", []],
+  ["Permission denied", ["lacksOperatorRead"]],
   [
     "ACL system must be bootstrapped before making any requests that require authorization: ACL not found",
     ["tokenProblem"],

@@ -75,7 +75,7 @@ describe("the connection test says", () => {
         result: "warning",
         title: "Protect this token like a management token",
         detail:
-          "It can take and restore snapshots. Consul requires a management token because archives contain all secrets.",
+          "It can take and restore snapshots. Consul requires acl:write for that, so the token can also create any other token.",
       },
     ]);
   });

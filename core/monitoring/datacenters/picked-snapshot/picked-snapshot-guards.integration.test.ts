@@ -6,6 +6,7 @@ import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { deleteTree, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
+import { toPlainText } from "../phrase.ts";
 
 const consul = prepareConsul();
 const dc = { clusterId, datacenter: "dc1" };
@@ -105,12 +106,10 @@ describe("with a deletion check", () => {
     expect(row).toMatchObject({ kind: "changed", snapshotId: ids.full, focus: { changedIn: ids.latest } });
   });
 
-  it("a change in too many folders to name one preselects nothing", async () => {
+  it("a change in many folders preselects nothing", async () => {
     const row = (await timeline("")).rows.find(({ kind }) => kind === "changed");
-    expect(row).toMatchObject({
-      title: [{ text: "21 keys changed" }],
-      focus: { changedIn: ids.latest, within: "" },
-    });
+    expect(toPlainText(row?.title ?? [])).toBe("21 keys changed in team-0/, team-1/ and 19 more");
+    expect(row?.focus).toEqual({ changedIn: ids.latest, within: "" });
   });
 
   it("a key that is missing isn't overwritten if an application writes it first", async () => {
