@@ -1,6 +1,4 @@
-import path from "node:path";
 import type { Locator, Page } from "@playwright/test";
-import Database from "better-sqlite3";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks, untilComplete } from "./support/accessible.ts";
@@ -8,6 +6,7 @@ import { chooseAction, ended, send, takeCompared } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
 import { findDifferences } from "./support/differences-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
+import { makeRemoteOnly } from "./support/remote-only.ts";
 import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 import { signInAs } from "./support/users.ts";
 
@@ -257,10 +256,7 @@ test("a snapshot's changes wait for the user if an archive would have to be down
   const previous = await takeCompared(page, "only at its destinations");
   await writeKey(consul.target(), "viewed/port", "8443");
   const id = await takeCompared(page, "local");
-  // An archive only leaves the disk after days.
-  const database = new Database(path.join(snapkeep.dataFolder, "snapkeep.db"));
-  database.prepare('UPDATE "Snapshot" SET "awayAt" = "takenAt" WHERE "id" = ?').run(previous);
-  database.close();
+  await makeRemoteOnly(page, snapkeep, previous);
   await page.goto(`/snapshots/${id}?tab=changes`);
   await expect(page.getByRole("button", { name: "Download and compare" })).toBeEnabled();
   await expect(page.getByRole("row", { name: "Keys 0 1 0" })).toBeVisible();

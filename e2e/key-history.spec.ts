@@ -1,7 +1,6 @@
 import { statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Locator, Page } from "@playwright/test";
-import Database from "better-sqlite3";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
@@ -9,6 +8,7 @@ import { expectGoodLooks, laptop, phone } from "./support/accessible.ts";
 import { press, stored, tabTo, take } from "./support/acts.ts";
 import { dc1Page } from "./support/datacenter-page.ts";
 import { closeContextOf, expect, test, watchConsole } from "./support/fixtures.ts";
+import { makeRemoteOnly } from "./support/remote-only.ts";
 import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 import { signInAs } from "./support/users.ts";
 
@@ -206,10 +206,7 @@ test("a value has no diff if the archive before is damaged, or would have to be 
   await expect(versions()).toHaveText([/Latest/, /Oldest/]);
   await expect(selected().getByRole("tabpanel")).toHaveText("same");
 
-  // An archive only leaves the disk after days.
-  const database = new Database(path.join(snapkeep.dataFolder, "snapkeep.db"));
-  database.prepare('UPDATE "Snapshot" SET "awayAt" = "takenAt" WHERE "id" = ?').run(snapshotIds[1]);
-  database.close();
+  await makeRemoteOnly(page, snapkeep, snapshotIds[1] ?? "");
   await open("gateway/größe + 1");
   const requests: string[] = [];
   page.on("request", (request) => requests.push(request.url()));
