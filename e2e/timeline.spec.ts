@@ -168,7 +168,7 @@ test("if defaults have replaced deleted keys, the page doesn't suggest deleting 
   const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
   await expect(parts.picked).toContainText("undoing it deletes them");
   await expect(undo).toHaveAttribute("data-variant", "default");
-  await findRow(/search\/limit deleted/).click();
+  await findRow(/1 deleted.*“the accident”/).click();
   await expect(parts.picked).toContainText("may have written its defaults");
   await undo.click();
   await findDifferences(page).line("search/limit, Changed").click();

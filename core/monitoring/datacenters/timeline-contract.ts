@@ -202,8 +202,10 @@ export const changeDetails = z.object({
       /** Without the background, the largest first. */
       lines: z.array(changeLine),
       lineCount: z.number(),
-      /** The types of the changes outside the background. */
-      types: z.array(z.enum(["added", "changed", "removed"])),
+      /** Outside the background, it has only added records, so undoing it deletes them. */
+      isAddition: z.boolean(),
+      /** What to know before undoing it. Can be empty. */
+      note: z.string(),
       background: z.object({ title: phrase, count: z.number(), lines: z.array(changeLine) }),
     })
     .nullable(),

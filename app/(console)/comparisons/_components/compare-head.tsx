@@ -11,8 +11,6 @@ import {
 } from "@tabler/icons-react";
 import { useMutation } from "@tanstack/react-query";
 import { lazy } from "react";
-import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
-import { startDownload } from "#app/_client/server-actions/start-download.ts";
 import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
@@ -26,7 +24,6 @@ import { countSelectedDifferences } from "../_lib/difference-choice.ts";
 import { formatComparisonTitle, formatRestoreSelectionButton } from "../_lib/difference-text.ts";
 import { type CompareParams, liveSideParam, type UpdateCompareParams } from "../_lib/params.ts";
 import type { DisplayedSide } from "../_lib/side-text.ts";
-import { exportComparison } from "../actions.ts";
 import css from "./compare.module.css";
 import type { ComparisonState } from "./use-comparison.ts";
 import type { LoadedDifferences } from "./use-differences.ts";
@@ -183,11 +180,9 @@ function RestoreButton({ restore, unusable }: { restore: DifferenceRestoreState;
   );
 }
 
-/** Requests a ticket and then starts a normal browser download. */
 function useDownloadComparison() {
   return useMutation({
-    mutationFn: (id: string) => awaitActionData(exportComparison({ id })),
-    onSuccess: startDownload,
+    mutationFn: async (id: string) => (await import("./download-comparison.ts")).downloadComparison(id),
     onError: createFailureToastHandler("Could not start the export"),
   });
 }

@@ -13,24 +13,15 @@ export type Undo = {
   isDeleting?: boolean;
 };
 
-const additionNote =
-  "This change only added records, so undoing it deletes them. If they replace deleted ones, select the row of that deletion instead.";
-const deletionNote = "If deleted records exist again, an application may have written its defaults there.";
-
 function findSummaryUndo(change: NonNullable<ChangeDetails["change"]>): Undo {
-  const { snapshotId, before, isKept, within, types } = change;
-  const isDeleting = types.every((type) => type === "added");
-  const undo = { before, after: change, focus: { changedIn: snapshotId, within }, isDeleting };
-  if (before.origin === null) return { ...undo, note: "This snapshot was deleted or is damaged." };
-  if (isKept && isDeleting) return { ...undo, note: additionNote };
-  if (isKept)
-    return {
-      ...undo,
-      note: types.includes("removed") ? deletionNote : describeSnapshotOrigin(before.origin),
-    };
-  const note =
-    "The snapshot with this change is gone. Snapkeep can't tell the change from later writes, so it preselects nothing.";
-  return { ...undo, focus: {}, note };
+  const { snapshotId, before, isKept, within, note } = change;
+  return {
+    before,
+    after: change,
+    focus: isKept ? { changedIn: snapshotId, within } : {},
+    note: note === "" && before.origin !== null ? describeSnapshotOrigin(before.origin) : note,
+    isDeleting: change.isAddition,
+  };
 }
 
 /**

@@ -30,6 +30,24 @@ function buildChangeLines(changes: readonly CountedChange[]): ChangeLine[] {
   });
 }
 
+const isAddition = (changes: readonly CountedChange[]): boolean =>
+  changes.length > 0 && changes.every(({ change }) => change === "added");
+
+function describeUndo(
+  changes: readonly CountedChange[],
+  isBeforeKept: boolean,
+  isAfterKept: boolean,
+): string {
+  if (!isBeforeKept) return "This snapshot was deleted or is damaged.";
+  if (!isAfterKept)
+    return "The snapshot with this change is gone. Snapkeep can't tell the change from later writes, so it preselects nothing.";
+  if (isAddition(changes))
+    return "This change only added records, so undoing it deletes them. If they replace deleted ones, select the row of that deletion instead.";
+  return changes.some(({ change }) => change === "removed")
+    ? "If deleted records exist again, an application may have written its defaults there."
+    : "";
+}
+
 /** What one snapshot has changed, and what undoes it. It only reads the summary, so both snapshots can be gone. */
 export function createChangeDetailsReader({ store, goodAmong }: Deps, digestReader: ChangeDigestReader) {
   return async function readChangeDetails({
@@ -59,7 +77,8 @@ export function createChangeDetailsReader({ store, goodAmong }: Deps, digestRead
         },
         within: preselectForUndo(digest),
         lineCount: lines.length,
-        types: [...new Set(digest.foreground.map(({ change }) => change))],
+        isAddition: isAddition(digest.foreground),
+        note: describeUndo(digest.foreground, before !== null, keptIds.has(snapshotId)),
         lines: extent === "all" ? lines : lines.slice(0, firstLinesMax),
         background: {
           title: describeBackground(digest.background),

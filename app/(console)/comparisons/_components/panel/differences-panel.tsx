@@ -1,12 +1,10 @@
 "use client";
 
-import { Button } from "@mantine/core";
 import { lazy, type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
-import { LazyControl } from "#app/_ui/layout/lazy.tsx";
+import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { OutlineRow } from "#core/restore/differences/contract.ts";
 import { type DifferenceListEntry, getEntryCheckboxState, listEntryItemIds } from "../../_lib/entries.ts";
@@ -20,6 +18,7 @@ import css from "./panel.module.css";
 import { DifferencesToolbar } from "./toolbar.tsx";
 import { useDifferenceEntries } from "./use-entries.ts";
 
+const NoRows = lazy(() => import("./no-rows.tsx").then((module) => ({ default: module.NoRows })));
 const ValuePane = lazy(() => import("./value-pane.tsx").then((module) => ({ default: module.ValuePane })));
 
 type Props = {
@@ -94,8 +93,14 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
               onPick={pickEntry}
               onToggle={toggleEntry}
             />
+          ) : outline === undefined && differences.error === null ? (
+            <div className="grow">
+              <SkeletonList rows={8} height={28} />
+            </div>
           ) : (
-            <NoRows differences={differences} />
+            <LazyContent>
+              <NoRows differences={differences} />
+            </LazyContent>
           )}
           <ListFooter
             differences={differences}
@@ -141,30 +146,4 @@ function findCurrentEntryIndex(
   if (picked !== -1) return picked;
   if (isLinked !== null) return entries.findIndex((entry) => entry.type === "row" && isLinked(entry.row));
   return entries.findIndex((entry) => entry.type === "row" || (entry.type === "folder" && !entry.isOpen));
-}
-
-function NoRows({ differences: { outline, input, error, retry } }: { differences: LoadedDifferences }) {
-  if (error !== null) {
-    return (
-      <div className={css.message}>
-        <ErrorNote title="Could not load the differences." error={error} />
-        <Button size="xs" onClick={retry}>
-          Try again
-        </Button>
-      </div>
-    );
-  }
-  if (outline === undefined) {
-    return (
-      <div className="grow">
-        <SkeletonList rows={8} height={28} />
-      </div>
-    );
-  }
-  return (
-    <p className={`${css.message} t3`}>
-      {outline.total === 0 ? "No differences" : "No differences match the filter."}
-      {outline.total > 0 && input.pattern !== undefined && " The search for keys is case-sensitive."}
-    </p>
-  );
 }

@@ -1,0 +1,29 @@
+import { Button } from "@mantine/core";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import type { LoadedDifferences } from "../use-differences.ts";
+import css from "./panel.module.css";
+
+/** Says why the list is empty. */
+export function NoRows({
+  differences: { outline, input, error, retry },
+}: {
+  differences: LoadedDifferences;
+}) {
+  if (error !== null) {
+    return (
+      <div className={css.message}>
+        <ErrorNote title="Could not load the differences." error={error} />
+        <Button size="xs" onClick={retry}>
+          Try again
+        </Button>
+      </div>
+    );
+  }
+  if (outline?.total === 0) return <p className={`${css.message} t3`}>No differences</p>;
+  return (
+    <p className={`${css.message} t3`}>
+      No differences match the filter.
+      {input.pattern !== undefined && " The search for keys is case-sensitive."}
+    </p>
+  );
+}
