@@ -1,10 +1,10 @@
 // npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
-// --only a,b         of accidents, accidents-tenfold, values, values-tenfold, snapshots, usual, tenfold, gigabyte, crowd,
-//                    memory, keys, search, audit, take-over, losses, live, load, pages, fleet (all)
+// --only a,b         of accidents, accidents-tenfold, values, values-tenfold, timeline, snapshots, usual, tenfold,
+//                    gigabyte, crowd, memory, keys, search, audit, take-over, losses, live, load, pages, fleet (all)
 // --runs N           rounds per figure (5, but 20 for snapshots, and 1 at ten times the size and for gigabyte)
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
-// --baseline FOLDER  for values: another built checkout to compare with
+// --baseline FOLDER  for values and timeline: another built checkout to compare with
 // --quick            a tenth of the sizes: only for work on the benchmark itself
 // --no-build         uses the last build of the pages, with a newly bundled server
 // BENCH_STATES names a folder that keeps Consul's states for the next run.
@@ -30,6 +30,7 @@ import { measureSnapshots } from "./bench/snapshot-figures.mjs";
 import { openStage } from "./bench/stage.mjs";
 import { toTable } from "./bench/statistics.mjs";
 import { measureTakeOver } from "./bench/take-over-figures.mjs";
+import { measureTimeline } from "./bench/timeline-figures.mjs";
 import { measureValues } from "./bench/value-figures.mjs";
 import { ensureBuilt, readAppFolder } from "./build.mjs";
 import { bundle } from "./lib/build/bundle.mjs";
@@ -47,6 +48,7 @@ const names = [
   "accidents-tenfold",
   "values",
   "values-tenfold",
+  "timeline",
   "snapshots",
   "usual",
   "tenfold",
@@ -70,6 +72,7 @@ const timedStates = [
   { name: "accidents-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureAccidents },
   { name: "values", sizeName: "usual", kind: "usual", rounds: 5, measure: measureValues },
   { name: "values-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureValues },
+  { name: "timeline", sizeName: "small", kind: "usual", rounds: 5, measure: measureTimeline },
   { name: "snapshots", sizeName: "usual", kind: "usual", rounds: 20, measure: measureSnapshots },
   { name: "usual", kind: "usual", rounds: 5 },
   { name: "tenfold", kind: "usual", rounds: 1 },

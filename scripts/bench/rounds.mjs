@@ -63,3 +63,9 @@ export async function isAnswered({ consul }, route, request = {}) {
   await response.arrayBuffer();
   return response.ok;
 }
+
+export async function writeKeys(stage, keys, body) {
+  for (const key of keys)
+    if (!(await isAnswered(stage, `kv/${key}`, { method: "PUT", body })))
+      throw new ScriptError("Consul didn't write the key.");
+}

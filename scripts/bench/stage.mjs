@@ -66,6 +66,8 @@ export async function openStageOnConsul(consul, { name, folder, environment, che
       SNAPKEEP_LOG_LEVEL: "error",
       // The monitoring after a restore would slow down the rival's turn.
       SNAPKEEP_RESTORE_WATCH_MS: "1",
+      // On a busy host, a page would otherwise be sent before its work is done.
+      SNAPKEEP_PAGE_WAIT_MS: "60000",
       CONSUL_HTTP_ADDR: consul.address,
     },
     program: path.resolve(checkout, "dist/main.mjs"),

@@ -1,44 +1,25 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ScriptError } from "../lib/script-error.mjs";
-import { alternate, isAnswered } from "./rounds.mjs";
-import { openStageOnConsul } from "./stage.mjs";
-import { formatSeconds, toFigure, toRow } from "./statistics.mjs";
+import { toBaselineFigure, withComparedStages } from "./baseline.mjs";
+import { alternate, writeKeys } from "./rounds.mjs";
 
 /** The last keys of the archive, so that all others have to be unpacked before them. */
 const keys = ["limit", "pool", "retries", "timeout", "url", "weight"].map((name) => `zone/${name}`);
 /** The compiler and the garbage collector go on after the previous step, and their time would count. */
 const pauseMs = 3_000;
 
-/**
- * The processor time for opening values in a comparison with the live data. `baseline` is another built checkout,
- * which then takes turns with this one on the same Consul.
- */
-export async function measureValues({ stage, label, runs, folder, baseline, environment }, step) {
-  const consul = { ...stage.consul, stop: async () => undefined };
-  const options = { name: `${label}-baseline`, folder, environment, checkout: baseline };
-  const baselineStage = baseline === undefined ? null : await openStageOnConsul(consul, options);
-  try {
-    await writeKeys(stage, "before");
-    const sides = [["ours", await prepareSide(stage)]];
-    if (baselineStage !== null) sides.push(["baseline", await prepareSide(baselineStage)]);
-    await writeKeys(stage, "after");
-    const results = await alternate(runs, sides, step);
-    return ["first", "next"].map((which) => {
-      const name = `${label}: processor time of the ${which} value`;
-      const ours = results.ours.map((result) => result[which]);
-      if (baselineStage === null) return toRow({ name, ours: formatSeconds(ours) });
-      const rival = results.baseline.map((result) => result[which]);
-      return toFigure({ name, ours, against: "the baseline", rival });
-    });
-  } finally {
-    await baselineStage?.close();
-  }
-}
-
-async function writeKeys(stage, body) {
-  for (const key of keys)
-    if (!(await isAnswered(stage, `kv/${key}`, { method: "PUT", body })))
-      throw new ScriptError("Consul didn't write the key.");
+/** The processor time for opening values in a comparison with the live data. */
+export function measureValues(kit, step) {
+  return withComparedStages(kit, async (stages) => {
+    await writeKeys(kit.stage, keys, "before");
+    const sides = [];
+    for (const [name, stage] of stages) sides.push([name, await prepareSide(stage)]);
+    await writeKeys(kit.stage, keys, "after");
+    const results = await alternate(kit.runs, sides, step);
+    return ["first", "next"].map((which) =>
+      toBaselineFigure(`${kit.label}: processor time of the ${which} value`, results, which),
+    );
+  });
 }
 
 /** @returns one round: a new comparison, and the milliseconds for its first value and the mean of the others */
