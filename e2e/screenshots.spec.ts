@@ -8,6 +8,7 @@ import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { applyPlan, ended, openTake, send } from "./support/acts.ts";
 import { cardOf, dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { commandOf, type Demo, startDemo, tryItOf } from "./support/demo.ts";
+import { findDifferences } from "./support/differences-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { admin, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -38,6 +39,7 @@ async function setUp(page: Page, consulAddress: string): Promise<void> {
   await expect(partsOf(page).headline).toContainText("is backed up, but");
   await expect(partsOf(page).now).toContainText("3 of 3 servers");
   await expect(partsOf(page).picked).toContainText("Verified");
+  await expect(partsOf(page).timeline).toContainText("First snapshot");
   await shoot(page, "gaps");
 }
 
@@ -78,6 +80,8 @@ test("the guides lead from the setup to a restored key", async ({ browser }) => 
     await writeKey(consul, key, "hello");
     await takeOnPage(page, "before the deploy");
     await callConsul(consul, "DELETE", `/v1/kv/${key}`);
+    const tall = { ...screen, height: 900 };
+    await page.setViewportSize(tall);
     // This removes the message about the snapshot from the picture.
     await page.reload();
     await expect(
@@ -85,12 +89,11 @@ test("the guides lead from the setup to a restored key", async ({ browser }) => 
         .picked.getByRole("checkbox", { name: /tutorial/ })
         .first(),
     ).toBeChecked();
-    await shoot(page, "missing");
+    await shoot(page, "missing", { x: 0, y: 0, ...tall });
     await press(page, "Restore selected…");
     await applyPlan(page, "1 key");
     expect(await readKey(consul, key)).toBe("hello");
 
-    await page.setViewportSize({ ...screen, height: 900 });
     await (await openTake(page)).screenshot({ path: fileOf("take") });
     await expectPicturesInManual(page);
   } finally {
@@ -131,6 +134,18 @@ async function showEarlierValue(page: Page): Promise<void> {
   await shoot(page, "key-history");
 }
 
+async function showDeploy(page: Page): Promise<void> {
+  const { picked, timeline } = partsOf(page);
+  await page.goto(dc1Page);
+  await timeline.getByRole("listitem").filter({ hasText: "after deploy 411" }).click();
+  await picked.getByRole("link", { name: "Review and undo…" }).click();
+  await expect(page.getByRole("button", { name: "Restore 2 keys…" })).toBeEnabled();
+  const differences = findDifferences(page);
+  await differences.line("shop/cart-ttl, Changed").click();
+  await expect(differences.value).toContainText("30m");
+  await shoot(page, "differences");
+}
+
 async function takeWithoutLeader(page: Page, demo: Demo, commands: { pause: string; resume: string }) {
   await page.goto(dc1Page);
   demo.run(commands.pause);
@@ -162,6 +177,7 @@ test("a small laptop shows twelve snapshots in one line each, a deleted folder, 
     await expect(rows.filter({ hasText: /restored .*payments/ }).first()).toContainText("on-call");
     await shoot(page, "audit");
     await showEarlierValue(page);
+    await showDeploy(page);
 
     await takeWithoutLeader(page, demo, { pause, resume });
     await page.setViewportSize({ width: 1280, height: 720 });
