@@ -70,6 +70,7 @@ it.each<[string, string, Partial<SentenceEntry>, string]>([
   ["recovery.apply.request", routes, {}, "ada asked for approval to restore payments/routes/ in dc1 in prod"],
   ["recovery.apply", "part of s-5m51 into dc1 in default", { detail: "2 of 2 recovered." }, "ada restored 2 records in dc1 in default"],
   ["recovery.plan", "part of s-1 (a, b/*, c and 4 more) into dc1 in prod", {}, "ada planned a restore of a, b/, c and 4 more in dc1 in prod"],
+  ["recovery.plan", "part of s-1 (web/ (differences), web/ (additions)) into dc1 in prod", {}, "ada planned a restore of web/, the additions to web/ in dc1 in prod"],
   ["recovery.undo", routes, { detail: "1 undone. Keys: payments/routes/skipped" }, "ada undid the restore of payments/routes/ in dc1 in prod"],
   ["recovery.undo", routes, { detail: "1 undone. 29 not undone." }, "ada undid a part of the restore of payments/routes/ in dc1 in prod"],
   ["restore.run", "dc1 in prod from s-1", { outcome: "failed" }, "ada failed to restore dc1 in prod from s-1"],

@@ -77,9 +77,14 @@ function parseSelection(label: string, entry: SentenceEntry) {
   const [, selected, datacenter] = /^part of \S+ (?:\((.*)\) )?into (.*)$/s.exec(label) ?? [];
   if (datacenter === undefined) return null;
   const [, names, more = ""] = /^(.*?)( and [\d,]+ more)?$/s.exec(selected ?? "") ?? [];
-  const selectionNames = names ? [...new Set(stripSelectionSuffixes(names).split(", "))] : [];
+  const selectionNames = names ? stripSelectionSuffixes(names).split(", ") : [];
+  // A plan that also deletes in a folder names it twice. Both parts stay, because programs read them by position.
+  const formatSeparator = (name: string, at: number) =>
+    selectionNames.indexOf(name) < at && names?.split(", ")[at]?.endsWith("(additions)")
+      ? ", the additions to "
+      : ", ";
   const listed = selectionNames.flatMap((selectionName, at) => [
-    ...(at === 0 ? [] : [toPlainPart(", ")]),
+    ...(at === 0 ? [] : [toPlainPart(formatSeparator(selectionName, at))]),
     toSelectionPart(selectionName),
   ]);
   return {
