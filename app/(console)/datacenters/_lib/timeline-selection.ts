@@ -35,8 +35,8 @@ export const isSuggestingRestore = (page: DatacenterPage): boolean =>
   isIncident(page) || (page.toRestore !== null && page.toRestore.pick !== "latest");
 
 /**
- * By default, the deletion whose keys are still missing, or else the folder's only change. Of several changes, the newest
- * may be the hotfix, so the user has to choose.
+ * By default, the deletion whose keys are still missing, or else the latest row. If the folder was overwritten or deleted
+ * more than once, that row may be the hotfix, so the user has to choose.
  */
 function selectInHistory(
   url: DatacenterUrl,
@@ -44,13 +44,13 @@ function selectInHistory(
 ): TimelineSelection {
   const changes = rows.filter(({ change }) => change?.before != null);
   const deletion = changes.find(({ snapshotId }) => snapshotId === key?.snapshotId);
-  const onlyChange = changes.filter(({ kind }) => kind !== "added").length > 1 ? undefined : changes[0];
+  const defaultRow = changes.filter(({ kind }) => kind !== "added").length > 1 ? undefined : changes[0];
   const row =
     url.row !== null
       ? changes.find(({ id }) => id === url.row)
       : url.snapshot !== null
         ? changes.find(({ change }) => change?.snapshotId === url.snapshot)
-        : (deletion ?? onlyChange);
+        : (deletion ?? defaultRow);
   if (row?.change === undefined) return selectSnapshot(url.snapshot ?? key?.snapshotId ?? null);
   const { snapshotId } = row.change;
   const missingFromId = row === deletion || row.kind === "removed" ? row.snapshotId : snapshotId;
