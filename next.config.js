@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+
 /** @type {import("next").NextConfig} */
 const config = {
   // The bytes of archives never pass Next; server/ takes them before it.
@@ -24,8 +26,8 @@ const config = {
     optimizePackageImports: ["@mantine/core", "@mantine/hooks", "@tabler/icons-react"],
     // A page's code is read when the page is first asked for: a console that only takes snapshots stays small.
     preloadEntriesOnStart: false,
-    // CI builds once, so nothing would read the cache of 175 MB.
-    turbopackFileSystemCacheForBuild: !process.env.CI,
+    // Writing this cache is a fifth of a build, and most checkouts are only built once.
+    turbopackFileSystemCacheForBuild: !process.env.CI && existsSync("dist/main.mjs"),
   },
 };
 

@@ -96,6 +96,8 @@ export async function runNpm(args, step, cwd = toRepoPath()) {
       ...quickCompilerEnvironment,
       ...(await readHeadersEnvironment()),
       npm_config_update_notifier: "false",
+      // Unpacking creates much short-lived garbage, which is cheaper to collect less often.
+      NODE_OPTIONS: `--max-semi-space-size=64 ${process.env.NODE_OPTIONS ?? ""}`,
     },
   });
   if (code === 0) return;
@@ -105,12 +107,11 @@ export async function runNpm(args, step, cwd = toRepoPath()) {
   throw new ScriptError(explainInstallFailure(output, listMissingCompilerParts()));
 }
 
-/** `npm ci` with only the install script of esbuild. Those of Prisma would download unused engines. */
+/** `npm ci` without install scripts. Prisma's would download unused engines, and esbuild's API works without its own. */
 export async function downloadPackages() {
-  // Without `include`, NODE_ENV=production in the user's shell would exclude the build tools.
-  const args = ["ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"];
+  // Without `include`, NODE_ENV=production in the user's shell would exclude the build tools. Their binaries are optional.
+  const args = ["ci", "--include=dev", "--include=optional", "--ignore-scripts", "--no-audit", "--no-fund"];
   const step = progress.begin("Installing packages (npm ci)");
   await runNpm(args, step);
-  await runNpm(["rebuild", "esbuild"], step);
   step.done();
 }

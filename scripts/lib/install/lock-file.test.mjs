@@ -14,6 +14,12 @@ describe("package-lock.json", () => {
     expect(packages["node_modules/better-sqlite3-13"].gypfile).toBe(false);
   });
 
+  it("installs no SVG files of the icons (else: give scripts/without-svg-icons the version of the React icons)", () => {
+    const { packages } = JSON.parse(readFileSync(toRepoPath("package-lock.json"), "utf8"));
+    const installed = Object.entries(packages).filter(([folder]) => folder.endsWith("/@tabler/icons"));
+    expect(installed.map(([, entry]) => entry.resolved)).toEqual(["scripts/without-svg-icons"]);
+  });
+
   it("names no host of a registry", () => {
     expect(readFileSync(toRepoPath("package-lock.json"), "utf8")).not.toMatch(/"resolved": "(?!scripts\/)/);
   });
