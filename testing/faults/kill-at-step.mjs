@@ -1,12 +1,14 @@
-// For `node --import`: ends the process with SIGKILL before its step number KILL_AT_STEP. A step is a change of a key
-// file, the rename of a file that matches KILL_RENAMES, or a statement that matches KILL_STATEMENTS.
+// For `node --import`: ends the process with SIGKILL before its step number KILL_AT_STEP. A step is a write or
+// rename of a file that matches KILL_FILES, or a statement that matches KILL_STATEMENTS.
 // The step is written to standard error first.
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { Socket } from "node:net";
 import Sqlite from "better-sqlite3";
 
-const statements = new RegExp(process.env.KILL_STATEMENTS ?? "COMMIT");
+const nothing = "(?!)";
+const files = new RegExp(process.env.KILL_FILES ?? nothing);
+const statements = new RegExp(process.env.KILL_STATEMENTS ?? nothing);
 let left = Number(process.env.KILL_AT_STEP);
 
 function step(words) {
@@ -26,9 +28,8 @@ function watch(owner, name, wordsOf) {
 }
 
 for (const name of ["writeFileSync", "renameSync"])
-  watch(fs, name, (file) => String(file).includes("secret.key") && `${name} ${file}`);
-const renames = process.env.KILL_RENAMES;
-if (renames) watch(fs.promises, "rename", (file) => new RegExp(renames).test(file) && `rename ${file}`);
+  watch(fs, name, (file) => files.test(file) && `${name} ${file}`);
+watch(fs.promises, "rename", (file) => files.test(file) && `rename ${file}`);
 syncBuiltinESMExports();
 
 const sample = new Sqlite(":memory:");

@@ -194,18 +194,20 @@ it("with SNAPKEEP_SECRET, the key is supplied, can't be an earlier one, and a re
   expect(await chain(third)).toBe("intact");
 });
 
-// The transaction is the same for both kinds of key, so only one is killed inside it.
+const commits = { KILL_STATEMENTS: "COMMIT|VACUUM|FROM \\S*ApiToken" };
+const writes = { KILL_STATEMENTS: 'UPDATE "Channel"|DELETE FROM \\S*Setting' };
+
+// Each kill starts a process, so each kind of step has a test of its own. Both kinds of key have the same transaction.
 it.each([
-  ["secret.key", {}, {}, ['UPDATE "Channel"', "DELETE FROM \\S*Setting"]],
-  ["SNAPKEEP_SECRET", first, from(first, second), []],
+  ["secret.key", "change of a key file", {}, { KILL_FILES: "secret\\.key" }, /^old old new/],
+  ["secret.key", "write of the transaction", {}, writes, /^old old$/],
+  ["secret.key", "commit", {}, commits, /^(old )+new/],
+  ["SNAPKEEP_SECRET", "commit", first, { ...commits, ...from(first, second) }, /^(old )+new/],
 ])(
-  "with %s, a kill before any step leaves all of the old key or all of the new one",
-  async (_, env, rotating, inTransaction) => {
+  "with %s, a kill before any %s leaves all of the old key or all of the new one",
+  async (_key, _steps, env, rotating, expectedOutcomes) => {
     await openFixture(env);
-    const killer = {
-      NODE_OPTIONS: `--import=${path.resolve("testing/faults/kill-at-step.mjs")}`,
-      KILL_STATEMENTS: [...inTransaction, "COMMIT", "VACUUM", "FROM \\S*ApiToken"].join("|"),
-    };
+    const killer = { NODE_OPTIONS: `--import=${path.resolve("testing/faults/kill-at-step.mjs")}` };
     const outcomes: string[] = [];
     for (let step = 1; ; step += 1) {
       const before = await rotations();
@@ -226,7 +228,7 @@ it.each([
       const { id } = await db.prisma.user.findFirstOrThrow();
       expect(await access.own.secondFactor.countRecoveryCodes(id).finally(db.close), errors).toBe(10);
     }
-    expect(outcomes.join(" ")).toMatch(env === first ? /^(old )+new/ : /^(old ){5,}new new/);
+    expect(outcomes.join(" ")).toMatch(expectedOutcomes);
     await (await fixture.start(env === first ? second : {})).stop();
   },
 );
