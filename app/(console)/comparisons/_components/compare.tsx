@@ -27,8 +27,8 @@ import { type DifferenceRestoreState, useDifferenceRestore } from "./use-restore
 const ComparisonNotReady = lazy(() =>
   import("./not-ready.tsx").then((module) => ({ default: module.ComparisonNotReady })),
 );
-const DatacenterField = lazy(() =>
-  import("./datacenter-field.tsx").then((module) => ({ default: module.DatacenterField })),
+const LiveDatacenterField = lazy(() =>
+  import("./datacenter-field.tsx").then((module) => ({ default: module.LiveDatacenterField })),
 );
 const PlanTargetOptions = lazy(() =>
   import("./restore-options.tsx").then((module) => ({ default: module.PlanTargetOptions })),
@@ -91,13 +91,7 @@ export function ComparisonPageView() {
       <ComparisonSidesBar params={params} state={state} isForRestore={restore !== null} onPick={pickSides}>
         {params.b === liveSideParam && state.a.side?.clusterId === null && (
           <LazyControl>
-            <DatacenterField
-              label="Live datacenter"
-              value={state.liveDc}
-              onChange={({ clusterId, datacenter }) =>
-                change({ cluster: clusterId, datacenter, id: null, key: null }, "push")
-              }
-            />
+            <LiveDatacenterField state={state} onChange={change} />
           </LazyControl>
         )}
         {restore !== null && (params.b !== liveSideParam || restore.hasOwnTarget || restore.token !== "") && (
@@ -108,12 +102,7 @@ export function ComparisonPageView() {
       </ComparisonSidesBar>
       {params.a === null || params.b === null ? (
         <LazyContent>
-          <OtherSideSuggestions
-            a={params.a}
-            b={params.b}
-            selectedSide={state.a.side ?? state.b.side}
-            onPick={pickSides}
-          />
+          <OtherSideSuggestions params={params} state={state} onPick={pickSides} />
         </LazyContent>
       ) : differences === null ? (
         <LazyContent fallback={<Waiting />}>
@@ -125,7 +114,7 @@ export function ComparisonPageView() {
         <>
           {(restore?.hasOwnTarget || !areVerifiedFromSameDatacenter(state)) && (
             <LazyContent>
-              <SideNotes state={state} target={restore?.hasOwnTarget ? restore.target : null} />
+              <SideNotes state={state} restore={restore} />
             </LazyContent>
           )}
           {restore?.error && <ErrorNote title="Could not create the plan." error={restore.error} />}
@@ -170,9 +159,7 @@ function Ready(props: ReadyProps) {
   const isLost = focus.view === "lost";
   return (
     <LazyContent fallback={<Waiting />}>
-      {isLost && list !== undefined && (
-        <LostWritesNotes list={list} onShowAll={() => onChange({ view: null }, "push")} />
-      )}
+      {isLost && list !== undefined && <LostWritesNotes list={list} onChange={onChange} />}
       {isEmpty && !isLost && (
         <NothingDiffers comparison={comparison} hidden={outline.churn} onChange={onChange} />
       )}

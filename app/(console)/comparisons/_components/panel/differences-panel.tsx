@@ -3,7 +3,7 @@
 import { lazy, type ReactNode, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
-import { LazyContent, LazyControl } from "#app/_ui/layout/lazy.tsx";
+import { LazyControl } from "#app/_ui/layout/lazy.tsx";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { OutlineRow } from "#core/restore/differences/contract.ts";
@@ -14,11 +14,11 @@ import type { DifferenceRestoreState } from "../use-restore.ts";
 import { DifferenceTree } from "./difference-tree.tsx";
 import { DifferenceFolderPane } from "./folder-pane.tsx";
 import { ListFooter } from "./list-footer.tsx";
+import { NoRows } from "./no-rows.tsx";
 import css from "./panel.module.css";
 import { DifferencesToolbar } from "./toolbar.tsx";
 import { useDifferenceEntries } from "./use-entries.ts";
 
-const NoRows = lazy(() => import("./no-rows.tsx").then((module) => ({ default: module.NoRows })));
 const ValuePane = lazy(() => import("./value-pane.tsx").then((module) => ({ default: module.ValuePane })));
 
 type Props = {
@@ -93,14 +93,8 @@ export function DifferencesPanel({ differences, restore, params, onChange, child
               onPick={pickEntry}
               onToggle={toggleEntry}
             />
-          ) : outline === undefined && differences.error === null ? (
-            <div className="grow">
-              <SkeletonList rows={8} height={28} />
-            </div>
           ) : (
-            <LazyContent>
-              <NoRows differences={differences} />
-            </LazyContent>
+            <NoRows differences={differences} />
           )}
           <ListFooter
             differences={differences}

@@ -1,9 +1,10 @@
 import { Button } from "@mantine/core";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { LoadedDifferences } from "../use-differences.ts";
 import css from "./panel.module.css";
 
-/** Says why the list is empty. */
+/** Says why the list is empty. It isn't loaded on demand, because the reason can be that the server is unreachable. */
 export function NoRows({
   differences: { outline, input, error, retry },
 }: {
@@ -19,11 +20,18 @@ export function NoRows({
       </div>
     );
   }
-  if (outline?.total === 0) return <p className={`${css.message} t3`}>No differences</p>;
+  if (outline === undefined) {
+    return (
+      <div className="grow">
+        <SkeletonList rows={8} height={28} />
+      </div>
+    );
+  }
+  const isFiltered = outline.total > 0;
   return (
     <p className={`${css.message} t3`}>
-      No differences match the filter.
-      {input.pattern !== undefined && " The search for keys is case-sensitive."}
+      No differences{isFiltered && " match the filter."}
+      {isFiltered && input.pattern !== undefined && " The search for keys is case-sensitive."}
     </p>
   );
 }
