@@ -172,6 +172,8 @@ const approvalRequest = z.object({
   accepted: z.array(z.string()).nullable(),
   /** Whether the caller requested it, also with an API token. Only known while it has an `id`. */
   isOwn: z.boolean(),
+  /** Whether the caller can approve it now. That needs the role for the target and for the snapshot. */
+  mayApprove: z.boolean(),
   /** Why it needs approval, while it waits. */
   whyText: z.string().nullable(),
   /** The approval or the decline. */

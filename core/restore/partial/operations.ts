@@ -25,7 +25,7 @@ import {
   requestInput,
   undoInput,
 } from "./contract.ts";
-import { type PlanRequestDeps, readApprovalRequests } from "./requests.ts";
+import { type PlanRequest, type PlanRequestDeps, readApprovalRequests } from "./requests.ts";
 import { assertLossNotMarkedIntended, type FindLoss, readSelectedLosses } from "./selection/loss-records.ts";
 import { hasAclSelection, toPlanChoice } from "./selection/selection.ts";
 import { formatPartialRestoreLabel } from "./selection/selection-names.ts";
@@ -56,6 +56,10 @@ export function createPartialRestoreOperations(deps: {
     if (reach === null || caller.kind === "system") return true;
     return evaluateAccess(caller, "restore.read", (await loadTargetWithSource(id)).scopes).allowed;
   }
+  async function mayApprove({ caller }: OperationRunContext, id: string, request: PlanRequest) {
+    if (caller.kind !== "person" || request.state !== "waiting" || request.isOwn) return false;
+    return evaluateAccess(caller, "restore.run", (await loadTargetWithSource(id)).scopes).allowed;
+  }
   const resolvePlanChoice = async (input: PlanInput) => {
     const datacenters = [input, await snapshots.readScope(input.snapshotId)];
     return toPlanChoice(input.selections, await readSelectedLosses(input, datacenters, deps.findLoss));
@@ -83,7 +87,7 @@ export function createPartialRestoreOperations(deps: {
         for (const row of page.rows) {
           const request = findRequest(row);
           const additions = (await canReadPlan(context, row.id))
-            ? { request }
+            ? { request: request && { ...request, mayApprove: await mayApprove(context, row.id, request) } }
             : { request: null, changes: null };
           rows.push({ ...row, ...additions, requestState: request?.state });
         }
@@ -106,7 +110,7 @@ export function createPartialRestoreOperations(deps: {
         return {
           ...plan,
           requestState: request?.state,
-          request: request && { ...request, whyText },
+          request: request && { ...request, whyText, mayApprove: await mayApprove(context, id, request) },
           withoutValuesText: await findValuesObstacle(context, id),
         };
       },

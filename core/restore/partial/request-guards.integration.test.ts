@@ -178,6 +178,25 @@ describe("a request", () => {
     ).length;
   };
 
+  const viewerOfSource = {
+    ...bob,
+    grants: [
+      { role: "restorer", ...dc1 },
+      { role: "viewer", ...source },
+    ],
+  };
+  it.each<[string, boolean, Caller]>([
+    ["a restorer of the source and the target", true, createReader("restorer", dc1, source)],
+    ["a restorer of the target who only views the source", false, viewerOfSource],
+    ["its requester", false, ada],
+    ["an API token", false, tokenOf("bob")],
+  ])("is offered for approval to %s: %s", async (_, mayApprove, caller) => {
+    await requestApproval();
+    const { rows }: PartialRestorePage = await run("recoveries.list", caller, {});
+    expect(rows.find((row) => row.id === id)?.request).toMatchObject({ mayApprove });
+    expect((await readPlan(caller)).request).toMatchObject({ mayApprove });
+  });
+
   it("waits, and is the user's own also if their API token made it", async () => {
     await requestApproval(tokenOf("ada"));
     expect((await readPlan(ada)).request).toMatchObject({ state: "waiting", byName: "script", isOwn: true });

@@ -8,8 +8,8 @@ export type PlanRequestDeps = {
   audit: Pick<AuditService, "approvals">;
 };
 /** `byUserId` is only known while the request is stored, and isn't part of the API. */
-type Request = ApprovalRequest & { byUserId: string | null };
-type RequestOfPlan = (plan: PartialRestore) => Request | null;
+export type PlanRequest = Omit<ApprovalRequest, "mayApprove"> & { byUserId: string | null };
+type RequestOfPlan = (plan: PartialRestore) => PlanRequest | null;
 
 const closedRequestFields = {
   id: null,
@@ -38,7 +38,7 @@ export async function readApprovalRequests(
   };
 }
 
-function toOpenRequest(plan: PartialRestore, request: PlanApprovalRequest, caller: Caller): Request {
+function toOpenRequest(plan: PartialRestore, request: PlanApprovalRequest, caller: Caller): PlanRequest {
   const { id, byName, byUserId, at, reason, accepted } = request;
   return {
     state: plan.canApply ? "waiting" : "expired",
@@ -54,7 +54,7 @@ function toOpenRequest(plan: PartialRestore, request: PlanApprovalRequest, calle
   };
 }
 
-function toEndedRequest(plan: PartialRestore, request: LoggedRequest | undefined): Request | null {
+function toEndedRequest(plan: PartialRestore, request: LoggedRequest | undefined): PlanRequest | null {
   if (request === undefined || request.isWithdrawn) return null;
   const { byName, at, reason, decline } = request;
   if (decline === null && plan.canApply) return null;
@@ -69,7 +69,7 @@ function toEndedRequest(plan: PartialRestore, request: LoggedRequest | undefined
 }
 
 /** An approval applies the plan as the approver, with the requester's reason. */
-function toApprovedRequest(plan: PartialRestore, requests: readonly LoggedRequest[]): Request | null {
+function toApprovedRequest(plan: PartialRestore, requests: readonly LoggedRequest[]): PlanRequest | null {
   const { requestedBy, appliedAt, reason } = plan;
   if (requestedBy === undefined || appliedAt === null) return null;
   const request = requests.findLast((logged) => logged.byName === requestedBy && logged.reason === reason);

@@ -140,7 +140,8 @@ function Detail({ row }: { row: Row }) {
 function useApprovalRole(row: Row): ApprovalRole {
   const { allowed } = useCan("restore.run", row);
   if (!allowed) return "reader";
-  return row.request?.isOwn ? "requester" : "approver";
+  if (row.request?.isOwn) return "requester";
+  return row.request?.mayApprove ? "approver" : "decliner";
 }
 
 /** While a request waits, nobody sees the form. After a decline, it only returns if the user asks for it. */

@@ -17,6 +17,7 @@ export function PlanApproval({ row, request, id, viewerRole }: Props) {
       viewerRole={viewerRole}
       name={name}
       requester={request.byName}
+      sourceRoleText={viewerRole === "decliner" ? "The approver needs the role for the snapshot, too." : null}
       expiresAt={row.valuesKeptUntil}
       isExpired={isExpired}
       facts={isExpired ? [] : [{ label: "ACL token", value: "The cluster's saved token" }]}

@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { useCan, useViewer } from "#app/_client/session/use-viewer.ts";
+import { useViewer } from "#app/_client/session/use-viewer.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { DatacenterLabel } from "#app/_ui/clusters/datacenter-label.tsx";
@@ -107,10 +107,9 @@ function Row({ row, line, hasSeveralDatacenters }: RowProps) {
 /** The viewer's next step. The restore's page checks again whether they may approve. */
 function RequestAction({ row, href }: { row: ListedRestore; href: string }) {
   const viewer = useViewer();
-  const canRestore = useCan("restore.run", row).allowed;
   const isOwn = isPartialRestoreRow(row) ? row.request?.isOwn : row.byName === viewer.name;
   if (isOwn) return "Someone else must approve";
-  const canApprove = isPartialRestoreRow(row) ? canRestore && row.request !== null : row.mayApprove;
+  const canApprove = isPartialRestoreRow(row) ? row.request?.mayApprove : row.mayApprove;
   if (!canApprove) return null;
   return (
     <Button
