@@ -6,3 +6,6 @@ const suffixAfterTitle = /(?<=\/|(?:^|[( ])[A-Z][^/,(]*) \((?:differences|additi
  * @param text one selection, or an audit entry's text with several
  */
 export const stripSelectionSuffixes = (text: string): string => text.replace(suffixAfterTitle, "");
+
+/** Whether this stored selection deletes the records that were added after the snapshot. */
+export const isAdditionsSelection = (stored: string): boolean => stored.endsWith(" (additions)");

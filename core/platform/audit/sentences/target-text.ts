@@ -1,5 +1,5 @@
 import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
-import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
+import { isAdditionsSelection, stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import type { AuditApproval, AuditCluster, SentenceFacts, SentencePart } from "../contract.ts";
 
 // Entries store their target as one label, and never change. So these functions read the labels of all versions, and
@@ -77,10 +77,11 @@ function parseSelection(label: string, entry: SentenceEntry) {
   const [, selected, datacenter] = /^part of \S+ (?:\((.*)\) )?into (.*)$/s.exec(label) ?? [];
   if (datacenter === undefined) return null;
   const [, names, more = ""] = /^(.*?)( and [\d,]+ more)?$/s.exec(selected ?? "") ?? [];
-  const selectionNames = names ? stripSelectionSuffixes(names).split(", ") : [];
+  const storedNames = names ? names.split(", ") : [];
+  const selectionNames = storedNames.map(stripSelectionSuffixes);
   // A plan that also deletes in a folder names it twice. Both parts stay, because programs read them by position.
   const formatSeparator = (name: string, at: number) =>
-    selectionNames.indexOf(name) < at && names?.split(", ")[at]?.endsWith("(additions)")
+    selectionNames.indexOf(name) < at && isAdditionsSelection(storedNames[at] ?? "")
       ? ", the additions to "
       : ", ";
   const listed = selectionNames.flatMap((selectionName, at) => [
