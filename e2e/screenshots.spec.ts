@@ -137,7 +137,7 @@ async function showEarlierValue(page: Page): Promise<void> {
 async function showDeploy(page: Page): Promise<void> {
   const { picked, timeline } = partsOf(page);
   await page.goto(dc1Page);
-  await timeline.getByRole("listitem").filter({ hasText: "after deploy 411" }).click();
+  await timeline.getByRole("listitem").filter({ hasText: "after deploy 411" }).getByRole("radio").click();
   await picked.getByRole("link", { name: "Review and undo…" }).click();
   await expect(page.getByRole("button", { name: "Restore 2 keys…" })).toBeEnabled();
   const differences = findDifferences(page);

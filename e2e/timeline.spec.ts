@@ -6,7 +6,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { expectGoodLooks, expectGoodLooksOnPhone, laptop, phone } from "./support/accessible.ts";
 import { send, stored, take, takeCompared } from "./support/acts.ts";
-import { partsOf } from "./support/datacenter-page.ts";
+import { dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { findDifferences } from "./support/differences-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
@@ -24,6 +24,7 @@ const deployed = ["shop/app.ini", "shop/cart/limit", "shop/gateway/timeout"];
 const write = (keys: readonly string[], value: string) =>
   Promise.all(keys.map((key) => writeKey(consul.target(), key, value)));
 const findRow = (name: RegExp) => parts.timeline.getByRole("listitem").filter({ hasText: name });
+const selectRow = (name: RegExp) => findRow(name).getByRole("radio").click();
 
 let beat = 0;
 async function beatAndTake(note = ""): Promise<string> {
@@ -34,7 +35,11 @@ async function beatAndTake(note = ""): Promise<string> {
 
 test.beforeAll(async ({ browser }) => {
   consul = await startConsulServer({ dev: true });
-  snapkeep = await startSnapkeep({ CONSUL_HTTP_ADDR: consul.server.httpAddress });
+  snapkeep = await startSnapkeep({
+    CONSUL_HTTP_ADDR: consul.server.httpAddress,
+    // A busy host would send a page without its data, and one test has no scripts to load it.
+    SNAPKEEP_PAGE_WAIT_MS: "60000",
+  });
   const storageState = await signUp(snapkeep);
   page = await (await browser.newContext({ baseURL: snapkeep.baseUrl, storageState })).newPage();
   parts = partsOf(page);
@@ -84,6 +89,16 @@ test("a snapshot with the writes of several teams preselects nothing, and each o
   await expect(page.getByRole("button", { name: "Restore 1 key…" })).toBeVisible();
 });
 
+test("a row can't be selected before the scripts run, because the rail couldn't follow", async ({
+  browser,
+}) => {
+  const storageState = await page.context().storageState();
+  const reader = await browser.newPage({ baseURL: snapkeep.baseUrl, storageState, javaScriptEnabled: false });
+  await reader.goto(dc1Page);
+  await expect(partsOf(reader).timeline.getByRole("radio").first()).toBeDisabled();
+  await reader.close();
+});
+
 test("a search only filters the comparison with now", async () => {
   await page.goto(`/?key=shop/cart/&snapshot=${ids.before}`);
   await parts.picked.getByRole("link", { name: "Compare with now" }).click();
@@ -98,7 +113,7 @@ test("a folder's history says what each snapshot changed, and asks which of seve
   await expect(page.getByText("To undo a change, select its row.")).toBeVisible();
   await expect(parts.picked.getByRole("link", { name: "Review and undo…" })).toBeHidden();
   await expectGoodLooks(page, "a folder's history", [phone, laptop]);
-  await rows.last().click();
+  await rows.last().getByRole("radio").click();
   await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
   await expect(findDifferences(page).line("shop/cart/limit, Changed")).toHaveAttribute(
     "aria-checked",
@@ -111,7 +126,7 @@ test("on a phone, nothing starts selected, and a tap opens the change as a sheet
   await page.goto("/");
   await expect(parts.timeline.getByRole("radio", { checked: true })).toHaveCount(0);
   await expect(parts.picked).toBeHidden();
-  await findRow(/“deploy 414”/).click();
+  await selectRow(/“deploy 414”/);
   await expect(page.getByRole("dialog").getByRole("link", { name: "Review and undo…" })).toBeInViewport();
   await expectGoodLooksOnPhone(page, "the sheet of a change");
   await page.keyboard.press("Escape");
@@ -123,7 +138,7 @@ test("a deploy of three keys is undone with five clicks and a reason, and its ho
   await page.exposeFunction("countClick", () => clicks++);
   await page.addInitScript("addEventListener('pointerdown', () => countClick(), true)");
   await page.goto("/");
-  await findRow(/3 keys changed in shop\//).click();
+  await selectRow(/3 keys changed in shop\//);
   const everything = parts.picked.getByRole("link", { name: "Restore everything…" });
   await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${ids.deploy}`);
   await expect(findRow(/before deploy 414/)).toContainText(/Only background writes.*Before/);
@@ -147,10 +162,21 @@ test("a deploy of three keys is undone with five clicks and a reason, and its ho
   ]);
 });
 
+test("the snapshot after that undo doesn't suggest reverting it", async () => {
+  await takeCompared(page, "after the undo");
+  await page.goto("/");
+  await expect(parts.picked).toContainText("A restore ran between these snapshots.");
+  const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
+  await expect(undo).toHaveAttribute("data-variant", "default");
+  await expectGoodLooks(page, "the change of a restore", [laptop]);
+  await undo.click();
+  await expect(page.getByText("Select what to restore")).toBeVisible();
+});
+
 test("a change outlives its snapshots, and says why it can't be undone", async () => {
   for (const id of [ids.before, ids.deploy]) await send(page, "delete", `/snapshots/${id}`, {});
   await page.goto("/");
-  await findRow(/3 keys changed in shop\/.*snapshot is gone/).click();
+  await selectRow(/3 keys changed in shop\/.*snapshot is gone/);
   await expect(parts.picked).toContainText("shop/gateway/timeout");
   await expect(parts.picked.getByRole("button", { name: "Review and undo…" })).toHaveAccessibleDescription(
     /was deleted/,
@@ -164,11 +190,11 @@ test("if defaults have replaced deleted keys, the page doesn't suggest deleting 
   await write(["search/limit"], "default");
   await takeCompared(page, "the restart");
   await page.goto("/");
-  await findRow(/search\/limit added/).click();
+  await selectRow(/search\/limit added/);
   const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
   await expect(parts.picked).toContainText("undoing it deletes them");
   await expect(undo).toHaveAttribute("data-variant", "default");
-  await findRow(/1 deleted.*“the accident”/).click();
+  await selectRow(/search\/limit deleted/);
   await expect(parts.picked).toContainText("may have written its defaults");
   await undo.click();
   await findDifferences(page).line("search/limit, Changed").click();

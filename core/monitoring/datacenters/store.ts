@@ -180,6 +180,15 @@ export function createDatacenterStore(db: Database) {
       const findApproval = await approvals.loadForPartialRestores(rows.map(({ id }) => id));
       return rows.map((row) => ({ ...row, approval: findApproval(row.id) }));
     },
+    /** Whether a full restore, a partial one or an undo began to write in the period. */
+    async hasRestore(dc: Datacenter, period: TimelinePeriod): Promise<boolean> {
+      const time = toTimeFilter(period);
+      const partialRestores = await prisma.recovery.count({
+        where: { ...pickScope(dc), OR: [{ appliedAt: time }, { undoneAt: time }] },
+      });
+      const restores = await prisma.restore.count({ where: { ...pickScope(dc), firstByteSentAt: time } });
+      return partialRestores + restores > 0;
+    },
     /** The undos of partial restores. A row only has the time of its last one. */
     async listUndos(dc: Datacenter, period: TimelinePeriod, take: number) {
       const rows = await prisma.recovery.findMany({

@@ -197,13 +197,13 @@ export const changeDetails = z.object({
   change: changeSide
     .extend({
       before: changeSide.extend({ origin: snapshotOrigin.nullable() }),
-      /** Selects all changes outside the background. Empty unless they share one first-level folder or record type. */
+      /** Selects all changes outside the background. Empty after a restore, or if they are in several places. */
       within: z.string(),
       /** Without the background, the largest first. */
       lines: z.array(changeLine),
       lineCount: z.number(),
-      /** Outside the background, it has only added records, so undoing it deletes them. */
-      isAddition: z.boolean(),
+      /** It includes a restore, or has only added records, which may replace lost ones. */
+      mayBeRepair: z.boolean(),
       /** What to know before undoing it. Can be empty. */
       note: z.string(),
       background: z.object({ title: phrase, count: z.number(), lines: z.array(changeLine) }),

@@ -130,7 +130,7 @@ export function Rail({ dc, page, selection, searched, onKeep, tools }: Props) {
           focus={undo.focus}
           isPrimary={
             !isSuggestingRestore(page) &&
-            !undo.isDeleting &&
+            !undo.mayBeRepair &&
             !(isMissingFromBefore && missing.data?.comesBack.length)
           }
         >

@@ -13,6 +13,7 @@ import {
   IconRestore,
   IconX,
 } from "@tabler/icons-react";
+import { useHydrated } from "#app/_client/browser/use-hydrated.ts";
 import { shouldHighlightStaleness } from "#app/_client/shared-data/snapshot-state.ts";
 import type { DatacenterUrl } from "#app/_client/url/datacenter-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -59,6 +60,7 @@ const icons: Partial<Record<TimelineRow["kind"], Icon>> = {
 /** A snapshot with what changed in it, or a step in the history of a folder. Other rows are events. */
 export function TimelineListRow({ row, view }: Props) {
   const times = useTimeFormatters();
+  const isHydrated = useHydrated();
   const { snapshot, change } = row;
   if (change === undefined) return <EventRow row={row} view={view} />;
   const { selection, before } = view;
@@ -81,6 +83,8 @@ export function TimelineListRow({ row, view }: Props) {
             name="snapshot"
             aria-description={`Taken at ${times.exact(row.at)}`}
             checked={isPicked}
+            // Without scripts, the mark would move, but the rail's buttons would stay with the previous row.
+            disabled={!isHydrated}
             onChange={() => view.onPick(row, false)}
             // Unlike a change, this also comes for the row that is already selected.
             onClick={({ currentTarget }) => view.onPick(row, !currentTarget.matches(":focus-visible"))}

@@ -9,18 +9,18 @@ export type Undo = {
   after: Side | null;
   focus: DifferenceFocus;
   note: string;
-  /** Undoing the change only deletes records. They may be the repair of a loss, so the page doesn't suggest it. */
-  isDeleting?: boolean;
+  /** The change may have repaired a loss, so the page doesn't suggest undoing it. */
+  mayBeRepair?: boolean;
 };
 
 function findSummaryUndo(change: NonNullable<ChangeDetails["change"]>): Undo {
-  const { snapshotId, before, isKept, within, note } = change;
+  const { snapshotId, before, isKept, within, note, mayBeRepair } = change;
   return {
     before,
     after: change,
     focus: isKept ? { changedIn: snapshotId, within } : {},
     note: note === "" && before.origin !== null ? describeSnapshotOrigin(before.origin) : note,
-    isDeleting: change.isAddition,
+    mayBeRepair,
   };
 }
 
@@ -46,7 +46,7 @@ export function findUndo(
       after: { snapshotId, takenAt: row.at, isKept: true },
       focus,
       note: "",
-      isDeleting: row.kind === "added",
+      mayBeRepair: row.kind === "added",
     };
   }
   if (row?.kind !== "removed" || picked === undefined) return null;

@@ -66,6 +66,22 @@ it("says which of its snapshots a change has outlived", async () => {
   });
 });
 
+const between = daysAgo(3);
+it.each<[string, boolean, "addRestore" | "addPartialRestore", object]>([
+  ["a partial restore", true, "addPartialRestore", { appliedAt: between }],
+  ["the undo of an earlier one", true, "addPartialRestore", { appliedAt: daysAgo(7), undoneAt: between }],
+  ["a full restore", true, "addRestore", { firstByteSentAt: between }],
+  ["a restore that sent nothing", false, "addRestore", { startedAt: between, state: "cancelled" }],
+  ["a restore of another datacenter", false, "addPartialRestore", { appliedAt: between, datacenter: "dc2" }],
+  ["a restore before both snapshots", false, "addPartialRestore", { appliedAt: daysAgo(7) }],
+  ["a restore after both snapshots", false, "addPartialRestore", { appliedAt: daysAgo(0.5) }],
+])("with %s, a change may be a repair and preselects nothing: %s", async (_, mayBeRepair, add, columns) => {
+  const { fixture, readChange } = await prepareDeploy({ keys: listKeys("shop/", 2) });
+  await fixture[add](columns);
+  const change = await readChange();
+  expect([change?.mayBeRepair, change?.within === ""]).toEqual([mayBeRepair, mayBeRepair]);
+});
+
 it("lists four lines at first, and on request all of them and the background", async () => {
   const { readChange, addHeartbeats } = await prepareDeploy({
     keys: [...beats, ...listKeys("shop/s{n}/port", 6)],

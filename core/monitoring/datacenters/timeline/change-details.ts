@@ -35,12 +35,13 @@ const isAddition = (changes: readonly CountedChange[]): boolean =>
 
 function describeUndo(
   changes: readonly CountedChange[],
-  isBeforeKept: boolean,
-  isAfterKept: boolean,
+  { isBeforeKept, isAfterKept, hasRestore }: Record<"isBeforeKept" | "isAfterKept" | "hasRestore", boolean>,
 ): string {
   if (!isBeforeKept) return "This snapshot was deleted or is damaged.";
   if (!isAfterKept)
     return "The snapshot with this change is gone. Snapkeep can't tell the change from later writes, so it preselects nothing.";
+  if (hasRestore)
+    return "A restore ran between these snapshots. Undoing the change can revert it, so nothing is preselected.";
   if (isAddition(changes))
     return "This change only added records, so undoing it deletes them. If they replace deleted ones, select the row of that deletion instead.";
   return changes.some(({ change }) => change === "removed")
@@ -64,21 +65,23 @@ export function createChangeDetailsReader({ store, goodAmong }: Deps, digestRead
     const before = keptIds.has(beforeId) ? await store.findSnapshot(beforeId) : null;
     const [classified] = extent === "all" ? await digestReader.readClassifiedChanges(dc, [summary]) : [];
     const lines = buildChangeLines(digest.foreground);
+    const hasRestore = await store.hasRestore(dc, { from: summary.beforeAt, until: summary.takenAt });
+    const isAfterKept = keptIds.has(snapshotId);
     return {
       change: {
         snapshotId,
         takenAt: summary.takenAt.toISOString(),
-        isKept: keptIds.has(snapshotId),
+        isKept: isAfterKept,
         before: {
           snapshotId: beforeId,
           takenAt: summary.beforeAt.toISOString(),
           isKept: before !== null,
           origin: before && toSnapshotOrigin(before),
         },
-        within: preselectForUndo(digest),
+        within: hasRestore ? "" : preselectForUndo(digest),
         lineCount: lines.length,
-        isAddition: isAddition(digest.foreground),
-        note: describeUndo(digest.foreground, before !== null, keptIds.has(snapshotId)),
+        mayBeRepair: hasRestore || isAddition(digest.foreground),
+        note: describeUndo(digest.foreground, { isBeforeKept: before !== null, isAfterKept, hasRestore }),
         lines: extent === "all" ? lines : lines.slice(0, firstLinesMax),
         background: {
           title: describeBackground(digest.background),
