@@ -173,6 +173,21 @@ test("the snapshot after that undo doesn't suggest reverting it", async () => {
   await expect(page.getByText("Select what to restore")).toBeVisible();
 });
 
+test("neither does its folder, nor that folder's history", async () => {
+  await page.goto("/");
+  await parts.picked.getByRole("list", { name: "What changed" }).getByRole("link").first().click();
+  await expect(page.getByText("Select what to restore")).toBeVisible();
+  await page.goto("/?key=shop/");
+  await parts.timeline.getByRole("radio").first().click();
+  await expect(parts.picked).toContainText("A restore ran between these snapshots.");
+  const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
+  await expect(undo).toHaveAttribute("data-variant", "default");
+  await expectGoodLooks(page, "a restore in a folder's history", [laptop]);
+  await undo.click();
+  await expect(page.getByText(/^No keys are preselected/)).toBeVisible();
+  await expect(page.getByText("Select what to restore")).toBeVisible();
+});
+
 test("a change outlives its snapshots, and says why it can't be undone", async () => {
   for (const id of [ids.before, ids.deploy]) await send(page, "delete", `/snapshots/${id}`, {});
   await page.goto("/");

@@ -180,14 +180,20 @@ export function createDatacenterStore(db: Database) {
       const findApproval = await approvals.loadForPartialRestores(rows.map(({ id }) => id));
       return rows.map((row) => ({ ...row, approval: findApproval(row.id) }));
     },
-    /** Whether a full restore, a partial one or an undo began to write in the period. */
-    async hasRestore(dc: Datacenter, period: TimelinePeriod): Promise<boolean> {
-      const time = toTimeFilter(period);
-      const partialRestores = await prisma.recovery.count({
-        where: { ...pickScope(dc), OR: [{ appliedAt: time }, { undoneAt: time }] },
+    /** When full restores, partial ones and undos began to write, from a time on. */
+    async listRestoreTimes(dc: Datacenter, from: Date): Promise<Date[]> {
+      const partialRestores = await prisma.recovery.findMany({
+        where: { ...pickScope(dc), OR: [{ appliedAt: { gte: from } }, { undoneAt: { gte: from } }] },
+        select: { appliedAt: true, undoneAt: true },
       });
-      const restores = await prisma.restore.count({ where: { ...pickScope(dc), firstByteSentAt: time } });
-      return partialRestores + restores > 0;
+      const restores = await prisma.restore.findMany({
+        where: { ...pickScope(dc), firstByteSentAt: { gte: from } },
+        select: { firstByteSentAt: true },
+      });
+      return [
+        ...partialRestores.flatMap(({ appliedAt, undoneAt }) => [appliedAt, undoneAt]),
+        ...restores.map(({ firstByteSentAt }) => firstByteSentAt),
+      ].filter((time) => time !== null);
     },
     /** The undos of partial restores. A row only has the time of its last one. */
     async listUndos(dc: Datacenter, period: TimelinePeriod, take: number) {

@@ -67,6 +67,8 @@ export const timelineRow = z.object({
   snapshotId: z.string().nullable(),
   /** Only for a change: what undoes it in the list of differences between that snapshot and now. */
   focus: differenceFocus.optional(),
+  /** Only for a step of a history that includes a restore. Its `focus` can revert that repair. */
+  undoWarning: z.string().optional(),
   /**
    * All that has changed since the previous snapshot, or one step in the history of a folder. A snapshot's row has it. If
    * the snapshot is gone, one of its `removed`, `added` and `changed` rows does.
@@ -184,7 +186,7 @@ const changeLine = z.object({
   title: phrase,
   /** "3 changed, 1 added", or "Changed" for a key. */
   countText: z.string(),
-  /** Selects only what this line counts in a list of differences. Empty for keys whose folders are unknown. */
+  /** Selects only what this line counts in a list of differences. Empty after a restore, or if the folders are unknown. */
   within: z.string(),
 });
 export type ChangeLine = z.infer<typeof changeLine>;

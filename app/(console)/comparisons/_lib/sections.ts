@@ -19,7 +19,7 @@ function describePreselection(
   if (hasPreselection)
     return `Preselected, but may include other teams' writes.${hasOtherKeys ? " Check whether you need any of the other keys, too." : ""}`;
   return !within && hasOtherKeys
-    ? "No keys are preselected, because other teams may have written some of them. Select the folders that you want to restore."
+    ? "No keys are preselected, because other teams or a restore may have written some of them. Select the folders that you want to restore."
     : "Nothing is preselected. Select deletions, ACL records and records that changed again later yourself.";
 }
 

@@ -31,9 +31,10 @@ export function ChangeLines({ dc, change }: Props) {
   const canUndo = useCan("snapshot.take", dc).allowed && before.isKept && change.isKept;
   const lines = (showsMore && fullDetails.data?.change?.lines) || change.lines;
   const renderLines = (shownLines: readonly ChangeLine[]) =>
-    shownLines.map((line) => (
+    shownLines.map((line, index) => (
       <Line
-        key={line.within}
+        // biome-ignore lint/suspicious/noArrayIndexKey: the lines have no identity
+        key={index}
         line={line}
         href={
           canUndo

@@ -39,14 +39,15 @@ export function findUndo(
   if (change !== null) return change.lineCount === 0 ? null : findSummaryUndo(change);
   if (row?.change?.before != null) {
     const { snapshotId, before } = row.change;
+    const note = row.undoWarning ?? "";
     // A search for `s` covers the folders of several teams.
-    const focus = searched.includes("/") ? { ...row.focus } : { changedIn: snapshotId };
+    const focus = searched.includes("/") && note === "" ? { ...row.focus } : { changedIn: snapshotId };
     return {
       before: { ...before, isKept: true },
       after: { snapshotId, takenAt: row.at, isKept: true },
       focus,
-      note: "",
-      mayBeRepair: row.kind === "added",
+      note,
+      mayBeRepair: row.kind === "added" || note !== "",
     };
   }
   if (row?.kind !== "removed" || picked === undefined) return null;

@@ -16,6 +16,7 @@ import type { KeyVersionList, Phrase, TimelinePage, TimelineRow, timelineInput }
 import { buildPhrase, joinSentencePhrases, joinSentences, toNamePhrase, toPlainText } from "../phrase.ts";
 import type { DatacenterStore } from "../store.ts";
 import { describeChanges } from "../timeline/change-text.ts";
+import { describeIncludedRestore } from "../timeline/preselection.ts";
 import { createTimelineRow } from "../timeline/timeline-rows.ts";
 import { selectFolderChanges } from "./folder-changes.ts";
 import { isAnyKeyPresent, type KeyPresence, readKeyPresence } from "./key-presence.ts";
@@ -48,6 +49,7 @@ function buildStepRow(
   step: HistoryStep,
   history: KeyHistory,
   changes: CountedChange[],
+  restoreTimes: readonly Date[],
   nowMs: number,
 ): TimelineRow {
   const { kind, keyId } = history;
@@ -65,12 +67,15 @@ function buildStepRow(
   const title = buildPhrase(
     `${word} ${before === null ? oldest : formatTimeSpan(before.takenAt, takenAt, nowMs)}`,
   );
+  const undoWarning =
+    before && describeIncludedRestore(restoreTimes, new Date(before.takenAt), new Date(takenAt));
   return createTimelineRow({
     id: toStepRowId(step),
     kind: change === "first" ? "added" : change,
     at: takenAt,
     snapshotId: (before ?? step).snapshotId,
     ...(before !== null && { focus: { changedIn: step.snapshotId, within: toPreselection(history) } }),
+    ...(undoWarning !== null && { undoWarning }),
     title,
     change: { snapshotId: step.snapshotId, before, title, isQuiet: before === null },
     detail: details.join(", "),
@@ -163,6 +168,8 @@ export function createKeyTimelineReader({ store, contents, changes, losses, cloc
     const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));
     const existsNow = presence === null ? byName : isAnyKeyPresent(presence);
     const folderChanges = await readFolderChanges(dc, name, history);
+    const oldestBefore = history.steps.findLast(({ before }) => before !== null)?.before;
+    const restoreTimes = oldestBefore ? await store.listRestoreTimes(dc, new Date(oldestBefore.takenAt)) : [];
     const nowMs = clock.nowMs();
     const textParts = joinSentencePhrases(
       describeCurrentPresence(toNamePhrase(name), presence, existsNow),
@@ -173,7 +180,7 @@ export function createKeyTimelineReader({ store, contents, changes, losses, cloc
     );
     return {
       rows: history.steps.map((step) =>
-        buildStepRow(step, history, folderChanges.get(step.snapshotId) ?? [], nowMs),
+        buildStepRow(step, history, folderChanges.get(step.snapshotId) ?? [], restoreTimes, nowMs),
       ),
       nextCursor: null,
       earlierCursor: null,

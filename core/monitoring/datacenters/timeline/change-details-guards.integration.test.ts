@@ -79,7 +79,8 @@ it.each<[string, boolean, "addRestore" | "addPartialRestore", object]>([
   const { fixture, readChange } = await prepareDeploy({ keys: listKeys("shop/", 2) });
   await fixture[add](columns);
   const change = await readChange();
-  expect([change?.mayBeRepair, change?.within === ""]).toEqual([mayBeRepair, mayBeRepair]);
+  expect(change?.mayBeRepair).toBe(mayBeRepair);
+  expect([change?.within === "", change?.lines[0]?.within === ""]).toEqual([mayBeRepair, mayBeRepair]);
 });
 
 it("lists four lines at first, and on request all of them and the background", async () => {

@@ -5,7 +5,7 @@ import type { ChangeDetails, ChangeLine, changeDetailsInput } from "../contract.
 import type { DatacenterStore } from "../store.ts";
 import { type ChangeDigestReader, sortLargestFirst } from "./change-digests.ts";
 import { describeBackground, formatChangeCounts, sumCounts, toSubjectPhrase } from "./change-text.ts";
-import { formatWithinChanges, preselectForUndo } from "./preselection.ts";
+import { describeIncludedRestore, formatWithinChanges, preselectForUndo } from "./preselection.ts";
 import { toSnapshotOrigin } from "./timeline-rows.ts";
 
 type Deps = { store: DatacenterStore; goodAmong: (ids: string[]) => Promise<ReadonlySet<string>> };
@@ -13,7 +13,7 @@ type Deps = { store: DatacenterStore; goodAmong: (ids: string[]) => Promise<Read
 const firstLinesMax = 4;
 
 /** One line for each key, folder and record type, the largest first. */
-function buildChangeLines(changes: readonly CountedChange[]): ChangeLine[] {
+function buildChangeLines(changes: readonly CountedChange[], hasRestore: boolean): ChangeLine[] {
   const groups = [...groupBy(changes, ({ kind, name }) => `${kind} ${name}`).values()];
   return sortLargestFirst(groups.map((group) => ({ group, count: sumCounts(group) }))).map(({ group }) => {
     const { scope = "unnamed", kind = "kv", name = "" } = group[0] ?? {};
@@ -25,7 +25,7 @@ function buildChangeLines(changes: readonly CountedChange[]): ChangeLine[] {
         scope === "key" && group.length === 1
           ? counts.replace(/^1 ./, (start) => start.slice(2).toUpperCase())
           : counts,
-      within: formatWithinChanges(group),
+      within: hasRestore ? "" : formatWithinChanges(group),
     };
   });
 }
@@ -35,13 +35,13 @@ const isAddition = (changes: readonly CountedChange[]): boolean =>
 
 function describeUndo(
   changes: readonly CountedChange[],
-  { isBeforeKept, isAfterKept, hasRestore }: Record<"isBeforeKept" | "isAfterKept" | "hasRestore", boolean>,
+  { isBeforeKept, isAfterKept }: Record<"isBeforeKept" | "isAfterKept", boolean>,
+  undoWarning: string | null,
 ): string {
   if (!isBeforeKept) return "This snapshot was deleted or is damaged.";
   if (!isAfterKept)
     return "The snapshot with this change is gone. Snapkeep can't tell the change from later writes, so it preselects nothing.";
-  if (hasRestore)
-    return "A restore ran between these snapshots. Undoing the change can revert it, so nothing is preselected.";
+  if (undoWarning !== null) return undoWarning;
   if (isAddition(changes))
     return "This change only added records, so undoing it deletes them. If they replace deleted ones, select the row of that deletion instead.";
   return changes.some(({ change }) => change === "removed")
@@ -64,8 +64,10 @@ export function createChangeDetailsReader({ store, goodAmong }: Deps, digestRead
     const keptIds = await goodAmong([snapshotId, beforeId]);
     const before = keptIds.has(beforeId) ? await store.findSnapshot(beforeId) : null;
     const [classified] = extent === "all" ? await digestReader.readClassifiedChanges(dc, [summary]) : [];
-    const lines = buildChangeLines(digest.foreground);
-    const hasRestore = await store.hasRestore(dc, { from: summary.beforeAt, until: summary.takenAt });
+    const restoreTimes = await store.listRestoreTimes(dc, summary.beforeAt);
+    const undoWarning = describeIncludedRestore(restoreTimes, summary.beforeAt, summary.takenAt);
+    const hasRestore = undoWarning !== null;
+    const lines = buildChangeLines(digest.foreground, hasRestore);
     const isAfterKept = keptIds.has(snapshotId);
     return {
       change: {
@@ -81,12 +83,12 @@ export function createChangeDetailsReader({ store, goodAmong }: Deps, digestRead
         within: hasRestore ? "" : preselectForUndo(digest),
         lineCount: lines.length,
         mayBeRepair: hasRestore || isAddition(digest.foreground),
-        note: describeUndo(digest.foreground, { isBeforeKept: before !== null, isAfterKept, hasRestore }),
+        note: describeUndo(digest.foreground, { isBeforeKept: before !== null, isAfterKept }, undoWarning),
         lines: extent === "all" ? lines : lines.slice(0, firstLinesMax),
         background: {
           title: describeBackground(digest.background),
           count: sumCounts(digest.background),
-          lines: buildChangeLines(classified?.background ?? []),
+          lines: buildChangeLines(classified?.background ?? [], hasRestore),
         },
       },
     };

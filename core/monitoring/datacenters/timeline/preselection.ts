@@ -7,6 +7,17 @@ import { sumCounts } from "./change-text.ts";
 /** More would make an address too long. */
 const partsMax = 50;
 
+/** Why the change between two snapshots preselects nothing, or null if no restore is a part of it. */
+export function describeIncludedRestore(
+  restoreTimes: readonly Date[],
+  from: Date,
+  until: Date,
+): string | null {
+  return restoreTimes.some((time) => time >= from && time < until)
+    ? "A restore ran between these snapshots. Undoing the change can revert it, so nothing is preselected."
+    : null;
+}
+
 /** The value of `within` that selects exactly these changes, as far as they have a name. */
 export const formatWithinChanges = (changes: readonly CountedChange[]): string =>
   [
