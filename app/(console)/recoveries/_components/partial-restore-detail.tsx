@@ -73,7 +73,7 @@ export function PartialRestoreDetailView({ id, demo }: { id: string; demo: strin
           error={query.error}
           onRetry={() => void query.refetch()}
           list={{ href: "/restores", words: "All restores" }}
-          gone="Check the link."
+          gone="Check the link. You can only open a partial restore if you can also view its snapshot."
           goesOn="This doesn't affect the restore if it is running."
         />
       )}
