@@ -43,6 +43,8 @@ function mayWrite(folder) {
 
 /** The settings for compiling the driver. */
 export const compilerEnvironment = {
+  // In SQLite's one huge file, GCC's check for this warning takes almost as long as compiling with -O1. Nobody sees it.
+  CFLAGS: `${process.env.CFLAGS ?? ""} -Wno-misleading-indentation`,
   CXXFLAGS: `${process.env.CXXFLAGS ?? ""} -include "${fileURLToPath(new URL("object-wrap.h", import.meta.url))}"`,
 };
 

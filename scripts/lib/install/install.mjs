@@ -18,7 +18,7 @@ export const prismaEnvironment = {
 
 /** SQLite compiles in a quarter of the time with -O1, and is about as fast. A package gets its own driver with -O3. */
 const quickCompilerEnvironment = {
-  CFLAGS: `-O1 ${process.env.CFLAGS ?? ""}`,
+  CFLAGS: `-O1 ${compilerEnvironment.CFLAGS}`,
   CXXFLAGS: `-O1 ${compilerEnvironment.CXXFLAGS}`,
 };
 
