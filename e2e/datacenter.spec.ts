@@ -135,8 +135,12 @@ test("overwritten values are compared on request, and are restored from the hist
   await expect(differences.value).toContainText(/Removed: second.*Added: first/);
   await expect(page.getByRole("button", { name: "Restore 1 key…" })).toBeVisible();
 
+  // A change that includes a restore preselects nothing, so this one gets two snapshots of its own.
+  await takeCompared(page, "after the restore");
+  await writeKey(consul.target(), "shop/items/0", "third");
   await takeCompared(page, "overwritten");
   await page.goto("/keys?name=shop/items/");
+  await parts.timeline.getByRole("radio").first().click();
   await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
   await page.getByRole("button", { name: "Restore 1 key…" }).click();
   await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
