@@ -101,6 +101,7 @@ export async function startConsulClient(
   );
   if (token !== null && !isAtLeast(client.version, 1, 11))
     await waitForClientAcls(cluster.target(), client.httpAddress);
+  await completeOwnNode(cluster.target(client));
   return client;
 }
 
