@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type ConsulCluster, startConsulCluster } from "#testing/consul-cluster.ts";
+import { callConsul } from "#testing/consul-http.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { DatacenterHealth } from "./contract.ts";
@@ -81,6 +82,8 @@ describe("three servers", () => {
     const health = await until("no_leader");
     expect(health.problem).toMatch(/^No cluster leader/);
 
+    // A new agent syncs at a random time. Without a leader, that holds back `agent/self` for longer than Snapkeep waits.
+    await callConsul(consul.target(survivor), "GET", "/v1/agent/self");
     const answers = new Map((await servers()).map((answer) => [answer.httpAddress, answer]));
     expect(answers.get(dead.httpAddress)).toMatchObject({ answers: false, answerText: "connection refused" });
     expect(answers.get(frozen.httpAddress)).toMatchObject({ answers: false, answerText: "timed out" });
