@@ -352,7 +352,9 @@ describe("three servers without ACLs", () => {
   let snapshotId: string;
 
   beforeAll(async () => {
-    cluster = await startConsulCluster({ servers: 3 });
+    // Otherwise, autopilot can remove the dead server between two preflights, and the other two are then healthy.
+    const extraConfig = { autopilot: { cleanup_dead_servers: false } };
+    cluster = await startConsulCluster({ servers: 3, extraConfig });
     await writeKey(cluster.target(), "a", "1");
     // Uses a server that stays available, even if the leader changes.
     snapkeep = await startRuntime({
