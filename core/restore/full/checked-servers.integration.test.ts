@@ -84,16 +84,19 @@ async function replaceFollower(): Promise<ConsulCluster> {
     }),
   );
   await follower?.kill();
-  await waitFor("autopilot to list the successor instead of the follower", async () => {
+  await waitFor("the successor to vote instead of the follower", async () => {
     await callConsul(own.target(leader), "PUT", `/v1/agent/force-leave/${follower?.name}`);
-    const { Servers } = await callConsul<{ Servers: { Name: string }[] }>(
+    const { Servers } = await callConsul<{ Servers: { Name: string; Voter: boolean }[] }>(
       own.target(leader),
       "GET",
       "/v1/operator/autopilot/health",
     );
     const names = Servers.map(({ Name }) => Name);
-    return (names.includes(successor.name) && names.length === 3) || null;
+    const isReplaced = names.includes(successor.name) && names.length === 3;
+    return (isReplaced && Servers.every(({ Voter }) => Voter)) || null;
   });
+  // Raft refuses a snapshot while a change of its servers is the last entry of its log.
+  await writeKey(own.target(leader), "after-the-promotion", "1");
   return own;
 }
 
