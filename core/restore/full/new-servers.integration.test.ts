@@ -220,8 +220,14 @@ describe("a restore onto new servers with the old names", () => {
   it("raises the alert, too, if only the saved token is gone after a later restore", async () => {
     const snapshotId = (await snapkeep.take({ clusterId })).id;
     const later = await createToken(consul(), "later", rules);
+    // The client asks any server about the token, and the followers may still be loading the previous restore.
+    for (const { httpAddress } of rebuilt.cluster.servers)
+      await waitFor("the token to reach a server", () =>
+        callConsul({ httpAddress, token: later }, "GET", "/v1/acl/token/self?stale"),
+      );
     await snapkeep.execute("clusters.update", { id: clusterId, ...connection(rebuilt, later) });
     const row = await words.restore({ clusterId, snapshotId });
+    expect(row.state, row.outcomeText ?? "").toBe("succeeded");
     expect(await repairAlerts()).toEqual([
       "critical: Snapshots of dc1 in prod have been failing since its restore.",
     ]);
