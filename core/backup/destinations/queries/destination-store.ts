@@ -38,8 +38,10 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
     async readOrCreateInstallationId(createId: () => string): Promise<string> {
       const storedId = await readSetting(prisma, installationKey);
       if (storedId !== null) return storedId;
-      await writeSetting(prisma, installationKey, createId());
-      return (await readSetting(prisma, installationKey)) ?? "";
+      // Destinations start at the same time. The first id must stay, because a marker may already have it.
+      const key = installationKey;
+      const create = { key, value: createId() };
+      return (await prisma.setting.upsert({ where: { key }, create, update: { key } })).value;
     },
     /** What the last listing of an encrypted destination found. null: everything is encrypted. */
     async readUnencryptedFiles(id: string): Promise<UnencryptedFiles | null> {
