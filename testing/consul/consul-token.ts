@@ -12,9 +12,13 @@ export async function createToken(management: ConsulTarget, name: string, rules:
     Policies: [{ Name: name }],
   });
   const secret = noteSecret(token.SecretID);
-  // A follower checks permissions in its own state, which gets the token a moment after the leader has responded.
-  await waitFor(`the server to know the token ${name}`, () =>
-    callConsul({ ...management, token: secret }, "GET", "/v1/acl/token/self?stale"),
-  );
+  await waitUntilServerKnowsToken(management, secret);
   return secret;
+}
+
+/** A follower checks permissions in its own state, which gets a token a moment after the leader has responded. */
+export async function waitUntilServerKnowsToken(server: ConsulTarget, token: string): Promise<void> {
+  await waitFor(`${server.httpAddress} to know a new token`, () =>
+    callConsul({ ...server, token }, "GET", "/v1/acl/token/self?stale"),
+  );
 }

@@ -4,7 +4,7 @@
  * @module-tag linux
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { createToken } from "#testing/consul/consul-token.ts";
+import { createToken, waitUntilServerKnowsToken } from "#testing/consul/consul-token.ts";
 import {
   buildCluster,
   type Generation,
@@ -222,9 +222,7 @@ describe("a restore onto new servers with the old names", () => {
     const later = await createToken(consul(), "later", rules);
     // The client asks any server about the token, and the followers may still be loading the previous restore.
     for (const { httpAddress } of rebuilt.cluster.servers)
-      await waitFor("the token to reach a server", () =>
-        callConsul({ httpAddress, token: later }, "GET", "/v1/acl/token/self?stale"),
-      );
+      await waitUntilServerKnowsToken({ httpAddress }, later);
     await snapkeep.execute("clusters.update", { id: clusterId, ...connection(rebuilt, later) });
     const row = await words.restore({ clusterId, snapshotId });
     expect(row.state, row.outcomeText ?? "").toBe("succeeded");
