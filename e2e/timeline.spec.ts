@@ -99,6 +99,22 @@ test("a row can't be selected before the scripts run, because the rail couldn't 
   await reader.close();
 });
 
+test("a row stays selected while a slow browser hasn't applied the new address", async () => {
+  await page.goto("/");
+  await expect(findRow(/“deploy 414”/).getByRole("radio")).toBeEnabled();
+  // The address changes, but Next.js doesn't hear of it.
+  await page.evaluate(() => {
+    history.replaceState = (_state, title, address) =>
+      History.prototype.replaceState.call(history, history.state, title, address);
+  });
+  await selectRow(/“deploy 414”/);
+  await page.waitForTimeout(500);
+  await expect(findRow(/“deploy 414”/).getByRole("radio")).toBeChecked();
+  await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
+  await expect(page).toHaveURL(new RegExp(`a=${ids.before}&.*changedIn=${ids.deploy}`));
+  await expect(page.getByRole("button", { name: "Restore 2 keys…" })).toBeEnabled();
+});
+
 test("a search only filters the comparison with now", async () => {
   await page.goto(`/?key=shop/cart/&snapshot=${ids.before}`);
   await parts.picked.getByRole("link", { name: "Compare with now" }).click();

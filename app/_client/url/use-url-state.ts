@@ -33,11 +33,12 @@ function writePendingQueryToUrl(historyMode: HistoryMode): void {
   const query = pendingQuery.get();
   const hasLeftPage = writing !== null && writing.path !== window.location.pathname;
   cancelScheduledUrlWrite();
-  // Another page was opened meanwhile, or the address didn't change.
-  if (query === null || hasLeftPage || query === readQueryString()) {
+  if (hasLeftPage) {
     pendingQuery.set(null);
     return;
   }
+  // Even if the address has this query, it stays pending until Next.js has applied it.
+  if (query === null || query === readQueryString()) return;
   writtenMs = performance.now();
   const address = `${window.location.pathname}${query === "" ? "" : `?${query}`}`;
   try {
@@ -72,8 +73,9 @@ export function useUrlState<State extends object>(
   const followed = useSearchParams().toString();
   const early = pendingQuery.useValue((query) => query);
   useEffect(() => {
-    if (writing === null && followed === readQueryString()) pendingQuery.set(null);
-  }, [followed]);
+    const hasUnwrittenChange = writing !== null && pendingQuery.get() !== followed;
+    if (early !== null && !hasUnwrittenChange && followed === readQueryString()) pendingQuery.set(null);
+  }, [early, followed]);
 
   const change = useCallback(
     (next: Change<State>, historyMode: HistoryMode = "replace") => {
