@@ -30,13 +30,10 @@ function cancelScheduledUrlWrite(): void {
 }
 
 function writePendingQueryToUrl(historyMode: HistoryMode): void {
-  const query = pendingQuery.get();
   const hasLeftPage = writing !== null && writing.path !== window.location.pathname;
+  if (hasLeftPage) pendingQuery.set(null);
   cancelScheduledUrlWrite();
-  if (hasLeftPage) {
-    pendingQuery.set(null);
-    return;
-  }
+  const query = pendingQuery.get();
   // Even if the address has this query, it stays pending until Next.js has applied it.
   if (query === null || query === readQueryString()) return;
   writtenMs = performance.now();

@@ -5,6 +5,7 @@ import { identityView } from "#core/restore/drills/contract.ts";
 import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
+  type PreflightCheckName,
   preflightNames,
   restorePhases,
   restoreReasonCharsMax,
@@ -33,6 +34,15 @@ const withoutSafetyReason = z
   )
   .max(restoreReasonCharsMax)
   .optional();
+
+/**
+ * The checks whose warnings every caller has to accept. Never add one: a script lists what it accepts, and would fail in
+ * an emergency. All other warnings only stop callers that set `strict`.
+ */
+export const alwaysRequiredWarnings: readonly PreflightCheckName[] = preflightNames.slice(
+  0,
+  preflightNames.indexOf("auth_methods") + 1,
+);
 
 export const startRestoreInput = z
   .object({

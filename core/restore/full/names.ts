@@ -79,14 +79,6 @@ export const preflightNames = [
   "writes",
 ] as const;
 export type PreflightCheckName = (typeof preflightNames)[number];
-/**
- * The checks whose warnings every caller has to accept. Never add one: a script lists what it accepts, and would fail in
- * an emergency. All other warnings only stop callers that set `strict`.
- */
-export const alwaysRequiredWarnings: readonly PreflightCheckName[] = preflightNames.slice(
-  0,
-  preflightNames.indexOf("auth_methods") + 1,
-);
 /** The groups of the table "What changes", in order. */
 export const impactGroups = ["kv", "catalog", "acl", "sessions", "config", "queries", "other"] as const;
 export type ImpactGroup = (typeof impactGroups)[number];

@@ -3,8 +3,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { type Datacenter, everywhere } from "#core/kernel/operations/scope.ts";
 import { evidenceReport } from "#core/monitoring/evidence/contract.ts";
 import { secretActions } from "#core/platform/audit/names.ts";
-import type { RestoreDetail } from "#core/restore/full/contract.ts";
-import { alwaysRequiredWarnings } from "#core/restore/full/names.ts";
+import { alwaysRequiredWarnings, type RestoreDetail } from "#core/restore/full/contract.ts";
 import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { oldAddress } from "#testing/consul/rebuilt-cluster.ts";
 import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";

@@ -52,11 +52,7 @@ const LostWritesNotes = lazy(() =>
 
 /** Compares two snapshots, or one with the live cluster. The URL has everything but the checkboxes. */
 export function ComparisonPageView() {
-  const [params, setParams] = useUrlState(compareParams);
-  const change = useCallback<UpdateCompareParams>(
-    (next, historyMode = "replace") => setParams(next, historyMode),
-    [setParams],
-  );
+  const [params, change] = useUrlState(compareParams);
   const setId = useCallback((id: string) => change({ id }), [change]);
   const state = useStartOrLoadComparison(params, setId);
   const differences = useDifferences(state.comparison, params);

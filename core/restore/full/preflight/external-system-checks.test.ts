@@ -9,7 +9,7 @@ import {
   makeIndex,
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
-import { alwaysRequiredWarnings } from "../names.ts";
+import { alwaysRequiredWarnings } from "../contract.ts";
 import { buildRestoreNextSteps } from "../next-steps.ts";
 import type { PreflightCheckResult } from "./check-result.ts";
 import { checkCaProvider, checkLostPeerings, checkRestoredPeerings } from "./external-system-checks.ts";
