@@ -188,6 +188,8 @@ const changeLine = z.object({
   countText: z.string(),
   /** Selects only what this line counts in a list of differences. Empty after a restore, or if the folders are unknown. */
   within: z.string(),
+  /** Narrows an outline of differences to this line. Empty if the folders are unknown. */
+  filter: z.object({ pattern: z.string().optional(), kind: z.string().optional() }),
 });
 export type ChangeLine = z.infer<typeof changeLine>;
 
@@ -199,7 +201,12 @@ export const changeDetails = z.object({
   change: changeSide
     .extend({
       before: changeSide.extend({ origin: snapshotOrigin.nullable() }),
-      /** Selects all changes outside the background. Empty after a restore, or if they are in several places. */
+      /** What an undo compares with: `before`, or else the nearest earlier good snapshot. null: there is none. */
+      undoFrom: snapshotMoment.extend({ origin: snapshotOrigin }).nullable(),
+      /**
+       * Selects all changes outside the background, which can include other teams' keys. Empty after a restore, or if they
+       * are in several places.
+       */
       within: z.string(),
       /** Without the background, the largest first. */
       lines: z.array(changeLine),

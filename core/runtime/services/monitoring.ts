@@ -76,6 +76,7 @@ export function wireMonitoring(deps: Deps) {
     protection,
     store: createDatacenterStore(db),
     goodAmong: changeStore.filterGoodIds,
+    findPreviousGood: changeStore.findPreviousGood,
   });
   return { proxy, supervisor, facts, protection, alerts, silences, datacenters };
 }

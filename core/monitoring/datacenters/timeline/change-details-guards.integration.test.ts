@@ -14,8 +14,11 @@ const beats = listKeys("beats/", 3);
 async function prepareDeploy(deploy: MadeUpChanges = { keys: [...beats, ...listKeys("shop/", 2)] }) {
   const fixture = await newFixture();
   const store = createDatacenterStore(fixture.db);
-  const goodAmong = createChangeStore(fixture.db).filterGoodIds;
-  const read = createChangeDetailsReader({ store, goodAmong }, createChangeDigestReader(store));
+  const { filterGoodIds: goodAmong, findPreviousGood } = createChangeStore(fixture.db);
+  const read = createChangeDetailsReader(
+    { store, goodAmong, findPreviousGood },
+    createChangeDigestReader(store),
+  );
   const before = { beforeId: "before", beforeAt: daysAgo(6) };
   await fixture.addSummary({ id: "after", takenAt: daysAgo(1), ...before, ...buildSummaryColumns(deploy) });
   return {
@@ -63,6 +66,28 @@ it("says which of its snapshots a change has outlived", async () => {
   expect(await readChange()).toMatchObject({
     isKept: false,
     before: { isKept: true, origin: { note: "before deploy 414" } },
+  });
+});
+
+it.each<[string, boolean, object]>([
+  ["a good one", true, {}],
+  ["a damaged one", false, { state: "corrupt" }],
+  ["one of another datacenter", false, { datacenter: "dc2" }],
+  ["one of another cluster", false, { clusterId: "other" }],
+  ["one that may already have the change", false, { takenAt: daysAgo(3) }],
+])("without its own snapshot, an undo takes %s instead: %s", async (_, isTaken, columns) => {
+  const { fixture, readChange } = await prepareDeploy();
+  expect(await readChange()).toMatchObject({
+    undoFrom: null,
+    note: expect.stringContaining("no earlier one"),
+  });
+  await fixture.addSnapshots({
+    oldest: { takenAt: daysAgo(9) },
+    nearest: { takenAt: daysAgo(7), ...columns },
+  });
+  expect(await readChange()).toMatchObject({
+    before: { snapshotId: "before", isKept: false },
+    undoFrom: { snapshotId: isTaken ? "nearest" : "oldest" },
   });
 });
 

@@ -1,14 +1,20 @@
 import type { z } from "zod";
-import type { CountedChange } from "#core/inspect/changes/index.ts";
+import type { ChangeStore, CountedChange } from "#core/inspect/changes/index.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { ChangeDetails, ChangeLine, changeDetailsInput } from "../contract.ts";
+import { joinSentences } from "../phrase.ts";
 import type { DatacenterStore } from "../store.ts";
+import { toLineFilter } from "../undo/line-filter.ts";
 import { type ChangeDigestReader, sortLargestFirst } from "./change-digests.ts";
 import { describeBackground, formatChangeCounts, sumCounts, toSubjectPhrase } from "./change-text.ts";
 import { describeIncludedRestore, formatWithinChanges, preselectForUndo } from "./preselection.ts";
 import { toSnapshotOrigin } from "./timeline-rows.ts";
 
-type Deps = { store: DatacenterStore; goodAmong: (ids: string[]) => Promise<ReadonlySet<string>> };
+type Deps = {
+  store: DatacenterStore;
+  goodAmong: (ids: string[]) => Promise<ReadonlySet<string>>;
+  findPreviousGood: ChangeStore["findPreviousGood"];
+};
 
 const firstLinesMax = 4;
 
@@ -26,6 +32,7 @@ function buildChangeLines(changes: readonly CountedChange[], hasRestore: boolean
           ? counts.replace(/^1 ./, (start) => start.slice(2).toUpperCase())
           : counts,
       within: hasRestore ? "" : formatWithinChanges(group),
+      filter: toLineFilter({ scope, kind, name }),
     };
   });
 }
@@ -33,14 +40,10 @@ function buildChangeLines(changes: readonly CountedChange[], hasRestore: boolean
 const isAddition = (changes: readonly CountedChange[]): boolean =>
   changes.length > 0 && changes.every(({ change }) => change === "added");
 
-function describeUndo(
-  changes: readonly CountedChange[],
-  { isBeforeKept, isAfterKept }: Record<"isBeforeKept" | "isAfterKept", boolean>,
-  undoWarning: string | null,
-): string {
-  if (!isBeforeKept) return "This snapshot was deleted or is damaged.";
-  if (!isAfterKept)
-    return "The snapshot with this change is gone. Snapkeep can't tell the change from later writes, so it preselects nothing.";
+const earlierSnapshotNote =
+  "The snapshot just before the change was deleted or is damaged, so this is the nearest earlier one.";
+
+function describeUndo(changes: readonly CountedChange[], undoWarning: string | null): string {
   if (undoWarning !== null) return undoWarning;
   if (isAddition(changes))
     return "This change only added records, so undoing it deletes them. If they replace deleted ones, select the row of that deletion instead.";
@@ -50,7 +53,10 @@ function describeUndo(
 }
 
 /** What one snapshot has changed, and what undoes it. It only reads the summary, so both snapshots can be gone. */
-export function createChangeDetailsReader({ store, goodAmong }: Deps, digestReader: ChangeDigestReader) {
+export function createChangeDetailsReader(
+  { store, goodAmong, findPreviousGood }: Deps,
+  digestReader: ChangeDigestReader,
+) {
   return async function readChangeDetails({
     snapshotId,
     lines: extent,
@@ -62,28 +68,43 @@ export function createChangeDetailsReader({ store, goodAmong }: Deps, digestRead
     if (digest === undefined) return { change: null };
     const { beforeId } = summary;
     const keptIds = await goodAmong([snapshotId, beforeId]);
-    const before = keptIds.has(beforeId) ? await store.findSnapshot(beforeId) : null;
+    const isBeforeKept = keptIds.has(beforeId);
+    const undoFromId = isBeforeKept
+      ? beforeId
+      : (await findPreviousGood({ ...dc, id: beforeId, takenAt: summary.beforeAt }))?.id;
+    const undoFrom = undoFromId === undefined ? null : await store.findSnapshot(undoFromId);
+    const before = isBeforeKept ? undoFrom : null;
     const [classified] = extent === "all" ? await digestReader.readClassifiedChanges(dc, [summary]) : [];
     const restoreTimes = await store.listRestoreTimes(dc, summary.beforeAt);
     const undoWarning = describeIncludedRestore(restoreTimes, summary.beforeAt, summary.takenAt);
     const hasRestore = undoWarning !== null;
     const lines = buildChangeLines(digest.foreground, hasRestore);
-    const isAfterKept = keptIds.has(snapshotId);
     return {
       change: {
         snapshotId,
         takenAt: summary.takenAt.toISOString(),
-        isKept: isAfterKept,
+        isKept: keptIds.has(snapshotId),
         before: {
           snapshotId: beforeId,
           takenAt: summary.beforeAt.toISOString(),
           isKept: before !== null,
           origin: before && toSnapshotOrigin(before),
         },
+        undoFrom: undoFrom && {
+          snapshotId: undoFrom.id,
+          takenAt: undoFrom.takenAt.toISOString(),
+          origin: toSnapshotOrigin(undoFrom),
+        },
         within: hasRestore ? "" : preselectForUndo(digest),
         lineCount: lines.length,
         mayBeRepair: hasRestore || isAddition(digest.foreground),
-        note: describeUndo(digest.foreground, { isBeforeKept: before !== null, isAfterKept }, undoWarning),
+        note:
+          undoFrom === null
+            ? "This snapshot was deleted or is damaged, and there is no earlier one."
+            : joinSentences(
+                isBeforeKept ? "" : earlierSnapshotNote,
+                describeUndo(digest.foreground, undoWarning),
+              ),
         lines: extent === "all" ? lines : lines.slice(0, firstLinesMax),
         background: {
           title: describeBackground(digest.background),

@@ -1,4 +1,4 @@
-// Decides what undoing a change preselects. A snapshot isn't one change: other teams write in the same hour.
+// The API's `focus` and `within` for a change. They are guesses, which the console doesn't use: other teams write, too.
 import type { CountedChange } from "#core/inspect/changes/index.ts";
 import { formatWithinPart } from "#core/restore/differences/index.ts";
 import { type ChangeDigest, toFirstLevel } from "./change-digests.ts";
@@ -7,14 +7,14 @@ import { sumCounts } from "./change-text.ts";
 /** More would make an address too long. */
 const partsMax = 50;
 
-/** Why the change between two snapshots preselects nothing, or null if no restore is a part of it. */
+/** The warning for a change between two snapshots, or null if no restore is a part of it. */
 export function describeIncludedRestore(
   restoreTimes: readonly Date[],
   from: Date,
   until: Date,
 ): string | null {
   return restoreTimes.some((time) => time >= from && time < until)
-    ? "A restore ran between these snapshots. Undoing the change can revert it, so nothing is preselected."
+    ? "A restore ran between these snapshots. Undoing the change can revert it."
     : null;
 }
 
