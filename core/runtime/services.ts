@@ -1,3 +1,4 @@
+import { createDifferenceService } from "#core/restore/differences/index.ts";
 import type { Base, CommonBase, TestIntervals } from "./base.ts";
 import { wireDatabaseBackups } from "./services/database-backups.ts";
 import { wireDestinations } from "./services/destinations.ts";
@@ -18,9 +19,14 @@ export function createServices(base: Base, options: TestIntervals) {
   const inspection = wireInspection({ ...withBackup, ...notifications }, options);
   const lowerLayers = { ...withBackup, ...databaseBackups, ...notifications, ...inspection };
   const withRestores = { ...lowerLayers, ...wireRestores(lowerLayers) };
+  const monitoring = wireMonitoring(withRestores);
+  const { comparisons, contents, outages, snapshots } = withRestores;
+  const { findSummarizedChange } = monitoring.datacenters;
   return {
     ...withRestores,
-    ...wireMonitoring(withRestores),
+    ...monitoring,
+    // It comes last, because an undo shows its change as the timeline does.
+    differences: createDifferenceService({ comparisons, contents, snapshots, outages, findSummarizedChange }),
     tickets: base.access.tickets,
   };
 }

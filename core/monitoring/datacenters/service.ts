@@ -31,12 +31,14 @@ import { createChangeDigestReader } from "./timeline/change-digests.ts";
 import { buildLiveState } from "./timeline/live-state.ts";
 import { createServerBuildCache } from "./timeline/server-builds.ts";
 import { createTimelineReader } from "./timeline/timeline.ts";
+import { createSummarizedChangeFinder } from "./undo/summarized-change.ts";
 
 export type DatacenterService = ReturnType<typeof createDatacenterService>;
 type Deps = SituationDeps &
   Parameters<typeof createServerBuildCache>[0] &
   Parameters<typeof createNeededSnapshotLister>[0] &
   Parameters<typeof createTimelineReader>[0] &
+  Parameters<typeof createChangeDetailsReader>[0] &
   Parameters<typeof createKeyTimelineReader>[0] &
   Parameters<typeof createLiveKeyComparer>[0] &
   Parameters<typeof createPickedSnapshotReader>[0] & { losses: Pick<LossService, "watch">; store: WeekStore };
@@ -108,6 +110,7 @@ export function createDatacenterService(deps: Deps) {
       );
     },
     readChangeDetails: createChangeDetailsReader(deps, digestReader),
+    findSummarizedChange: createSummarizedChangeFinder(deps, digestReader),
     compareLiveKey: createLiveKeyComparer(deps),
     listNeededSnapshots: createNeededSnapshotLister(deps),
     /** In one answer, because a request for each card after every change would soon reach the rate limit. */

@@ -10,6 +10,13 @@ import { planInput, restorableKinds } from "#core/restore/partial/contract.ts";
 const fate = z.enum(["lost", "unsure", "rewritten"]);
 export type DifferenceFate = z.infer<typeof fate>;
 
+/**
+ * `own`: the change of an undo wrote it, outside the background. `folder`: one of the change's snapshots is missing, and its
+ * summary names this key, folder or record type. Something else may have written it.
+ */
+const changeRelation = z.enum(["own", "folder"]);
+export type ChangeRelation = z.infer<typeof changeRelation>;
+
 /** The differences in one folder or of one record type. IDs are only valid for their comparison and focus. */
 const differenceGroup = z.object({
   id: z.number(),
@@ -21,6 +28,8 @@ const differenceGroup = z.object({
   isPreselected: z.boolean(),
   /** Every group of lost writes has one. With `changedIn`, only the `rewritten` groups do. */
   fate: fate.optional(),
+  /** Only in the view of an undo. */
+  relation: changeRelation.optional(),
   removed: z.number(),
   changed: z.number(),
   added: z.number(),
@@ -70,6 +79,16 @@ export const differenceList = z.object({
   returnedTokens: z.array(z.object({ label: z.string(), command: z.string() })).optional(),
   /** Instead of `returnedTokens`, if the snapshot shows an accident. The list then deletes and preselects nothing. */
   accident: returnedRecords.optional(),
+  /** Only in the view of an undo, and only if its snapshot was compared with an earlier one. */
+  change: z
+    .object({
+      takenAt: z.string(),
+      /** As in the timeline. Empty if it only has background writes. */
+      title: z.string(),
+      /** Why no difference is known to be the change's own, or null if they are known. */
+      whyUnknown: z.string().nullable(),
+    })
+    .optional(),
 });
 export type DifferenceList = z.infer<typeof differenceList>;
 export type LeftOutReason = DifferenceList["leftOut"][number]["reason"];
@@ -83,8 +102,11 @@ export const differenceFocus = z.object({
   within: z.string().max(100_000).optional(),
   /** The first snapshot that has the picked change. Records that were written again since then are `rewritten`. */
   changedIn: z.string().min(1).max(60).optional(),
-  /** `lost`, instead of the other two: the writes of side A that its datacenter has lost by going back. Side B is live. */
-  view: z.enum(["lost"]).optional(),
+  /**
+   * `lost`, instead of the other two: the writes of side A that its datacenter has lost by going back. Side B is live.
+   * `undo`, with `changedIn`: groups have a `relation` to that change, whose snapshots can be gone.
+   */
+  view: z.enum(["lost", "undo"]).optional(),
 });
 export type DifferenceFocus = z.infer<typeof differenceFocus>;
 export const differenceListInput = comparisonRef.extend(differenceFocus.shape);
@@ -123,6 +145,8 @@ const outlineFolder = z.object({
   groupId: z.number().optional(),
   /** Only in `leftOut`. */
   reason: leftOutReason.optional(),
+  /** Only in `leftOut`, as in a group. */
+  relation: changeRelation.optional(),
   kind: z.enum(recordKinds),
   title: z.string(),
   /** Only for a folder of keys: its exact name, and the innermost folder that has all its rows, whatever the filter. */

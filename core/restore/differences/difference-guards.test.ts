@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { findRecordOwner, type RecordFields } from "#core/engine/archive/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
+import type { ChangeLookup } from "./change-lookup.ts";
 import type { DifferenceGroup, DifferenceSelection, LeftOutReason } from "./contract.ts";
 import { createSelectionFocus, formatWithinParameter, isPreselected, parseWithinFilter } from "./focus.ts";
 import { createFolderGrouper } from "./folders.ts";
-import type { GetLaterChange } from "./later-changes.ts";
 import { findLeftOutReason } from "./left-out.ts";
 import { createItemBitmap, encodeItemBitmap, listItemIds } from "./names.ts";
 import type { RecordFacts } from "./record-facts.ts";
@@ -64,13 +64,13 @@ const within = formatWithinParameter(
   ],
   ["kv", "config-entry", "prepared-query", "acl-policy"],
 );
-const later = new Map<string, ReturnType<GetLaterChange>>([
+const later = new Map<string, ReturnType<ChangeLookup>>([
   [keyId("app/password"), "changed"],
   [keyId("web/url"), "changed"],
-  [keyId("app/new"), "added or removed"],
-  ["newer-query", "added or removed"],
+  [keyId("app/new"), "added"],
+  ["newer-query", "added"],
 ]);
-const laterChangeOf: GetLaterChange = (_kind, id) => later.get(id) ?? null;
+const laterChangeOf: ChangeLookup = ({ id }, identityNow) => later.get(identityNow ?? id) ?? null;
 
 it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
   ["a changed key of the folder", true, {}],

@@ -177,6 +177,9 @@ it("doesn't compare with a change of another datacenter, which the caller may no
     code: "not_found",
   });
   await expect(
+    snapkeep.execute("comparisons.restorable", { id, changedIn, view: "undo" }),
+  ).rejects.toMatchObject({ code: "not_found" });
+  await expect(
     snapkeep.execute("comparisons.outline", { id, changedIn, by: "restore" }),
   ).rejects.toMatchObject({
     code: "not_found",

@@ -1,11 +1,15 @@
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
-import type { DifferenceList, LeftOutReason } from "./contract.ts";
+import type { ChangeRelation, DifferenceList, LeftOutReason } from "./contract.ts";
 import { decodeDifferenceKey, toRestorableKind } from "./left-out.ts";
 import { createReturnedRecordCollector } from "./returned-records.ts";
 
 /** `lostLine`: the datacenter went back, and this difference may be one of its lost writes. */
-export type LeftOutDifference = { reason: LeftOutReason; lostLine?: DifferenceLine };
+export type LeftOutDifference = {
+  reason: LeftOutReason;
+  relation?: ChangeRelation;
+  lostLine?: DifferenceLine;
+};
 
 const namesMax = 10;
 const tokensMax = 200;

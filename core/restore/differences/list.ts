@@ -9,7 +9,10 @@ import { decodeDifferenceKey, findLeftOutReason, toRestorableKind } from "./left
 import { createLeftOutTally, type LeftOutDifference } from "./left-out-tally.ts";
 import type { DifferenceSurvey } from "./survey.ts";
 
-type GroupHead = Pick<DifferenceGroup, "id" | "action" | "kind" | "title" | "isPreselected" | "fate">;
+type GroupHead = Pick<
+  DifferenceGroup,
+  "id" | "action" | "kind" | "title" | "isPreselected" | "fate" | "relation"
+>;
 export type SortedDifference = LeftOutDifference | { id: number; line: DifferenceLine; group: GroupHead };
 
 export const differenceLabelCharsMax = 200;
@@ -30,6 +33,7 @@ export function createDifferenceGrouper(survey: DifferenceSurvey, focus: Differe
     const line = facts?.identityNow ? pairWithRecreatedRecord(facts.identityNow, compared, survey) : compared;
     const fate = focus.classifyDifference(line, facts?.identityNow);
     if (fate === "newer") return { reason: fate };
+    const relation = focus.relateToChange?.(line, facts?.identityNow);
     const isReturned = focus.showsAccident && line.change === "added";
     const reason = isReturned
       ? "returned"
@@ -38,19 +42,21 @@ export function createDifferenceGrouper(survey: DifferenceSurvey, focus: Differe
     if (reason !== null || kind === undefined) {
       return {
         reason: reason ?? "unsupported",
+        ...(relation && { relation }),
         ...((fate === "lost" || fate === "unsure") && { lostLine: line }),
       };
     }
     const action = line.change === "added" ? "delete" : "restore";
     const title = findGroupTitle(line, survey);
     const isMeant = isPreselected(line, facts, focus);
-    const name = `${action} ${isMeant} ${fate} ${title}`;
+    const name = `${action} ${isMeant} ${fate} ${relation} ${title}`;
     const group = groups.get(name) ?? {
       id: groups.size,
       action,
       kind,
       isPreselected: isMeant,
       ...(fate && { fate }),
+      ...(relation && { relation }),
       title: toShortPrintableLine(title, differenceLabelCharsMax),
     };
     groups.set(name, group);

@@ -52,8 +52,8 @@ function createFilter({ kind, changes, pattern = "", keyMatch }: Filter, survey:
 /** Numbers the folders in the order of their first differences, which doesn't depend on the filter. */
 function createFolderIdAssigner() {
   const ids = new Map<string, string>();
-  return ({ section, groupId, reason, title, line }: DifferencePlacement): string => {
-    const name = `${section} ${groupId} ${reason} ${line.kind} ${title}`;
+  return ({ section, groupId, reason, relation, title, line }: DifferencePlacement): string => {
+    const name = `${section} ${groupId} ${reason} ${relation} ${line.kind} ${title}`;
     const id = ids.get(name) ?? `${section}-${ids.size}`;
     ids.set(name, id);
     return id;
@@ -92,7 +92,7 @@ function findPaths(
 
 function createFolder(
   id: string,
-  { section, groupId, reason, title, line }: DifferencePlacement,
+  { section, groupId, reason, relation, title, line }: DifferencePlacement,
   survey: DifferenceSurvey,
 ): OutlineFolder {
   return {
@@ -100,6 +100,7 @@ function createFolder(
     section,
     ...(groupId !== undefined && { groupId }),
     ...(reason !== undefined && { reason }),
+    ...(relation !== undefined && { relation }),
     kind: line.kind,
     title: toShortPrintableLine(title, differenceLabelCharsMax),
     ...(section !== "churn" && findPaths(line, survey)),

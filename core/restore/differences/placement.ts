@@ -7,7 +7,10 @@ import type { DifferenceFocusRules } from "./focus.ts";
 import { createDifferenceGrouper, findGroupTitle } from "./list.ts";
 import type { DifferenceSurvey } from "./survey.ts";
 
-export type DifferencePlacement = Pick<OutlineFolder, "section" | "title" | "groupId" | "reason"> & {
+export type DifferencePlacement = Pick<
+  OutlineFolder,
+  "section" | "title" | "groupId" | "reason" | "relation"
+> & {
   line: DifferenceLine;
   itemId?: number;
   identityNow?: string;
@@ -52,10 +55,16 @@ export function createSectionFinderForRestore(
     const difference = isChurn(line) ? null : sort(line);
     if (difference === null) return placeAsChurn(line);
     if ("reason" in difference) {
-      const { reason } = difference;
+      const { reason, relation } = difference;
       return reason === "newer"
         ? null
-        : { section: "leftOut", reason, title: findGroupTitle(line, survey), line };
+        : {
+            section: "leftOut",
+            reason,
+            ...(relation && { relation }),
+            title: findGroupTitle(line, survey),
+            line,
+          };
     }
     const { id, group } = difference;
     const identityNow = survey.records.get(toKindAndIdentity(line.kind, line.id))?.identityNow ?? line.id;

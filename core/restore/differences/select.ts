@@ -10,6 +10,7 @@ import {
   toKindAndIdentity,
 } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList, DifferenceSelection } from "./contract.ts";
+import { createKeptAdditionsNote } from "./kept-additions.ts";
 import type { SortedDifference } from "./list.ts";
 import {
   createItemBitmap,
@@ -111,8 +112,13 @@ export async function collectSelectedDifferences(
   const selectionsToRestore: PartialRestoreSelection[] = [];
   const keys: Buffer[] = [];
   const configEntries: string[] = [];
+  const keptAdditions = createKeptAdditionsNote();
   for await (const difference of sorted) {
-    if ("reason" in difference || !isSelected(difference.group.id, difference.id)) continue;
+    if ("reason" in difference) continue;
+    if (!isSelected(difference.group.id, difference.id)) {
+      if (showsTarget && difference.group.relation === "own") keptAdditions.add(difference.line);
+      continue;
+    }
     if (selectionsToRestore.length + keys.length >= plannedKeysMax) throw createSelectionTooLargeError();
     const { kind, action } = difference.group;
     const { id, after } = difference.line;
@@ -123,7 +129,8 @@ export async function collectSelectedDifferences(
     else if (kind === "kv") keys.push(Buffer.from(id, "base64url"));
     else configEntries.push(id);
   }
-  return toBulkChoice(selectionsToRestore, { deletions: { keys, configEntries }, listedIndexes });
+  const notes = keptAdditions.buildNotes();
+  return toBulkChoice(selectionsToRestore, { deletions: { keys, configEntries }, listedIndexes, notes });
 }
 
 /** Finds some items of an earlier list in a later one, where the same keys and records have other IDs. */

@@ -6,6 +6,7 @@ export { readDeletedItems } from "./plan-files/deleted-items.ts";
 export { createPartialRestoreFiles, type PartialRestoreFiles } from "./plan-files/files.ts";
 export { readWrittenItems, type WrittenItem } from "./plan-files/written-items.ts";
 export { createSelectionTooLargeError, toWantedRecord, type WantedRecord } from "./planning/plan-archive.ts";
+export { formatQuotedNames, quotedNamesMax } from "./planning/plan-notes.ts";
 export { compareStoredRecords, type LinkNames } from "./records/compare-stored.ts";
 export { hasSameName } from "./records/find-same.ts";
 export { parseSelections, parseStoredPlanFacts } from "./rows.ts";

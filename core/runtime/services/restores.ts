@@ -1,5 +1,4 @@
 import path from "node:path";
-import { createDifferenceService } from "#core/restore/differences/index.ts";
 import { createDrillService } from "#core/restore/drills/index.ts";
 import {
   createPreflightChecks,
@@ -16,7 +15,7 @@ import { createFolderStore, getPlansFolder } from "./stores.ts";
 export function wireRestores(deps: SnapshotServices & InspectionServices & NotificationServices) {
   const { audit, box, clock, dataFolder, db, env, events, log, runner } = deps;
   const { announceRestore, clusters, comparisons, contents, findToRestore } = deps;
-  const { fingerprintKey, health, outages, snapshots } = deps;
+  const { fingerprintKey, health, snapshots } = deps;
   const { drillStore, partialRestoreStore, restoreStore } = deps;
   const preflights = createPreflightService({
     snapshots,
@@ -101,7 +100,6 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     preflights,
     restores,
     partialRestores,
-    differences: createDifferenceService({ comparisons, contents, snapshots, outages }),
     drills,
   };
 }

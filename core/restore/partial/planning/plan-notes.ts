@@ -27,12 +27,12 @@ export type PlanNotes = {
 const formatKeyCount = (count: number, singular: string, plural: string): string =>
   count === 1 ? `1 key ${singular}` : `${count.toLocaleString("en-US")} keys ${plural}`;
 
-const namesMax = 10;
+export const quotedNamesMax = 10;
 
-/** `"a", "b", 3 more` */
-export function formatQuotedNames(names: readonly string[]): string {
-  const remainingCount = names.length - namesMax;
-  const quotedNameList = names.slice(0, namesMax).map((name) => JSON.stringify(name));
+/** `"a", "b", 3 more`. @param count of all names, if these are only the first */
+export function formatQuotedNames(names: readonly string[], count = names.length): string {
+  const remainingCount = count - quotedNamesMax;
+  const quotedNameList = names.slice(0, quotedNamesMax).map((name) => JSON.stringify(name));
   return [
     ...quotedNameList,
     ...(remainingCount > 0 ? [`${remainingCount.toLocaleString("en-US")} more`] : []),

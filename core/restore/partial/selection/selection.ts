@@ -180,7 +180,7 @@ function toMatcher(selections: readonly PartialRestoreSelection[]) {
 /** Nobody has named these keys and records one by one, so the plan leaves out locks and management tokens. */
 export function toBulkChoice(
   selections: readonly PartialRestoreSelection[],
-  fromList: Pick<PlanChoice, "deletions" | "listedIndexes">,
+  fromList: Pick<PlanChoice, "deletions" | "listedIndexes" | "notes">,
 ): PlanChoice {
   return {
     ...toPlanChoice(selections),

@@ -1,0 +1,69 @@
+// Tells the differences of one change from all others. Consul doesn't record who wrote a key, so the user selects among them.
+import type { ChangeType } from "#core/engine/archive/changes/index.ts";
+import { type ChangeLookup, toChangeType } from "./change-lookup.ts";
+import type { DifferenceFocusRules, RecordTest } from "./focus.ts";
+
+/** A change as its summary has it, which outlives its snapshots. `id`: a key's bytes in base64url, or an identity. */
+export type SummarizedChange = {
+  takenAt: string;
+  /** The title of its row in the timeline. Empty if it only has background writes. */
+  title: string;
+  beforeId: string;
+  isBeforeKept: boolean;
+  isAfterKept: boolean;
+  isBackground: (kind: string, id: string, change: ChangeType) => boolean;
+  /** Whether the change has written there, outside the background. The summary only counts most keys by their folder. */
+  isInItsFolders: (kind: string, id: string) => boolean;
+};
+
+/** Why a list that starts from this snapshot can't tell the change's own keys, or null if it can. */
+export function explainUnknownOwnKeys(change: SummarizedChange, sideAId: string | null): string | null {
+  const { beforeId, isBeforeKept, isAfterKept } = change;
+  const reasons = [
+    sideAId !== beforeId &&
+      (isBeforeKept
+        ? "This list doesn't start from the snapshot just before the change."
+        : "The snapshot just before the change was deleted or is damaged, so this list also has earlier writes."),
+    !isAfterKept &&
+      "The snapshot with the change was deleted or is damaged, so Snapkeep can't tell the change from later writes.",
+  ].filter((reason) => reason !== false);
+  return reasons.length === 0 ? null : reasons.join(" ");
+}
+
+/**
+ * With both snapshots of a change, its own keys and records are known. Only those count as written again.
+ * @param selection the rules for what `isWithin` names. A user who has typed a folder also means its background writes.
+ */
+export function createOwnKeysFocus(
+  selection: DifferenceFocusRules,
+  isWithin: RecordTest,
+  { isBackground }: Pick<SummarizedChange, "isBackground">,
+  lookups: { findOwnChange: ChangeLookup; findLaterChange: ChangeLookup },
+): DifferenceFocusRules {
+  const isOwn = (...[line, identityNow]: Parameters<ChangeLookup>): boolean => {
+    const change = lookups.findOwnChange(line, identityNow);
+    if (change === null) return false;
+    return !isBackground(line.kind, line.id, change) || isWithin(line.kind, line.id, line.change);
+  };
+  return {
+    classifyDifference(line, identityNow) {
+      if (!isOwn(line, identityNow)) return undefined;
+      // A later deletion is a decision, too. A record that got a new ID in the change only shows it by its type of change.
+      const isAsLeft =
+        lookups.findLaterChange(line, identityNow) === null &&
+        lookups.findOwnChange(line, identityNow) === toChangeType(line);
+      return isAsLeft ? undefined : "rewritten";
+    },
+    isMeant: (line, identityNow) => selection.isMeant(line, identityNow) && isOwn(line, identityNow),
+    relateToChange: (line, identityNow) => (isOwn(line, identityNow) ? "own" : undefined),
+  };
+}
+
+/** Without them, only its folders are known, and other writes can be in those. */
+export const createChangeFoldersFocus = (
+  selection: DifferenceFocusRules,
+  { isInItsFolders }: Pick<SummarizedChange, "isInItsFolders">,
+): DifferenceFocusRules => ({
+  ...selection,
+  relateToChange: ({ kind, id }) => (isInItsFolders(kind, id) ? "folder" : undefined),
+});

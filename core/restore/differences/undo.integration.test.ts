@@ -1,0 +1,193 @@
+import { expect, it } from "vitest";
+import { readKey, writeKey } from "#testing/consul-http.ts";
+import { call, consul, prepareLossFixture, remove, snapkeep, take } from "#testing/fixtures/loss-fixture.ts";
+import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
+import { clusterId } from "#testing/runtime.ts";
+import { waitFor } from "#testing/wait-for.ts";
+import type { DifferenceFocus, DifferenceGroup } from "./contract.ts";
+import { formatWithinPart } from "./focus.ts";
+import { listItemIds } from "./names.ts";
+
+prepareLossFixture();
+
+const dc = { clusterId, datacenter: "dc1" };
+const app = "config/prod/shop/";
+const inApp = (...names: string[]) => names.map((name) => `${app}${name}`);
+const password = "config/prod/billing/password";
+const write = (keys: readonly string[], value: string) =>
+  Promise.all(keys.map((key) => writeKey(consul.target(), key, value)));
+const writeEntry = (Name: string, Protocol: string) =>
+  call("PUT", "config", { Kind: "service-defaults", Name, Protocol });
+const deleteSnapshot = (id: string) => snapkeep.execute("snapshots.delete", { id });
+const toPrefix = (folder: string) => formatWithinPart("prefix", Buffer.from(folder).toString("base64url"));
+
+let beat = 0;
+async function beatAndTake(): Promise<string> {
+  beat += 1;
+  await write(["beats/a", "beats/b"], `${beat}`);
+  return take();
+}
+
+/** A deploy with every type of change. Some of its keys are written again, and other teams write before and after it. */
+async function playDeploy(earlierSnapshots = 1) {
+  await remove("config/");
+  await write([...inApp("ttl", "size", "pool", "old", "dropped", "revived"), password, "mail/from"], "good");
+  let earlier = "";
+  for (let count = 0; count < earlierSnapshots; count += 1) earlier = await beatAndTake();
+  await write(["mail/from"], "earlier");
+  const before = await beatAndTake();
+  await write(inApp("ttl", "size", "pool", "dropped", "flag", "tuned"), "bad");
+  for (const key of inApp("old", "revived")) await remove(key);
+  const after = await beatAndTake();
+  await write([...inApp("pool", "tuned", "revived", "later"), password], "hotfix");
+  await remove(`${app}dropped`);
+  return { earlier, before, after };
+}
+
+async function openUndo(snapshotId: string, focus: DifferenceFocus) {
+  const { id } = await snapkeep.execute("comparisons.start", { a: { snapshotId }, b: dc });
+  await waitFor("the comparison", async () => (await snapkeep.execute("comparisons.get", { id })).summary);
+  const request = { id, view: "undo" as const, ...focus };
+  const list = await snapkeep.execute("comparisons.restorable", request);
+  const restores = partialRestoreWords(() => snapkeep, snapshotId);
+  return {
+    ...list,
+    request,
+    restores,
+    listNames: (isWanted: (group: DifferenceGroup) => boolean) =>
+      list.groups
+        .filter(isWanted)
+        .flatMap(({ items }) => items.map(({ label }) => label))
+        .sort(),
+    async plan(isWanted: (group: DifferenceGroup) => boolean) {
+      const items = [...listItemIds(list.groups.filter(isWanted).flatMap(({ itemRanges }) => itemRanges))];
+      const plan = await snapkeep.execute("recoveries.planDifferences", { ...request, ...dc, items });
+      return restores.settled(plan.id);
+    },
+  };
+}
+
+const isAsLeft = ({ relation, fate }: DifferenceGroup) => relation === "own" && fate === undefined;
+const isRestoredAsLeft = (group: DifferenceGroup) => isAsLeft(group) && group.action === "restore";
+
+it("tells a change's own keys from hotfixes, heartbeats and later writes, and preselects none", async () => {
+  const { before, after } = await playDeploy(14);
+  const { listNames, change } = await openUndo(before, { changedIn: after });
+  expect(change).toMatchObject({
+    title: expect.stringMatching(/^4 keys changed, 2 added, 2 deleted in config\//),
+    whyUnknown: null,
+  });
+  expect(listNames(isRestoredAsLeft)).toEqual(inApp("old", "size", "ttl"));
+  expect(listNames((group) => isAsLeft(group) && group.action === "delete")).toEqual(inApp("flag"));
+  expect(listNames(({ fate }) => fate === "rewritten")).toEqual(inApp("dropped", "pool", "revived", "tuned"));
+  expect(listNames(({ relation }) => relation === undefined)).toEqual([
+    "beats/a",
+    "beats/b",
+    password,
+    `${app}later`,
+  ]);
+  expect(listNames(({ isPreselected }) => isPreselected)).toEqual([]);
+
+  const typed = await openUndo(before, { changedIn: after, within: toPrefix("beats/") });
+  expect(typed.listNames(({ isPreselected }) => isPreselected)).toEqual(["beats/a", "beats/b"]);
+  expect(typed.groups.filter(({ isPreselected }) => isPreselected).every(isAsLeft)).toBe(true);
+});
+
+it("the plan names the added keys that stay, and writes only what was selected", async () => {
+  const { before, after } = await playDeploy();
+  const { plan, restores } = await openUndo(before, { changedIn: after });
+  expect((await plan(({ relation }) => relation === "own")).notes).toEqual([]);
+  expect((await plan(isAsLeft)).notes).toEqual([
+    `1 key that the change added stays in Consul: "${app}tuned".`,
+  ]);
+  const { id, notes } = await plan(isRestoredAsLeft);
+  expect(notes).toEqual([`2 keys that the change added stay in Consul: "${app}flag", "${app}tuned".`]);
+  expect(await restores.apply(id)).toMatchObject({ state: "applied" });
+  const keys = [...inApp("ttl", "old", "pool", "flag", "dropped"), password];
+  expect(await Promise.all(keys.map((key) => readKey(consul.target(), key)))).toEqual([
+    "good",
+    "good",
+    "hotfix",
+    "bad",
+    null,
+    "hotfix",
+  ]);
+});
+
+it("records are the change's own, too, also those that a plan can't restore", async () => {
+  const register = (Node: string) => call("PUT", "catalog/register", { Node, Address: "192.0.2.1" });
+  for (const name of ["web", "api", "db"]) await writeEntry(name, "http");
+  await register("removed");
+  const before = await take();
+  for (const name of ["web", "api", "new"]) await writeEntry(name, "tcp");
+  await call("PUT", "catalog/deregister", { Node: "removed" });
+  const after = await take();
+  for (const name of ["api", "db"]) await writeEntry(name, "grpc");
+  await register("later");
+
+  const { listNames, plan, request } = await openUndo(before, { changedIn: after });
+  const listEntries = (isWanted: (group: DifferenceGroup) => boolean) =>
+    listNames(isWanted).map((label) => label.split("/").at(-1));
+  expect(listEntries(isAsLeft)).toEqual(["new", "web"]);
+  expect(listEntries(({ fate }) => fate === "rewritten")).toEqual(["api"]);
+  expect(listEntries(({ relation }) => relation === undefined)).toEqual(["db"]);
+  expect((await plan(isRestoredAsLeft)).notes).toEqual([
+    '1 config entry that the change added stays in Consul: "service-defaults/new".',
+  ]);
+  const { folders } = await snapkeep.execute("comparisons.outline", {
+    ...request,
+    by: "restore",
+    kind: "node",
+  });
+  expect(folders.map(({ section, rows }) => [section, rows.length])).toEqual([
+    ["leftOut", 1],
+    ["leftOut", 1],
+  ]);
+  expect(folders.find(({ relation }) => relation === "own")?.rows).toMatchObject([{ change: "removed" }]);
+});
+
+it.each([
+  [["before"], /before the change was deleted.*earlier writes\.$/],
+  [["after"], /^The snapshot with the change was deleted/],
+  [["before", "after"], /earlier writes.*later writes/],
+] as const)(
+  "without the snapshots %j, no key is the change's own, and its folders are marked",
+  async (gone, why) => {
+    const ids = await playDeploy();
+    await take();
+    for (const name of gone) await deleteSnapshot(ids[name]);
+    const isBeforeGone = gone[0] === "before";
+    const { change: details } = await snapkeep.execute("datacenters.change", {
+      ...dc,
+      snapshotId: ids.after,
+    });
+    expect(details?.before.snapshotId).toBe(ids.before);
+    expect(details?.undoFrom?.snapshotId).toBe(isBeforeGone ? ids.earlier : ids.before);
+
+    const { listNames, change, plan } = await openUndo(details?.undoFrom?.snapshotId ?? "", {
+      changedIn: ids.after,
+    });
+    expect(change?.whyUnknown).toMatch(why);
+    expect(listNames(({ relation, isPreselected }) => relation === "own" || isPreselected)).toEqual([]);
+    expect(listNames(({ relation }) => relation === "folder")).toEqual(
+      expect.arrayContaining(inApp("ttl", "old", "flag")),
+    );
+    expect(listNames(({ relation }) => relation === undefined).includes("mail/from")).toBe(isBeforeGone);
+    expect((await plan(({ action }) => action === "restore")).notes).toEqual([]);
+  },
+);
+
+it("without the snapshot of the change, even a named folder isn't preselected", async () => {
+  const { before, after } = await playDeploy();
+  await take();
+  await deleteSnapshot(after);
+  const { listNames } = await openUndo(before, { changedIn: after, within: toPrefix(app) });
+  expect(listNames(({ isPreselected }) => isPreselected)).toEqual([]);
+});
+
+it("a list that starts from another snapshot calls no key the change's own", async () => {
+  const { earlier, after } = await playDeploy();
+  const { listNames, change } = await openUndo(earlier, { changedIn: after });
+  expect(change?.whyUnknown).toMatch(/doesn't start from the snapshot just before/);
+  expect(listNames(({ relation }) => relation === "own")).toEqual([]);
+});
