@@ -37,6 +37,7 @@ const topicsByTable: Record<TableName | "AuditAppend", readonly ChangeTopic[]> =
   // Most writes only renew the time of the check, so its writer announces the others.
   LossReport: [],
   SnapshotAges: [],
+  SnapshotBackground: [],
   Outage: ["datacenters", "retention"],
   Passkey: ["account"],
   Recovery: ["recoveries"],

@@ -1,5 +1,11 @@
 import { type ChangeType, createKeyChangeTally } from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
+import {
+  type ClassifiedChanges,
+  classifySummary,
+  createBackgroundJudge,
+  type SummaryChanges,
+} from "#core/inspect/changes/index.ts";
 
 export type MadeUpChanges = {
   keys?: Iterable<readonly [name: string, change: ChangeType]>;
@@ -29,4 +35,26 @@ export function buildSummaryColumns({ keys = [], records = [] }: MadeUpChanges) 
     removedFromJson: JSON.stringify(removedFrom),
     writesJson: JSON.stringify(writes),
   };
+}
+
+/**
+ * Judges summaries without a database. The result is oldest first.
+ * @param history the summaries to compare with, in any order. It can include the judged ones and later ones.
+ */
+export function classifyChanges(
+  summaries: readonly SummaryChanges[],
+  history: readonly SummaryChanges[],
+): ClassifiedChanges[] {
+  const judge = createBackgroundJudge();
+  const judged = new Set(summaries);
+  const examples = new Set(history);
+  const classified: ClassifiedChanges[] = [];
+  for (const summary of [...new Set([...summaries, ...history])].sort((a, b) =>
+    a.takenAt.localeCompare(b.takenAt),
+  )) {
+    if (judged.has(summary))
+      classified.push(classifySummary(summary, judge.listForegroundPositions(summary)));
+    if (examples.has(summary)) judge.learn(summary);
+  }
+  return classified;
 }

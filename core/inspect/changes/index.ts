@@ -1,5 +1,10 @@
-export { classifyChanges, earlierSummariesMax } from "./background/classify.ts";
-export { type CountedChange, parseSummaryChanges } from "./background/counted-changes.ts";
+export { type ClassifiedChanges, classifySummary } from "./background/classify.ts";
+export {
+  type CountedChange,
+  parseSummaryChanges,
+  type SummaryChanges,
+} from "./background/counted-changes.ts";
+export { createBackgroundJudge, earlierSummariesMax } from "./background/judge.ts";
 export { createCountStore, storedCounts } from "./count-store.ts";
 export { createGrowthDetector, type GrowthDetector } from "./growth.ts";
 export { detectSizeJump, type SizeChange } from "./growth-rule.ts";

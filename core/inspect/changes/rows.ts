@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { ChangeSummary, KindChanges } from "#core/engine/archive/changes/index.ts";
+import type { KindChanges } from "#core/engine/archive/changes/index.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type PathChange, pathChange, type SnapshotChange } from "./contract.ts";
@@ -37,12 +37,11 @@ export const parsePathChanges = (json: string): PathChange[] => storedPaths.read
 const foldersByCount = z.array(z.tuple([z.number(), z.array(z.string())]));
 const storedWrites = defineStoredJson(
   "the written folders of a snapshot",
-  z.object({ changed: foldersByCount, added: foldersByCount }),
+  z.object({ changed: foldersByCount, added: foldersByCount, removed: foldersByCount.optional() }),
 );
 
-/** null: the summary is from 1.8 or earlier. */
-export const parseWrites = (json: string | null): ChangeSummary["writes"] | null =>
-  storedWrites.readOr(json, null);
+/** null: the summary is from 1.8 or earlier. Those of 1.9 have no `removed`. */
+export const parseWrites = (json: string | null) => storedWrites.readOr(json, null);
 
 /** @param keptIds the snapshots that still exist */
 export function toSnapshotChange(row: ChangeRecord, keptIds: ReadonlySet<string>): SnapshotChange {

@@ -3,6 +3,7 @@ import type { Database, SqlDialect, Tx } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
+import { recurringWindowMs } from "./rule/amounts.ts";
 
 /** Without the largest column, which only the timeline's rule reads. */
 export type ChangeRecord = Omit<SnapshotChange, "writesJson">;
@@ -75,8 +76,13 @@ export function createChangeStore({ prisma, dialect }: Database) {
       });
       return damaged?.id ?? null;
     },
-    put: (row: Prisma.SnapshotChangeUncheckedCreateInput, tx: Tx) =>
-      tx.snapshotChange.upsert({ where: { id: row.id }, create: row, update: row }),
+    /** Also deletes the verdicts on background writes that depend on this summary: its own, and the next week's. */
+    async put(row: Prisma.SnapshotChangeUncheckedCreateInput & UncomparedSnapshot, tx: Tx): Promise<void> {
+      const { id, clusterId, datacenter } = row;
+      await tx.snapshotChange.upsert({ where: { id }, create: row, update: row });
+      const takenAt = { gte: row.takenAt, lte: new Date(row.takenAt.getTime() + recurringWindowMs) };
+      await tx.snapshotBackground.deleteMany({ where: { summary: { clusterId, datacenter, takenAt } } });
+    },
     /** Whether this is the latest good snapshot that Snapkeep took there. */
     isLatestTaken: async (
       { id, clusterId, datacenter, takenAt }: UncomparedSnapshot,

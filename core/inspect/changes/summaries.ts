@@ -35,7 +35,7 @@ const emptySummary: ChangeSummary = {
   kinds: [],
   mostlyIn: [],
   removedFrom: [],
-  writes: { changed: [], added: [] },
+  writes: { changed: [], added: [], removed: [] },
 };
 
 export type SummariesDeps = {

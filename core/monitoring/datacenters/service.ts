@@ -68,7 +68,7 @@ function buildDatacenterPage(situation: FullSituation, serverBuild: string | nul
 export function createDatacenterService(deps: Deps) {
   const situations = createSituationReader(deps);
   const builds = createServerBuildCache(deps);
-  const digestReader = createChangeDigestReader(deps.store);
+  const digestReader = createChangeDigestReader(deps.store, deps.log);
   const readTimeline = createTimelineReader(deps, digestReader);
   const readKeyTimeline = createKeyTimelineReader(deps);
   const readPickedSnapshot = createPickedSnapshotReader(deps);

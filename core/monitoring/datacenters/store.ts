@@ -45,7 +45,7 @@ const toTimeFilter = ({ from, until }: TimelinePeriod) => ({
   ...(until === null ? {} : { lt: until }),
 });
 
-/** Reads what other features have stored about datacenters. Lists are newest first. */
+/** Reads what other features have stored about datacenters, and keeps the verdicts on background writes. Lists are newest first. */
 export function createDatacenterStore(db: Database) {
   const { prisma } = db;
   const approvals = createApprovalReader(db);
@@ -84,34 +84,35 @@ export function createDatacenterStore(db: Database) {
         orderBy: [{ takenAt: "asc" }, { id: "asc" }],
         select: summaryColumns,
       }),
+    listComparedSummaryIds: async (dc: Datacenter, period: TimelinePeriod, take?: number) =>
+      (
+        await prisma.snapshotChange.findMany({
+          where: { ...pickScope(dc), ...comparedSummaries, takenAt: toTimeFilter(period) },
+          orderBy: [{ takenAt: "desc" }, { id: "desc" }],
+          ...(take !== undefined && { take }),
+          select: { id: true },
+        })
+      ).map(({ id }) => id),
     /** With their folders, which makes them large. */
-    listFullSummaries: (dc: Datacenter, period: TimelinePeriod, take?: number) =>
-      prisma.snapshotChange.findMany({
-        where: { ...pickScope(dc), ...comparedSummaries, takenAt: toTimeFilter(period) },
-        orderBy: [{ takenAt: "desc" }, { id: "desc" }],
-        ...(take !== undefined && { take }),
-        omit: { countsJson: true, archiveBytes: true },
-      }),
     listFullSummariesByIds: (dc: Datacenter, ids: string[]) =>
       prisma.snapshotChange.findMany({
         where: { ...pickScope(dc), ...comparedSummaries, id: { in: ids } },
+        orderBy: [{ takenAt: "desc" }, { id: "desc" }],
         omit: { countsJson: true, archiveBytes: true },
       }),
-    /** The times of the summaries that show which writes are usual, in ms. */
-    async listUsualSummaryTimes(dc: Datacenter, period: TimelinePeriod): Promise<number[]> {
-      const summaries = await prisma.snapshotChange.findMany({
-        where: {
-          ...pickScope(dc),
-          ...comparedSummaries,
-          isTaken: true,
-          removalId: null,
-          takenAt: toTimeFilter(period),
-        },
-        orderBy: { takenAt: "desc" },
-        select: { takenAt: true },
-      });
-      return summaries.map(({ takenAt }) => takenAt.getTime());
-    },
+    listBackgroundVerdicts: (ids: string[]) =>
+      prisma.snapshotBackground.findMany({ where: { id: { in: ids } } }),
+    /** Creates empty rows. A new summary deletes the rows that depend on it, so a verdict that missed it isn't saved. */
+    reserveBackgroundVerdicts: (ids: string[]) =>
+      db.transaction(async (tx) => {
+        await tx.snapshotBackground.deleteMany({ where: { id: { in: ids } } });
+        await tx.snapshotBackground.createMany({ data: ids.map((id) => ({ id })) });
+      }),
+    saveBackgroundVerdicts: (verdicts: readonly { id: string; verdictJson: string }[]) =>
+      db.transaction(async (tx) => {
+        for (const { id, verdictJson } of verdicts)
+          await tx.snapshotBackground.updateMany({ where: { id }, data: { verdictJson } });
+      }),
     /** Without the alerts whose cause has a row of its own, and without notices, except those about servers. */
     listAlerts: ({ clusterId, datacenter }: Datacenter, period: TimelinePeriod, take: number) =>
       prisma.alarm.findMany({

@@ -50,6 +50,6 @@ export type ChangeSummary = {
   readonly mostlyIn: readonly PathChanges[];
   /** The folders or keys with removals: at most 20, which cover all of them. */
   readonly removedFrom: readonly PathChanges[];
-  /** The 1,000 folders with the most overwritten keys, and those with the most added keys. `kinds` also counts the rest. */
-  readonly writes: Readonly<Record<"changed" | "added", FoldersByCount>>;
+  /** For each sort of change, the 1,000 folders with the most keys. `kinds` also counts the rest. */
+  readonly writes: Readonly<Record<ChangeType, FoldersByCount>>;
 };

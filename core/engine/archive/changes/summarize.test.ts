@@ -195,7 +195,7 @@ it("only counts the records of the first snapshot", async () => {
   );
   expect(summary).toEqual({
     kinds: [{ kind: "kv", before: 0, after: 2, added: 0, changed: 0, removed: 0, churn: 0 }],
-    writes: { changed: [], added: [] },
+    writes: { changed: [], added: [], removed: [] },
     mostlyIn: [],
     removedFrom: [],
   });

@@ -26,12 +26,16 @@ function groupFoldersByCount(folders: readonly TalliedFolder[]): FoldersByCount 
 export function createKeyChangeTally() {
   const changedPaths = createPathTally();
   const removed = createPathTally();
-  const written = { changed: createFolderTally(1), added: createFolderTally(1) };
+  const written = {
+    changed: createFolderTally(1),
+    added: createFolderTally(1),
+    removed: createFolderTally(1),
+  };
   return {
     add(change: ChangeType, keys: Buffer, start: number, end: number): void {
       changedPaths.add(change, keys, start, end);
       if (change === "removed") removed.add(change, keys, start, end);
-      else written[change].add(keys.subarray(start, end));
+      written[change].add(keys.subarray(start, end));
     },
     summarize: (): Omit<ChangeSummary, "kinds"> => ({
       mostlyIn: changedPaths.listMostChangedPaths(3, 0.8),
@@ -39,6 +43,7 @@ export function createKeyChangeTally() {
       writes: {
         changed: groupFoldersByCount(written.changed.listBusiestFirst()),
         added: groupFoldersByCount(written.added.listBusiestFirst()),
+        removed: groupFoldersByCount(written.removed.listBusiestFirst()),
       },
     }),
   };

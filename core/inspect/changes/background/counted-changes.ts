@@ -2,7 +2,6 @@ import type { ChangeType, KindChanges } from "#core/engine/archive/changes/index
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { PathChange } from "../contract.ts";
 import { parseKindChanges, parsePathChanges, parseWrites } from "../rows.ts";
-import { toTwoLevelFolder } from "../rule/amounts.ts";
 
 /** Some keys or records that were all added, all changed or all removed. */
 export type CountedChange = {
@@ -19,7 +18,16 @@ export type CountedChange = {
 };
 
 /** A summary as a list that counts each of its changes once. */
-export type SummaryChanges = { id: string; takenAt: string; kinds: KindChanges[]; changes: CountedChange[] };
+export type SummaryChanges = {
+  id: string;
+  takenAt: string;
+  /** 1: up to 1.8, with the three busiest paths. 2: 1.9, with the folders of overwrites and additions. 3: also of deletions. */
+  format: 1 | 2 | 3;
+  /** Stored verdicts refer to positions in this list. If its order changes, a migration has to delete them. */
+  changes: CountedChange[];
+  /** The deletions once more, in at most 20 paths of any depth. */
+  deletedPaths: CountedChange[];
+};
 
 type StoredSummary = {
   id: string;
@@ -51,15 +59,15 @@ function chooseScope(name: string): CountedChange["scope"] {
   return name.indexOf("/") === name.length - 1 ? "folder" : "prefix";
 }
 
-/** Summaries up to 1.8 only have the three paths with the most changes. */
 export function parseSummaryChanges(summary: StoredSummary): SummaryChanges {
-  const kinds = parseKindChanges(summary.kindsJson);
   const writes = parseWrites(summary.writesJson);
+  const deletedPaths = listPathChanges(summary.removedFromJson, "removed");
   const listNamed = (change: ChangeType): CountedChange[] => {
-    if (change === "removed") return listPathChanges(summary.removedFromJson, change);
-    if (writes === null) return listPathChanges(summary.mostlyInJson, change);
+    const folders = writes?.[change];
+    if (folders === undefined)
+      return change === "removed" ? deletedPaths : listPathChanges(summary.mostlyInJson, change);
     const namedChanges: CountedChange[] = [];
-    for (const [count, names] of writes[change])
+    for (const [count, names] of folders)
       for (const name of names)
         namedChanges.push({ kind: "kv", change, count, scope: chooseScope(name), name });
     return namedChanges;
@@ -67,16 +75,25 @@ export function parseSummaryChanges(summary: StoredSummary): SummaryChanges {
   const listOfKind = ({ kind, ...counts }: KindChanges, change: ChangeType): CountedChange[] => {
     if (counts[change] === 0) return [];
     if (kind !== "kv") return [{ kind, change, count: counts[change], scope: "kind", name: "" }];
-    const namedChanges = listNamed(change);
-    const count = namedChanges.reduce((rest, namedChange) => rest - namedChange.count, counts[change]);
-    return count > 0 ? [...namedChanges, { kind, change, count, scope: "unnamed", name: "" }] : namedChanges;
+    return addUnnamedKeys(listNamed(change), change, counts[change]);
   };
   const changes = ([] as CountedChange[]).concat(
-    ...kinds.flatMap((counts) => changeTypes.map((change) => listOfKind(counts, change))),
+    ...parseKindChanges(summary.kindsJson).flatMap((counts) =>
+      changeTypes.map((change) => listOfKind(counts, change)),
+    ),
   );
-  return { id: summary.id, takenAt: summary.takenAt.toISOString(), kinds, changes };
+  const format = writes === null ? 1 : writes.removed === undefined ? 2 : 3;
+  return { id: summary.id, takenAt: summary.takenAt.toISOString(), format, changes, deletedPaths };
 }
 
-/** Where the rule for overwrites looks: the two-level folder, a key without a folder, or the record type. */
-export const toOverwriteGroup = ({ kind, name }: CountedChange): string =>
-  kind === "kv" ? toTwoLevelFolder(name) || `key:${name}` : kind;
+/** Adds the keys that `namedChanges` lacks of a total. */
+export function addUnnamedKeys(
+  namedChanges: CountedChange[],
+  change: ChangeType,
+  totalKeys: number,
+): CountedChange[] {
+  const count = namedChanges.reduce((rest, namedChange) => rest - namedChange.count, totalKeys);
+  return count > 0
+    ? [...namedChanges, { kind: "kv", change, count, scope: "unnamed", name: "" }]
+    : namedChanges;
+}

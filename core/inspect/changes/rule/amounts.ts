@@ -9,9 +9,9 @@ export type SummaryAmounts = Pick<SnapshotChange, "takenAt"> & {
   removedFrom: readonly PathChange[];
 };
 
-/** The part of a summary's removals, or of its additions, that isn't recurring. */
-type UnusualChanges<Path> = {
-  keyPaths: Path[];
+/** The part of a summary's removals that isn't recurring. */
+type UnusualRemovals = {
+  keyPaths: PathChange[];
   /** By record type, with the keys of `keyPaths` as `kv`. */
   kinds: { kind: LossKind; count: number }[];
   count: number;
@@ -31,37 +31,29 @@ export const toTwoLevelFolder = (name: string): string => /^(?:[^/]*\/){0,2}/.ex
  */
 export const createRecurringChangeFilter = (history: readonly SummaryAmounts[]) => ({
   /** The removals that are losses. */
-  findUnusualRemovals: createUnusualChangeFinder(history, "removed", ({ removedFrom }) => removedFrom),
+  findUnusualRemovals: createUnusualRemovalFinder(history),
 });
 
 /** `name`: a folder or record type. `group`: the folder's first level, or the record type. */
 type Amount = { name: string; group: string; count: number };
 type TimedAmount = Amount & { atMs: number };
 
-/** The same rule for removals or for additions, in the folders and keys that `listPaths` names. */
-export function createUnusualChangeFinder<
-  Change extends "added" | "removed",
-  Summary extends Pick<SummaryAmounts, "takenAt" | "kinds">,
-  Path extends { text: string } & Record<Change, number>,
->(
-  history: readonly Summary[],
-  change: Change,
-  listPaths: (summary: Summary) => readonly Path[],
-): (summary: Summary) => UnusualChanges<Path> {
-  const getCount = (counts: Record<Change, number>): number => counts[change];
-  const countByFolder = (summary: Summary): Amount[] => {
+function createUnusualRemovalFinder(
+  history: readonly SummaryAmounts[],
+): (summary: SummaryAmounts) => UnusualRemovals {
+  const countByFolder = (summary: SummaryAmounts): Amount[] => {
     const counts = new Map<string, number>();
-    for (const keyPath of listPaths(summary)) {
+    for (const keyPath of summary.removedFrom) {
       const name = toTwoLevelFolder(keyPath.text);
-      counts.set(name, (counts.get(name) ?? 0) + getCount(keyPath));
+      counts.set(name, (counts.get(name) ?? 0) + keyPath.removed);
     }
     return [...counts].map(([name, count]) => ({ name, group: name.slice(0, name.indexOf("/") + 1), count }));
   };
-  const countByRecordType = (summary: Summary) =>
+  const countByRecordType = (summary: SummaryAmounts) =>
     summary.kinds
       .map((counts) => {
         const kind = lossKinds.find((lossKind) => lossKind === counts.kind && lossKind !== "kv");
-        return kind === undefined ? null : { kind, name: kind, group: kind, count: getCount(counts) };
+        return kind === undefined ? null : { kind, name: kind, group: kind, count: counts.removed };
       })
       .filter((amount) => amount !== null);
   let groups: Map<string, TimedAmount[]> | undefined;
@@ -91,8 +83,8 @@ export function createUnusualChangeFinder<
       ...unusualTypes.map(({ kind, count }) => ({ kind, count })),
     ];
     const folderNames = new Set(folders.map(({ name }) => name));
-    const keyPaths = listPaths(summary).filter(
-      (keyPath) => getCount(keyPath) > 0 && folderNames.has(toTwoLevelFolder(keyPath.text)),
+    const keyPaths = summary.removedFrom.filter(
+      (keyPath) => keyPath.removed > 0 && folderNames.has(toTwoLevelFolder(keyPath.text)),
     );
     return { keyPaths, kinds, count: kinds.reduce((sum, { count }) => sum + count, 0) };
   };

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { createChangeStore } from "#core/inspect/changes/index.ts";
+import { createLogger } from "#core/kernel/logger.ts";
 import { buildSummaryColumns, listKeys, type MadeUpChanges } from "#testing/data/summaries.ts";
 import { daysAgo, dc1 } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareHistoryFixtures } from "#testing/fixtures/history-fixture.ts";
@@ -17,7 +18,7 @@ async function prepareDeploy(deploy: MadeUpChanges = { keys: [...beats, ...listK
   const { filterGoodIds: goodAmong, findPreviousGood } = createChangeStore(fixture.db);
   const read = createChangeDetailsReader(
     { store, goodAmong, findPreviousGood },
-    createChangeDigestReader(store),
+    createChangeDigestReader(store, createLogger("silent")),
   );
   const before = { beforeId: "before", beforeAt: daysAgo(6) };
   await fixture.addSummary({ id: "after", takenAt: daysAgo(1), ...before, ...buildSummaryColumns(deploy) });
@@ -27,7 +28,7 @@ async function prepareDeploy(deploy: MadeUpChanges = { keys: [...beats, ...listK
       (await read({ ...dc1, snapshotId: "after", lines: "first", ...input })).change,
     async addHeartbeats(columns = {}): Promise<void> {
       for (let at = 0; at < 12; at += 1)
-        await fixture.addSummary({
+        await fixture.putSummary({
           id: `beat-${at}`,
           takenAt: daysAgo(2 + at / 4),
           ...before,

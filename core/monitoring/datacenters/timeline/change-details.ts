@@ -64,7 +64,7 @@ export function createChangeDetailsReader(
   }: z.output<typeof changeDetailsInput>): Promise<ChangeDetails> {
     const summary = await store.findChangeSummary(dc, snapshotId);
     if (summary === null || summary.beforeId === null || summary.beforeAt === null) return { change: null };
-    const digest = (await digestReader.readDigests(dc, [summary])).get(snapshotId);
+    const digest = (await digestReader.readDigests(dc, [summary])).digests.get(snapshotId);
     if (digest === undefined) return { change: null };
     const { beforeId } = summary;
     const keptIds = await goodAmong([snapshotId, beforeId]);

@@ -57,7 +57,7 @@ export function foldRoutineRows(
       const detail = `${run.length} attempts since ${formatUtcShort(oldest.at, nowMs)}. ${newest.detail}`;
       return { row: { ...newest, detail }, oldestMs };
     }
-    const background = sumBackground(run.flatMap(({ id }) => routine.get(id) ?? []));
+    const background = sumBackground(...run.map(({ id }) => routine.get(id) ?? []));
     const title = buildPhrase(
       formatCountWithNoun(run.length, "snapshot"),
       background.length === 0 ? " without changes" : " with only background writes in ",

@@ -1,7 +1,12 @@
 import { expect, it } from "vitest";
-import { classifyChanges, parseSummaryChanges } from "#core/inspect/changes/index.ts";
+import { parseSummaryChanges } from "#core/inspect/changes/index.ts";
 import { parseWithinFilter } from "#core/restore/differences/index.ts";
-import { buildSummaryColumns, listKeys, type MadeUpChanges } from "#testing/data/summaries.ts";
+import {
+  buildSummaryColumns,
+  classifyChanges,
+  listKeys,
+  type MadeUpChanges,
+} from "#testing/data/summaries.ts";
 import { toPlainText } from "../phrase.ts";
 import { sortLargestFirst, sumBackground } from "./change-digests.ts";
 import { describeChanges } from "./change-text.ts";

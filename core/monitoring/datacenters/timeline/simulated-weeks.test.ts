@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import type { ChangeType } from "#core/engine/archive/changes/index.ts";
-import { classifyChanges, parseSummaryChanges } from "#core/inspect/changes/index.ts";
+import { parseSummaryChanges } from "#core/inspect/changes/index.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import { createTimeZoneConverter } from "#core/kernel/time/time-zone.ts";
-import { buildSummaryColumns, listKeys } from "#testing/data/summaries.ts";
+import { buildSummaryColumns, classifyChanges, listKeys } from "#testing/data/summaries.ts";
 import { toPlainText } from "../phrase.ts";
 import { sumBackground } from "./change-digests.ts";
 import { describeChanges } from "./change-text.ts";

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { createEventLoopBreaks } from "#core/engine/db/index.ts";
 import type { Loss } from "#core/inspect/changes/contract.ts";
 import { type LossService, parseSince } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
@@ -53,19 +54,38 @@ const isFoldableSnapshot = ({ state, source, note, pinned }: SnapshotEntry): boo
   state === "failed" ||
   (state === "verified" && source !== "manual" && source !== "safety" && note === "" && !pinned);
 
+/** The row of a summary with thousands of folders takes milliseconds, so other requests are served in between. */
+async function mapWithBreaks<Item, Result>(
+  items: readonly Item[],
+  map: (item: Item) => Result,
+): Promise<Result[]> {
+  const breakIfDue = createEventLoopBreaks();
+  const results: Result[] = [];
+  for (const item of items) {
+    await breakIfDue();
+    results.push(map(item));
+  }
+  return results;
+}
+
 /** The history of a datacenter, newest first. A request reads a bounded part of it. */
 export function createTimelineReader(
   { store, losses, outages, goodAmong, clock }: Deps,
   digestReader: ChangeDigestReader,
 ) {
-  /** The snapshots and summaries of a period, which is shortened if it has too many. */
-  async function scanPeriod(dc: Datacenter, wanted: TimelinePeriod) {
+  /** The snapshots and summaries of a period, which is shortened if it has too many, or more changes than `limit` rows. */
+  async function scanPeriod(dc: Datacenter, wanted: TimelinePeriod, limit: number) {
     const snapshots = await store.listSnapshots(dc, wanted, scannedMax);
     const records = await store.listChangeSummaries(dc, wanted, scannedMax);
     const ends = [snapshots, records].map(
       (scannedRows) => scannedRows[scannedMax - 1]?.takenAt.getTime() ?? 0,
     );
-    const from = new Date(Math.max(wanted.from.getTime(), ...ends));
+    const scannedFrom = new Date(Math.max(wanted.from.getTime(), ...ends));
+    const { digests, from = scannedFrom } = await digestReader.readDigests(
+      dc,
+      records.filter(({ takenAt, beforeAt }) => takenAt >= scannedFrom && beforeAt !== null),
+      limit,
+    );
     // A snapshot stays visible if it wasn't compared with the next one, also at the top of a later page.
     const next = wanted.until === null ? null : await store.findNextChangeSummary(dc, wanted.until);
     const earlier = records
@@ -78,6 +98,7 @@ export function createTimelineReader(
       period: { from, until: wanted.until },
       snapshots: snapshots.filter(({ takenAt }) => takenAt >= from),
       summaries: records.filter(({ takenAt }) => takenAt >= from),
+      digests,
       keptIds,
       uncompared: [...(next === null ? [] : [next]), ...records].filter(
         ({ beforeId, beforeAt }) => beforeId !== null && beforeAt === null,
@@ -121,13 +142,13 @@ export function createTimelineReader(
     now: { latest: LatestGoodMarker | null; losses: Loss[]; zone: TimeZoneConverter; label: string },
   ) {
     const wanted = { from: new Date(at.fromMs), until: at.untilMs === null ? null : new Date(at.untilMs) };
-    const { period, snapshots, summaries, keptIds, uncompared } = await scanPeriod(dc, wanted);
-    const summariesById = new Map(summaries.map((summary) => [summary.id, summary]));
-    const digests = await digestReader.readDigests(
+    const { period, snapshots, summaries, digests, keptIds, uncompared } = await scanPeriod(
       dc,
-      summaries.filter(({ beforeAt }) => beforeAt !== null),
+      wanted,
+      limit,
     );
-    const snapshotRows = snapshots.map((snapshot) => {
+    const summariesById = new Map(summaries.map((summary) => [summary.id, summary]));
+    const snapshotRows = await mapWithBreaks(snapshots, (snapshot) => {
       const summary = summariesById.get(snapshot.id);
       const contents =
         summary === undefined
@@ -149,7 +170,7 @@ export function createTimelineReader(
       ]),
       ...uncompared.flatMap(({ id, beforeId }) => [id, beforeId]),
     ]);
-    const changeRows = summaries.flatMap((summary) => {
+    const changeRows = await mapWithBreaks(summaries, (summary) => {
       const digest = digests.get(summary.id);
       const hasOpenLoss = now.losses.some(({ missingIn }) => missingIn?.snapshotId === summary.id);
       return digest === undefined ? [] : buildChangeRows(summary, digest, { keptIds, hasOpenLoss });
@@ -158,7 +179,7 @@ export function createTimelineReader(
       Date.parse(time) >= period.from.getTime() && Date.parse(time) < (at.untilMs ?? Infinity);
     const others = [
       ...now.losses.map(buildLossRow),
-      ...changeRows,
+      ...changeRows.flat(),
       ...lostWrites,
       ...uncompared.map(buildUncheckedRow),
     ].filter(isInPeriod);

@@ -125,10 +125,10 @@ it.each([
       { partOf: toSnapshotId(accident) },
       { change: { snapshotId: toSnapshotId(deletedAccident) } },
     ]);
-    // The first three removals have no history that makes them routine.
+    // The first twelve removals have no history that makes them routine.
     expect(rows.filter(({ kind }) => kind === "removed").map(({ title }) => toPlainText(title))).toEqual([
       ...Array(2).fill("30 keys deleted from payments/routes/"),
-      ...Array(3).fill("2 keys deleted from deploy/locks/"),
+      ...Array(12).fill("2 keys deleted from deploy/locks/"),
     ]);
   },
 );
