@@ -1,7 +1,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
-import { expectGoodLooks, untilComplete } from "./support/accessible.ts";
+import { expectGoodLooks } from "./support/accessible.ts";
 import { chooseAction, ended, send, takeCompared } from "./support/acts.ts";
 import { partsOf } from "./support/datacenter-page.ts";
 import { findDifferences } from "./support/differences-page.ts";
@@ -117,7 +117,6 @@ test("a bad deploy is undone with only the keyboard, and a hotfix and a deselect
   clicks = 0;
 
   await page.goto("/");
-  await untilComplete(page);
   await tabTo(parts.timeline.getByLabel("Find a key or folder"));
   await page.keyboard.insertText("api/");
   await page.keyboard.press("Enter");

@@ -6,7 +6,6 @@ import type { AuditPage } from "#core/platform/audit/contract.ts";
 import type { PreflightView } from "#core/restore/full/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
-import { untilComplete } from "./support/accessible.ts";
 import { ended, send, stored, take } from "./support/acts.ts";
 import { closeContextOf, expect, test, watchConsole } from "./support/fixtures.ts";
 import { admin, signUp, startSnapkeep } from "./support/snapkeep.ts";
@@ -64,7 +63,7 @@ const pages: Record<string, Row> = {
   },
 };
 
-/** Contents that a page loads on demand or shows at another address. */
+/** Contents that a page shows at another address. */
 const parts: Record<string, Row> = {
   "second step of the setup": { address: "setup", says: "from CONSUL_HTTP_ADDR" },
   charts: { address: "snapshots", says: "Archive size" },
@@ -216,7 +215,6 @@ async function askedAfterLoad(
         ? null
         : page.waitForResponse("**/stream/changes?*");
     await Promise.all([page.goto(address, { waitUntil: "networkidle" }), hasStarted]);
-    await untilComplete(page);
     await expect(page.locator("body"), address).toContainText(says);
     await page.clock.runFor(quietMs);
     // All earlier requests have been reported when this one is answered.

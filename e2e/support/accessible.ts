@@ -46,7 +46,6 @@ async function expectAccessible(page: Page, where: string, { colorScheme, ...cho
   await expect(page.locator("html")).toHaveAttribute("data-mantine-color-scheme", colorScheme);
   // Passed rules are counted anyway. Describing each of their elements takes a sixth of the time.
   const options: RunOptions = { ...chosen, resultTypes: ["violations"] };
-  await untilComplete(page);
   await untilNothingMoves(page);
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axeSource);
   const words = await page.evaluate(async (options) => {
@@ -68,7 +67,7 @@ export async function expectToFit(page: Page, name: string, size: typeof phone):
   // The touch area of a button can extend a few pixels beyond its panel.
   const squeezed = () =>
     page.evaluate(() =>
-      [...document.querySelectorAll<HTMLElement>("main > *, main > [data-frame] > *")]
+      [...document.querySelectorAll<HTMLElement>("main > *")]
         .filter(
           (one) => one.scrollHeight > one.clientHeight + 8 && getComputedStyle(one).overflowY === "visible",
         )
@@ -102,11 +101,6 @@ export async function expectNothingCut(page: Page, where: string): Promise<void>
         .filter((text) => text !== ""),
     );
   await expect.poll(cut, { message: `${where} cuts these texts` }).toEqual([]);
-}
-
-/** Server-rendered fieldsets are disabled until their code is loaded (`LazyContent`). */
-export async function untilComplete(page: Page): Promise<void> {
-  await page.waitForFunction(() => document.querySelector("fieldset[data-frame]:disabled > *") === null);
 }
 
 /** A dialog that fades in has weaker colors and therefore less contrast. */

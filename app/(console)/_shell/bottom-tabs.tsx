@@ -1,14 +1,15 @@
 "use client";
 import { IconDots } from "@tabler/icons-react";
 import { usePathname } from "next/navigation";
-import { lazy, Suspense, useState } from "react";
+import { useState } from "react";
 import { Link } from "#app/_ui/controls/link.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { AlertCount } from "./alert-count.tsx";
 import { isInArea, navigationAreas, settingsAreas } from "./areas.ts";
 import css from "./shell.module.css";
 
-const MoreSheet = lazy(() => import("./more-sheet.tsx").then((module) => ({ default: module.MoreSheet })));
+const MoreSheet = lazyDialog(() => import("./more-sheet.tsx").then((module) => module.MoreSheet));
 
 const tabs = navigationAreas.filter((area) => area.underMore !== true);
 
@@ -46,11 +47,7 @@ export function BottomTabs() {
         <IconDots size={20} aria-hidden />
         More
       </button>
-      {wanted && (
-        <Suspense>
-          <MoreSheet opened={opened} onClose={() => setOpened(false)} />
-        </Suspense>
-      )}
+      {wanted && <MoreSheet opened={opened} onClose={() => setOpened(false)} />}
     </nav>
   );
 }

@@ -1,1 +1,1 @@
-export { LazyTryIt } from "./_components/lazy-try-it.tsx";
+export { TryIt } from "./_components/try-it.tsx";

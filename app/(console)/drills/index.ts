@@ -1,5 +1,5 @@
 export { DrillPanel } from "./_components/drill-panel.tsx";
-export { LazyDrillSteps } from "./_components/drill-progress.tsx";
+export { DrillSteps } from "./_components/drill-steps.tsx";
 export { RemoveDrillScheduleDialog } from "./_components/later.ts";
 export { DrillScheduleCell } from "./_components/schedule-cell.tsx";
 export { toDrillBadge } from "./_lib/drill-text.ts";

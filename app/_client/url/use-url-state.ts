@@ -30,10 +30,13 @@ function cancelScheduledUrlWrite(): void {
 }
 
 function writePendingQueryToUrl(historyMode: HistoryMode): void {
-  const hasLeftPage = writing !== null && writing.path !== window.location.pathname;
-  if (hasLeftPage) pendingQuery.set(null);
-  cancelScheduledUrlWrite();
   const query = pendingQuery.get();
+  const hasLeftPage = writing !== null && writing.path !== window.location.pathname;
+  cancelScheduledUrlWrite();
+  if (hasLeftPage) {
+    pendingQuery.set(null);
+    return;
+  }
   // Even if the address has this query, it stays pending until Next.js has applied it.
   if (query === null || query === readQueryString()) return;
   writtenMs = performance.now();

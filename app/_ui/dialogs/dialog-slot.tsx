@@ -1,4 +1,4 @@
-import { Fragment, type ReactNode, Suspense } from "react";
+import { Fragment, type ReactNode } from "react";
 import type { DialogController } from "./use-dialog.ts";
 
 type Props<T> = {
@@ -6,18 +6,10 @@ type Props<T> = {
   children: (common: { opened: boolean; onClose: () => void }, what: T) => ReactNode;
 };
 
-/**
- * Renders a dialog that is loaded on demand. It is mounted again for every opening, so drafts and secrets don't
- * survive.
- */
+/** Mounts a dialog again for every opening, so drafts and secrets don't survive. */
 export function DialogSlot<T>({ dialog: { shown, close }, children }: Props<T>) {
+  if (shown === null) return null;
   return (
-    <Suspense>
-      {shown !== null && (
-        <Fragment key={shown.times}>
-          {children({ opened: shown.opened, onClose: close }, shown.what)}
-        </Fragment>
-      )}
-    </Suspense>
+    <Fragment key={shown.times}>{children({ opened: shown.opened, onClose: close }, shown.what)}</Fragment>
   );
 }

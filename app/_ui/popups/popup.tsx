@@ -3,7 +3,6 @@ import {
   type KeyboardEvent,
   type ReactNode,
   type RefObject,
-  Suspense,
   type ToggleEvent,
   useCallback,
   useEffect,
@@ -94,22 +93,9 @@ export function Popup({
       onToggle={onToggle}
       onKeyDown={(event) => onMenuKey(event, close)}
     >
-      {opened && (
-        <Suspense
-          fallback={<Loading onEnd={() => positionAndFocus(popup.current, anchor.current, placement)} />}
-        >
-          {children(close)}
-        </Suspense>
-      )}
+      {opened && children(close)}
     </div>
   );
-}
-
-/** Content whose code is loaded on demand gets its position and the focus once it is there. */
-function Loading({ onEnd }: { onEnd: () => void }) {
-  const end = useEffectEvent(onEnd);
-  useEffect(() => () => end(), []);
-  return null;
 }
 
 function positionAndFocus(

@@ -2,11 +2,12 @@
 
 import { Button } from "@mantine/core";
 import { IconCheck, IconLink } from "@tabler/icons-react";
-import { lazy, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { useCopyToClipboard } from "../controls/copy-button.tsx";
 import { DialogSlot } from "../dialogs/dialog-slot.tsx";
+import { lazyDialog } from "../dialogs/lazy-dialog.tsx";
 import { useDialog } from "../dialogs/use-dialog.ts";
 import { FactList, type LabeledValue } from "../layout/facts.tsx";
 import { Panel, PanelHeader } from "../layout/panel.tsx";
@@ -15,9 +16,7 @@ import { Time, useNow } from "../text/time.tsx";
 import { formatTimeLeft } from "./job-text.ts";
 import layout from "./restore-page.module.css";
 
-const DeclineDialog = lazy(() =>
-  import("./decline-dialog.tsx").then((module) => ({ default: module.DeclineDialog })),
-);
+const DeclineDialog = lazyDialog(() => import("./decline-dialog.tsx").then((module) => module.DeclineDialog));
 
 type Result = Promise<ActionResult<unknown>>;
 /** `decliner`: has the role for the target, but not for the snapshot. */

@@ -1,11 +1,10 @@
 "use client";
-import { lazy, Suspense, useEffect } from "react";
+import { useEffect } from "react";
 import { endReauthentication, waitingActions } from "#app/_client/session/confirmation.ts";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 
-const ConfirmDialog = lazy(() =>
-  import("./confirm-dialog.tsx").then((module) => ({ default: module.ConfirmDialog })),
-);
+const ConfirmDialog = lazyDialog(() => import("./confirm-dialog.tsx").then((module) => module.ConfirmDialog));
 
 /** Every open dialog closes on Esc, and the one below this one has the user's input. */
 function cancelConfirmationOnEscape(event: KeyboardEvent): void {
@@ -22,5 +21,5 @@ export function ConfirmHost() {
     window.addEventListener("keydown", cancelConfirmationOnEscape, true);
     return () => window.removeEventListener("keydown", cancelConfirmationOnEscape, true);
   }, []);
-  return <Suspense>{isOpen && <ConfirmDialog />}</Suspense>;
+  return isOpen && <ConfirmDialog />;
 }

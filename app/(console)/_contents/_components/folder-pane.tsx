@@ -1,9 +1,9 @@
 "use client";
 import { IconDownload } from "@tabler/icons-react";
-import { lazy } from "react";
 import { useSnapshotScope } from "#app/_client/shared-data/use-snapshot-scope.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import panes from "#app/_ui/layout/two-panes.module.css";
 import { toSelectableFolder } from "#app/(console)/_selection/index.ts";
@@ -27,9 +27,7 @@ export function KeyFolderPane({ row, path, size }: Props) {
   );
 }
 
-const FolderDialog = lazy(() =>
-  import("./folder-dialog.tsx").then((module) => ({ default: module.FolderDialog })),
-);
+const FolderDialog = lazyDialog(() => import("./folder-dialog.tsx").then((module) => module.FolderDialog));
 
 function FolderDownload({ id, folder }: { id: string; folder: { text: string; isUtf8: boolean } }) {
   const dialog = useDialog<string>();

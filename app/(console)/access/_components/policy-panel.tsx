@@ -1,9 +1,9 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { lazy } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -14,9 +14,7 @@ import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { formatMinutesOrHours, policyScopeLabels } from "../_lib/policy-text.ts";
 import { policyQuery } from "../queries.ts";
 
-const PolicyDialog = lazy(() =>
-  import("./policy-dialog.tsx").then((module) => ({ default: module.PolicyDialog })),
-);
+const PolicyDialog = lazyDialog(() => import("./policy-dialog.tsx").then((module) => module.PolicyDialog));
 
 /** The sign-in policy. Only shown to users who can change it. */
 export function PolicyPanel({ provider }: { provider: string | null }) {

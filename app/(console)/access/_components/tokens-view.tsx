@@ -2,11 +2,12 @@
 import { Button } from "@mantine/core";
 import { IconApi, IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { lazy, type ReactNode, useState } from "react";
+import { type ReactNode, useState } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { ToggleChip } from "#app/_ui/controls/chip.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
@@ -24,12 +25,10 @@ import css from "./access.module.css";
 import { AccessFrame } from "./access-frame.tsx";
 import { TokenTable } from "./token-table.tsx";
 
-const NewTokenDialog = lazy(() =>
-  import("./new-token-dialog.tsx").then((module) => ({ default: module.NewTokenDialog })),
+const NewTokenDialog = lazyDialog(() =>
+  import("./new-token-dialog.tsx").then((module) => module.NewTokenDialog),
 );
-const RevokeDialog = lazy(() =>
-  import("./revoke-dialog.tsx").then((module) => ({ default: module.RevokeDialog })),
-);
+const RevokeDialog = lazyDialog(() => import("./revoke-dialog.tsx").then((module) => module.RevokeDialog));
 
 type Open = { act: "new"; token: null } | { act: "revoke"; token: TokenView };
 

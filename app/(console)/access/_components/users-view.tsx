@@ -2,10 +2,10 @@
 import { Button } from "@mantine/core";
 import { IconUserPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { lazy } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Tip } from "#app/_ui/popups/tip.tsx";
@@ -21,14 +21,12 @@ import { AccessFrame } from "./access-frame.tsx";
 import type { UserMenuAction } from "./user-row-menu.tsx";
 import { UserTable } from "./user-table.tsx";
 
-const AddUserDialog = lazy(() =>
-  import("./add-user-dialog.tsx").then((module) => ({ default: module.AddUserDialog })),
+const AddUserDialog = lazyDialog(() =>
+  import("./add-user-dialog.tsx").then((module) => module.AddUserDialog),
 );
-const RolesDialog = lazy(() =>
-  import("./roles-dialog.tsx").then((module) => ({ default: module.RolesDialog })),
-);
-const UserActionDialog = lazy(() =>
-  import("./user-action-dialog.tsx").then((module) => ({ default: module.UserActionDialog })),
+const RolesDialog = lazyDialog(() => import("./roles-dialog.tsx").then((module) => module.RolesDialog));
+const UserActionDialog = lazyDialog(() =>
+  import("./user-action-dialog.tsx").then((module) => module.UserActionDialog),
 );
 
 type Open = { act: "add"; user: null } | { act: UserMenuAction; user: UserView };

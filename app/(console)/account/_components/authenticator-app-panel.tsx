@@ -1,7 +1,7 @@
 "use client";
 import { Button } from "@mantine/core";
-import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -10,14 +10,14 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { OwnAccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 
-const SetUpAppDialog = lazy(() =>
-  import("./set-up-app-dialog.tsx").then((module) => ({ default: module.SetUpAppDialog })),
+const SetUpAppDialog = lazyDialog(() =>
+  import("./set-up-app-dialog.tsx").then((module) => module.SetUpAppDialog),
 );
-const NewCodesDialog = lazy(() =>
-  import("./new-codes-dialog.tsx").then((module) => ({ default: module.NewCodesDialog })),
+const NewCodesDialog = lazyDialog(() =>
+  import("./new-codes-dialog.tsx").then((module) => module.NewCodesDialog),
 );
-const RemoveAppDialog = lazy(() =>
-  import("./remove-app-dialog.tsx").then((module) => ({ default: module.RemoveAppDialog })),
+const RemoveAppDialog = lazyDialog(() =>
+  import("./remove-app-dialog.tsx").then((module) => module.RemoveAppDialog),
 );
 
 type Open = "set-up" | "codes" | "remove";

@@ -2,8 +2,8 @@
 import { Button } from "@mantine/core";
 import { IconFingerprint, IconPencil, IconTrash } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
@@ -13,14 +13,14 @@ import type { OwnAccountView, PasskeyView } from "#core/platform/access/contract
 import { passkeysQuery } from "../queries.ts";
 import css from "./account.module.css";
 
-const AddPasskeyDialog = lazy(() =>
-  import("./add-passkey-dialog.tsx").then((module) => ({ default: module.AddPasskeyDialog })),
+const AddPasskeyDialog = lazyDialog(() =>
+  import("./add-passkey-dialog.tsx").then((module) => module.AddPasskeyDialog),
 );
-const RenamePasskeyDialog = lazy(() =>
-  import("./rename-passkey-dialog.tsx").then((module) => ({ default: module.RenamePasskeyDialog })),
+const RenamePasskeyDialog = lazyDialog(() =>
+  import("./rename-passkey-dialog.tsx").then((module) => module.RenamePasskeyDialog),
 );
-const RemovePasskeyDialog = lazy(() =>
-  import("./remove-passkey-dialog.tsx").then((module) => ({ default: module.RemovePasskeyDialog })),
+const RemovePasskeyDialog = lazyDialog(() =>
+  import("./remove-passkey-dialog.tsx").then((module) => module.RemovePasskeyDialog),
 );
 
 type Open = { act: "add"; passkey: null } | { act: "rename" | "remove"; passkey: PasskeyView };

@@ -1,14 +1,14 @@
 "use client";
 import { Button } from "@mantine/core";
-import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { OwnAccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 
-const PasswordDialog = lazy(() =>
-  import("./password-dialog.tsx").then((module) => ({ default: module.PasswordDialog })),
+const PasswordDialog = lazyDialog(() =>
+  import("./password-dialog.tsx").then((module) => module.PasswordDialog),
 );
 
 export function PasswordPanel({ account }: { account: OwnAccountView }) {

@@ -1,9 +1,9 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { lazy } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote, ErrorPanel } from "#app/_ui/status/error-panel.tsx";
@@ -18,8 +18,8 @@ import { describeUserAgent } from "../_lib/user-agent-text.ts";
 import { endSession } from "../actions.ts";
 import { sessionsQuery } from "../queries.ts";
 
-const EndOtherSessionsDialog = lazy(() =>
-  import("./end-other-sessions-dialog.tsx").then((module) => ({ default: module.EndOtherSessionsDialog })),
+const EndOtherSessionsDialog = lazyDialog(() =>
+  import("./end-other-sessions-dialog.tsx").then((module) => module.EndOtherSessionsDialog),
 );
 
 /** All browsers in which the user is signed in. */

@@ -14,10 +14,10 @@ import {
   IconWebhook,
 } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { lazy } from "react";
 import { pickPanelError } from "#app/_client/requests/staleness.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
@@ -35,8 +35,8 @@ import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
 import { ChannelDialog } from "./later.ts";
 
-const RemoveChannelDialog = lazy(() =>
-  import("./remove-channel-dialog.tsx").then((module) => ({ default: module.RemoveChannelDialog })),
+const RemoveChannelDialog = lazyDialog(() =>
+  import("./remove-channel-dialog.tsx").then((module) => module.RemoveChannelDialog),
 );
 
 export type OpenChannelDialog = { act: "add" } | { act: "edit" | "remove"; channel: ChannelView };

@@ -1,8 +1,8 @@
-import { lazy } from "react";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 
-export const ChannelDialog = lazy(() =>
-  import("./channel-dialog.tsx").then((module) => ({ default: module.ChannelDialog })),
+export const ChannelDialog = lazyDialog(() =>
+  import("./channel-dialog.tsx").then((module) => module.ChannelDialog),
 );
-export const SilenceDialog = lazy(() =>
-  import("./silence-dialog.tsx").then((module) => ({ default: module.SilenceDialog })),
+export const SilenceDialog = lazyDialog(() =>
+  import("./silence-dialog.tsx").then((module) => module.SilenceDialog),
 );

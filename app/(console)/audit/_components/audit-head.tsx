@@ -3,9 +3,9 @@
 import { Button } from "@mantine/core";
 import { IconFileCertificate, IconRefresh } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { lazy } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -75,8 +75,8 @@ function useVerifyHashChain() {
   return useActionAndRefresh(() => verifyChain({}));
 }
 
-const EvidenceDialog = lazy(() =>
-  import("./evidence-dialog.tsx").then((module) => ({ default: module.EvidenceDialog })),
+const EvidenceDialog = lazyDialog(() =>
+  import("./evidence-dialog.tsx").then((module) => module.EvidenceDialog),
 );
 
 /** Asks for a period and saves the evidence report as a file. */

@@ -1,12 +1,12 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { lazy } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { alertsQuery } from "#app/_client/shared-data/alert-queries.ts";
 import { clustersQuery, datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -68,8 +68,8 @@ function DismissButton({ dc }: { dc: Datacenter }) {
   );
 }
 
-const ChooseSideDialog = lazy(() =>
-  import("./choose-side-dialog.tsx").then((module) => ({ default: module.ChooseSideDialog })),
+const ChooseSideDialog = lazyDialog(() =>
+  import("./choose-side-dialog.tsx").then((module) => module.ChooseSideDialog),
 );
 
 /** A button for each group of addresses. They look alike, because Snapkeep can't tell which is right. */

@@ -2,11 +2,12 @@
 import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { lazy, Suspense, useEffect, useState } from "react";
+import { useEffect, useState } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { textParam } from "#app/_client/url/url-params.ts";
 import { useUrlState } from "#app/_client/url/use-url-state.ts";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
@@ -23,20 +24,18 @@ import { ClusterTable } from "./cluster-table.tsx";
 import { WatchedFolderNotes } from "./watched-folder-notes.tsx";
 
 // Each has its own boundary, because next/dynamic would otherwise hide the whole page while loading.
-const AddClusterDialog = lazy(() =>
-  import("./add-cluster-dialog.tsx").then((module) => ({ default: module.AddClusterDialog })),
+const AddClusterDialog = lazyDialog(() =>
+  import("./add-cluster-dialog.tsx").then((module) => module.AddClusterDialog),
 );
-const ClusterDialog = lazy(() =>
-  import("./cluster-dialog.tsx").then((module) => ({ default: module.ClusterDialog })),
+const ClusterDialog = lazyDialog(() => import("./cluster-dialog.tsx").then((module) => module.ClusterDialog));
+const RemoveClusterDialog = lazyDialog(() =>
+  import("./remove-cluster-dialog.tsx").then((module) => module.RemoveClusterDialog),
 );
-const RemoveClusterDialog = lazy(() =>
-  import("./remove-cluster-dialog.tsx").then((module) => ({ default: module.RemoveClusterDialog })),
+const RemoveDatacenterDialog = lazyDialog(() =>
+  import("./remove-datacenter-dialog.tsx").then((module) => module.RemoveDatacenterDialog),
 );
-const RemoveDatacenterDialog = lazy(() =>
-  import("./remove-datacenter-dialog.tsx").then((module) => ({ default: module.RemoveDatacenterDialog })),
-);
-const ConnectionTestDialog = lazy(() =>
-  import("./test-dialog.tsx").then((module) => ({ default: module.ConnectionTestDialog })),
+const ConnectionTestDialog = lazyDialog(() =>
+  import("./test-dialog.tsx").then((module) => module.ConnectionTestDialog),
 );
 
 type Open = { act: "add"; cluster: null } | ClusterDialogRequest;
@@ -93,9 +92,8 @@ export function ClustersView() {
           )}
         </Panel>
       )}
-      <Suspense>
-        {lastDialog !== null && <OpenDialog key={lastDialog.times} shown={lastDialog} onClose={close} />}
-      </Suspense>
+
+      {lastDialog !== null && <OpenDialog key={lastDialog.times} shown={lastDialog} onClose={close} />}
     </>
   );
 }

@@ -6,7 +6,6 @@ import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DifferenceList, ReturnedRecords } from "#core/restore/differences/contract.ts";
 import { describeLeftOutWrites } from "../_lib/left-out-writes.ts";
-import type { UpdateCompareParams } from "../_lib/params.ts";
 import css from "./compare.module.css";
 
 function describePreselection({ groups }: DifferenceList): string {
@@ -17,7 +16,7 @@ function describePreselection({ groups }: DifferenceList): string {
 }
 
 /** What the list of lost writes has preselected, and the lost writes that a plan can't repair. */
-export function LostWritesNotes({ list, onChange }: { list: DifferenceList; onChange: UpdateCompareParams }) {
+export function LostWritesNotes({ list, onShowAll }: { list: DifferenceList; onShowAll: () => void }) {
   const lines = describeLeftOutWrites(list);
   const newer = list.leftOut.find(({ reason }) => reason === "newer")?.count ?? 0;
   return (
@@ -34,11 +33,7 @@ export function LostWritesNotes({ list, onChange }: { list: DifferenceList; onCh
           {newer > 0 && list.accident === undefined && (
             <span className="t2">
               {formatCountWithNoun(newer, "newer change isn't", "newer changes aren't")} listed.{" "}
-              <button
-                type="button"
-                className={`link ${css.textButton}`}
-                onClick={() => onChange({ view: null }, "push")}
-              >
+              <button type="button" className={`link ${css.textButton}`} onClick={onShowAll}>
                 Show all differences
               </button>
             </span>

@@ -15,7 +15,7 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { Ago, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Times } from "#app/_ui/text/times.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { type CompareParams, liveSideParam } from "../_lib/params.ts";
+import { liveSideParam } from "../_lib/params.ts";
 import {
   type DisplayedSide,
   describeSideDetails,
@@ -23,19 +23,18 @@ import {
   toDisplayedSide,
 } from "../_lib/side-text.ts";
 import { otherSideSnapshotsQuery } from "../queries.ts";
-import type { ComparisonState } from "./use-comparison.ts";
 
 type Props = {
-  params: Pick<CompareParams, "a" | "b">;
-  state: ComparisonState;
+  a: string | null;
+  b: string | null;
+  selectedSide: DisplayedSide | null;
   onPick: (a: string | null, b: string | null) => void;
 };
 
 const shownRows = 8;
 
 /** One side is selected. Suggests the latest other snapshots of its datacenter. The earlier one becomes A. */
-export function OtherSideSuggestions({ params: { a, b }, state, onPick }: Props) {
-  const selectedSide = state.a.side ?? state.b.side;
+export function OtherSideSuggestions({ a, b, selectedSide, onPick }: Props) {
   const times = useTimeFormatters();
   const chosen = a ?? b;
   const list = useQuery({

@@ -2,24 +2,19 @@ import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
-import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { type DisplayedSide, describeSideSnapshot } from "../_lib/side-text.ts";
 import type { ComparisonState } from "./use-comparison.ts";
-import type { DifferenceRestoreState } from "./use-restore.ts";
 
 /** An unlabelled upload can be from any cluster. */
 const areKnownAndDifferent = (a: string | null, b: string | null): boolean =>
   a !== null && b !== null && a !== b;
 
-/** Important notes about the sides, shown before the results. */
-export function SideNotes({
-  state,
-  restore,
-}: {
-  state: ComparisonState;
-  restore: DifferenceRestoreState | null;
-}) {
-  const target = restore?.hasOwnTarget ? restore.target : null;
+/**
+ * Important notes about the sides, shown before the results.
+ * @param target the datacenter that the user has chosen for a restore.
+ */
+export function SideNotes({ state, target }: { state: ComparisonState; target: Datacenter | null }) {
   const { side: a } = state.a;
   const { side: b } = state.b;
   if (a === null || b === null) return null;

@@ -1,7 +1,11 @@
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { describeDifferenceFolder, describeDifferenceRow } from "./difference-text.ts";
 import type { DifferenceListEntry } from "./entries.ts";
-import { columnsMin, findLineTag, formatLineName, type LineName } from "./line-text.ts";
+import { findLineTag, formatLineName, type LineName } from "./line-text.ts";
+
+/** Every line has room for this many letters. Its summary is cut instead. */
+const columnsMin = 14;
+
 import { type NameToFit, shortenNames } from "./shorten-names.ts";
 
 /** `owner` is what the name stands for. Names with the same `context` must not look alike. */

@@ -16,13 +16,13 @@ import { isIncident } from "../_lib/incident.ts";
 import { LeftOutTokensProvider } from "../_lib/left-out-tokens.tsx";
 import { useFrequentDeletionChecks } from "../_lib/use-frequent-deletion-checks.ts";
 import { ApprovalsWaitingForUser } from "./approvals.tsx";
-import { LazyTryIt } from "./lazy-try-it.tsx";
 import { DatacenterPagePlaceholder } from "./page-placeholder.tsx";
 import { PhraseText } from "./phrase-text.tsx";
 import { SafeguardsPanel } from "./safeguards-panel.tsx";
 import { StatusActions } from "./status-actions.tsx";
 import { StatusHead } from "./status-head.tsx";
 import { TimelineAndPick } from "./timeline-and-pick.tsx";
+import { TryIt } from "./try-it.tsx";
 
 /** A datacenter's status, its five safeguards, and a timeline that ends with the live state. */
 export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | null }) {
@@ -43,7 +43,7 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
         >
           <StatusActions page={page} dc={dc} />
         </StatusHead>
-        <LazyTryIt demo={demo} datacenters={[dc]} />
+        <TryIt demo={demo} datacenters={[dc]} />
         <ApprovalsWaitingForUser />
         <SilenceNotes scope={dc} />
         <UnmetRpoNotes dc={dc} />

@@ -7,9 +7,13 @@ import { useLocalStorageValue } from "#app/_client/browser/use-local-storage-val
 import { usePermissionCheck } from "#app/_client/session/viewer.tsx";
 import { datacenterPageQuery } from "#app/_client/shared-data/status-queries.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { environmentClusterId } from "#core/platform/clusters/names.ts";
 import css from "./try-it.module.css";
 import { findRestorableLoss, renderDemoSteps } from "./try-it-steps.tsx";
+
+/** The datacenter in which the demo tells its story. */
+const dc: Datacenter = { clusterId: environmentClusterId, datacenter: "dc1" };
 
 type Position = number | "closed";
 
@@ -24,15 +28,21 @@ function useStoredDemoStep(servers: string): [Position | null, (position: Positi
 }
 
 type Props = {
-  /** The commands of `SNAPKEEP_DEMO`. */
-  demo: string;
-  dc: Datacenter;
+  /** The commands of `SNAPKEEP_DEMO`. null outside the demo. */
+  demo: string | null;
+  /** The datacenters that the page shows. */
+  datacenters: readonly Scope[];
   /** After a restore, the status still reports the loss for a while. It must not be offered again. */
-  isAfterRestore: boolean;
+  isAfterRestore?: boolean;
 };
 
-/** Things to try in the demo, one at a time. */
-export function TryIt({ demo, dc, isAfterRestore }: Props) {
+/** Things to try in the demo, one at a time, on the pages of its datacenter. */
+export function TryIt({ demo, datacenters, isAfterRestore = false }: Props) {
+  if (demo === null || !datacenters.some((scope) => toScopeKey(scope) === toScopeKey(dc))) return null;
+  return <DemoSteps demo={demo} isAfterRestore={isAfterRestore} />;
+}
+
+function DemoSteps({ demo, isAfterRestore }: { demo: string; isAfterRestore: boolean }) {
   const may = usePermissionCheck();
   const [remove = "", save = "", pause = "", resume = ""] = demo.split("\n");
   const [chosen, choose] = useStoredDemoStep(pause);

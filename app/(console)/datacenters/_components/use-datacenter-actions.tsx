@@ -1,9 +1,9 @@
 "use client";
 
 import { type Icon, IconArrowBackUp, IconCamera, IconRestore } from "@tabler/icons-react";
-import { lazy } from "react";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import { openTakeDialog } from "#app/(console)/snapshots/index.ts";
@@ -13,11 +13,11 @@ import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts"
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { usePlanAndOpenPartialRestore } from "../_lib/use-plan-partial-restore.ts";
 
-const IntendedDeletionDialog = lazy(() =>
-  import("./intended-deletion-dialog.tsx").then((module) => ({ default: module.IntendedDeletionDialog })),
+const IntendedDeletionDialog = lazyDialog(() =>
+  import("./intended-deletion-dialog.tsx").then((module) => module.IntendedDeletionDialog),
 );
-const DismissOfferDialog = lazy(() =>
-  import("./dismiss-offer-dialog.tsx").then((module) => ({ default: module.DismissOfferDialog })),
+const DismissOfferDialog = lazyDialog(() =>
+  import("./dismiss-offer-dialog.tsx").then((module) => module.DismissOfferDialog),
 );
 
 /** What an action needs and does, as a button or in a menu. */

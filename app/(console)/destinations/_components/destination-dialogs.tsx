@@ -1,27 +1,25 @@
 "use client";
-import { lazy } from "react";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { AddDestination } from "./later.ts";
 
-const DestinationDialog = lazy(() =>
-  import("./destination-dialog.tsx").then((module) => ({ default: module.DestinationDialog })),
+const DestinationDialog = lazyDialog(() =>
+  import("./destination-dialog.tsx").then((module) => module.DestinationDialog),
 );
-const ConfirmLocationDialog = lazy(() =>
-  import("./confirm-location-dialog.tsx").then((module) => ({ default: module.ConfirmLocationDialog })),
+const ConfirmLocationDialog = lazyDialog(() =>
+  import("./confirm-location-dialog.tsx").then((module) => module.ConfirmLocationDialog),
 );
-const CopyOlderDialog = lazy(() =>
-  import("./copy-older-dialog.tsx").then((module) => ({ default: module.CopyOlderDialog })),
+const CopyOlderDialog = lazyDialog(() =>
+  import("./copy-older-dialog.tsx").then((module) => module.CopyOlderDialog),
 );
-const DatabaseDialog = lazy(() =>
-  import("./database-dialog.tsx").then((module) => ({ default: module.DatabaseDialog })),
+const DatabaseDialog = lazyDialog(() =>
+  import("./database-dialog.tsx").then((module) => module.DatabaseDialog),
 );
-const EncryptDialog = lazy(() =>
-  import("./encrypt-dialog.tsx").then((module) => ({ default: module.EncryptDialog })),
-);
-const RemoveDestinationDialog = lazy(() =>
-  import("./remove-destination-dialog.tsx").then((module) => ({ default: module.RemoveDestinationDialog })),
+const EncryptDialog = lazyDialog(() => import("./encrypt-dialog.tsx").then((module) => module.EncryptDialog));
+const RemoveDestinationDialog = lazyDialog(() =>
+  import("./remove-destination-dialog.tsx").then((module) => module.RemoveDestinationDialog),
 );
 
 export type DestinationDialogName = "confirm" | "database" | "edit" | "encrypt" | "older" | "remove";

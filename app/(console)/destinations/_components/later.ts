@@ -1,5 +1,5 @@
-import { lazy } from "react";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 
-export const AddDestination = lazy(() =>
-  import("./add-destination.tsx").then((module) => ({ default: module.AddDestination })),
+export const AddDestination = lazyDialog(() =>
+  import("./add-destination.tsx").then((module) => module.AddDestination),
 );

@@ -26,7 +26,7 @@ import {
   toDrillBadge,
 } from "../_lib/drill-text.ts";
 import { drillQuery } from "../queries.ts";
-import { LazyDrillSteps } from "./drill-progress.tsx";
+import { DrillSteps } from "./drill-steps.tsx";
 import { DrillRecordCountsPanel } from "./record-counts-panel.tsx";
 
 /** Shows whether a Consul server returned the records of the archive unchanged, and the differences. */
@@ -102,7 +102,7 @@ function Result({ row }: { row: DrillRow }) {
         )
       }
     >
-      {isRunning && <LazyDrillSteps row={row} />}
+      {isRunning && <DrillSteps row={row} />}
       {versions !== null && (
         <Note tone="warn" title={versions}>
           The result only applies to Consul {row.consulVersion}.

@@ -1,5 +1,5 @@
-import { lazy } from "react";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 
-export const RemoveDrillScheduleDialog = lazy(() =>
-  import("./remove-schedule-dialog.tsx").then((module) => ({ default: module.RemoveDrillScheduleDialog })),
+export const RemoveDrillScheduleDialog = lazyDialog(() =>
+  import("./remove-schedule-dialog.tsx").then((module) => module.RemoveDrillScheduleDialog),
 );

@@ -2,11 +2,11 @@
 
 import { IconArrowForwardUp, IconCamera } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { lazy } from "react";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { StepsAfterRestore } from "#app/_ui/restores/next-steps.tsx";
@@ -90,7 +90,7 @@ function OutdatedSnapshot({ id, dc }: { id: string; dc: Datacenter }) {
   );
 }
 
-const UndoDialog = lazy(() => import("./undo-dialog.tsx").then((module) => ({ default: module.UndoDialog })));
+const UndoDialog = lazyDialog(() => import("./undo-dialog.tsx").then((module) => module.UndoDialog));
 
 /** Offers to undo the restore. Explains the reason if that isn't possible. */
 function Undo({ row }: { row: PartialRestore }) {

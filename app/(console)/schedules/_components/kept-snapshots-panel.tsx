@@ -1,10 +1,11 @@
 "use client";
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { lazy, useState } from "react";
+import { useState } from "react";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelFooter, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { TableColumn } from "#app/_ui/table/column.ts";
@@ -16,9 +17,7 @@ import type { KeptList } from "#core/backup/retention/contract.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { keptSnapshotsQuery } from "../queries.ts";
 
-const ReleaseDialog = lazy(() =>
-  import("./release-dialog.tsx").then((module) => ({ default: module.ReleaseDialog })),
-);
+const ReleaseDialog = lazyDialog(() => import("./release-dialog.tsx").then((module) => module.ReleaseDialog));
 
 const title = "Kept beyond the rules";
 const firstRows = 4;

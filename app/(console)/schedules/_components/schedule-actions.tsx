@@ -1,10 +1,10 @@
 "use client";
 import { Button } from "@mantine/core";
-import { lazy } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { buildScheduleSettingsHref } from "#app/_client/url/settings-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { RemoveDrillScheduleDialog } from "#app/(console)/drills/index.ts";
@@ -13,8 +13,8 @@ import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import css from "./datacenters.module.css";
 
-const RemoveScheduleDialog = lazy(() =>
-  import("./remove-schedule-dialog.tsx").then((module) => ({ default: module.RemoveScheduleDialog })),
+const RemoveScheduleDialog = lazyDialog(() =>
+  import("./remove-schedule-dialog.tsx").then((module) => module.RemoveScheduleDialog),
 );
 
 type Props = { name: string; dc: Datacenter | null; schedule: Schedule | null; drill: DrillSchedule | null };

@@ -4,7 +4,7 @@ import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import type { LoadedDifferences } from "../use-differences.ts";
 import css from "./panel.module.css";
 
-/** Says why the list is empty. It isn't loaded on demand, because the reason can be that the server is unreachable. */
+/** Says why the list is empty. */
 export function NoRows({
   differences: { outline, input, error, retry },
 }: {
@@ -27,11 +27,11 @@ export function NoRows({
       </div>
     );
   }
-  const isFiltered = outline.total > 0;
+  if (outline.total === 0) return <p className={`${css.message} t3`}>No differences</p>;
   return (
     <p className={`${css.message} t3`}>
-      No differences{isFiltered && " match the filter."}
-      {isFiltered && input.pattern !== undefined && " The search for keys is case-sensitive."}
+      No differences match the filter.
+      {input.pattern !== undefined && " The search for keys is case-sensitive."}
     </p>
   );
 }

@@ -17,7 +17,7 @@ import { AlertGroups } from "../fleet/alert-groups.tsx";
 import { groupLinesByDatacenter, isNotAboutOneDatacenter } from "../fleet/alert-lines.ts";
 import { KeyNote } from "../fleet/key-note.tsx";
 import { SilencedLink } from "../fleet/silenced-link.tsx";
-import { LazyTryIt } from "../lazy-try-it.tsx";
+import { TryIt } from "../try-it.tsx";
 import { DatacenterOverviewCard } from "./card.tsx";
 import css from "./cards.module.css";
 
@@ -36,7 +36,7 @@ export function DatacenterCardsOverview({ list, demo }: { list: FleetOverviewDat
         sub={list.summary.headline}
         actions={<SilencedLink count={list.silencedAlerts} />}
       />
-      <LazyTryIt demo={demo} datacenters={list.datacenters} />
+      <TryIt demo={demo} datacenters={list.datacenters} />
       <ApprovalsWaitingForUser />
       {shared.length > 0 && <AlertGroups groups={shared} />}
       <KeyNote name={key} />

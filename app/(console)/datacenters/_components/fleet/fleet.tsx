@@ -4,8 +4,8 @@ import { LocalTimes } from "#app/_ui/text/local-times.tsx";
 import { TakeHost } from "#app/(console)/snapshots/index.ts";
 import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
 import { ApprovalsWaitingForUser, useGroupsWithoutAnnouncedRequests } from "../approvals.tsx";
-import { LazyTryIt } from "../lazy-try-it.tsx";
 import { StatusHead } from "../status-head.tsx";
+import { TryIt } from "../try-it.tsx";
 import { AlertGroups } from "./alert-groups.tsx";
 import { isNotAboutOneDatacenter } from "./alert-lines.ts";
 import { FleetTable } from "./fleet-table.tsx";
@@ -23,7 +23,7 @@ export function FleetOverview({ list, demo }: Props) {
       <StatusHead tone={tone} headline={<LocalTimes text={headline} />} sentence={sentence}>
         <SilencedLink count={list.silencedAlerts} />
       </StatusHead>
-      <LazyTryIt demo={demo} datacenters={list.datacenters} />
+      <TryIt demo={demo} datacenters={list.datacenters} />
       <ApprovalsWaitingForUser />
       {shared.length > 0 && <AlertGroups groups={shared} />}
       {list.datacenters.length > 0 && <FleetTable rows={list.datacenters} groups={groups} />}

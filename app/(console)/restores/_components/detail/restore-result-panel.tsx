@@ -2,11 +2,11 @@
 
 import { Button } from "@mantine/core";
 import { IconGitCompare } from "@tabler/icons-react";
-import { lazy } from "react";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { ResultPanel } from "#app/_ui/restores/result-panel.tsx";
 import { Announcement } from "#app/_ui/status/announcement.tsx";
@@ -69,8 +69,8 @@ function Actions({ row }: { row: RestoreDetail }) {
   );
 }
 
-const TokenActionDialog = lazy(() =>
-  import("../tokens/token-action-dialog.tsx").then((module) => ({ default: module.TokenActionDialog })),
+const TokenActionDialog = lazyDialog(() =>
+  import("../tokens/token-action-dialog.tsx").then((module) => module.TokenActionDialog),
 );
 
 /** Checks an unknown outcome again. The datacenter only has to respond once. */

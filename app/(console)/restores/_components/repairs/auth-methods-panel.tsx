@@ -2,10 +2,10 @@
 
 import { IconKey } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { lazy } from "react";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
@@ -15,8 +15,8 @@ import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { writeAuthMethods } from "../../actions.ts";
 import { authMethodsCheckQuery } from "../../queries.ts";
 
-const TokenActionDialog = lazy(() =>
-  import("../tokens/token-action-dialog.tsx").then((module) => ({ default: module.TokenActionDialog })),
+const TokenActionDialog = lazyDialog(() =>
+  import("../tokens/token-action-dialog.tsx").then((module) => module.TokenActionDialog),
 );
 
 /**

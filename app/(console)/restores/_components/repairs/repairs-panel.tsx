@@ -1,11 +1,11 @@
 "use client";
 
 import { IconKey, IconTool } from "@tabler/icons-react";
-import { lazy } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
@@ -18,8 +18,8 @@ import { oldIdsText, unsyncedText } from "#core/restore/new-servers/names.ts";
 import { dismissRepairs, restorePreviousToken } from "../../actions.ts";
 import { formatPreviousTokenLabel } from "../tokens/rejected-token-note.tsx";
 
-const RepairNodesDialog = lazy(() =>
-  import("./repair-nodes-dialog.tsx").then((module) => ({ default: module.RepairNodesDialog })),
+const RepairNodesDialog = lazyDialog(() =>
+  import("./repair-nodes-dialog.tsx").then((module) => module.RepairNodesDialog),
 );
 
 /** What a restore onto new servers leaves to do. It stays afterwards, because sessions can still be ended. */

@@ -4,7 +4,6 @@ import { Switch } from "@mantine/core";
 
 type Props = { description: string; isOn: boolean; onChange: (isOn: boolean) => void };
 
-/** Loaded on demand, because few restores can skip the safety snapshot. */
 export function SafetySwitch({ description, isOn, onChange }: Props) {
   return (
     <Switch

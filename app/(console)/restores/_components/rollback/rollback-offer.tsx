@@ -2,18 +2,19 @@
 
 import { IconArrowBackUp } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { lazy, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { restoreDetailQuery } from "../../queries.ts";
 
-const RollbackDialog = lazy(() =>
-  import("./rollback-dialog.tsx").then((module) => ({ default: module.RollbackDialog })),
+const RollbackDialog = lazyDialog(() =>
+  import("./rollback-dialog.tsx").then((module) => module.RollbackDialog),
 );
 
 /** Offers the rollback, or says why it isn't possible. */

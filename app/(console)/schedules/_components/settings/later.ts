@@ -1,5 +1,5 @@
-import { lazy } from "react";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 
-export const SettingsDialog = lazy(() =>
-  import("./settings-dialog.tsx").then((module) => ({ default: module.SettingsDialog })),
+export const SettingsDialog = lazyDialog(() =>
+  import("./settings-dialog.tsx").then((module) => module.SettingsDialog),
 );

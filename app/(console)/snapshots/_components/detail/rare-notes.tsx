@@ -16,7 +16,7 @@ import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { fetchArchive } from "../../actions.ts";
 import { NearTimeLimitNote } from "../near-time-limit-note.tsx";
 
-/** Notes that few snapshots have. Loaded on demand. */
+/** Notes that few snapshots have. */
 export function RareNotes({ row }: { row: SnapshotDetail }) {
   return (
     <>

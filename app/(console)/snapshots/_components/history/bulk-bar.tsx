@@ -9,7 +9,7 @@ import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { buildSnapshotComparisonHref, explainNotComparable } from "../../_lib/compare-link.ts";
 import { describeSelectedSnapshots } from "../../_lib/selection-text.ts";
 import classes from "./bulk-bar.module.css";
-import type { SnapshotRowHandlers } from "./row-menu.tsx";
+import type { SnapshotRowHandlers } from "./row-actions.tsx";
 import type { SnapshotRowSelection } from "./use-selection.ts";
 
 /** Shows the number of selected rows and the actions for them, without moving the list. */

@@ -20,7 +20,8 @@ import {
   listVisibleColumns,
 } from "./columns.ts";
 import classes from "./history-table.module.css";
-import { RowMenu, type SnapshotRowHandlers } from "./row-menu.tsx";
+import type { SnapshotRowHandlers } from "./row-actions.tsx";
+import { RowMenu } from "./row-menu.tsx";
 import { toColumn } from "./to-column.ts";
 import type { SnapshotRowSelection } from "./use-selection.ts";
 

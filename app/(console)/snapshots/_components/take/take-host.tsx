@@ -1,12 +1,13 @@
 "use client";
 
-import { lazy, Suspense, useEffect } from "react";
+import { useEffect } from "react";
 import { shouldIgnoreShortcut } from "#app/_client/browser/is-typing.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { openTakeDialog, useTakeDialog } from "../../_lib/take-store.ts";
 
-const TakeDialog = lazy(() => import("./take-dialog.tsx").then((module) => ({ default: module.TakeDialog })));
+const TakeDialog = lazyDialog(() => import("./take-dialog.tsx").then((module) => module.TakeDialog));
 
 /** Shows the dialog on each page that can take snapshots. `t` opens it, and so does `?take=dc1`. */
 export function TakeHost() {
@@ -16,11 +17,7 @@ export function TakeHost() {
   useOpenTakeDialogFromUrl(allowed);
   useReturnFocus(dialog.kind !== "closed");
   if (dialog.kind === "closed") return null;
-  return (
-    <Suspense>
-      <TakeDialog dialog={dialog} />
-    </Suspense>
-  );
+  return <TakeDialog dialog={dialog} />;
 }
 
 function useTakeSnapshotShortcut(allowed: boolean): void {

@@ -1,15 +1,14 @@
 "use client";
 
 import { IconUpload } from "@tabler/icons-react";
-import { lazy, Suspense, useEffect, useState } from "react";
+import { useEffect, useState } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { addFilesAndOpenDialog, useUploads } from "../../_lib/upload-store.ts";
 import classes from "./upload.module.css";
 
-const UploadDialog = lazy(() =>
-  import("./upload-dialog.tsx").then((module) => ({ default: module.UploadDialog })),
-);
+const UploadDialog = lazyDialog(() => import("./upload-dialog.tsx").then((module) => module.UploadDialog));
 
 /** Accepts files dropped anywhere on the page and opens the upload dialog. */
 export function DropArea() {
@@ -29,11 +28,7 @@ export function DropArea() {
           </span>
         </div>
       )}
-      {wanted && (
-        <Suspense>
-          <UploadDialog />
-        </Suspense>
-      )}
+      {wanted && <UploadDialog />}
     </>
   );
 }

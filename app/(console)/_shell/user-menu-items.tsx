@@ -8,31 +8,15 @@ import {
   IconLogout,
   IconUserCircle,
 } from "@tabler/icons-react";
-import { type ReactNode, type RefObject, useEffect, useTransition } from "react";
+import { type ReactNode, useTransition } from "react";
 import { Link } from "#app/_ui/controls/link.tsx";
 import popup from "#app/_ui/popups/popup.module.css";
-import { Popup } from "#app/_ui/popups/popup.tsx";
 import { signOutAndReload } from "#app/sign-in/index.ts";
 import { colorSchemeOptions } from "./color-schemes.ts";
 import { openShortcuts } from "./shortcut-store.ts";
 import { VersionNote } from "./version.tsx";
 
-type Props = { id: string; anchor: RefObject<HTMLButtonElement | null>; label: string };
-
-/** The items of the user menu. The first click loads their code, so the menu opens when it is mounted. */
-export function UserPopup(props: Props) {
-  useEffect(() => {
-    // Opening renders at once, which React doesn't allow inside an effect.
-    queueMicrotask(() => document.getElementById(props.id)?.togglePopover(true));
-  }, [props.id]);
-  return (
-    <Popup {...props} placement="top-start" role="menu" width={220}>
-      {(close) => <Items close={close} />}
-    </Popup>
-  );
-}
-
-function Items({ close }: { close: () => void }) {
+export function UserMenuItems({ close }: { close: () => void }) {
   const [leaving, startLeaving] = useTransition();
   const showShortcuts = () => {
     close();

@@ -3,7 +3,7 @@ import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { renderToString } from "react-dom/server";
 import { expect, it } from "vitest";
 import { partialRestoreItemsQuery } from "../queries.ts";
-import { PlanItemRows } from "./items-panel.tsx";
+import { PlanItemRows } from "./item-rows.tsx";
 
 it.each([true, false])(
   'an empty list cached during planning shows "The plan is empty" only without items (items: %s)',
