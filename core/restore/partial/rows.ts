@@ -51,6 +51,11 @@ const planFacts = z.object({
   changes: planChanges.nullable().default(null),
   snapshotTakenAt: shape.snapshotTakenAt.default(null),
   snapshotDatacenter: shape.snapshotDatacenter.default(null),
+  /** Decides who has access once the snapshot is deleted. null for plans of older versions. */
+  snapshotScope: z
+    .object({ clusterId: z.string().nullable(), datacenter: z.string().nullable() })
+    .nullable()
+    .default(null),
   origin: shape.origin.default(null),
   /** The servers that the plan was created for. */
   servers: raftServerList.default([]),

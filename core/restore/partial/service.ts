@@ -1,9 +1,10 @@
 import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
-import { AppError, createNotFoundError, nullIfNotFound } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { pickScope } from "#core/kernel/operations/scope.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
@@ -45,6 +46,7 @@ import {
 } from "./rows.ts";
 import { buildAddFoldersRequest, type ResolvePlanChoice } from "./selection/add-folders.ts";
 import type { PlanChoice } from "./selection/selection.ts";
+import { readPlanSourceScope } from "./source-scope.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { listUndos } from "./undos.ts";
 import { createPlanValues } from "./values/service.ts";
@@ -169,10 +171,8 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     async findRequestedPlan(id: string): Promise<RequestedPlan | null> {
       const plan = await store.find(id);
       if (plan?.state !== "planned") return null;
-      const source = await snapshots.readScope(plan.snapshotId).catch(nullIfNotFound);
-      const target = { clusterId: plan.clusterId, datacenter: plan.datacenter };
       return {
-        scopes: source === null ? [target] : [target, source],
+        scopes: [pickScope(plan), await readPlanSourceScope(snapshots, plan)],
         expiresAt: new Date(computeValuesExpiryMs(plan)),
       };
     },
@@ -201,6 +201,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         listedAt: null,
         snapshotTakenAt: archive.takenAt.toISOString(),
         snapshotDatacenter: archive.datacenter,
+        snapshotScope: pickScope(await snapshots.readScope(input.snapshotId)),
       };
       const now = new Date(clock.nowMs());
       const created = await store.create(

@@ -1,6 +1,6 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import type { OperationRunContext } from "#core/engine/db/index.ts";
-import type { Scope } from "#core/kernel/operations/scope.ts";
+import { everywhere, pickScope, type Scope } from "#core/kernel/operations/scope.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { buildAccessWorld, type ClusterWorld } from "#testing/fixtures/access-world.ts";
@@ -130,6 +130,66 @@ it.each(operationsForRestorers)("%s needs a restorer of both", async (name) => {
   expect(await runAs(["restorer", "viewer"], name)).toMatch(/^forbidden/);
   expect(await runAs(["viewer", "restorer"], name)).toMatch(/^forbidden/);
   expect(await runAs(["restorer", "restorer"], name)).not.toMatch(/^(?:forbidden|fault)/);
+});
+
+describe("once its snapshot is deleted, a plan", () => {
+  const copyOfSource = () => ({ kind: "other", source: { ...pickScope(source), clusterName: "source" } });
+  const viewerOfAll = { ...administrator, grants: [{ role: "viewer", ...everywhere }] };
+
+  it.each<[string, () => object, isApplied: boolean, readers: string[]]>([
+    ["keeps the snapshot's scope", () => ({ snapshotScope: pickScope(source) }), false, ["both", "all"]],
+    ["also after it was applied", () => ({ snapshotScope: pickScope(source) }), true, ["both", "all"]],
+    [
+      "of a team stays its own",
+      () => ({ snapshotScope: pickScope(target) }),
+      false,
+      ["target", "both", "all"],
+    ],
+    ["of an older version needs the role for all clusters", () => ({}), false, ["all"]],
+    [
+      "of an older version stays the team's own if it was applied",
+      () => ({}),
+      true,
+      ["target", "both", "all"],
+    ],
+    ["unless it was a copy from another cluster", () => ({ origin: copyOfSource() }), true, ["both", "all"]],
+  ])("%s", async (_, getFacts, isApplied, readers) => {
+    const { id } = inputs["recoveries.get"];
+    const { snapshotId } = inputs["recoveries.plan"];
+    const changePlan = (...values: unknown[]) =>
+      askRecords(
+        snapkeep.dataFolder,
+        `UPDATE "Recovery" SET "snapshotId" = ?, "countsJson" = ?, "appliedAt" = ${isApplied ? '"plannedAt"' : "NULL"} WHERE "id" = ?`,
+        ...values,
+        id,
+      );
+    await changePlan("s-deleted", JSON.stringify(getFacts()));
+    onTestFinished(async () => void (await changePlan(snapshotId, "{}")));
+    const callers = {
+      target: createUser([null, "viewer"]),
+      both: createUser(["viewer", "viewer"]),
+      all: viewerOfAll,
+    };
+    const allowedNames: string[] = [];
+    for (const [name, caller] of Object.entries(callers))
+      if ((await refusal(snapkeep.execute("recoveries.get", { id }, caller))) === "ok")
+        allowedNames.push(name);
+    expect(allowedNames).toEqual(readers);
+  });
+
+  it("is still not applied by a restorer of the target alone", async () => {
+    const snapshotId = await uploadNode(source, "to be deleted");
+    const { id } = await snapkeep.execute("recoveries.plan", { ...inputs["recoveries.plan"], snapshotId });
+    await waitFor(
+      "the plan",
+      async () => (await snapkeep.execute("recoveries.get", { id })).state !== "planning" || null,
+    );
+    await snapkeep.execute("snapshots.delete", { id: snapshotId });
+    const applyAs = (roles: Roles) =>
+      refusal(snapkeep.execute("recoveries.apply", { ...inputs["recoveries.apply"], id }, createUser(roles)));
+    expect(await applyAs([null, "restorer"])).toMatch(/^not_found/);
+    expect(await applyAs(["restorer", "restorer"])).not.toMatch(/^(?:not_found|forbidden|fault)/);
+  });
 });
 
 describe("besides the permission for its target,", () => {
