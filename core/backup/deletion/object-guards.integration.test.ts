@@ -36,7 +36,7 @@ describe("an object in a destination", () => {
     (before: (fixture: DeletionFixture) => unknown): Removal =>
     async (r, driver, objectName) => {
       await before(r);
-      await r.deletion.removeReplacedObject(driver, "s@a", { objectName });
+      await r.deletion.removeUnencryptedObject(driver, "s@a", { objectName, sha256: "" });
     };
   const asCopy: Removal = async (r, driver, objectName) => {
     await r.addCopies({ "t@a": { state: "expired" } });
@@ -104,7 +104,7 @@ describe("an object in a destination", () => {
     for (const version of [2, 3]) writeFileSync(`${fixture.copyFile("s@a")}.${version}`, "other bytes");
     const copy = await fixture.setCopy("s@a", { version: "1", state: "expired" });
     expect(await fixture.deletion.verifyAndRememberCopy(driver, copy)).toBe("good");
-    await fixture.deletion.removeReplacedObject(driver, copy.id, { ...copy, version: "2" });
+    await fixture.deletion.removeReplacedVersion(driver, copy.id, { ...copy, version: "2" });
     expect(fixture.filesIn("a")).toEqual(["s@a", "s@a.1", "s@a.3"]);
     await fixture.deletion.removeCopy(driver, copy);
     expect(fixture.filesIn("a")).toEqual(["s@a", "s@a.3"]);

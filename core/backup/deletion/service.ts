@@ -9,6 +9,7 @@ import type {
 } from "#core/engine/storage/index.ts";
 import { createConflictError, isAppError } from "#core/kernel/errors.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
+import { removeWithDuplicates } from "./duplicates.ts";
 import { createOneDayCache } from "./one-day-cache.ts";
 import { type CopyCondition, hashStream, verifyStoredCopy } from "./read-back.ts";
 import {
@@ -56,6 +57,10 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     if (condition === "good") verifiedCopies.set(copy.id, getRemover(driver).location);
     else verifiedCopies.delete(copy.id);
     return condition;
+  }
+
+  function assertVerified(copyId: string): void {
+    if (verifiedCopies.get(copyId) === null) throw createConflictError("The new copy hasn't been verified.");
   }
 
   /** Whether the local archive is complete and undamaged. */
@@ -148,20 +153,30 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
       }
       return false;
     },
-    /** Deletes a copy that was claimed. */
-    async removeCopy(driver: Driver, { id, objectName, version }: CopyToDelete): Promise<void> {
-      if (!(await store.isClaimed(id))) throw createConflictError("The copy is still needed.");
-      await getRemover(driver).remove(objectName, version);
+    /** Deletes a copy that was claimed. If a duplicate can't be deleted yet, the row has that version afterwards. */
+    async removeCopy(driver: Driver, copy: CopyToDelete): Promise<void> {
+      if (!(await store.isClaimed(copy.id))) throw createConflictError("The copy is still needed.");
+      await removeWithDuplicates(getRemover(driver), copy, (version) =>
+        store.setCopyVersion(copy.id, version),
+      );
     },
-    /** Deletes the object that a verified copy has replaced: the unencrypted one or a damaged version. */
-    async removeReplacedObject(
+    /** Deletes the damaged or hidden version that a verified copy has replaced. */
+    async removeReplacedVersion(
       driver: Driver,
       copyId: string,
-      old: { objectName: string; version?: string | null },
+      old: { objectName: string; version: string },
     ): Promise<void> {
-      if (verifiedCopies.get(copyId) === null)
-        throw createConflictError("The new copy hasn't been verified.");
+      assertVerified(copyId);
       await getRemover(driver).remove(old.objectName, old.version);
+    },
+    /** Deletes the unencrypted object that a verified copy with another name has replaced. */
+    async removeUnencryptedObject(
+      driver: Driver,
+      copyId: string,
+      old: { objectName: string; sha256: string },
+    ): Promise<void> {
+      assertVerified(copyId);
+      await removeWithDuplicates(getRemover(driver), { ...old, version: null });
     },
     async removeTestObject(driver: Driver, name: string, stored: StoredObject): Promise<void> {
       if (!name.startsWith(testObjectPrefix)) throw new Error(`${name} is no trial`);

@@ -4,7 +4,7 @@ import type { Database } from "#core/engine/db/index.ts";
 /** The settings used for reading a copy. If they change, the result is no longer valid. */
 export type CopyReadSettings = Pick<Destination, "id" | "sealedConfig" | "sealedKeys">;
 export type DeletionCopyRow = Copy;
-export type CopyToDelete = Pick<Copy, "id" | "snapshotId" | "state" | "objectName" | "version">;
+export type CopyToDelete = Pick<Copy, "id" | "snapshotId" | "state" | "objectName" | "sha256" | "version">;
 
 /** For destination "d": the settings haven't changed since a copy was read there. */
 const hasSameSettingsSql = `"d"."heldFor" IS NULL AND "d"."sealedConfig" = ? AND "d"."sealedKeys" IS NOT DISTINCT FROM ?`;
@@ -97,6 +97,9 @@ export function createDeletionStore({ prisma, transaction }: Database) {
     /** Snapkeep's other copies of the same snapshot. */
     listOtherGoodCopies: ({ id, snapshotId }: CopyToDelete) =>
       prisma.copy.findMany({ where: { snapshotId, state: "good", isFound: false, NOT: { id } } }),
+    async setCopyVersion(id: string, version: string): Promise<void> {
+      await prisma.copy.update({ where: { id }, data: { version } });
+    },
     isClaimed: async (id: string): Promise<boolean> =>
       (await prisma.copy.count({ where: { id, state: "expired" } })) > 0,
   };

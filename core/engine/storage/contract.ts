@@ -127,6 +127,8 @@ export type Driver = {
   versions?: {
     /** Whether the name no longer leads to this version. A lifecycle rule can then delete it at any time. */
     isHidden(name: string, version: string): Promise<boolean>;
+    /** The version that the name leads to. null: there is no such object, or it has no version. */
+    findCurrent(name: string): Promise<string | null>;
     /** The last version of each deleted name that begins with `start`. */
     listHidden(start: string): AsyncIterable<HiddenObject>;
   };

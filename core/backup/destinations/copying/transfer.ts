@@ -46,15 +46,18 @@ export async function assertReadsBack(
 
 /** Removes the objects that a new copy replaces. */
 export async function removeReplacedObjects(
-  { removeReplacedObject }: Pick<DeletionService, "removeReplacedObject">,
+  deletion: Pick<DeletionService, "removeReplacedVersion" | "removeUnencryptedObject">,
   driver: Driver,
-  { id, objectName, version }: Pick<CopyRecord, "id" | "objectName" | "version">,
+  { id, objectName, sha256, version }: Pick<CopyRecord, "id" | "objectName" | "sha256" | "version">,
   stored: StoredObject,
 ): Promise<void> {
   // The unencrypted copy from before encryption was enabled.
   if (objectName.endsWith(encryptedSuffix))
-    await removeReplacedObject(driver, id, { objectName: objectName.slice(0, -encryptedSuffix.length) });
+    await deletion.removeUnencryptedObject(driver, id, {
+      objectName: objectName.slice(0, -encryptedSuffix.length),
+      sha256,
+    });
   // A damaged or hidden version, which a bucket with versions keeps. If it is locked, it stays without causing problems.
   if (version !== null && version !== stored.version)
-    await removeReplacedObject(driver, id, { objectName, version }).catch(() => undefined);
+    await deletion.removeReplacedVersion(driver, id, { objectName, version }).catch(() => undefined);
 }

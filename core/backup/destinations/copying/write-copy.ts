@@ -25,7 +25,10 @@ export type CopyWriterDeps = {
   store: CopyStore;
   drivers: Pick<Drivers, "isEncrypted">;
   ownership: Pick<DestinationOwnership, "refreshHoldReason">;
-  deletion: Pick<DeletionService, "verifyAndRememberCopy" | "removeReplacedObject">;
+  deletion: Pick<
+    DeletionService,
+    "verifyAndRememberCopy" | "removeReplacedVersion" | "removeUnencryptedObject"
+  >;
   snapshots: Pick<SnapshotService, "addChangeGuard" | "get" | "openArchive">;
   clock: Clock;
   log: Logger;

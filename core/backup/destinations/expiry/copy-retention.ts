@@ -187,7 +187,9 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   /** The deletion is repeated after the foreign lock ends, or in one hour, after the copy was verified again. */
   async function postponeDeletion(driver: Driver, copy: CopyRecord, failure: AppError): Promise<void> {
     const { id, state } = copy;
-    const lock = await locks.readLockColumns(driver, copy).catch(() => null);
+    // The row may have the version of a duplicate now, which has its own lock.
+    const { version } = (await store.find(id)) ?? copy;
+    const lock = await locks.readLockColumns(driver, { ...copy, version }).catch(() => null);
     const isLocked = (lock?.lockedUntil?.getTime() ?? 0) > clock.nowMs();
     const text = isLocked ? "The copy has expired, but someone extended its lock." : failure.userMessage;
     const retryFields = isLocked

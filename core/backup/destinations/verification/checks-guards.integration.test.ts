@@ -105,7 +105,11 @@ it.each([
     const fixture = await openFixture();
     await fixture.setCopy("s@a", { version: "1" });
     await fixture.check();
-    const versions = { isHidden: async () => isHidden, async *listHidden() {} };
+    const versions = {
+      isHidden: async () => isHidden,
+      findCurrent: async () => null,
+      async *listHidden() {},
+    };
     const driver = await fixture.open("a", (whole) => ({ ...whole, versions }));
     expect(
       await fixture.checks.verifyBeforeDeletion(

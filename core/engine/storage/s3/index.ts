@@ -201,6 +201,13 @@ export function createS3Driver(
           throw toDriverError(error, `read from ${Bucket}`);
         }
       },
+      async findCurrent(name) {
+        try {
+          return (await fetchCurrentVersion(name))?.version ?? null;
+        } catch (error) {
+          throw toDriverError(error, `read from ${Bucket}`);
+        }
+      },
       async *listHidden(start) {
         try {
           yield* listHiddenObjects(client, await resolveListParams(), start);
