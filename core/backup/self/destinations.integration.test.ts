@@ -392,6 +392,7 @@ describe("backups in a destination", () => {
     const aside = `${destination.address}-aside`;
     await liveOn(snapkeep, "4");
     const before = await stateOf(snapkeep);
+    await snapkeep.take();
     passedMs += 11 * 60_000;
     const round = snapkeep.runtime.backUp();
     while (!existsSync(packed)) await nextTurn();

@@ -1,4 +1,4 @@
-import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { type Database, readSetting, writeBookkeeping } from "#core/engine/db/index.ts";
 import type { ListedObject } from "#core/engine/storage/index.ts";
 import { groupIntoSeries, toPartObjectName } from "./series.ts";
 import type { WrittenSeries } from "./write-series.ts";
@@ -7,11 +7,11 @@ const toLastPartKey = (destinationId: string): string => `backup.last-part:${des
 
 /** Remembers the last part that this database has written to a destination. */
 export const noteLastPart = (
-  { prisma }: Database,
+  db: Database,
   destinationId: string,
-  { series, parts, isEncrypted }: WrittenSeries,
+  { series, parts, isEncrypted }: Pick<WrittenSeries, "series" | "parts" | "isEncrypted">,
 ) =>
-  writeSetting(prisma, toLastPartKey(destinationId), toPartObjectName(series, parts.length - 1, isEncrypted));
+  writeBookkeeping(db, toLastPartKey(destinationId), toPartObjectName(series, parts.length - 1, isEncrypted));
 
 /** Whether no backup there is newer than this database. It compares names, because the two clocks can differ. */
 export async function isLastPartKnown(

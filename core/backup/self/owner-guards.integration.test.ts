@@ -53,7 +53,7 @@ it.each([
   ["it never wrote to", false, "b", []],
 ])("in a destination that %s, a database knows the last backup: %s", async (_, knows, id, later) => {
   const { db } = await newFixture();
-  await noteLastPart(db, "a", { series: "own", parts: [1, 1], isEncrypted: false, sums: null });
+  await noteLastPart(db, "a", { series: "own", parts: [1, 1], isEncrypted: false });
   const names = [toPartObjectName("own", 0, false), toPartObjectName("own", 1, false), ...later];
   const listed = names.map((name, at) => ({ name, bytes: 1, changedAt: new Date(at) }));
   expect(await isLastPartKnown(db, id, listed)).toBe(knows);

@@ -143,9 +143,7 @@ it.each([
   [{ name: "other" }, false],
 ])("a series whose part is listed with %j is continued: %s", (change, isContinued) => {
   const listed = { name: toPartObjectName(id, 0, false), bytes: 10, changedAt: now, ...change };
-  expect(isSeriesComplete({ series: id, isEncrypted: false, parts: [10], sums: null }, [listed])).toBe(
-    isContinued,
-  );
+  expect(isSeriesComplete({ series: id, isEncrypted: false, parts: [10] }, [listed])).toBe(isContinued);
 });
 
 type BackupChange = {

@@ -5,7 +5,7 @@ import {
   isDatabaseRecipient,
   toBackupSettingKey,
 } from "#core/backup/destinations/names.ts";
-import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { type Database, readSetting, writeBookkeeping } from "#core/engine/db/index.ts";
 import { formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import type { Env } from "#core/kernel/env.ts";
 
@@ -58,7 +58,7 @@ export function createBackupStates(deps: {
       await deps.db.transaction(async (tx) => {
         const current = await tx.destination.findUnique({ where: { id } });
         if (current !== null && isSameLocation(current, destination))
-          await writeSetting(tx, toBackupSettingKey(id), at.toISOString());
+          await writeBookkeeping(deps.db, toBackupSettingKey(id), at.toISOString(), tx);
       });
     },
     noteFault: (destination: DestinationRecord, text: string): unknown =>

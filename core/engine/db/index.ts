@@ -1,3 +1,4 @@
+export { probeDatabaseWrite, readChangeMark, writeBookkeeping } from "./change-mark.ts";
 export { describeDamagedDatabase, startDatabaseCheck, toDamageErrorIfCorrupt } from "./check.ts";
 export {
   copyDatabase,
@@ -43,7 +44,7 @@ export { assertCanTakeOverPostgresql, openPostgresql } from "./postgresql/open.t
 export { describeIgnoredParameters } from "./postgresql/parameters.ts";
 export { withSavepoint } from "./savepoint.ts";
 export { createObservedTimeClock } from "./seen-time.ts";
-export { probeDatabaseWrite, readSetting, writeSetting } from "./settings.ts";
+export { readSetting, writeSetting } from "./settings.ts";
 export type { SqlDialect } from "./sql-dialect.ts";
 export { sqliteDialect } from "./sqlite-dialect.ts";
 export { toJson } from "./to-json.ts";

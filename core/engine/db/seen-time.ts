@@ -1,8 +1,9 @@
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { Clock, SeenClock } from "#core/kernel/time/clock.ts";
+import { writeBookkeeping } from "./change-mark.ts";
 import type { Database } from "./database.ts";
-import { readSetting, writeSetting } from "./settings.ts";
+import { readSetting } from "./settings.ts";
 
 const key = "time.seen";
 const saveEveryMs = 60_000;
@@ -24,7 +25,7 @@ export async function createObservedTimeClock({
   const beganMs = Number.isFinite(stored) ? Math.max(stored, await readLastArrivalMs(db)) : clock.nowMs();
   const startedMs = clock.monotonicMs();
   const nowMs = (): number => Math.floor(beganMs + clock.monotonicMs() - startedMs);
-  const save = (): Promise<void> => writeSetting(db.prisma, key, String(nowMs()));
+  const save = (): Promise<void> => writeBookkeeping(db, key, String(nowMs()));
   const failure = "the time that has passed could not be saved";
   const rounds = createRounds(save, {
     name: "running time",

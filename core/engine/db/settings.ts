@@ -1,4 +1,4 @@
-import type { Database, Tx } from "./database.ts";
+import type { Tx } from "./database.ts";
 
 /** An internal value of Snapkeep; null: never written. */
 export async function readSetting(tx: Tx, key: string): Promise<string | null> {
@@ -8,7 +8,3 @@ export async function readSetting(tx: Tx, key: string): Promise<string | null> {
 export async function writeSetting(tx: Tx, key: string, value: string): Promise<void> {
   await tx.setting.upsert({ where: { key }, create: { key, value }, update: { value } });
 }
-
-/** Writes to the database to test it. @throws the error if that isn't possible. */
-export const probeDatabaseWrite = ({ prisma }: Database): Promise<void> =>
-  writeSetting(prisma, "probe", new Date().toISOString());

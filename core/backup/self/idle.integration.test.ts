@@ -1,0 +1,67 @@
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { minuteMs } from "#core/kernel/time/durations.ts";
+import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
+
+let disk: string;
+let snapkeep: TestRuntime;
+let passedMs = 0;
+const clock = { nowMs: () => Date.now() + passedMs, monotonicMs: () => performance.now() + passedMs };
+
+const listBackupFiles = (): string[] =>
+  readdirSync(disk, { recursive: true, encoding: "utf8" }).filter((name) => /\.tar\.gz$|~/.test(name));
+
+async function passTenMinutes(): Promise<void> {
+  passedMs += 10 * minuteMs;
+  await snapkeep.runtime.readiness.ready();
+  await snapkeep.runtime.backUp();
+}
+
+beforeEach(async () => {
+  disk = makeTempFolder("snapkeep-idle-");
+  snapkeep = await startRuntime({ consulAddress: "", clock });
+  await snapkeep.execute("copies.saveDestination", { name: "nas", config: { kind: "folder", path: disk } });
+  await snapkeep.runtime.copy();
+  for (let round = 0; round < 3; round += 1) await passTenMinutes();
+});
+afterEach(async () => {
+  await snapkeep.remove();
+  removeTempFolder(disk);
+});
+
+it("two idle hours write no backup, and count as successful ones", async () => {
+  const filesBefore = listBackupFiles();
+  for (let round = 0; round < 12; round += 1) await passTenMinutes();
+  expect(listBackupFiles()).toEqual(filesBefore);
+  const { destinations } = await snapkeep.execute("copies.destinations", {});
+  expect(clock.nowMs() - Date.parse(destinations[0]?.backup?.lastAt ?? "")).toBeLessThan(10 * minuteMs);
+  await snapkeep.runtime.watch();
+  const { alarms: alerts } = await snapkeep.execute("alerts.active", {});
+  expect(alerts.filter(({ title }) => /database/i.test(title))).toEqual([]);
+});
+
+it("a destination that was emptied meanwhile gets its backup again", async () => {
+  rmSync(path.join(disk, "snapkeep-database"), { recursive: true });
+  await passTenMinutes();
+  expect(listBackupFiles()).toEqual([expect.stringMatching(/000000\.tar\.gz$/)]);
+});
+
+function addAuditFile(): void {
+  mkdirSync(path.join(snapkeep.dataFolder, "audit"), { recursive: true });
+  writeFileSync(path.join(snapkeep.dataFolder, "audit", "segment.jsonl.gz"), "entries");
+}
+
+it.each<[string, () => unknown]>([
+  ["an operation", () => snapkeep.execute("clusters.create", { name: "b", addresses: ["127.0.0.1:1"] })],
+  ["another process", () => askRecords(snapkeep.dataFolder, `UPDATE "Destination" SET "name" = 'far'`)],
+  ["a new file beside the database", addAuditFile],
+])("a change by %s reaches the next backup", async (_, change) => {
+  const countParts = () => listBackupFiles().filter((name) => name.endsWith(".tar.gz")).length;
+  const partsBefore = countParts();
+  await change();
+  await passTenMinutes();
+  expect(countParts()).toBe(partsBefore + 1);
+});
