@@ -7,13 +7,15 @@ const register = (fields: object): TestRecord => ({
   type: 0,
   value: { Node: "abc-0", Address: "10.0.0.9", Datacenter: "dc1", ...fields },
 });
+const serverId = "a577b288-0000-0000-0000-000000000000";
+const meta = { Configuration: { Servers: [{ Suffrage: 0, ID: serverId, Address: "10.0.0.9:8300" }] } };
 const server = (version: string) =>
-  register({ Service: { ID: "consul", Service: "consul", Meta: { version } } });
+  register({ ID: serverId, Service: { ID: "consul", Service: "consul", Meta: { version } } });
 const check = register({ Check: { Node: "Abc-0", CheckID: "alive", Status: "passing" } });
 
 const files = {
-  "old.snap": writeArchive({ records: [server("1.8.7"), check] }),
-  "new.snap": writeArchive({ records: [server("1.21.4"), check] }),
+  "old.snap": writeArchive({ records: [server("1.8.7"), check], meta }),
+  "new.snap": writeArchive({ records: [server("1.21.4"), check], meta }),
 };
 const run = (args: string[]) => runHere(folderWith(files), args);
 

@@ -1,10 +1,10 @@
 import type { Inspection } from "#core/engine/archive/index.ts";
-import { describeSameVersionLoadProblem } from "#core/engine/archive/loadable/index.ts";
+import { describeSameVersionLoadProblem, findSnapshotVersion } from "#core/engine/archive/loadable/index.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 
 /** Why the Consul that wrote a snapshot can't load it, or null. */
-export const describeLoadProblem = ({ loadFaults, serverVersions }: Inspection) =>
-  describeSameVersionLoadProblem(loadFaults, serverVersions.names[0] ?? null);
+export const describeLoadProblem = (inspection: Inspection) =>
+  describeSameVersionLoadProblem(inspection.loadFaults, findSnapshotVersion(inspection));
 
 /** Only a warning without an exit code, because the archive verifies. */
 export async function writeLoadProblem(

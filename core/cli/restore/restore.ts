@@ -29,7 +29,12 @@ import {
   summarizeComparison,
   summarizeRefusal,
 } from "./outcome.ts";
-import { type CommandPreflight, readImpactFromSafetySnapshot, runCommandPreflight } from "./preflight.ts";
+import {
+  assertServersCanLoad,
+  type CommandPreflight,
+  readImpactFromSafetySnapshot,
+  runCommandPreflight,
+} from "./preflight.ts";
 import { countRemovedSinceSafetyFile } from "./removed.ts";
 import { runRepairOnly } from "./repair-only.ts";
 import { type SafetyFile, takeSafetyFile, toSafetySnapshotPath } from "./safety.ts";
@@ -86,6 +91,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     safety = await saveSafetySnapshot(options, target, printStep);
     await assertArchiveUnchanged(toArchiveUpload(archive, facts), new AbortController().signal);
     await assertTargetServersUnchanged(target, checkedIds, safety?.serverIds);
+    await assertServersCanLoad(preflight, target, safety?.file ?? null);
   } catch (error) {
     if (!isAppError(error)) throw toUnreadableFileError(options.safetyFile ?? archive.name, error);
     await printToStderr(io, appendNothingSent(error.userMessage));

@@ -48,9 +48,11 @@ const first = ofDay(1);
 const second = ofDay(2, { records: [register({}), { type: 2, value: kvsEntry("big", value, 9) }] });
 const secret = await encrypted(second);
 const ofDc2 = ofDay(2, { servers: ["z"], records: [register({ Datacenter: "dc2" })] });
+const serverId = "a577b288-0000-0000-0000-000000000000";
 const unloadable = ofDay(2, {
+  servers: ["a", serverId],
   records: [
-    register({ Service: { ID: "consul", Service: "consul", Meta: { version: "1.8.7" } } }),
+    register({ ID: serverId, Service: { ID: "consul", Service: "consul", Meta: { version: "1.8.7" } } }),
     register({ Check: { Node: "Abc", CheckID: "alive", Status: "passing" } }),
   ],
 });

@@ -1,3 +1,5 @@
+import { compareNames } from "../text/compare-names.ts";
+
 export type ConsulVersion = readonly [major: number, minor: number, patch: number];
 
 /** @returns null if the text isn't a version: Consul doesn't show its version to every client. */
@@ -19,4 +21,19 @@ export function isAtLeast(text: string, major: number, minor: number, patch = 0)
 
 export function isEnterprise(version: string | null): boolean {
   return /\+ent/.test(version ?? "");
+}
+
+/** During an upgrade, the newest version may have written records that the others can't read. */
+export function findNewestConsulVersion(versions: readonly string[]): string | null {
+  return (
+    versions
+      .filter((version) => parseConsulVersion(version) !== null)
+      .sort(compareNames)
+      .at(-1) ?? null
+  );
+}
+
+/** During an upgrade, the oldest version decides what all servers support. */
+export function findOldestConsulVersion(versions: readonly string[]): string | null {
+  return versions.toSorted(compareNames)[0] ?? null;
 }

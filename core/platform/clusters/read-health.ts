@@ -7,6 +7,7 @@ import {
   readLeader,
 } from "#core/engine/consul/index.ts";
 import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
+import { findOldestConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
@@ -72,7 +73,7 @@ export async function readHealth(
               isHealthy: Healthy,
             })).sort((a, b) => compareNames(a.name, b.name)),
             lastContactMs: Math.round(Math.max(0, ...contacts)),
-            consulVersion: findOldestVersion(health.Servers.map((server) => server.Version)),
+            consulVersion: findOldestConsulVersion(health.Servers.map((server) => server.Version)),
           }),
       ...(index === 0 ? {} : { raftIndex: index, indexAskedMs }),
     };
@@ -85,10 +86,4 @@ export async function readHealth(
     if (hasConsulErrorText("denied", failure)) return { state: "ok", leader, lacksOperatorRead: true };
     return { state: "ok", leader, tokenProblem: failure.userMessage };
   }
-}
-
-/** During an upgrade, the oldest version decides which features all servers support. */
-function findOldestVersion(versions: readonly string[]): string | null {
-  const sorted = [...versions].sort(compareNames);
-  return sorted[0] ?? null;
 }

@@ -1,4 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -10,7 +11,9 @@ import {
   preflightValidMs,
   type WithoutSafety,
 } from "./contract.ts";
+import type { PreflightCheckResult } from "./preflight/check-result.ts";
 import { formatWarningWithName, parsePreflightChecks, wasAccepted } from "./preflight/check-result.ts";
+import type { PreflightTarget } from "./preflight/deps.ts";
 import { findOriginInChecks } from "./preflight/origin-check.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
@@ -49,6 +52,23 @@ export function createPreflightBinding(deps: {
       throw createConflictError(
         `${preflight.datacenter} has been restored since the preflight. Run the checks again.`,
       );
+  }
+
+  /**
+   * @param preflightId the preflight with the accepted warnings; null: only blockers count, for a rollback.
+   * @returns new problems since then. A warning with another reason or a larger extent counts as new.
+   */
+  async function selectNewProblems(
+    lines: readonly PreflightCheckResult[],
+    preflightId: string | null,
+  ): Promise<PreflightCheckView[]> {
+    const blockers = lines.filter(({ result }) => result === "block");
+    if (preflightId === null) return blockers;
+    const earlierLines = parsePreflightChecks(await loadRecord(preflightId));
+    return [
+      ...blockers,
+      ...lines.filter((line) => line.result === "warning" && !wasAccepted(line, earlierLines)),
+    ];
   }
 
   return {
@@ -108,24 +128,19 @@ export function createPreflightBinding(deps: {
 
     assertPreflightNotOutdated,
 
-    /**
-     * Checks the target again right before anything is sent.
-     * @param preflightId the preflight with the accepted warnings; null: only blockers count, for a rollback.
-     * @returns new problems since then. A warning with another reason or a larger extent counts as new.
-     */
-    async recheckForNewProblems(
-      target: { snapshotId: string; clusterId: string; datacenter: string },
+    /** Checks the target again before the safety snapshot. */
+    recheckForNewProblems: async (
+      target: PreflightTarget,
       preflightId: string | null,
       token: string | undefined,
-    ): Promise<PreflightCheckView[]> {
-      const lines = await checks.repeatQuickChecks(target, token);
-      const blockers = lines.filter(({ result }) => result === "block");
-      if (preflightId === null) return blockers;
-      const earlierLines = parsePreflightChecks(await loadRecord(preflightId));
-      return [
-        ...blockers,
-        ...lines.filter((line) => line.result === "warning" && !wasAccepted(line, earlierLines)),
-      ];
-    },
+    ) => selectNewProblems(await checks.repeatQuickChecks(target, token), preflightId),
+
+    /** Checks again whether the servers can load the snapshot, once the safety snapshot can tell their version. */
+    recheckLoadable: async (
+      target: PreflightTarget,
+      preflightId: string | null,
+      token: string | undefined,
+      safetyOutline: ArchiveOutline | undefined,
+    ) => selectNewProblems(await checks.checkLoadable(target, token, safetyOutline), preflightId),
   };
 }

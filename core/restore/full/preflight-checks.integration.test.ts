@@ -121,17 +121,13 @@ describe("a token that may restore and not read operator facts", () => {
   });
   afterAll(() => snapkeep?.remove());
 
-  it("leaves version, edition and servers as warnings, not as passed", async () => {
+  it("leaves edition and servers as warnings, and reads the version from a snapshot", async () => {
     const enterprise = writeArchive({ records: [{ type: 65, value: { Name: "team-a" } }] });
     const found = await lookWith(snapkeep, await uploadArchive(snapkeep, enterprise, dc));
     expect(line(found, "target")?.result).toBe("pass");
     // The reasons for a later comparison are stored but never shown.
     for (const each of found.lines) expect(Object.keys(each)).not.toContain("reason");
-    expect(line(found, "version")).toMatchObject({
-      result: "warning",
-      title: "Target version unknown",
-      detail: expect.stringContaining("lacks operator:read"),
-    });
+    expect(line(found, "version")?.title).toMatch(/^Consul \d\S+ supports all record types$/);
     expect(line(found, "edition")).toMatchObject({
       result: "warning",
       title: "The snapshot is from Consul Enterprise",

@@ -9,6 +9,7 @@ import {
   restoreWords,
 } from "#testing/fixtures/restore-fixture.ts";
 import { clusterId, startRuntime } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { PreflightCheckName, PreflightView } from "./contract.ts";
@@ -39,6 +40,18 @@ const findLine = ({ lines }: PreflightView, name: PreflightCheckName) =>
 const denyAutopilot = () =>
   fixture.proxy.use({ kind: "answer-at-once", status: 403, text: "Permission denied" }, autopilot);
 
+const refuseSnapshots = () =>
+  fixture.proxy.use(
+    { kind: "answer-at-once", status: 500, text: "no space left" },
+    { method: "GET", path: /^\/v1\/snapshot/ },
+  );
+/** Leaves Snapkeep nothing but the version that it remembers. */
+async function hideVersion(): Promise<void> {
+  await fixture.proxy.clear();
+  await denyAutopilot();
+  await refuseSnapshots();
+}
+
 /** Lets Consul's own list of servers say something else. */
 async function changeServers(change: (server: object) => object[]): Promise<void> {
   const health = await waitFor("Autopilot's first round", async () => {
@@ -61,8 +74,7 @@ describe("a version that Snapkeep only remembers", () => {
   ] as const)("turns the blocker %s into a warning with its cause", async (name, records, fault) => {
     const snapshotId = await upload([...records]);
     expect(findLine(await fixture.preflight({ snapshotId }), name)?.result).toBe("block");
-    await fixture.proxy.clear();
-    await denyAutopilot();
+    await hideVersion();
     const preflight = await fixture.preflight({ snapshotId });
     expect(preflight.lines.filter(({ result }) => result === "block")).toEqual([]);
     expect(findLine(preflight, "version")).toMatchObject({
@@ -78,10 +90,12 @@ describe("a version that Snapkeep only remembers", () => {
   ])("still stops the restore right before sending %s", async (_, records, reason) => {
     const snapshotId = await upload(records);
     await fixture.preflight({ snapshotId });
-    await fixture.proxy.clear();
-    await denyAutopilot();
+    await hideVersion();
     const sentBefore = fixture.putRequests().length;
-    const { state, outcomeText } = await fixture.restore({ snapshotId });
+    const { state, outcomeText } = await fixture.restore({
+      snapshotId,
+      withoutSafetyReason: "the disk of the leader is full",
+    });
     expect([state, fixture.putRequests().length]).toEqual(["failed", sentBefore]);
     expect(outcomeText).toContain(reason);
   });
@@ -89,12 +103,99 @@ describe("a version that Snapkeep only remembers", () => {
   it("adds no warning to a check that passes, but is named", async () => {
     const snapshotId = await upload([register({})]);
     await fixture.preflight({ snapshotId });
-    await fixture.proxy.clear();
-    await denyAutopilot();
+    await hideVersion();
     expect(findLine(await fixture.preflight({ snapshotId }), "version")).toMatchObject({
       result: "pass",
       detail: expect.stringContaining("1.8.7 is the last known version"),
     });
+  });
+});
+
+describe("without Autopilot, the servers' own snapshot has their version", () => {
+  async function rememberVersion(version: string): Promise<void> {
+    await changeServers((server) => [{ ...server, Version: version }]);
+    await fixture.preflight();
+    await fixture.proxy.clear();
+    await denyAutopilot();
+  }
+
+  it("which blocks a snapshot that a remembered newer version could load", async () => {
+    await rememberVersion("9.0.0");
+    const preflight = await fixture.preflight({ snapshotId: await upload(unknownType) });
+    expect(findLine(preflight, "version")).toMatchObject({
+      result: "block",
+      title: expect.stringMatching(/^Consul [12]\.\d+\.\d+\S* can't load this snapshot$/),
+    });
+  });
+
+  it("so a remembered older version stops no restore, and a script can still accept the warning", async () => {
+    await rememberVersion("1.3.0");
+    const { id: preflightId, lines } = await fixture.preflight();
+    expect(lines.find(({ name }) => name === "version")).toMatchObject({
+      result: "pass",
+      detail: expect.not.stringContaining("last known"),
+    });
+    expect((await fixture.restore({ preflightId })).state).toBe("succeeded");
+  });
+
+  it("and the safety snapshot stops a restore whose preflight had no such snapshot", async () => {
+    await rememberVersion("9.0.0");
+    const snapshotId = await upload(unknownType);
+    await refuseSnapshots();
+    const { id: preflightId, lines } = await fixture.preflight({ snapshotId });
+    expect(lines.filter(({ result }) => result === "block")).toEqual([]);
+    await fixture.proxy.clear();
+    await denyAutopilot();
+    const sentBefore = fixture.putRequests().length;
+    const { state, outcomeText } = await fixture.restore({ snapshotId, preflightId });
+    expect([state, fixture.putRequests().length]).toEqual(["failed", sentBefore]);
+    expect(outcomeText).toContain("can't load this snapshot");
+  });
+});
+
+it("a rollback isn't sent to servers that lack its record types by now", async () => {
+  const { id } = await fixture.restore();
+  await changeServers((server) => [{ ...server, Version: "1.3.0" }]);
+  const sentBefore = fixture.putRequests().length;
+  const rollback = await fixture
+    .snapkeep()
+    .execute("restores.returnToSafety", { id, confirmDatacenter: "dc1", reason: "a test" });
+  const { state, outcomeText } = await fixture.ended(rollback.id);
+  expect([state, fixture.putRequests().length]).toEqual(["failed", sentBefore]);
+  expect(outcomeText).toContain("Consul 1.3.0 can't load this snapshot");
+});
+
+describe("a snapshot from a rolling upgrade", () => {
+  const registerServer = (id: string, version: string) =>
+    register({ ID: id, Node: id, Service: { ID: "consul", Service: "consul", Meta: { version } } });
+  const toRaftServer = (ID: string) => ({ Suffrage: 0, ID, Address: `${ID}:8300` });
+
+  it("is labelled with the newest version that Autopilot lists, in any order", async () => {
+    await changeServers((server) => ["1.9.17", "1.10.0", "1.8.7"].map((Version) => ({ ...server, Version })));
+    expect((await fixture.snapkeep().take()).consulVersion).toBe("1.10.0");
+  });
+
+  it("is judged by the newest server of its raft configuration, whatever its label says", async () => {
+    const servers = [
+      registerServer("old", "1.8.7"),
+      registerServer("new", "9.0.0"),
+      registerServer("left", "9.1.0"),
+    ];
+    const archive = writeArchive({
+      records: [...servers, ...unknownType],
+      meta: { Configuration: { Servers: ["old", "new"].map(toRaftServer) } },
+    });
+    const snapkeep = fixture.snapkeep();
+    const id = await uploadArchive(snapkeep, archive, dc);
+    expect((await snapkeep.execute("snapshots.get", { id })).consulVersion).toBe("9.0.0");
+    const label = (await fixture.preflight()).target.consulVersion;
+    await askRecords(
+      snapkeep.dataFolder,
+      `UPDATE "Snapshot" SET "consulVersion" = ? WHERE "id" = ?`,
+      label,
+      id,
+    );
+    expect(findLine(await fixture.preflight({ snapshotId: id }), "version")?.result).toBe("block");
   });
 });
 
@@ -105,6 +206,7 @@ it("a token that is entered for the restore reads the version that the cluster's
   try {
     const snapshotId = await uploadArchive(snapkeep, writeArchive({ records: [register({})] }), dc);
     const { preflight } = restoreWords(() => snapkeep, snapshotId);
+    await refuseSnapshots();
     expect(findLine(await preflight(), "version")?.title).toBe("Target version unknown");
     await preflight({ token: "a token that Consul doesn't know" });
     expect((await snapkeep.execute("clusters.health", {})).datacenters[0]?.tokenProblem).toBeUndefined();

@@ -179,6 +179,7 @@ describe("the archive", () => {
         { type: 0, value: node },
         { type: 0, value: service },
       ],
+      meta: { Configuration: { Servers: [{ Suffrage: 0, ID: node.ID, Address: "127.0.0.1:8300" }] } },
     });
     expect(line(await look({ snapshotId }), "version")).toMatchObject({
       result: "warning",

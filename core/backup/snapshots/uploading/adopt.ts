@@ -1,3 +1,4 @@
+import { findSnapshotVersion } from "#core/engine/archive/loadable/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { newSnapshotId } from "#core/kernel/ids.ts";
@@ -89,7 +90,7 @@ export function createFoundArchiveImporter(deps: {
     if (snapshot !== null) return { kind: "known", snapshot };
 
     await writer.commit();
-    const consulVersion = inspection?.serverVersions.names[0] ?? null;
+    const consulVersion = findSnapshotVersion(inspection);
     const datacenter = findArchiveDatacenter(inspection?.datacenters);
     const facts = {
       leader: null,

@@ -3,6 +3,7 @@ import { createReadStream } from "node:fs";
 import path from "node:path";
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { ArchiveFinding } from "#core/engine/archive/index.ts";
+import { findSnapshotVersion } from "#core/engine/archive/loadable/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -183,7 +184,7 @@ export function createImporter(deps: Deps) {
         options,
       );
       const row = { ...plainRow, ...assignment };
-      const consulVersion = inspection?.serverVersions.names[0] ?? null;
+      const consulVersion = findSnapshotVersion(inspection);
       const facts = {
         leader: null,
         consulVersion,

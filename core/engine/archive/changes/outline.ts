@@ -1,6 +1,6 @@
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { decodeRecordLine } from "../contents-index/record-lines.ts";
-import type { Inspection, LoadFault } from "../contract.ts";
+import type { Inspection } from "../contract.ts";
 import { getMapField, getTextField } from "../records/identity.ts";
 import type { KvRecord, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
 import { redactRecord } from "../redaction/redact-record.ts";
@@ -19,7 +19,7 @@ export type ArchiveOutline = {
   /** The number of records of each type that occurs, keys included. */
   kinds: ReadonlyMap<RecordKind, number>;
   counts: LastingRecordCounts;
-  loadFaults: readonly LoadFault[];
+  inspection: Inspection;
   /** The nodes with a Consul agent, in lower case. */
   agentNodes: ReadonlySet<string>;
   /** Sidecars are left out, because they belong to another instance. So are the services of peers. */
@@ -60,11 +60,11 @@ export function createOutliner(computeFingerprint: Fingerprinter) {
       counter.add(record);
       add(record);
     },
-    result: ({ loadFaults }: Inspection): ArchiveOutline => ({
+    result: (inspection: Inspection): ArchiveOutline => ({
       ...collected,
       kinds,
       counts: counter.result(kinds, keysWithoutLock),
-      loadFaults,
+      inspection,
     }),
   };
 }
@@ -96,8 +96,8 @@ async function readOutline(
         if (kind !== "service" || (isWantedService?.(line) ?? true)) add(decodeRecordLine(kind, line));
   }
   for (const node of await listAgentNodes(index)) collected.agentNodes.add(node.toLowerCase());
-  const { loadFaults } = index.facts.inspection as unknown as Inspection;
-  return { ...collected, kinds, counts: await countLastingRecords(index), loadFaults };
+  const inspection = index.facts.inspection as unknown as Inspection;
+  return { ...collected, kinds, counts: await countLastingRecords(index), inspection };
 }
 
 function createOutlineCollector(redact: (record: OutlinedRecord) => Omit<OutlinedRecord, "kind">) {

@@ -1,4 +1,4 @@
-import { compareNames } from "#core/kernel/text/compare-names.ts";
+import { findNewestConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import type { SnapshotMeta } from "../contract.ts";
 import { getMapField, getTextField } from "../records/identity.ts";
 import type { OtherRecord } from "../records/visitor.ts";
@@ -21,7 +21,7 @@ export function createServerVersions() {
       const serverVersions = (meta?.servers ?? [])
         .map(({ id }) => versions.get(id))
         .filter((version) => version !== undefined);
-      return serverVersions.sort(compareNames).at(-1) ?? null;
+      return findNewestConsulVersion(serverVersions);
     },
   };
 }

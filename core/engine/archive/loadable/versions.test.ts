@@ -1,9 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { type ConsulVersion, parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
+import {
+  type ConsulVersion,
+  findNewestConsulVersion,
+  parseConsulVersion,
+} from "#core/kernel/consul/consul-version.ts";
 import {
   canLoadConfigKind,
   canLoadRecordType,
-  findNewestConsulVersion,
   hasDowngradeMode,
   mayKeepOnlyOneAuthMethod,
 } from "./versions.ts";

@@ -1,15 +1,6 @@
 // What each Consul version can load, as far as it matters for a restore. Taken from its restore code, version by
 // version, up to `readUntil`. Numbers are [major, minor, patch].
-import { type ConsulVersion, isOlder, parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
-
-/** During an upgrade, the latest version may have written records that others can't read. */
-export function findNewestConsulVersion(versions: readonly string[]): string | null {
-  return versions.reduce<string | null>((newest, candidate) => {
-    const a = parseConsulVersion(newest);
-    const b = parseConsulVersion(candidate);
-    return b === null || (a !== null && !isOlder(a, b)) ? newest : candidate;
-  }, null);
-}
+import { type ConsulVersion, isOlder } from "#core/kernel/consul/consul-version.ts";
 
 const readUntil: ConsulVersion = [2, 1, 0];
 /** Whether this file covers all types of a version. */

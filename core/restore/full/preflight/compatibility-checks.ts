@@ -10,7 +10,7 @@ import { checkSnapshotSessions } from "./archive-state-checks.ts";
 import { checkMissingAuthMethods } from "./auth-methods-check.ts";
 import type { PreflightCheckResult } from "./check-result.ts";
 import { checkCaProvider, checkRestoredPeerings } from "./external-system-checks.ts";
-import { judgeByLastKnownVersion } from "./last-known-version.ts";
+import { judgeByLastKnownVersion, markAsLastKnown } from "./last-known-version.ts";
 import { checkRecordsLoadable, getLoadFaults } from "./load-check.ts";
 import { checkReplacedNodes } from "./new-servers-checks.ts";
 import { checkSnapshotOrigin } from "./origin-check.ts";
@@ -37,10 +37,7 @@ export async function checkSnapshotContents(
 ): Promise<PreflightCheckResult[]> {
   const { client, datacenter, token, index, facts } = question;
   const faults = getLoadFaults(index);
-  // The list of members can be long, so it is only read if the edition matters.
-  const serverBuild =
-    hasEnterpriseRecords(facts) || faults.some(needsEnterprise) ? await readServerBuild(question) : null;
-  const versionQuestion = { ...question, serverBuild };
+  const versionQuestion = { ...question, serverBuild: await readServerBuildIfNeeded(question) };
   const lines = [
     checkConsulEdition(versionQuestion),
     ...(await checkVersionAndRecords(versionQuestion, faults)),
@@ -80,19 +77,41 @@ async function checkVersionAndRecords(
   );
 }
 
+/** The checks `records` and `version` right before sending. Nobody reviews them, so `version` only appears as a blocker. */
+export async function checkLoadableBeforeSending(
+  question: SnapshotAndTarget,
+): Promise<PreflightCheckResult[]> {
+  const { index, targetVersion, unreadVersion = null } = question;
+  const faults = getLoadFaults(index);
+  const serverBuild = await readServerBuildIfNeeded(question);
+  const records = checkRecordsLoadable(faults, targetVersion, serverBuild);
+  const version = await checkConsulVersion({ ...question, serverBuild });
+  if (unreadVersion === null || targetVersion === null)
+    return version.result === "block" ? [version, records] : [records];
+  // Even a version that is only remembered stops the restore for single records.
+  const recordsByLastKnown = markAsLastKnown(records, targetVersion, unreadVersion);
+  return version.result === "block"
+    ? [recordsByLastKnown, ...(await confirmVersionBlockerByGossip(question))]
+    : [recordsByLastKnown];
+}
+
 /**
  * A preflight only warns if the last known version can't load the snapshot, and a script may accept that warning by its
  * name. Gossip often has the servers' version even if Autopilot is denied, so it gets the last word before sending.
  * @returns the blocker, if that version can't load the snapshot either.
  */
-export async function confirmLastKnownVersionBlocker(
-  question: SnapshotAndTarget,
-): Promise<PreflightCheckResult[]> {
-  if ((await checkConsulVersion({ ...question, serverBuild: null })).result !== "block") return [];
+async function confirmVersionBlockerByGossip(question: SnapshotAndTarget): Promise<PreflightCheckResult[]> {
   const serverBuild = await readServerBuild(question);
   const targetVersion = serverBuild?.replace("+ent", "") ?? null;
   const line = await checkConsulVersion({ ...question, targetVersion, serverBuild });
   return line.result === "block" ? [line] : [];
+}
+
+/** The list of members can be long, so it is only read if the edition matters. */
+async function readServerBuildIfNeeded(question: SnapshotAndTarget): Promise<string | null> {
+  const isNeeded =
+    hasEnterpriseRecords(question.facts) || getLoadFaults(question.index).some(needsEnterprise);
+  return isNeeded ? readServerBuild(question) : null;
 }
 
 /**

@@ -6,6 +6,20 @@ import { createPreflightWarning, type PreflightCheckResult } from "./check-resul
 /** Why a check couldn't read the version, and what helps. */
 export type UnreadVersion = { cause: string; remedy: string };
 
+/** `unreadVersion` is set if `targetVersion` is unknown, or only the last known one. */
+export type TargetVersion = { targetVersion: string | null; unreadVersion: UnreadVersion | null };
+
+/**
+ * Autopilot decides, then a snapshot of the live data, and last of all the version that Snapkeep remembers.
+ * @param liveVersion from that snapshot. null: there is none, or it names no version.
+ */
+export function resolveTargetVersion(health: DatacenterHealth, liveVersion: string | null): TargetVersion {
+  const unreadVersion = explainUnreadVersion(health);
+  if (unreadVersion !== null && liveVersion !== null)
+    return { targetVersion: liveVersion, unreadVersion: null };
+  return { targetVersion: health.consulVersion, unreadVersion };
+}
+
 /** @returns null if this check of the health has read the version. */
 export function explainUnreadVersion(health: DatacenterHealth): UnreadVersion | null {
   if (health.servers !== undefined) return null;

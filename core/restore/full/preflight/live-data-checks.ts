@@ -25,7 +25,7 @@ export function checkAgainstLiveData(question: {
   // Even if alerts are disabled, the restore can be a mistake.
   const fewerRecordsWarning = checkFewerRecords(datacenter, counts, removalPercent || 50);
   return [
-    checkRollbackPossible(live.loadFaults, targetVersion),
+    checkRollbackPossible(live.inspection.loadFaults, targetVersion),
     ...(fewerRecordsWarning === null ? [] : [fewerRecordsWarning]),
     ...checkDeletedTokens(question),
     ...checkAffectedWorkloads(findWorkloadImpact(question, nowMs)),

@@ -1,8 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
-import { loadIndexOutline } from "#core/engine/archive/changes/index.ts";
-import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
-import { readServerBuild, tryReadPrimaryIfSecondary } from "#core/engine/consul/index.ts";
+import { type ArchiveOutline, loadIndexOutline } from "#core/engine/archive/changes/index.ts";
+import { tryReadPrimaryIfSecondary } from "#core/engine/consul/index.ts";
 import { settleAllThenThrowIfFailed } from "#core/kernel/concurrency/wait-for-all.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
@@ -12,18 +11,17 @@ import { getSuggestedSnapshot } from "../choice/describe.ts";
 import { checkWriteRestriction } from "./address-checks.ts";
 import { checkSnapshotAge, createDamagedArchiveBlocker } from "./archive-state-checks.ts";
 import { type PreflightCheckResult, sortChecksBySeverity } from "./check-result.ts";
-import { confirmLastKnownVersionBlocker } from "./compatibility-checks.ts";
+import { checkLoadableBeforeSending } from "./compatibility-checks.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { checkRestoreDiskSpace } from "./disk-space-check.ts";
 import { isEmptyDatacenter, markExpectedWarnings } from "./empty-target.ts";
-import { explainUnreadVersion, markAsLastKnown } from "./last-known-version.ts";
+import { explainUnreadVersion, resolveTargetVersion } from "./last-known-version.ts";
 import { createArchiveChecks } from "./live-comparison.ts";
-import { checkRecordsLoadable, getLoadFaults } from "./load-check.ts";
 import { findOriginInChecks } from "./origin-check.ts";
 import { checkReplicatedRecords } from "./primary-check.ts";
 import { createSnapshotChecks } from "./snapshot-checks.ts";
 import { readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
-import { resolveSnapshotVersion } from "./snapshot-version.ts";
+import { findLiveVersion, resolveSnapshotVersion } from "./snapshot-version.ts";
 import { checkRunningOperations, checkTargetHealth } from "./target-checks.ts";
 import { createTokenChecks } from "./token-checks.ts";
 
@@ -41,6 +39,16 @@ export function createPreflightChecks(deps: PreflightDeps) {
     );
   }
 
+  async function readTargetHealth(
+    { clusterId, datacenter }: PreflightTarget,
+    token: string | undefined,
+  ): Promise<DatacenterHealth> {
+    const checkedHealth = await health.check(clusterId, datacenter, token);
+    // Servers that reject the saved token may be new ones, with another version.
+    const isRejected = token === undefined && checkedHealth.tokenProblem !== undefined;
+    return isRejected ? { ...checkedHealth, consulVersion: null } : checkedHealth;
+  }
+
   /** The checks of the target's current state. */
   async function checkTargetState(
     target: PreflightTarget,
@@ -48,10 +56,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     { known: knownFacts, ownRestores = 0 }: { known?: SnapshotFacts; ownRestores?: number },
   ) {
     const { clusterId, datacenter, snapshotId } = target;
-    const checkedHealth = await health.check(clusterId, datacenter, token);
-    // Servers that reject the saved token may be new ones, with another version.
-    const isRejected = token === undefined && checkedHealth.tokenProblem !== undefined;
-    const targetHealth = isRejected ? { ...checkedHealth, consulVersion: null } : checkedHealth;
+    const targetHealth = await readTargetHealth(target, token);
     const lines = checkTargetHealth(targetHealth, createLabelerForClusters(await clusters.list())(target));
     const primary =
       targetHealth.state === "ok"
@@ -118,25 +123,23 @@ export function createPreflightChecks(deps: PreflightDeps) {
 
   /** Runs right before sending, because a rollback has no preflight, and the servers may have another version now. */
   async function checkLoadable(
-    { snapshotId, clusterId, datacenter }: PreflightTarget,
+    target: PreflightTarget,
     token: string | undefined,
-    targetHealth: DatacenterHealth,
+    safetyOutline: ArchiveOutline | undefined,
   ): Promise<PreflightCheckResult[]> {
-    const access = { client: await clusters.getClient(clusterId), datacenter, token };
+    const { snapshotId, clusterId, datacenter } = target;
     const index = await contents.loadIndex(await snapshots.findStoredArchive(snapshotId));
-    const faults = getLoadFaults(index);
-    const serverBuild = faults.some(needsEnterprise) ? await readServerBuild(access) : null;
-    const { consulVersion: targetVersion } = targetHealth;
-    const records = checkRecordsLoadable(faults, targetVersion, serverBuild);
-    const unread = explainUnreadVersion(targetHealth);
-    if (unread === null || targetVersion === null) return [records];
     const facts = await readSnapshotFacts(index, clock.nowMs());
-    const snapshotVersion = resolveSnapshotVersion(await snapshots.get(snapshotId), facts);
-    return [
-      // Nobody reviews this check, so even a version that is only remembered stops the restore.
-      markAsLastKnown(records, targetVersion, unread),
-      ...(await confirmLastKnownVersionBlocker({ ...access, index, facts, snapshotVersion, targetVersion })),
-    ];
+    const { consulVersion: label } = await snapshots.get(snapshotId);
+    return checkLoadableBeforeSending({
+      client: await clusters.getClient(clusterId),
+      datacenter,
+      token,
+      index,
+      facts,
+      snapshotVersion: resolveSnapshotVersion(facts.inspection, label),
+      ...resolveTargetVersion(await readTargetHealth(target, token), findLiveVersion(safetyOutline)),
+    });
   }
 
   async function runAllPreflightChecks(
@@ -167,20 +170,22 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const question = { ...target, client: await clusters.getClient(target.clusterId), token: context.token };
     const servers = targetHealth.state === "ok" ? await readAnsweringServers(question) : [];
     context.signal.throwIfAborted();
-    // The contents are checked while Consul writes its snapshot.
-    const [{ liveBytes, ...findings }] = await settleAllThenThrowIfFailed([
-      checkArchiveAndImpact(
-        target,
-        snapshot,
-        { current: targetHealth, isSecondary: primary !== null, facts },
-        context,
-      ),
-      checkSnapshot(target, { snapshot, facts, current: targetHealth, servers }, context).then(
-        (contentLines) => {
-          lines.push(...contentLines);
-          context.onLines(sortChecksBySeverity(lines));
-        },
-      ),
+    const archiveChecks = checkArchiveAndImpact(
+      target,
+      snapshot,
+      { current: targetHealth, isSecondary: primary !== null, facts },
+      context,
+    );
+    // The contents are checked while Consul writes its snapshot, unless only that can tell the servers' version.
+    const checkContents = async () => {
+      const liveVersion = explainUnreadVersion(targetHealth) && (await archiveChecks).liveVersion;
+      const contentQuestion = { snapshot, facts, current: targetHealth, servers, liveVersion };
+      lines.push(...(await checkSnapshot(target, contentQuestion, context)));
+      context.onLines(sortChecksBySeverity(lines));
+    };
+    const [{ liveBytes, liveVersion: _, ...findings }] = await settleAllThenThrowIfFailed([
+      archiveChecks,
+      checkContents(),
     ]);
     // Checked last, because the copy of the live state is on the disk now.
     lines.push(await checkDiskSpace(target, liveBytes, targetHealth.state === "ok"));
@@ -230,12 +235,12 @@ export function createPreflightChecks(deps: PreflightDeps) {
       target: PreflightTarget,
       token: string | undefined,
     ): Promise<PreflightCheckResult[]> {
-      const { current: targetHealth, lines } = await checkTargetState(target, token, { ownRestores: 1 });
-      lines.push(...(await checkLoadable(target, token, targetHealth)));
+      const { lines } = await checkTargetState(target, token, { ownRestores: 1 });
       // The preflight may have read a state without a stored snapshot, so an unknown size is no new problem.
       return [...lines, await checkDiskSpace(target, null, false)];
     },
 
+    checkLoadable,
     checkToken: checkTokenInSnapshot,
   };
 }

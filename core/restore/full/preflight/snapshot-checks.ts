@@ -8,7 +8,7 @@ import { checkServiceAddresses, createSharedServersWarning } from "./address-che
 import { checkDrillResult } from "./archive-state-checks.ts";
 import { checkSnapshotContents } from "./compatibility-checks.ts";
 import type { PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
-import { explainUnreadVersion } from "./last-known-version.ts";
+import { resolveTargetVersion } from "./last-known-version.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { resolveSnapshotVersion } from "./snapshot-version.ts";
 import { findVault } from "./vault.ts";
@@ -27,16 +27,22 @@ export function createSnapshotChecks(deps: PreflightDeps) {
       facts,
       current,
       servers,
-    }: { snapshot: SnapshotDetail; facts: SnapshotFacts; current: DatacenterHealth; servers: RaftServers },
+      liveVersion,
+    }: {
+      snapshot: SnapshotDetail;
+      facts: SnapshotFacts;
+      current: DatacenterHealth;
+      servers: RaftServers;
+      liveVersion: string | null;
+    },
     { token, signal }: PreflightContext,
   ) {
     const { clusterId, datacenter } = target;
     const client = await clusters.getClient(clusterId);
     const index = await contents.loadIndex(await snapshots.findStoredArchive(snapshot.id));
     const versions = {
-      snapshotVersion: resolveSnapshotVersion(snapshot, facts),
-      targetVersion: current.consulVersion,
-      unreadVersion: explainUnreadVersion(current),
+      snapshotVersion: resolveSnapshotVersion(facts.inspection, snapshot.consulVersion),
+      ...resolveTargetVersion(current, liveVersion),
     };
     const formatLabel = createLabelerForClusters(await clusters.list());
     const { name: clusterName, addresses } = await clusters.get(clusterId);

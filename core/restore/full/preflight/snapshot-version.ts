@@ -1,9 +1,20 @@
-import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import { findNewestConsulVersion } from "#core/engine/archive/loadable/index.ts";
-import type { SnapshotFacts } from "./snapshot-facts.ts";
+import type { Inspection } from "#core/engine/archive/contract.ts";
+import { findSnapshotVersion, listCurrentServerVersions } from "#core/engine/archive/loadable/index.ts";
+import { findNewestConsulVersion, findOldestConsulVersion } from "#core/kernel/consul/consul-version.ts";
 
-/** The Consul version from the history, otherwise from the registered servers. */
-export const resolveSnapshotVersion = (
-  { consulVersion }: SnapshotDetail,
-  { inspection }: SnapshotFacts,
-): string | null => consulVersion ?? findNewestConsulVersion(inspection.serverVersions.names);
+/**
+ * The version that may have written a snapshot. Its archive decides, because older versions of Snapkeep labelled a
+ * snapshot with any of its servers.
+ */
+export function resolveSnapshotVersion(inspection: Inspection, label: string | null): string | null {
+  const currentVersions = listCurrentServerVersions(inspection);
+  return findNewestConsulVersion(
+    currentVersions.length > 0
+      ? currentVersions
+      : [findSnapshotVersion(inspection), label].filter((version) => version !== null),
+  );
+}
+
+/** The version that must be able to load a snapshot, from a snapshot of the target's live data. */
+export const findLiveVersion = (live: { inspection: Inspection } | undefined): string | null =>
+  live === undefined ? null : findOldestConsulVersion(listCurrentServerVersions(live.inspection));

@@ -26,7 +26,10 @@ export function createTokenChecks(deps: PreflightDeps) {
     const { datacenter, clusterId, snapshotId } = target;
     const client = await clusters.getClient(clusterId);
     const index = await contents.loadIndex(await snapshots.findStoredArchive(snapshotId));
-    const snapshotVersion = resolveSnapshotVersion(await snapshots.get(snapshotId), facts);
+    const snapshotVersion = resolveSnapshotVersion(
+      facts.inspection,
+      (await snapshots.get(snapshotId)).consulVersion,
+    );
     const hasToken = token !== undefined || (await clusters.get(clusterId)).hasToken;
     const accessorId = (await snapshots.openArchive(snapshotId).catch(nullIfExpected))?.tokenAccessorId;
     const hasPreviousToken = accessorId != null && (await hasValidToken(index, accessorId, clock.nowMs()));

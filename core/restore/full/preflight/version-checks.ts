@@ -27,7 +27,7 @@ import type { SnapshotFacts } from "./snapshot-facts.ts";
 export type VersionQuestion = {
   facts: Pick<SnapshotFacts, "types" | "configKinds" | "inspection">;
   index: ContentsIndex;
-  /** The version that wrote it, according to the history. null: unknown. */
+  /** The version that wrote it. null: unknown. */
   snapshotVersion: string | null;
   targetVersion: string | null;
   /** Set if `targetVersion` is unknown, or only the last known one. */

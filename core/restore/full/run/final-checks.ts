@@ -1,5 +1,27 @@
 import { AppError } from "#core/kernel/errors.ts";
+import type { PreflightCheckView } from "../contract.ts";
+import type { PreflightTarget } from "../preflight/deps.ts";
+import type { RestoreRecord } from "../store.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
+
+const toTarget = ({ snapshotId, clusterId, datacenter }: RestoreRecord): PreflightTarget => ({
+  snapshotId,
+  clusterId: clusterId ?? "",
+  datacenter,
+});
+
+/** A rollback has no preflight of its own. */
+const getPreflightId = ({ returnOf, preflightId }: RestoreRecord): string | null =>
+  returnOf === null ? preflightId : null;
+
+function assertNoNewProblems({ returnOf }: RestoreRecord, newProblems: readonly PreflightCheckView[]): void {
+  if (newProblems.length === 0) return;
+  const titles = newProblems.map(({ title, detail }) => `${title}. ${detail}`).join(" ");
+  throw new AppError({
+    code: "conflict",
+    userMessage: `${returnOf === null ? "The target has changed since the preflight" : "The target isn't ready for the rollback"}: ${titles}`,
+  });
+}
 
 /** Repeats the quick checks, which compare no data. @throws AppError `conflict` with what is new. */
 export async function assertQuickChecksPass(
@@ -7,21 +29,24 @@ export async function assertQuickChecksPass(
   { row, secrets, steps }: RunningRestore,
 ): Promise<void> {
   await steps.run("preflight", "Checking the leader, servers, token and disk space", async (setText) => {
-    const { snapshotId, clusterId, datacenter, returnOf } = row;
-    const newProblems = await preflights.recheckForNewProblems(
-      { snapshotId, clusterId: clusterId ?? "", datacenter },
-      returnOf === null ? row.preflightId : null,
-      secrets.token,
+    assertNoNewProblems(
+      row,
+      await preflights.recheckForNewProblems(toTarget(row), getPreflightId(row), secrets.token),
     );
-    if (newProblems.length > 0) {
-      const titles = newProblems.map(({ title, detail }) => `${title}. ${detail}`).join(" ");
-      throw new AppError({
-        code: "conflict",
-        userMessage: `${returnOf === null ? "The target has changed since the preflight" : "The target isn't ready for the rollback"}: ${titles}`,
-      });
-    }
     setText("No new problems with the leader, servers, token or disk space. This step doesn't compare data");
   });
+}
+
+/** After the safety snapshot: can the servers load the archive's records? @throws AppError `conflict` if not. */
+export async function assertServersCanLoad(
+  { preflights }: Pick<RestoreRunDeps, "preflights">,
+  { row, secrets, job }: RunningRestore,
+): Promise<void> {
+  const { safetyOutline } = job.progress;
+  assertNoNewProblems(
+    row,
+    await preflights.recheckLoadable(toTarget(row), getPreflightId(row), secrets.token, safetyOutline),
+  );
 }
 
 /** Right before the first byte: is the safety snapshot still there? @throws AppError `conflict`. */

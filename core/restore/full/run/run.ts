@@ -4,7 +4,7 @@ import type { RestoreRecord } from "../store.ts";
 import { createPostRestoreSteps } from "./conclude.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { endRestore } from "./end.ts";
-import { assertQuickChecksPass, assertSafetySnapshotVerified } from "./final-checks.ts";
+import { assertQuickChecksPass, assertSafetySnapshotVerified, assertServersCanLoad } from "./final-checks.ts";
 import { toFailedRunOutcome } from "./outcome-text.ts";
 import { createResume } from "./resume.ts";
 import { takeRestoreSafetySnapshot } from "./safety.ts";
@@ -46,11 +46,12 @@ export function createRestoreRun(deps: RestoreRunDeps) {
       takeRestoreSafetySnapshot(deps, restoring),
     ]).finally(() => abortVerification.abort());
     job.signal.throwIfAborted();
+    await assertSafetyOfSameServers(deps, row);
+    await assertServersCanLoad(deps, restoring);
     job.progress.phase = "sending";
     if (sample === null)
       await saveLiveIndexIfNoSafetySnapshot(row.id, await conclusion.recordSample(row, secrets.token));
     await assertSafetySnapshotVerified(deps, row.id);
-    await assertSafetyOfSameServers(deps, row);
     return sendRestoreArchive(deps, restoring, checkedVersion);
   }
 
