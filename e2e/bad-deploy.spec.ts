@@ -191,7 +191,7 @@ test("a filter keeps the selection, a long folder loads while scrolling, and its
   await expect(page.getByRole("main")).toContainText("long/list/699");
 });
 
-test("a folder includes its subfolders, and a deselected row stays so after a reload and in the next comparison", async () => {
+test("a folder includes its subfolders, and a selection stays after a reload, and in the next comparison without what was written since", async () => {
   const keys = ["cart/limit", "cart/ttl", "gateway/retries", "gateway/timeout", "port"].map(
     (key) => `store/${key}`,
   );
@@ -222,16 +222,41 @@ test("a folder includes its subfolders, and a deselected row stays so after a re
   await expect(checkbox("store/a")).not.toBeChecked();
   await expect(restoreButton).toHaveText("Restore 4 keys…");
   await expect(checkbox("store/cart/ttl")).not.toBeChecked();
+  await expect(page.getByText("no longer selected")).toHaveCount(0);
+
+  await checkbox("store/a").check();
+  await writeKey(consul.target(), "store/port", "hotfix");
+  await chooseAction(page, "Compare again");
+  await expect(page.getByText("1 row is no longer selected.")).toBeVisible();
+  await expect(checkbox("store/port")).not.toBeChecked();
+  await expect(checkbox("store/a")).toBeChecked();
+  await expect(page.getByRole("button", { name: "Restore 3 keys, delete 1…" })).toBeVisible();
 
   // Snapkeep keeps twelve comparisons, so these replace the one on the page.
   const sides = { a: { snapshotId }, b: { clusterId: "c-environment", datacenter: "dc1" } };
   for (let count = 0; count < 12; count++)
     await ended(page, `/comparisons/${(await send<{ id: string }>(page, "post", "/comparisons", sides)).id}`);
   await page.goto(`/comparisons?a=${snapshotId}&b=live&within=prefix:${storeId}`);
-  await expect(page.getByText("Nothing is preselected in store/cart/.")).toBeVisible();
-  await expect(restoreButton).toHaveText("Restore 3 keys…");
+  await expect(page.getByText("4 rows are no longer selected.")).toBeVisible();
+  await expect(restoreButton).toHaveText("Restore…");
   await expect(checkbox("store/cart/")).not.toBeChecked();
   await expectGoodLooks(page, "a selection that could not be kept");
+});
+
+test("comparing again doesn't preselect a hotfix or a new difference", async () => {
+  const write = (key: string, value: string) => writeKey(consul.target(), `mail/${key}`, value);
+  for (const key of ["host", "port", "user"]) await write(key, "good");
+  const snapshotId = await takeCompared(page, "with mail");
+  for (const key of ["host", "port"]) await write(key, "bad");
+  await page.goto(
+    `/comparisons?a=${snapshotId}&b=live&within=prefix:${Buffer.from("mail/").toString("base64url")}`,
+  );
+  await expect(page.getByRole("button", { name: "Restore 2 keys…" })).toBeVisible();
+  for (const key of ["port", "user"]) await write(key, "hotfix");
+  await chooseAction(page, "Compare again");
+  await expect(page.getByText("1 row is no longer selected.")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Restore 1 key…" })).toBeVisible();
+  await expect(findDifferences(page).checkbox("mail/host")).toBeChecked();
 });
 
 test("a viewer sees the sizes of a difference, and nothing to select", async ({ browser }) => {

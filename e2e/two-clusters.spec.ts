@@ -5,6 +5,7 @@ import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { desktop, expectGoodLooks } from "./support/accessible.ts";
 import { chooseAction, ended, send } from "./support/acts.ts";
+import { findDifferences } from "./support/differences-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
@@ -264,4 +265,34 @@ test("backups of the target continue after another cluster's snapshot was restor
     datacenter: "dc1",
   });
   expect(await ended(page, `/snapshots/${id}`)).toMatchObject({ state: "verified" });
+});
+
+test("a selection for staging keeps its target after Back and a reload, and never applies to production", async () => {
+  await writeKey(production.target(), "owner", "changed");
+  const address = `/comparisons?a=${productionSnapshotId}&b=live&pattern=owner`;
+  const row = findDifferences(page).checkbox("owner");
+  const target = page.getByRole("button", { name: "Target datacenter" });
+  const expectSelectionForStaging = async () => {
+    await expect(target).toContainText("staging");
+    await expect(row).toBeChecked();
+  };
+  await page.goto(address);
+  await row.check();
+  await chooseAction(page, "Restore into another datacenter…");
+  await target.click();
+  await page.getByRole("option", { name: /staging/ }).click();
+  await expect(page).toHaveURL(new RegExp(`targetCluster=${stagingId}`));
+  await page.reload();
+  await expectSelectionForStaging();
+  await page.getByRole("button", { name: "Restore 1 key…" }).click();
+  await expect(page).toHaveURL(/recoveries/);
+  await page.goBack();
+  await expectSelectionForStaging();
+
+  await page.goto(address);
+  await expect(page.getByText("Your selection was for another target datacenter.")).toBeVisible();
+  await expect(row).not.toBeChecked();
+  await expectGoodLooks(page, "a selection for another target");
+  await page.goBack();
+  await expectSelectionForStaging();
 });

@@ -1,4 +1,7 @@
-import { getTopFolder, otherFoldersTitle } from "./names.ts";
+import { getTopFolder } from "./names.ts";
+
+/** The title of the group for all keys whose top folder has no group of its own. */
+const otherFoldersTitle = "Other folders";
 
 const topFoldersMax = 100;
 const subfoldersMax = 8;

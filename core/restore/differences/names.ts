@@ -1,8 +1,5 @@
 // What the page and the server both have to know about a list of differences, without zod: the browser imports it.
 
-/** The title of the group for all keys whose top folder has no group of its own. */
-export const otherFoldersTitle = "Other folders";
-
 /** `shop/` for `shop/cart/ttl`. Empty if the key has no folder. */
 export const getTopFolder = (key: string): string => key.slice(0, key.indexOf("/") + 1);
 

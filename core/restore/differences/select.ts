@@ -1,3 +1,4 @@
+import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import {
   type PartialRestoreSelection,
@@ -133,22 +134,30 @@ export async function collectSelectedDifferences(
   return toBulkChoice(selectionsToRestore, { deletions: { keys, configEntries }, listedIndexes, notes });
 }
 
-/** Finds some items of an earlier list in a later one, where the same keys and records have other IDs. */
-export async function matchItemsByName(
+/** Names a key or record together with its last write on side B. null if Consul has no index for it. */
+function toWriteName({ kind, id, after }: DifferenceLine): string | null {
+  const index = after === null ? 0 : after.modifyIndex;
+  return index === null ? null : `${index} ${toKindAndIdentity(kind, id)}`;
+}
+
+/**
+ * Finds some items of an earlier list in a later one, where the same keys and records have other IDs. It leaves out those
+ * that were written in between, because that could be a hotfix.
+ */
+export async function matchUnwrittenItems(
   items: ItemBitmap,
   earlier: AsyncIterable<SortedDifference>,
   later: AsyncIterable<SortedDifference>,
 ): Promise<ItemBitmap> {
-  const names = new Set<string>();
+  const names = new Set<string | null>();
   for await (const difference of earlier) {
     if ("reason" in difference || !hasItem(items, difference.id)) continue;
     if (names.size >= plannedKeysMax) throw createSelectionTooLargeError();
-    names.add(toKindAndIdentity(difference.line.kind, difference.line.id));
+    names.add(toWriteName(difference.line));
   }
+  names.delete(null);
   const ids: number[] = [];
-  for await (const difference of later) {
-    if ("reason" in difference) continue;
-    if (names.has(toKindAndIdentity(difference.line.kind, difference.line.id))) ids.push(difference.id);
-  }
+  for await (const difference of later)
+    if (!("reason" in difference) && names.has(toWriteName(difference.line))) ids.push(difference.id);
   return createItemBitmap(ids);
 }

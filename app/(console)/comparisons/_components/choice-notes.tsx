@@ -1,24 +1,28 @@
 import { Note } from "#app/_ui/status/note.tsx";
-import { formatNumber } from "#app/_ui/text/format.ts";
-import { formatKeyName } from "#app/_ui/values/key-name.tsx";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import type { DroppedRows } from "../_lib/saved-choice.ts";
 import type { DifferenceChoiceState } from "./use-choice.ts";
 
-const titlesMax = 5;
+const dropTexts: Record<DroppedRows["reason"], string> = {
+  changed:
+    "A row only stays selected if nobody has written its key or record since the earlier comparison. A newer value could be a hotfix.",
+  unknown:
+    "Snapkeep could not look up your selection in the earlier comparison, so it can't tell what was written since. Select what you want to restore.",
+  target:
+    "Your selection was for another target datacenter. Check the target, then select what you want to restore.",
+};
 
 /** Says where the page can't keep a selection as the user has left it. */
-export function ChoiceNotes({ state: { emptiedGroups, isUnsaved } }: { state: DifferenceChoiceState }) {
-  const titles = [...new Set(emptiedGroups.map(({ title }) => formatKeyName(title, 60)))];
-  const more = titles.length > titlesMax ? ` and ${formatNumber(titles.length - titlesMax)} more` : "";
+export function ChoiceNotes({ state: { dropped, isUnsaved } }: { state: DifferenceChoiceState }) {
   return (
     <>
-      {titles.length > 0 && (
+      {dropped !== null && (
         <Note
           tone="warn"
           role="status"
-          title={`Nothing is preselected in ${titles.slice(0, titlesMax).join(", ")}${more}.`}
+          title={`${formatCountWithNoun(dropped.count, "row is", "rows are")} no longer selected.`}
         >
-          You had deselected rows, and Snapkeep could not look them up in the earlier comparison. Select what
-          you want to restore.
+          {dropTexts[dropped.reason]}
         </Note>
       )}
       {isUnsaved && (

@@ -6,7 +6,8 @@ import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
 import { encodeItemBitmap } from "#core/restore/differences/names.ts";
-import { getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
+import { findChosenRestoreTarget, getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
+import type { CompareParams, UpdateCompareParams } from "../_lib/params.ts";
 import { planDifferences } from "../actions.ts";
 import { type DifferenceChoiceState, useDifferenceChoice } from "./use-choice.ts";
 import type { LoadedDifferences } from "./use-differences.ts";
@@ -28,14 +29,19 @@ export type DifferenceRestoreState = DifferenceChoiceState & {
 };
 
 /** The selection, and the plan that is made of it. null unless the page lists what can be restored. */
-export function useDifferenceRestore(differences: LoadedDifferences | null): DifferenceRestoreState | null {
+export function useDifferenceRestore(
+  differences: LoadedDifferences | null,
+  params: CompareParams,
+  onChange: UpdateCompareParams,
+): DifferenceRestoreState | null {
   const router = useRouter();
-  const choiceState = useDifferenceChoice(differences);
-  const [ownTarget, setTarget] = useState<Datacenter | null>(null);
   const [token, setToken] = useState("");
   const plan = useActionAndRefresh(planDifferences, ({ id }) => router.push(`/recoveries/${id}`));
   const comparison = differences?.comparison;
-  const target = ownTarget ?? (comparison === undefined ? null : getDefaultRestoreTarget(comparison));
+  const usualTarget = comparison === undefined ? null : getDefaultRestoreTarget(comparison);
+  const ownTarget = findChosenRestoreTarget(params);
+  const target = ownTarget ?? usualTarget;
+  const choiceState = useDifferenceChoice(differences, target);
   const scopes = [comparison?.a, comparison?.b, target].filter((scope) => scope != null);
   const isAllowed = useCanInAllScopes("restore.run", scopes).allowed;
   if (!differences?.isForRestore) return null;
@@ -44,7 +50,10 @@ export function useDifferenceRestore(differences: LoadedDifferences | null): Dif
     ...choiceState,
     target,
     hasOwnTarget: ownTarget !== null,
-    setTarget,
+    setTarget(next) {
+      choiceState.keepChoice(next ?? usualTarget);
+      onChange({ targetCluster: next?.clusterId ?? null, targetDatacenter: next?.datacenter ?? null });
+    },
     token,
     setToken,
     scopes,

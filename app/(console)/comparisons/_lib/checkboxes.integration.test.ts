@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { DifferenceFocus, OutlineInput, OutlineRow } from "#core/restore/differences/contract.ts";
 import { decodeItemBitmap, encodeItemBitmap } from "#core/restore/differences/names.ts";
+import { callConsul } from "#testing/consul-http.ts";
 import {
   deleteTree,
   openPartialRestoreFixture,
@@ -10,7 +11,6 @@ import {
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { keepDeselections } from "./carried-choice.ts";
 import {
   countSelectedDifferences,
   createPreselectedChoice,
@@ -23,7 +23,6 @@ import {
   listEntryItemIds,
   toDifferenceEntries,
 } from "./entries.ts";
-import { markDeselections } from "./saved-choice.ts";
 import { toDifferenceSections, toGroupSections } from "./sections.ts";
 
 const dc = { clusterId, datacenter: "dc1" };
@@ -191,20 +190,37 @@ it("a plan has exactly the ticked rows, after any clicks and filters", async () 
   );
 });
 
-it("rows that were deselected stay so in the next comparison, where they have other IDs", async () => {
+it("the next comparison keeps the selected rows that nobody has written since, and selects no others", async () => {
   const earlier = await compareWithNow();
-  const [heading] = await earlier.readEntries({ pattern: "shop/cart/key-39" });
-  const preselection = createPreselectedChoice(earlier.groups);
-  const choice = toggleItems(preselection, heading === undefined ? [] : listEntryItemIds(heading));
-  const marks = markDeselections([], earlier.groups, preselection, choice);
+  let choice = createPreselectedChoice(earlier.groups);
+  const ticked = new Set(preselectedNames);
+  // The first pattern deselects rows, and the second one selects deleted, changed and added keys.
+  for (const pattern of ["shop/cart/key-39", "shop-old/"]) {
+    const rows = (await earlier.readEntries({ pattern })).filter((entry) => entry.type === "row");
+    for (const entry of rows.filter(({ row }) => ticked.has(row.label) === (pattern !== "shop-old/"))) {
+      choice = toggleItems(choice, listEntryItemIds(entry));
+      if (!ticked.delete(entry.row.label)) ticked.add(entry.row.label);
+    }
+  }
+  const findTicked = (folder: string, wanted: string, nth = 0): string =>
+    keys.filter(({ name, fate }) => name.startsWith(folder) && fate === wanted && ticked.has(name))[nth]
+      ?.name ?? "";
+  const writes = [
+    { key: findTicked("shop/cart/", "changed"), value: "hotfix" },
+    { key: findTicked("shop-old/", "changed"), value: "hotfix" },
+    { key: findTicked("shop-old/", "changed", 1), value: "good" },
+    { key: findTicked("shop-old/", "removed"), value: "created again" },
+    { key: findTicked("shop-old/", "added"), value: "in use now" },
+  ];
+  const deletedKey = findTicked("shop-old/", "changed", 2);
+  // This key shifts all IDs.
+  await writeKeys(fixture.target, [...writes, { key: "a/first", value: "new" }]);
+  await callConsul(fixture.target, "DELETE", `/v1/kv/${deletedKey}`);
+  for (const key of [...writes.map((write) => write.key), deletedKey])
+    expect(ticked.delete(key), key).toBe(true);
 
-  await writeKeys(fixture.target, [{ key: "a/first", value: "new" }]);
   const later = await compareWithNow();
   const input = { id: later.id, ...focus, earlierId: earlier.id, itemBitmap: encodeItemBitmap(choice) };
   const { itemBitmap } = await fixture.snapkeep().execute("comparisons.matchItems", input);
-  const keptNames = preselectedNames.filter((name) => !name.startsWith("shop/cart/key-39"));
-  expect(keptNames.length).toBeLessThan(preselectedNames.length);
-  expect(
-    await later.readPlannedNames(keepDeselections(later.groups, marks, decodeItemBitmap(itemBitmap))),
-  ).toEqual(keptNames.sort());
+  expect(await later.readPlannedNames(decodeItemBitmap(itemBitmap))).toEqual([...ticked].sort());
 });

@@ -21,3 +21,7 @@ export function chooseLiveDatacenter(
 /** Where a restore from this page goes by default: to the live side that it shows, otherwise to the datacenter of A. */
 export const getDefaultRestoreTarget = ({ a, b }: Comparison): Datacenter | null =>
   toDatacenter(b.snapshotId === null ? b : a);
+
+/** The target that the user has chosen instead. */
+export const findChosenRestoreTarget = (params: CompareParams): Datacenter | null =>
+  toDatacenter({ clusterId: params.targetCluster, datacenter: params.targetDatacenter });

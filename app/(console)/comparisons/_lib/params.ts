@@ -26,6 +26,9 @@ export const compareParams = {
   /** The live side, if it isn't the datacenter of A. */
   cluster: textParam,
   datacenter: textParam,
+  /** The target of the restore, if the user has chosen one. */
+  targetCluster: textParam,
+  targetDatacenter: textParam,
   /** The ID of the comparison, only for a live side, because repeating it would show another state. */
   id: textParam,
   /** Only lists this record type. */
@@ -51,6 +54,8 @@ export type CompareParams = {
   b: string | null;
   cluster: string | null;
   datacenter: string | null;
+  targetCluster: string | null;
+  targetDatacenter: string | null;
   id: string | null;
   kind: string | null;
   pattern: string;
@@ -68,7 +73,7 @@ export type CompareParams = {
 export function createCompareParams(
   a: string | null,
   b: string | null,
-): Omit<CompareParams, "cluster" | "datacenter"> {
+): Omit<CompareParams, "cluster" | "datacenter" | "targetCluster" | "targetDatacenter"> {
   return {
     a,
     b,
