@@ -15,7 +15,7 @@ export type Snapkeep = {
   setupToken: string;
   setupLink: string;
   /** Restarts it with the same data and address. @param node another program than the Node of the tests */
-  restart(whileStopped?: () => void, node?: string): Promise<void>;
+  restart(whileStopped?: () => void | Promise<void>, node?: string): Promise<void>;
   stop(): Promise<void>;
 };
 
@@ -61,7 +61,7 @@ export async function startSnapkeep(
     setupToken: /Setup token: (\S+)/.exec(output)?.[1] ?? "",
     restart: async (whileStopped, node) => {
       await end(child);
-      whileStopped?.();
+      await whileStopped?.();
       child = begin(node);
       child.stdout?.on("data", (chunk: Buffer) => keepLog(chunk.toString()));
       await waitFor("it to answer again", async () => ((await fetch(`${baseUrl}/healthz`)).ok ? true : null));

@@ -1,12 +1,28 @@
 "use client";
-import { type ComponentType, lazy, Suspense } from "react";
-import { useHydrated } from "#app/_client/browser/use-hydrated.ts";
+import { Modal } from "@mantine/core";
+import type { ComponentType } from "react";
+import { defineOnDemand, missingCodeHelp, useOnDemand } from "#app/_client/browser/use-on-demand.ts";
+import { RetryOrReload } from "../controls/retry-or-reload.tsx";
+import { ModalFooter } from "./modal-footer.tsx";
 
-/** A dialog whose code is loaded when it is first rendered. The server leaves it out. */
-export function lazyDialog<Props extends object>(load: () => Promise<ComponentType<Props>>) {
-  const Dialog = lazy(async () => ({ default: await load() }));
+/** A dialog without `opened` is open for as long as it is rendered. */
+type DialogProps = { opened?: boolean; onClose: () => void };
+
+/** A dialog whose code is loaded when it is first opened. If that fails, a small dialog says so in its place. */
+export function lazyDialog<Props extends DialogProps>(load: () => Promise<ComponentType<Props>>) {
+  const dialog = defineOnDemand(load);
   // biome-ignore lint/correctness/noComponentHookFactories: like `lazy`, it is called once, at the top of a module
   return function LazyDialog(props: Props) {
-    return <Suspense>{useHydrated() && <Dialog {...props} />}</Suspense>;
+    const { code: Dialog, hasFailed, ...attempt } = useOnDemand(dialog, props.opened);
+    if (Dialog !== null) return <Dialog {...props} />;
+    if (!hasFailed) return null;
+    return (
+      <Modal opened onClose={props.onClose} title="Could not open this dialog" size={420}>
+        <p className="t2">{missingCodeHelp}</p>
+        <ModalFooter>
+          <RetryOrReload {...attempt} />
+        </ModalFooter>
+      </Modal>
+    );
   };
 }

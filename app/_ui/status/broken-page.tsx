@@ -33,7 +33,7 @@ export function BrokenPage({ title, untouched, error, reset }: Props) {
   );
 }
 
-/** A new version doesn't have the code that the page of an older one loads on demand. */
+/** A new version doesn't have the code that an older one loads for its next page. */
 function OutdatedPage() {
   // During the first render, the replaced page and its fields are still in the document. The shell saves them, so
   // that pages don't load that code twice.

@@ -8,9 +8,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { getConfirmation } from "./actions.ts";
 import { ConfirmationMethods } from "./confirmation-methods.tsx";
 
-const cancel = () => endReauthentication(false);
-
-export function ConfirmDialog() {
+export function ConfirmDialog({ onClose }: { onClose: () => void }) {
   // Read once for each opening, so that it stays the user who began the action.
   const { data, error } = useQuery({
     queryKey: ["confirmation"],
@@ -23,7 +21,7 @@ export function ConfirmDialog() {
   return (
     <Modal
       opened
-      onClose={cancel}
+      onClose={onClose}
       title="Confirm your identity"
       size={420}
       zIndex={350}
@@ -40,7 +38,7 @@ export function ConfirmDialog() {
         )}
       </div>
       <ModalFooter hint="Your input is kept.">
-        <Button onClick={cancel}>Cancel</Button>
+        <Button onClick={onClose}>Cancel</Button>
       </ModalFooter>
     </Modal>
   );

@@ -21,5 +21,5 @@ export function ConfirmHost() {
     window.addEventListener("keydown", cancelConfirmationOnEscape, true);
     return () => window.removeEventListener("keydown", cancelConfirmationOnEscape, true);
   }, []);
-  return isOpen && <ConfirmDialog />;
+  return isOpen && <ConfirmDialog onClose={() => endReauthentication(false)} />;
 }

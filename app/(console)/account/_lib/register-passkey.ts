@@ -1,14 +1,15 @@
+import { loadPasskeyLibrary } from "#app/_client/session/passkey-library.ts";
 import type { PublicKeyCredentialCreationOptionsJSON } from "@simplewebauthn/browser";
 import type { FinishPasskeyInput } from "#core/platform/access/contract.ts";
 
 /**
- * Lets the browser create a passkey. The library is loaded on its first use.
+ * Lets the browser create a passkey.
  * @param options the response of `account.beginPasskey`. @throws an Error with a message for the user.
  */
 export async function createPasskeyInBrowser(options: {
   challenge: string;
 }): Promise<FinishPasskeyInput["response"]> {
-  const { startRegistration } = await import("@simplewebauthn/browser");
+  const { startRegistration } = await loadPasskeyLibrary();
   // The server's library created these options with an equivalent type from another package.
   const optionsJSON = options as PublicKeyCredentialCreationOptionsJSON;
   const credential = await startRegistration({ optionsJSON }).catch((cause: unknown) => {

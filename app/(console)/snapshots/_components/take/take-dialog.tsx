@@ -3,13 +3,13 @@
 import { Modal } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
-import { closeTakeDialog, type TakeDialogState } from "../../_lib/take-store.ts";
+import { type TakeDialogState } from "../../_lib/take-store.ts";
 import { NoLeaderPanel } from "./no-leader.tsx";
 import { TakeForm } from "./take-form.tsx";
 import { TakeProgress, TakeProgressTitle } from "./take-progress.tsx";
 
 /** One window for the form, the progress and the result. */
-export function TakeDialog({ dialog }: { dialog: TakeDialogState }) {
+export function TakeDialog({ dialog, onClose }: { dialog: TakeDialogState; onClose: () => void }) {
   const id = dialog.kind === "progress" ? dialog.id : "";
   const detail = useQuery({ ...snapshotDetailQuery(id), enabled: id !== "" });
   const row = detail.data;
@@ -17,7 +17,7 @@ export function TakeDialog({ dialog }: { dialog: TakeDialogState }) {
   return (
     <Modal.Root
       opened={dialog.kind !== "closed"}
-      onClose={closeTakeDialog}
+      onClose={onClose}
       size={noLeader ? 680 : 600}
       yOffset={64}
       closeOnClickOutside={false}

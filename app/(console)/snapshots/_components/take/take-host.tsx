@@ -5,7 +5,7 @@ import { shouldIgnoreShortcut } from "#app/_client/browser/is-typing.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
-import { openTakeDialog, useTakeDialog } from "../../_lib/take-store.ts";
+import { closeTakeDialog, openTakeDialog, useTakeDialog } from "../../_lib/take-store.ts";
 
 const TakeDialog = lazyDialog(() => import("./take-dialog.tsx").then((module) => module.TakeDialog));
 
@@ -17,7 +17,7 @@ export function TakeHost() {
   useOpenTakeDialogFromUrl(allowed);
   useReturnFocus(dialog.kind !== "closed");
   if (dialog.kind === "closed") return null;
-  return <TakeDialog dialog={dialog} />;
+  return <TakeDialog dialog={dialog} onClose={closeTakeDialog} />;
 }
 
 function useTakeSnapshotShortcut(allowed: boolean): void {

@@ -5,7 +5,7 @@ import { useEffect, useState } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
-import { addFilesAndOpenDialog, useUploads } from "../../_lib/upload-store.ts";
+import { addFilesAndOpenDialog, closeUploadDialog, useUploads } from "../../_lib/upload-store.ts";
 import classes from "./upload.module.css";
 
 const UploadDialog = lazyDialog(() => import("./upload-dialog.tsx").then((module) => module.UploadDialog));
@@ -28,7 +28,7 @@ export function DropArea() {
           </span>
         </div>
       )}
-      {wanted && <UploadDialog />}
+      {wanted && <UploadDialog opened={opened} onClose={closeUploadDialog} />}
     </>
   );
 }

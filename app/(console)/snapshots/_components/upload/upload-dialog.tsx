@@ -13,20 +13,13 @@ import { noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { startUploads } from "../../_lib/upload-runner.ts";
-import {
-  addFilesAndOpenDialog,
-  closeUploadDialog,
-  isReadyToUpload,
-  isUploadInProgress,
-  type UploadItem,
-  useUploads,
-} from "../../_lib/upload-store.ts";
+import { addFilesAndOpenDialog, isReadyToUpload, isUploadInProgress, type UploadItem, useUploads } from "../../_lib/upload-store.ts";
 import classes from "./upload.module.css";
 import { UploadRow } from "./upload-row.tsx";
 
 /** For archives from `consul snapshot save`, another Snapkeep or a backup. */
-export function UploadDialog() {
-  const { opened, items } = useUploads();
+export function UploadDialog({ opened, onClose }: { opened: boolean; onClose: () => void }) {
+  const { items } = useUploads();
   const client = useQueryClient();
   const [from, setFrom] = useState<DatacenterChoice | null>(null);
   const [note, setNote] = useState("");
@@ -43,7 +36,7 @@ export function UploadDialog() {
 
   function clearFieldsAndClose() {
     clearFields();
-    closeUploadDialog();
+    onClose();
   }
 
   function startUploadsAndClearFields() {
