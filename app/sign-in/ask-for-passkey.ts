@@ -1,5 +1,5 @@
-import { loadPasskeyLibrary } from "#app/_client/session/passkey-library.ts";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { loadPasskeyLibrary } from "#app/_client/session/passkey-library.ts";
 import type { PasskeySignInInput } from "#core/platform/access/contract.ts";
 import { beginPasskey } from "./actions.ts";
 

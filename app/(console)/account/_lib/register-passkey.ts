@@ -1,5 +1,5 @@
-import { loadPasskeyLibrary } from "#app/_client/session/passkey-library.ts";
 import type { PublicKeyCredentialCreationOptionsJSON } from "@simplewebauthn/browser";
+import { loadPasskeyLibrary } from "#app/_client/session/passkey-library.ts";
 import type { FinishPasskeyInput } from "#core/platform/access/contract.ts";
 
 /**

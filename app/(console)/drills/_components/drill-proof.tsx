@@ -60,7 +60,8 @@ function Verdict({ drill }: { drill: DrillRow }) {
     <>
       <p>
         <StateText state={badge.name} word={<b className="med">{formatDrillTitle(drill.state)}</b>} />{" "}
-        <Link className="link fs12" href={`/drills/${drill.id}`} aria-label="Open the drill">
+        <Link className="link fs12" href={`/drills/${drill.id}`}>
+          <span className="sr-only">Open the drill of </span>
           <Time at={drill.finishedAt} />
         </Link>
       </p>

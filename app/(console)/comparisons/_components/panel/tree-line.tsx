@@ -55,6 +55,15 @@ function describeEntry(entry: DifferenceListEntry): { name: string; summary: str
   }
 }
 
+/** Has the whole name, and everything that the line shows, so that voice control finds it. */
+function formatLineLabel(entry: DifferenceListEntry, lineName: LineName): string | undefined {
+  const texts = describeEntry(entry);
+  if (texts === null) return undefined;
+  const shortName = texts.name.endsWith(lineName.text) ? null : `shown as ${lineName.text}`;
+  const tag = entry.type === "row" ? findLineTag(entry) : null;
+  return [texts.name, shortName, tag, texts.summary].filter((part) => part !== null).join(", ");
+}
+
 /** Only handles the pointer. The tree has the focus and handles the keyboard. */
 export function TreeLine({
   id,
@@ -96,45 +105,41 @@ export function TreeLine({
       />
     </span>
   );
-  return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the tree has the focus and listens to the keys
-    // biome-ignore lint/a11y/useFocusableInteractive: aria-activedescendant of the tree points here
-    <div
-      ref={line}
-      id={id}
-      role="treeitem"
-      aria-label={texts === null ? undefined : `${texts.name}, ${texts.summary}`}
-      aria-description={section?.hint || undefined}
-      aria-level={entry.level}
-      aria-selected={isCurrent}
-      aria-checked={check ?? undefined}
-      aria-expanded={entry.type === "folder" ? entry.isOpen : undefined}
-      data-first={top === 0 || undefined}
-      className={section === null ? css.row : css.section}
-      style={section === null ? { top, height } : { top }}
-      onClick={onOpen}
-    >
-      {section !== null ? (
+  const item = {
+    id,
+    role: "treeitem",
+    "aria-label": formatLineLabel(entry, name),
+    "aria-level": entry.level,
+    "aria-selected": isCurrent,
+    "aria-checked": check ?? undefined,
+    "aria-expanded": entry.type === "folder" ? entry.isOpen : undefined,
+  };
+  const frame = { ref: line, "data-first": top === 0 || undefined, onClick: onOpen };
+  if (section !== null)
+    return (
+      <div {...frame} className={css.section} style={{ top }}>
         <div className={css.sectionHead}>
-          {checkbox}
-          <div className="grow">
-            <p className="row between">
-              <b>{section.title}</b> <span className={css.word}>{texts?.summary}</span>
-            </p>
-            {check !== null && section.hint !== "" && <p className="fs12 t3">{section.hint}</p>}
+          <div {...item} className={css.sectionTitle} aria-description={section.hint || undefined}>
+            {checkbox}
+            <b>{section.title}</b> <span className={css.word}>{texts?.summary}</span>
           </div>
-        </div>
-      ) : (
-        <>
-          {checkbox}
-          {entry.type === "folder" && <FolderName entry={entry} name={name} />}
-          {entry.type === "row" && <RowName entry={entry} name={name} />}
-          {entry.type === "more" ? (
-            <LoadMoreLine entry={entry} list={list} />
-          ) : (
-            <span className={`${css.word} trunc`}>{texts?.summary}</span>
+          {check !== null && section.hint !== "" && (
+            <p className={`fs12 t3 ${css.sectionHint}`} aria-hidden>
+              {section.hint}
+            </p>
           )}
-        </>
+        </div>
+      </div>
+    );
+  return (
+    <div {...frame} {...item} className={css.row} style={{ top, height }}>
+      {checkbox}
+      {entry.type === "folder" && <FolderName entry={entry} name={name} />}
+      {entry.type === "row" && <RowName entry={entry} name={name} />}{" "}
+      {entry.type === "more" ? (
+        <LoadMoreLine entry={entry} list={list} />
+      ) : (
+        <span className={`${css.word} trunc`}>{texts?.summary}</span>
       )}
     </div>
   );
@@ -167,8 +172,7 @@ function RowName({ entry, name }: NameProps<"row">) {
       ) : (
         <IconLock size={14} role="img" aria-label="Redacted" />
       )}
-      <Path name={name} whole={row.label} isPlain={level > 2} />
-      {tag !== null && <Tag>{tag}</Tag>}
+      <Path name={name} whole={row.label} isPlain={level > 2} /> {tag !== null && <Tag>{tag}</Tag>}
     </>
   );
 }

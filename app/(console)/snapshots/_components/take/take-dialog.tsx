@@ -3,7 +3,7 @@
 import { Modal } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
-import { type TakeDialogState } from "../../_lib/take-store.ts";
+import type { TakeDialogState } from "../../_lib/take-store.ts";
 import { NoLeaderPanel } from "./no-leader.tsx";
 import { TakeForm } from "./take-form.tsx";
 import { TakeProgress, TakeProgressTitle } from "./take-progress.tsx";

@@ -13,7 +13,13 @@ import { noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { startUploads } from "../../_lib/upload-runner.ts";
-import { addFilesAndOpenDialog, isReadyToUpload, isUploadInProgress, type UploadItem, useUploads } from "../../_lib/upload-store.ts";
+import {
+  addFilesAndOpenDialog,
+  isReadyToUpload,
+  isUploadInProgress,
+  type UploadItem,
+  useUploads,
+} from "../../_lib/upload-store.ts";
 import classes from "./upload.module.css";
 import { UploadRow } from "./upload-row.tsx";
 
