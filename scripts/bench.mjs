@@ -1,10 +1,11 @@
 // npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
 // --only a,b         of accidents, accidents-tenfold, values, values-tenfold, timeline, snapshots, usual, tenfold,
-//                    gigabyte, crowd, memory, keys, search, audit, take-over, losses, live, load, pages, fleet (all)
+//                    gigabyte, crowd, memory, keys, indexing, search, audit, take-over, losses, live, load, pages,
+//                    fleet (all)
 // --runs N           rounds per figure (5, but 20 for snapshots, and 1 at ten times the size and for gigabyte)
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
-// --baseline FOLDER  for values and timeline: another built checkout to compare with
+// --baseline FOLDER  for values, timeline and indexing: another built checkout to compare with
 // --quick            a tenth of the sizes: only for work on the benchmark itself
 // --no-build         uses the last build of the pages, with a newly bundled server
 // BENCH_STATES names a folder that keeps Consul's states for the next run.
@@ -20,6 +21,7 @@ import { canStart } from "./bench/commands.mjs";
 import { measureCrowd } from "./bench/crowd-figures.mjs";
 import { measureFleet } from "./bench/fleet/figures.mjs";
 import { measurePages } from "./bench/fleet/page-figures.mjs";
+import { measureIndexing } from "./bench/indexing-figures.mjs";
 import { measureLive } from "./bench/live-figures.mjs";
 import { measureLoad } from "./bench/load-figures.mjs";
 import { measureLosses } from "./bench/loss-figures.mjs";
@@ -56,6 +58,7 @@ const names = [
   "crowd",
   "memory",
   "keys",
+  "indexing",
   "search",
   "audit",
   "take-over",
@@ -184,7 +187,7 @@ function createParts({ runs: chosenRuns, size, fleet, baseline }, sandbox, consu
       baseline,
       environment,
     };
-    const options = { name, kind, keys: size.keys[sizeName] };
+    const options = { name, kind, keys: size.keys[sizeName], notesPauses: name === "timeline" };
     return [name, (step) => withStage(sandbox, options, step, (stage) => measure({ ...kit, stage }, step))];
   });
   return {
@@ -202,6 +205,7 @@ function createParts({ runs: chosenRuns, size, fleet, baseline }, sandbox, consu
         ...(await withNoiseStage("keys", 0, step, (stage) => measureManyKeys({ stage, file }))),
       ];
     },
+    indexing: (step) => measureIndexing({ runs, keys: size.keys, folder, baseline }, step),
     search: () => measureSearch({ runs, keys: size.keys.usual, environment }),
     audit: () => measureAudit({ entries: size.auditEntries, environment }),
     "take-over": async () => measureTakeOver({ runs, folder, environment, programs: await findPostgresql() }),

@@ -3,7 +3,11 @@
 import { createReadStream, writeFileSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { summarizeChanges } from "#core/engine/archive/changes/index.ts";
-import { createContentsIndexWriter, openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import {
+  createContentsIndexWriter,
+  createValueFingerprinter,
+  openContentsIndex,
+} from "#core/engine/archive/contents-index/index.ts";
 import { verifySnapshotArchive } from "#core/engine/archive/index.ts";
 
 const [task, first = "", second = ""] = process.argv.slice(2);
@@ -13,8 +17,9 @@ async function writeIndex(): Promise<void> {
   const writer = createContentsIndexWriter({
     onBytes: (bytes) => pieces.push(bytes),
     computeFingerprint: () => "",
+    computeValueFingerprint: createValueFingerprinter("a key for the bench"),
   });
-  const report = await verifySnapshotArchive(createReadStream(first), { visitor: writer });
+  const report = await verifySnapshotArchive(createReadStream(first), { visitor: writer, values: true });
   if (!report.ok) throw new Error(`The archive failed verification: ${JSON.stringify(report.findings)}`);
   writer.finish({ stateSha256: report.digests.stateSha256 ?? "", lastIndex: report.lastIndex ?? 0 });
   writeFileSync(second, Buffer.concat(pieces));

@@ -1,5 +1,5 @@
 // Writes an archive with a million small keys: 1,000 folders of 900 keys, and one of 100,000. With "next" after the
-// file: the same after every 97th key was written again and a folder was removed. The records are assembled byte by
+// file: the same after every 97th key got another value and a folder was removed. The records are assembled byte by
 // byte, because encoding a million objects takes a minute.
 import { writeFileSync } from "node:fs";
 import { encodeMsgpack, writeArchive } from "#testing/data/archive-writer.ts";
@@ -29,15 +29,16 @@ function encodeIndex(index: number): Buffer {
 }
 
 function encodeRecord(key: string, index: number): Buffer {
+  const isChanged = isNext && index % 97 === 0;
   return Buffer.concat([
     field.start,
     encodeIndex(index),
     field.key,
     encodeText(key),
     field.modified,
-    encodeIndex(isNext && index % 97 === 0 ? 1_000_000 + index : index),
+    encodeIndex(isChanged ? 1_000_000 + index : index),
     field.value,
-    encodeText(`value ${index}`),
+    encodeText(`${isChanged ? "other" : "value"} ${index}`),
   ]);
 }
 

@@ -46,13 +46,16 @@ export async function signIn(url, setupToken) {
  * A Consul with a given state and a new Snapkeep, with the program of `npm start`. Both store their data below
  * `folder`.
  */
-export async function openStage({ name, kind, keys, folder, environment }) {
+export async function openStage({ name, kind, keys, folder, environment, notesPauses = false }) {
   const consul = await startConsul({ kind, keys }, environment);
-  return openStageOnConsul(consul, { name, folder, environment });
+  return openStageOnConsul(consul, { name, folder, environment, notesPauses });
 }
 
-/** A new Snapkeep for a running Consul. `checkout` is the folder with its build. */
-export async function openStageOnConsul(consul, { name, folder, environment, checkout = toRepoPath(".") }) {
+/** A new Snapkeep for a running Consul. `checkout` is the folder with its build. `notesPauses` is for `ask("lap")`. */
+export async function openStageOnConsul(
+  consul,
+  { name, folder, environment, checkout = toRepoPath("."), notesPauses = false },
+) {
   const data = path.join(folder, name);
   mkdirSync(data);
   const port = await findNextFreePort(firstPort, host);
@@ -71,7 +74,9 @@ export async function openStageOnConsul(consul, { name, folder, environment, che
       CONSUL_HTTP_ADDR: consul.address,
     },
     program: path.resolve(checkout, "dist/main.mjs"),
-    preload: [toRepoPath("scripts/bench/inside.mjs")],
+    preload: ["inside.mjs", ...(notesPauses ? ["fleet/pauses.mjs"] : [])].map((file) =>
+      toRepoPath("scripts/bench", file),
+    ),
   });
   const url = `http://${host}:${port}`;
   const stage = new Stage({ consul, server, url, data, cookie: await signIn(url, setupToken) });

@@ -3,15 +3,33 @@ import path from "node:path";
 import { ScriptError } from "../lib/script-error.mjs";
 import { toBaselineFigure, withComparedStages } from "./baseline.mjs";
 import { alternate, writeKeys } from "./rounds.mjs";
+import { formatSeconds, toRow } from "./statistics.mjs";
 
-const heartbeats = Array.from({ length: 300 }, (_, number) => `workers/w-${number}/beat`);
+/** With the deploy's folder, that is as many as a summary names. */
+const folderCount = 999;
+const heartbeats = Array.from({ length: folderCount }, (_, number) => `workers/w-${number}/beat`);
 const deployedKeys = ["limit", "pool", "timeout"].map((name) => `shop/${name}`);
 const earlierSnapshots = 1_000;
 /** All of them are then in the week that decides which writes are background. */
 const snapshotEveryMs = 10 * 60_000;
 const loadsPerRound = 10;
+const pauseCpuMsMax = 300;
+const dc = { clusterId: "c-environment", datacenter: "dc1" };
 
-/** The processor time of a datacenter's page, if each of 1,000 snapshots has overwritten keys in 300 folders. */
+const toLetters = (number) => String(number).replace(/\d/g, (digit) => "abcdefghij"[digit]);
+/** For the longest pause. By the sort of change: the key in one of the folders of a summary with a certain age. */
+const layouts = {
+  heartbeats: { changed: (_age, number) => `workers/w-${number}/beat` },
+  "first-level folders": { changed: (_age, number) => `worker-${number}/beat` },
+  "job folders": {
+    added: (age, number) => `jobs/${age}-${number}/status`,
+    removed: (age, number) => `jobs/${age + 1}-${number}/status`,
+  },
+  "job folders without digits": { added: (age, number) => `jobs/${toLetters(`${age}-${number}`)}/status` },
+};
+const formatId = (age) => `s-earlier${String(age).padStart(5, "0")}`;
+
+/** The processor time of a datacenter's page, if each of 1,000 snapshots has overwritten keys in a thousand folders. */
 export async function measureTimeline(kit, step) {
   return withComparedStages(kit, async (stages) => {
     step.detail("writing the history");
@@ -24,8 +42,64 @@ export async function measureTimeline(kit, step) {
     return [
       toBaselineFigure("timeline: processor time of the page, once after a start", first, "cpuMs"),
       toBaselineFigure("timeline: processor time of the page", later, "cpuMs", 1.5),
+      ...(await measurePauses(kit.stage, step)),
     ];
   });
+}
+
+/** How long requests block the server, from the first one, which has to judge all summaries, to the oldest page. */
+async function measurePauses(stage, step) {
+  const figures = [];
+  for (const [name, layout] of Object.entries(layouts)) {
+    step.detail(name);
+    await replaceSummaries(stage, layout);
+    await stage.ask("lap");
+    const readPage = (cursor) =>
+      stage.execute("datacenters.timeline", { ...dc, since: "8d", limit: 200, cursor });
+    let { nextCursor } = await readPage();
+    const first = await stage.ask("lap");
+    while (nextCursor !== null) ({ nextCursor } = await readPage(nextCursor));
+    await measurePageCpuMs(stage, 1);
+    const pauseCpuMs = Math.max(first.pauseCpuMs, (await stage.ask("lap")).pauseCpuMs);
+    const peakMb = (await stage.ask("peakMemory")).bytes / 1e6;
+    figures.push(
+      toRow({
+        name: `timeline: longest pause with ${name}`,
+        ours: formatSeconds([pauseCpuMs]),
+        target: { text: `≤ ${formatSeconds([pauseCpuMsMax])}`, isMet: pauseCpuMs <= pauseCpuMsMax },
+        note: `The first request took ${formatSeconds([first.cpuMs])} of processor time. The server's memory has peaked at ${peakMb.toFixed(0)} MB so far.`,
+      }),
+    );
+  }
+  return figures;
+}
+
+async function replaceSummaries(stage, layout) {
+  const db = await openDatabase(stage);
+  const update = db.prepare('UPDATE "SnapshotChange" SET "kindsJson" = ?, "writesJson" = ? WHERE id = ?');
+  db.transaction(() => {
+    deleteVerdicts(db);
+    for (let age = 1; age <= earlierSnapshots; age++) {
+      const counts = { kind: "kv" };
+      const writes = { changed: [], added: [], removed: [] };
+      for (const [change, formatKey] of Object.entries(layout)) {
+        counts[change] = 1_000;
+        writes[change] = [[1, Array.from({ length: 1_000 }, (_, number) => formatKey(age, number))]];
+      }
+      update.run(JSON.stringify([counts]), JSON.stringify(writes), formatId(age));
+    }
+  }).immediate();
+  db.close();
+}
+
+/** As saving a summary does. Up to 1.9, there is no such table. */
+function deleteVerdicts(db) {
+  if (db.pragma('table_info("SnapshotBackground")').length > 0) db.exec('DELETE FROM "SnapshotBackground"');
+}
+
+async function openDatabase(stage) {
+  const { default: Sqlite } = await import("better-sqlite3");
+  return new Sqlite(path.join(stage.data, "snapkeep.db"));
 }
 
 /** Takes three snapshots, of which the last has a deploy. The second is the model for the earlier ones. */
@@ -45,8 +119,7 @@ async function writeHistory(stages) {
 
 /** Copies the rows as that version has stored them, so that each version reads its own summaries. */
 async function copyIntoPast(stage, modelId) {
-  const { default: Sqlite } = await import("better-sqlite3");
-  const db = new Sqlite(path.join(stage.data, "snapkeep.db"));
+  const db = await openDatabase(stage);
   const createCopier = (table) => {
     const model = /** @type {object} */ (db.prepare(`SELECT * FROM "${table}" WHERE id = ?`).get(modelId));
     const values = Object.keys(model).map((column) => `@${column}`);
@@ -55,11 +128,11 @@ async function copyIntoPast(stage, modelId) {
   };
   const copySnapshot = createCopier("Snapshot");
   const copySummary = createCopier("SnapshotChange");
-  const formatId = (age) => `s-earlier${String(age).padStart(5, "0")}`;
   const getFile = (id, ending) => path.join(stage.data, "archives", `${id}.${ending}`);
   const nowMs = Date.now();
   const formatTime = (age) => new Date(nowMs - age * snapshotEveryMs).toISOString().replace("Z", "+00:00");
   db.transaction(() => {
+    deleteVerdicts(db);
     for (let age = 1; age <= earlierSnapshots; age++) {
       const id = formatId(age);
       const takenAt = formatTime(age);
@@ -78,8 +151,7 @@ async function measurePageCpuMs(stage, loads) {
 }
 
 async function assertDeployIsNamed(stage) {
-  const input = { clusterId: "c-environment", datacenter: "dc1" };
-  const { rows } = await stage.execute("datacenters.timeline", input);
+  const { rows } = await stage.execute("datacenters.timeline", dc);
   const title = JSON.stringify(rows.find(({ snapshot }) => snapshot?.isLatest)?.change?.title);
   if (!/3 keys changed.*shop\//.test(title)) throw new ScriptError(`The deploy's row reads ${title}.`);
 }

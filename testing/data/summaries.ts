@@ -1,4 +1,8 @@
-import { type ChangeType, createKeyChangeTally } from "#core/engine/archive/changes/index.ts";
+import {
+  type ChangeSummary,
+  type ChangeType,
+  createKeyChangeTally,
+} from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import {
   type ClassifiedChanges,
@@ -28,14 +32,15 @@ export function buildSummaryColumns({ keys = [], records = [] }: MadeUpChanges) 
     tally.add(change, key, 0, key.length);
     counts[change] += 1;
   }
-  const { mostlyIn, removedFrom, writes } = tally.summarize();
-  return {
-    kindsJson: JSON.stringify([counts, ...records]),
-    mostlyInJson: JSON.stringify(mostlyIn),
-    removedFromJson: JSON.stringify(removedFrom),
-    writesJson: JSON.stringify(writes),
-  };
+  return toSummaryColumns({ ...tally.summarize(), kinds: [counts, ...records] });
 }
+
+export const toSummaryColumns = (summary: Omit<ChangeSummary, "kinds"> & { kinds: readonly object[] }) => ({
+  kindsJson: JSON.stringify(summary.kinds),
+  mostlyInJson: JSON.stringify(summary.mostlyIn),
+  removedFromJson: JSON.stringify(summary.removedFrom),
+  writesJson: JSON.stringify(summary.writes),
+});
 
 /**
  * Judges summaries without a database. The result is oldest first.

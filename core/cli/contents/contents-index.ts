@@ -87,7 +87,8 @@ async function isIndexForArchive(index: ContentsIndex, archive: ArchiveFile): Pr
 /** Secrets in this index are fingerprinted with `runFingerprintKey`, so they can only be compared within this run. */
 export async function buildIndexInMemory(archive: Pick<ArchiveFile, "open">): Promise<OpenedIndex> {
   const chunks: Uint8Array[] = [];
-  const indexing = createIndexing(runFingerprintKey, {
+  const order = { fingerprintKey: runFingerprintKey, omitsValueFingerprints: true };
+  const indexing = createIndexing(order, {
     put: (chunk) => chunks.push(chunk),
     flush: () => undefined,
   });

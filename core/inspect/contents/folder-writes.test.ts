@@ -3,17 +3,20 @@ import { expect, it } from "vitest";
 import { type FolderState, findFolderWrites } from "./folder-writes.ts";
 
 const keys = 1_000;
-const steps = ["nothing", "same length", "other length"] as const;
+const steps = ["nothing", "same value", "same length", "other length"] as const;
 
 function toStates(history: readonly (typeof steps)[number][]): FolderState[] {
   return history.map((_, at) => {
     const past = history.slice(0, at + 1);
     const totals = String(past.lastIndexOf("other length"));
-    return { keys, totals, readSum: async () => past.filter((step) => step !== "nothing").length };
+    const indexes = past.filter((step) => step !== "nothing").length;
+    // Every second change brings the first value back.
+    const values = 1 + (past.filter((step) => step.endsWith("length")).length % 2);
+    return { keys, totals, readSums: async () => ({ indexes, values }) };
   });
 }
 
-it("finds exactly the writes that the totals of a large folder don't show", async () => {
+it("finds exactly the changes that the totals of a large folder don't show", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(fc.constantFrom(...steps), { maxLength: 60, size: "max" }), async (history) => {
       const written = new Set([...history.keys()].filter((at) => at > 0 && history[at] === "same length"));

@@ -50,3 +50,32 @@ it("doesn't claim that an unreadable latest snapshot has the key", async () => {
     unread: 1,
   });
 });
+
+const olderFormat = { computeValueFingerprint: undefined };
+
+it.each([
+  ["the key", "a/0", 1],
+  ["a small folder", "a/", 3],
+  ["a large folder", "a/", 600],
+])(
+  "the history of %s only leaves out a write if both indexes show that it changed nothing",
+  async (_, name, count) => {
+    const versions = [
+      { value: "30s", options: olderFormat },
+      { value: "30s", options: olderFormat },
+      { value: "30s" },
+      { value: "30s" },
+      { value: "1ms" },
+      { value: "30s" },
+      { value: "30s", flags: 1n },
+      { value: "30s", flags: 1n },
+    ];
+    const opens = versions.map(({ value, flags = 0n, options }, at): Open => {
+      const written = { value: Buffer.from(value), flags, createIndex: 10 + at, modifyIndex: 10 + at };
+      const records = Array.from({ length: count }, (_, key) => createTestKvRecord(`a/${key}`, written));
+      return () => openContentsIndex(createTestIndexSource(makeIndex(records, options)));
+    });
+    const { steps } = await history(name, opens);
+    expect(steps.map(({ snapshotId }) => snapshotId)).toEqual(["s-6", "s-5", "s-4", "s-2", "s-1", "s-0"]);
+  },
+);

@@ -1,7 +1,20 @@
 import { findLastSnapshotsWithKeys } from "#core/engine/archive/changes/index.ts";
-import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-index/index.ts";
+import {
+  type ContentsIndex,
+  isSameValueFingerprint,
+  noValueFingerprint,
+  toKeyName,
+  toPrefixRange,
+  toSingleKeyRange,
+} from "#core/engine/archive/contents-index/index.ts";
 import type { HistoryStep, KeyHistory } from "./contract.ts";
-import { type FolderState, findFolderWrites, smallFolderKeys, sumModifyIndexes } from "./folder-writes.ts";
+import {
+  type FolderState,
+  findFolderWrites,
+  type KeySums,
+  smallFolderKeys,
+  sumKeys,
+} from "./folder-writes.ts";
 
 /** The latest snapshots of a datacenter: five years with one per day. */
 export const historySnapshotsMax = 2_000;
@@ -22,9 +35,11 @@ type KeyState = {
   /** One entry per partition and namespace of Enterprise. */
   keys: readonly { modifyIndex: number; createIndex: number; valueBytes: number }[];
   below: { keys: number; valueBytes: number };
-  /** The sum of the indexes below it. null: it wasn't read, because the folder is large. */
-  sum: number | null;
-  readSum: FolderState["readSum"];
+  /** The fingerprint of the key itself, in all its namespaces. */
+  values: number;
+  /** Of the keys below it. null: they weren't read, because the folder is large. */
+  sums: KeySums | null;
+  readSums: FolderState["readSums"];
 };
 
 /**
@@ -121,21 +136,34 @@ async function readKeyState(name: string, { id, takenAt, open }: HistorySnapshot
   if (index === null) return null;
   const keys = name.endsWith("/") ? [] : await index.kv.findAll(name);
   const below = await index.kv.readTotals(name);
+  const key = Buffer.from(name);
+  const sumFolder = (opened: ContentsIndex) => sumKeys(opened, toPrefixRange(key));
   return {
     snapshot: { snapshotId: id, takenAt: takenAt.toISOString() },
     keys,
     below,
-    sum: below.keys > smallFolderKeys ? null : await sumModifyIndexes(index, name),
-    readSum: () =>
+    values:
+      keys.length === 0
+        ? noValueFingerprint
+        : (await sumKeys(index, toSingleKeyRange(key), { countsLocks: true })).values,
+    sums: below.keys > smallFolderKeys ? null : await sumFolder(index),
+    readSums: () =>
       open()
-        .then((again) => again && sumModifyIndexes(again, name))
+        .then((again) => again && sumFolder(again))
         .catch(() => null),
   };
 }
 
-type Measure = { keys: number; valueBytes: number; modifyIndex: number | null; isSame: string };
+type Measure = {
+  keys: number;
+  valueBytes: number;
+  modifyIndex: number | null;
+  isSame: string;
+  values: number;
+};
 
-const measureKey = ({ keys }: KeyState): Measure => ({
+const measureKey = ({ keys, values }: KeyState): Measure => ({
+  values,
   keys: keys.length,
   valueBytes: keys.reduce((sum, { valueBytes }) => sum + valueBytes, 0),
   modifyIndex: keys.length === 1 ? (keys[0]?.modifyIndex ?? null) : null,
@@ -144,15 +172,16 @@ const measureKey = ({ keys }: KeyState): Measure => ({
     .map(({ createIndex, modifyIndex, valueBytes }) => `${createIndex} ${modifyIndex} ${valueBytes}`)
     .join(),
 });
-const measureFolder = ({ below, sum }: KeyState): Measure => ({
+const measureFolder = ({ below, sums }: KeyState): Measure => ({
   ...below,
   modifyIndex: null,
-  isSame: `${below.keys} ${below.valueBytes} ${sum}`,
+  isSame: `${below.keys} ${below.valueBytes} ${sums?.indexes}`,
+  values: sums?.values ?? noValueFingerprint,
 });
 const toFolderState = (state: KeyState): FolderState => ({
   keys: state.below.keys,
   totals: measureFolder(state).isSame,
-  readSum: state.readSum,
+  readSums: state.readSums,
 });
 
 function classifyChange(before: Measure | undefined, now: Measure | undefined): HistoryStep["change"] | null {
@@ -160,5 +189,9 @@ function classifyChange(before: Measure | undefined, now: Measure | undefined): 
   if (before === undefined) return now.keys > 0 ? "first" : null;
   if (before.keys === 0) return now.keys > 0 ? "added" : null;
   if (now.keys === 0) return "removed";
-  return before.isSame === now.isSame ? null : "changed";
+  const hasKeptValues =
+    before.keys === now.keys &&
+    before.valueBytes === now.valueBytes &&
+    isSameValueFingerprint(before.values, now.values);
+  return before.isSame === now.isSame || hasKeptValues ? null : "changed";
 }

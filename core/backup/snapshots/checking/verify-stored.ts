@@ -1,4 +1,8 @@
 import { createHash } from "node:crypto";
+import {
+  indexFooterBytes,
+  isFooterWithoutValueFingerprints,
+} from "#core/engine/archive/contents-index/index.ts";
 import type { VerifyReport } from "#core/engine/archive/contract.ts";
 import { runArchiveJobInThread } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
@@ -15,7 +19,7 @@ export async function verifyStoredArchive(
 }
 
 /**
- * Also checks whether the stored index matches the archive.
+ * Also checks whether the stored index matches the archive: it has to equal a new one in its own format.
  * @returns `isIndexed` null: there is no index, or the check wasn't requested.
  */
 export async function verifyArchiveAndIndex(
@@ -24,7 +28,12 @@ export async function verifyArchiveAndIndex(
 ): Promise<{ report: VerifyReport; isIndexed: boolean | null }> {
   const { signal, fingerprintKey } = options;
   const indexHash = createHash("sha256");
-  const index = fingerprintKey === undefined ? {} : { index: { fingerprintKey } };
+  const index =
+    fingerprintKey === undefined
+      ? {}
+      : {
+          index: { fingerprintKey, omitsValueFingerprints: await hasIndexWithoutValueFingerprints(archive) },
+        };
   const { report } = await runArchiveJobInThread(
     { kind: "verify", ...index },
     [() => archive.store.open(archive.id)],
@@ -35,6 +44,13 @@ export async function verifyArchiveAndIndex(
   );
   const storedDigest = fingerprintKey === undefined ? null : await hashStoredIndex(archive);
   return { report, isIndexed: storedDigest === null ? null : storedDigest === indexHash.digest("hex") };
+}
+
+async function hasIndexWithoutValueFingerprints({ id, store }: StoredArchive): Promise<boolean> {
+  const bytes = (await store.stat(id, "contents"))?.bytes ?? 0;
+  if (bytes < indexFooterBytes) return false;
+  const footer = await store.read(id, { start: bytes - indexFooterBytes, end: bytes - 1 }, "contents");
+  return isFooterWithoutValueFingerprints(Buffer.from(footer));
 }
 
 async function hashStoredIndex({ id, store }: StoredArchive): Promise<string | null> {

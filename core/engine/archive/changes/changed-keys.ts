@@ -15,7 +15,7 @@ export async function findChangedKeys(
   namesMax: number,
 ): Promise<ChangedKeys> {
   const tally = createFolderTally(namesMax);
-  const { changed, added } = await compareIndexedKeys(before, after, (change, keys, start, end) => {
+  const { changed, added } = await compareIndexedKeys(before, after, "writes", (change, keys, start, end) => {
     if (change === "changed") tally.add(keys.subarray(start, end));
   });
   const keyPaths = tally.listBusiestFirst().map(({ name, count, firstKeys }) => ({

@@ -1,7 +1,7 @@
 import type { IndexedKeyName } from "../contents-index/contract.ts";
 import type { RecordKind } from "../records/visitor.ts";
 
-/** `changed`: written again. */
+/** `changed`: written again. See `KeyChangeBasis` for a key that has kept its value. */
 export type ChangeType = "added" | "changed" | "removed";
 
 export type ChangeCounts = Readonly<Record<ChangeType, number>> & {

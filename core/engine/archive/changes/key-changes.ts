@@ -1,12 +1,19 @@
 import type { IndexKvReader } from "../contents-index/kv-reader.ts";
 import type { KvSlice } from "../contents-index/kv-sequence.ts";
 import { isLongKey, shortenLongKey } from "../contents-index/short-key.ts";
+import { isSameValueFingerprint } from "../contents-index/value-fingerprint.ts";
 import type { ChangeCounts, ChangeType } from "./contract.ts";
 
 /**
  * Called for each change, with the key's bytes from `start` to `end`, which are overwritten later.
  */
 export type OnKeyChange = (change: ChangeType, keys: Buffer, start: number, end: number) => void;
+
+/**
+ * What counts as a changed key. `writes`: every write. `values`: not a write that is known to have kept the value and the
+ * flags. Whatever decides a restore or a lost write needs `writes`.
+ */
+export type KeyChangeBasis = "writes" | "values";
 
 type Counts = { -readonly [name in keyof ChangeCounts]: number };
 
@@ -18,15 +25,22 @@ type Counts = { -readonly [name in keyof ChangeCounts]: number };
 export async function compareIndexedKeys(
   before: IndexKvReader,
   after: IndexKvReader,
+  basis: KeyChangeBasis,
   onChange: OnKeyChange,
 ): Promise<ChangeCounts> {
   const counts: Counts = { added: 0, changed: 0, removed: 0, churn: 0 };
-  await walkKeyChanges(before, after, (change, { block, marks, at }) => {
+  await walkKeyChanges(before, after, (change, { block, marks, at }, earlier) => {
     // The holder of a lock writes its key again with every election.
     if (marks.locks[at] === 1) {
       counts.churn += 1;
       return;
     }
+    if (
+      basis === "values" &&
+      earlier !== undefined &&
+      isSameValueFingerprint(earlier.block.valueFingerprint(earlier.at), block.valueFingerprint(at))
+    )
+      return;
     counts[change] += 1;
     onChange(change, block.keys, block.ends[at] ?? 0, block.ends[at + 1] ?? 0);
   });

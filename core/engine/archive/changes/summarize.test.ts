@@ -12,9 +12,11 @@ import {
   makeIndex,
 } from "../contents-index/index-for-tests.ts";
 import { type ContentsIndex, openContentsIndex } from "../contents-index/open.ts";
+import { createValueFingerprinter } from "../contents-index/value-fingerprint.ts";
 import { createContentsIndexWriter } from "../contents-index/writer.ts";
 import type { RecordKind } from "../records/visitor.ts";
 import { verifySnapshotArchive } from "../verify/verify-archive.ts";
+import { findChangedKeys } from "./changed-keys.ts";
 import type { ChangeCounts, ChangeSummary } from "./contract.ts";
 import { summarizeChanges } from "./summarize.ts";
 
@@ -27,8 +29,9 @@ async function indexOf(archive: Buffer): Promise<ContentsIndex> {
   const writer = createContentsIndexWriter({
     onBytes: (bytes) => void pieces.push(Uint8Array.from(bytes)),
     computeFingerprint: fingerprintForTests,
+    computeValueFingerprint: createValueFingerprinter("k"),
   });
-  const report = await verifySnapshotArchive(inPieces(archive), { visitor: writer });
+  const report = await verifySnapshotArchive(inPieces(archive), { visitor: writer, values: true });
   expect(report.findings).toEqual([]);
   writer.finish({ stateSha256: report.digests.stateSha256 ?? "", lastIndex: report.lastIndex ?? 0 });
   return openContentsIndex(createTestIndexSource(Buffer.concat(pieces)));
@@ -42,7 +45,9 @@ async function compared(before: Buffer, after: Buffer): Promise<Counted> {
   const onDifference = (difference: Difference) => {
     if (classifyKindChurn(difference.kind) !== "none") return;
     const counts = kinds.get(difference.kind) ?? { added: 0, changed: 0, removed: 0, churn: 0 };
-    counts[bucketOf(difference)] += 1;
+    const bucket = bucketOf(difference);
+    if (bucket === null) return;
+    counts[bucket] += 1;
     kinds.set(difference.kind, counts);
   };
   const options = { onDifference, includeChurn: true, onRestart: () => kinds.clear() };
@@ -55,12 +60,12 @@ async function compared(before: Buffer, after: Buffer): Promise<Counted> {
   return Object.fromEntries(kinds);
 }
 
-function bucketOf(difference: Difference): keyof ChangeCounts {
+function bucketOf(difference: Difference): keyof ChangeCounts | null {
   const { kind, change, churn } = difference;
   if (kind !== "kv") return churn || change === "touched" ? "churn" : change;
   const side = difference.after ?? difference.before;
   if ((side?.lockIndex ?? 0) > 0 || side?.session !== "") return "churn";
-  return change === "touched" ? "changed" : change;
+  return change === "touched" ? null : change;
 }
 
 const counted = ({ kinds }: ChangeSummary): Counted =>
@@ -111,7 +116,7 @@ function recordsOf(all: readonly (readonly [string, Step])[], side: "before" | "
       if (index === null) return [];
       const indexes = { CreateIndex: 1, ModifyIndex: index, LockIndex: step.isLock ? 1 : 0 };
       return [
-        { type: 2, value: { ...indexes, Flags: 0, Key, Session: "", Value: Buffer.from(`v${index}`) } },
+        { type: 2, value: { ...indexes, Flags: 0, Key, Session: "", Value: Buffer.from(`v${index % 2}`) } },
       ];
     });
 }
@@ -199,4 +204,46 @@ it("only counts the records of the first snapshot", async () => {
     mostlyIn: [],
     removedFrom: [],
   });
+});
+
+const timeout = { value: Buffer.from("30s") };
+const large = { value: Buffer.alloc(100_000, "a") };
+const unread = { value: null, valueBytes: 3 };
+const olderFormat = { computeValueFingerprint: undefined };
+
+it.each([
+  ["the same value", 0, timeout, timeout, {}, {}],
+  ["the same large value", 0, large, large, {}, {}],
+  ["an empty value instead of nil", 0, { valueBytes: 0 }, { value: Buffer.alloc(0) }, {}, {}],
+  ["another value of the same length", 1, timeout, { value: Buffer.from("1ms") }, {}, {}],
+  ["another end of a large value", 1, large, { value: Buffer.from(large.value).fill("b", 99_999) }, {}, {}],
+  ["other flags", 1, timeout, { ...timeout, flags: 2n ** 63n }, {}, {}],
+  ["a value that is too large to read", 1, unread, unread, {}, {}],
+  ["an earlier index of 1.9", 1, timeout, timeout, olderFormat, {}],
+  ["two indexes of 1.9", 1, timeout, timeout, olderFormat, olderFormat],
+  [
+    "another instance's index",
+    1,
+    timeout,
+    timeout,
+    {},
+    { computeValueFingerprint: createValueFingerprinter("other") },
+  ],
+])(
+  "a key that was created again with %s is %i changes, but always a write",
+  async (_, changes, first, second, firstFormat, secondFormat) => {
+    const before = await open([createTestKvRecord("a", first)], firstFormat);
+    const after = await open(
+      [createTestKvRecord("a", { ...second, createIndex: 11, modifyIndex: 11 })],
+      secondFormat,
+    );
+    expect((await summarizeChanges(before, after)).kinds).toMatchObject([{ changed: changes, churn: 0 }]);
+    expect((await summarizeChanges(before, after, "writes")).kinds).toMatchObject([{ changed: 1 }]);
+    expect(await findChangedKeys(before.kv, after.kv, 1)).toMatchObject({ changed: 1 });
+  },
+);
+
+it("fingerprints don't show that two keys have the same value", () => {
+  const [a, b] = ["a", "b"].map((key) => createValueFingerprinter("k")(createTestKvRecord(key, timeout)));
+  expect(a).not.toBe(b);
 });

@@ -4,7 +4,7 @@ import type { ContentsIndex } from "../contents-index/open.ts";
 import { type RecordKind, recordKinds } from "../records/visitor.ts";
 import type { ChangeCounts, ChangeSummary, ChangeType, FoldersByCount } from "./contract.ts";
 import { createFolderTally, type TalliedFolder } from "./folder-tally.ts";
-import { compareIndexedKeys } from "./key-changes.ts";
+import { compareIndexedKeys, type KeyChangeBasis } from "./key-changes.ts";
 import { createPathTally } from "./path-tally.ts";
 import { countRecordChanges } from "./record-changes.ts";
 
@@ -58,13 +58,14 @@ export function createKeyChangeTally() {
 export async function summarizeChanges(
   before: ContentsIndex | null,
   after: ContentsIndex,
+  basis: KeyChangeBasis = "values",
 ): Promise<ChangeSummary> {
   const keyChanges = createKeyChangeTally();
   const countKindChanges = async (kind: RecordKind): Promise<ChangeCounts> => {
     // Sessions, coordinates and similar records change all the time.
     if (before === null || classifyKindChurn(kind) !== "none") return noChanges;
     if (kind !== "kv") return countRecordChanges(kind, before, after);
-    return compareIndexedKeys(before.kv, after.kv, keyChanges.add);
+    return compareIndexedKeys(before.kv, after.kv, basis, keyChanges.add);
   };
   const kinds: ChangeSummary["kinds"][number][] = [];
   for (const kind of recordKinds) {

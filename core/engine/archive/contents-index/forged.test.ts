@@ -56,7 +56,7 @@ describe("a forged index", () => {
       fc.asyncProperty(changes, async (list) => {
         const tail = change(raw, list);
         const stored = deflateRawSync(tail);
-        const footer = encodeFooter(position, stored, tail.length);
+        const footer = encodeFooter(position, stored, tail.length, true);
         await askEverything(Buffer.concat([whole.subarray(0, position), stored, footer]));
       }),
       { numRuns: 200 },
@@ -67,13 +67,13 @@ describe("a forged index", () => {
     const encoder = new KvBlockEncoder();
     for (let i = 0; i < 200; i += 1) {
       const more = { flags: BigInt(i), session: i % 9 === 0 ? "sé" : "", offset: i * 3 };
-      encoder.add(createTestKvRecord(`k/${String(i).padStart(4, "0")}`, more), i % 10 === 0 ? 4 : 5);
+      encoder.add(createTestKvRecord(`k/${String(i).padStart(4, "0")}`, more), i % 10 === 0 ? 4 : 5, i);
     }
     const raw = Buffer.from(encoder.finishBlockAndReset());
     fc.assert(
       fc.property(changes, (list) => {
         try {
-          const block = decodeKvBlock(change(raw, list));
+          const block = decodeKvBlock(change(raw, list), true);
           for (let i = 0; i < block.count; i += 1) block.numbers(i);
           expect(block.rank(Buffer.from("k/0100"))).toBeLessThanOrEqual(block.count);
         } catch (error) {
@@ -88,7 +88,11 @@ describe("a forged index", () => {
     const { position } = await readTail(createTestIndexSource(whole));
     const bomb = deflateRawSync(Buffer.alloc(64 * 1024 * 1024));
     for (const says of [100, 2 ** 40]) {
-      const bytes = Buffer.concat([whole.subarray(0, position), bomb, encodeFooter(position, bomb, says)]);
+      const bytes = Buffer.concat([
+        whole.subarray(0, position),
+        bomb,
+        encodeFooter(position, bomb, says, true),
+      ]);
       await expect(openContentsIndex(createTestIndexSource(bytes))).rejects.toBeInstanceOf(
         ContentsIndexError,
       );

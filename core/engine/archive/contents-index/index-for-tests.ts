@@ -3,6 +3,7 @@ import { createHmac } from "node:crypto";
 import type { KvRecord, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
 import type { IndexSource } from "./blocks.ts";
 import type { ContentsFacts } from "./contract.ts";
+import { createValueFingerprinter, type ValueFingerprinter } from "./value-fingerprint.ts";
 import { createContentsIndexWriter } from "./writer.ts";
 
 export const testFacts: ContentsFacts = { stateSha256: "ab".repeat(32), lastIndex: 42, servers: ["a", "b"] };
@@ -12,7 +13,7 @@ export const fingerprintForTests = (bytes: Uint8Array) =>
 
 export function createTestKvRecord(key: string | Uint8Array, more: Partial<KvRecord> = {}): KvRecord {
   const bytes = typeof key === "string" ? Buffer.from(key) : key;
-  const valueBytes = more.valueBytes ?? 5;
+  const valueBytes = more.valueBytes ?? more.value?.length ?? 5;
   return {
     type: 2,
     key: bytes,
@@ -43,12 +44,18 @@ export function createTestRecord(
 /** Writes the records in the given order, back to back if they have no offset. */
 export function makeIndex(
   records: readonly (KvRecord | OtherRecord)[],
-  options: { lateBytesFull?: number; keepsLongKeys?: true; facts?: ContentsFacts } = {},
+  options: {
+    lateBytesFull?: number;
+    keepsLongKeys?: true;
+    facts?: ContentsFacts;
+    computeValueFingerprint?: ValueFingerprinter | undefined;
+  } = {},
 ): Uint8Array {
   const chunks: Uint8Array[] = [];
   const writer = createContentsIndexWriter({
     onBytes: (chunk) => chunks.push(chunk),
     computeFingerprint: fingerprintForTests,
+    computeValueFingerprint: createValueFingerprinter("k"),
     ...options,
   });
   let offset = 12;

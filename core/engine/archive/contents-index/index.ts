@@ -4,9 +4,11 @@ export { ContentsIndexError, ContentsQueryError, ignoreDamagedIndex } from "./er
 export { parseGlob } from "./glob.ts";
 export { decodeKvKeyId, findSharedFolder, hasKeyPrefix, toKeyName, toShortName } from "./key-bytes.ts";
 export { isSameNamespace, type ParsedKeyId, parseKeyId, toNamespacedKeyId } from "./key-namespaces.ts";
-export { toPrefixRange } from "./kv-reader.ts";
+export { type KeyRange, toPrefixRange, toSingleKeyRange } from "./kv-reader.ts";
+export { footerBytes as indexFooterBytes, isFooterWithoutValueFingerprints } from "./layout.ts";
 export { pageKeyBytesFull } from "./limits.ts";
 export { type ContentsIndex, openContentsIndex } from "./open.ts";
 export { hasCutValue, isCutInIndex, isCutValue } from "./record-json.ts";
 export { getLongKeyStart, isLongKey, shortenLongKey } from "./short-key.ts";
+export { createValueFingerprinter, isSameValueFingerprint, noValueFingerprint } from "./value-fingerprint.ts";
 export { createContentsIndexWriter } from "./writer.ts";

@@ -1,6 +1,7 @@
 import type { KvRecord } from "../records/visitor.ts";
 import { ByteWriter } from "./byte-writer.ts";
 import { blockKeyBytesFull, blockKeysMax } from "./limits.ts";
+import { valueFingerprintBytes } from "./value-fingerprint.ts";
 
 /** Which numbers follow the mask. Usual values (0, empty, contiguous) take no space. */
 export const entryBit = {
@@ -20,13 +21,15 @@ export const entryBit = {
 const deltaMax = 2 ** 52;
 
 /**
- * Writes the keys of one block in three columns, which compress better and can be read separately: front-coded keys,
- * lengths of values, other numbers. Before them come the count, the total bytes of the keys, and the lengths of two
- * columns.
+ * Writes the keys of one block in columns, which compress better and can be read separately: front-coded keys, lengths
+ * of values, their fingerprints, other numbers. Before them come the count, the total bytes of the keys, and the lengths
+ * of the first two columns.
  */
 export class KvBlockEncoder {
   private readonly keys = new ByteWriter(16 * 1024);
   private readonly values = new ByteWriter(1024);
+  private readonly fingerprints = Buffer.alloc(blockKeysMax * valueFingerprintBytes);
+  private fingerprintsEnd = 0;
   private readonly numbers = new ByteWriter(16 * 1024);
   private readonly whole = new ByteWriter(32 * 1024);
   private nextOffset = 0;
@@ -39,14 +42,23 @@ export class KvBlockEncoder {
     return this.count >= blockKeysMax || this.keyBytes >= blockKeyBytesFull;
   }
 
-  /** @param shared how many leading bytes the key shares with the previous one; ignored for the first key */
-  add(record: KvRecord, shared: number): void {
+  /**
+   * @param shared how many leading bytes the key shares with the previous one; ignored for the first key
+   * @param fingerprint null for all keys of an index without fingerprints
+   */
+  add(record: KvRecord, shared: number, fingerprint: number | null): void {
     const key = record.key;
     const prefixLength = this.count === 0 ? 0 : shared;
     this.keys.varint(prefixLength);
     this.keys.varint(key.length - prefixLength);
     this.keys.raw(key, prefixLength);
     this.values.varint(record.valueBytes);
+    if (fingerprint !== null)
+      this.fingerprintsEnd = this.fingerprints.writeUIntBE(
+        fingerprint,
+        this.fingerprintsEnd,
+        valueFingerprintBytes,
+      );
     this.addNumbers(record);
     this.count += 1;
     this.keyBytes += key.length;
@@ -62,9 +74,11 @@ export class KvBlockEncoder {
     this.whole.varint(this.values.length);
     this.whole.raw(this.keys.view());
     this.whole.raw(this.values.view());
+    this.whole.raw(this.fingerprints, 0, this.fingerprintsEnd);
     this.whole.raw(this.numbers.view());
     this.keys.clear();
     this.values.clear();
+    this.fingerprintsEnd = 0;
     this.numbers.clear();
     this.nextOffset = 0;
     this.createIndex = 0;

@@ -3,6 +3,7 @@ import type { KvNumbers } from "./contract.ts";
 import { createDamagedIndexError } from "./errors.ts";
 import { entryBit } from "./kv-block-encoder.ts";
 import { blockKeyBytesFull, blockKeysMax, blockRawBytesMax, keyBytesMax } from "./limits.ts";
+import { noValueFingerprint, valueFingerprintBytes } from "./value-fingerprint.ts";
 
 /** A decoded block: keys in byte order, and their numbers. */
 export type KvBlock = {
@@ -14,6 +15,8 @@ export type KvBlock = {
   readonly numbers: (index: number) => KvNumbers;
   /** The indexes and lock state of all keys, which the search for changes needs. Not cached. */
   readonly marks: () => KvMarks;
+  /** Compare them with `isSameValueFingerprint`. */
+  readonly valueFingerprint: (index: number) => number;
   /** How many keys of the block come before `key`. */
   readonly rank: (key: Uint8Array) => number;
   /** Bytes of values of the first `index` keys. */
@@ -26,7 +29,7 @@ export type KvBlock = {
 const numbersWeightBytes = 120;
 
 /** @throws ContentsIndexError DAMAGED; `numbers` can throw it, too */
-export function decodeKvBlock(raw: Uint8Array): KvBlock {
+export function decodeKvBlock(raw: Uint8Array, hasValueFingerprints: boolean): KvBlock {
   const head = new ByteReader(raw);
   const count = head.readVarintUpTo(blockKeysMax, "the number of keys");
   const keyBytes = head.readVarintUpTo(blockKeyBytesFull + keyBytesMax, "the length of all keys");
@@ -34,6 +37,7 @@ export function decodeKvBlock(raw: Uint8Array): KvBlock {
   const valueColumnBytes = head.readVarintUpTo(blockRawBytesMax, "the length of the values");
   const { keys, ends } = decodeKeys(new ByteReader(head.raw(keyColumnBytes)), count, keyBytes);
   const before = decodeValueSizeTotals(new ByteReader(head.raw(valueColumnBytes)), count);
+  const fingerprints = head.raw(hasValueFingerprints ? count * valueFingerprintBytes : 0);
   const numberColumn = head.raw(head.left);
   let numbers: readonly KvNumbers[] | undefined;
   return {
@@ -48,6 +52,8 @@ export function decodeKvBlock(raw: Uint8Array): KvBlock {
       return keyNumbers;
     },
     marks: () => decodeIndexesAndLocks(new ByteReader(numberColumn), count),
+    valueFingerprint: (index) =>
+      hasValueFingerprints ? decodeFingerprint(fingerprints, index) : noValueFingerprint,
     rank: (soughtKey) => {
       let low = 0;
       let high = count;
@@ -85,6 +91,13 @@ function decodeKeys(from: ByteReader, count: number, keyBytes: number) {
   if (at !== keyBytes || from.left !== 0)
     throw createDamagedIndexError("the keys of a block don't have their length");
   return { keys, ends };
+}
+
+function decodeFingerprint(column: Uint8Array, index: number): number {
+  let fingerprint = 0;
+  for (let at = index * valueFingerprintBytes; at < (index + 1) * valueFingerprintBytes; at += 1)
+    fingerprint = fingerprint * 256 + (column[at] ?? 0);
+  return fingerprint;
 }
 
 /** Bytes of values before each key, and after the last. */

@@ -31,7 +31,7 @@ export function createKvRunReader(
     if (range === undefined) return undefined;
     const cachedBlock = cache.get(range.position);
     if (cachedBlock !== undefined) return cachedBlock;
-    const block = decodeKvBlock(await readBlock(source, range));
+    const block = decodeKvBlock(await readBlock(source, range), run.hasValueFingerprints);
     if (block.count !== getSizeFromTotals(run.keysBefore, number))
       throw createDamagedIndexError("a block has other keys than announced");
     if (block.valueBytesBefore(block.count) !== getSizeFromTotals(run.valueBytesBefore, number)) {

@@ -8,7 +8,7 @@ import { separatorBytesMax } from "./limits.ts";
 /** A sequence of blocks whose keys are in byte order from the first to the last. */
 export type KvRunWriter = {
   /** Returns false and does nothing if the key comes before the last one. */
-  readonly add: (record: KvRecord) => boolean;
+  readonly add: (record: KvRecord, fingerprint: number | null) => boolean;
   /** Ends the last block, and writes the run's part of the directory. */
   readonly finish: (directory: ByteWriter) => void;
 };
@@ -19,7 +19,10 @@ export type KvRunWriter = {
  */
 export function createKvRunWriter(sink: BlockSink): KvRunWriter {
   const run = new Run(sink);
-  return { add: (record) => run.add(record), finish: (directory) => run.finish(directory) };
+  return {
+    add: (record, fingerprint) => run.add(record, fingerprint),
+    finish: (directory) => run.finish(directory),
+  };
 }
 
 class Run {
@@ -38,13 +41,13 @@ class Run {
     this.sink = sink;
   }
 
-  add(record: KvRecord): boolean {
+  add(record: KvRecord, fingerprint: number | null): boolean {
     const { key } = record;
     const shared = this.measureSharedPrefixIfSorted(key);
     if (shared < 0) return false;
     if (this.encoder.full) this.endBlock();
     if (this.encoder.count === 0 && this.previousBytes >= 0) this.separator = copyFirstBytes(key, shared + 1);
-    this.encoder.add(record, shared);
+    this.encoder.add(record, shared, fingerprint);
     if (key.length > this.previous.length) this.previous = new Uint8Array(key.length * 2);
     // The shared bytes are already there.
     for (let i = shared; i < key.length; i += 1) this.previous[i] = key[i] as number;

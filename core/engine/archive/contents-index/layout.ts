@@ -8,17 +8,24 @@ import { tailRawBytesMax } from "./limits.ts";
 /** As in PNG: a byte that isn't text, and line ends that a transfer as text would change. */
 export const indexMagic = Buffer.from("\x89SKI\r\n\x1a\n", "latin1");
 
-/** Increase this with every change of the format. An index of another version is created again, never converted. */
-export const indexVersion = 2;
+/** Increase this with every change of the format. An index that can't be read is created again, never converted. */
+const indexVersion = 3;
+/** Up to 1.9. It is still read, because a new index can need the download of its archive. */
+const versionWithoutValueFingerprints = 2;
 
 export const footerBytes = 80;
 
 /** The offsets of the footer's fields: version, the tail's position, its stored and raw length, its SHA-256, CRC. */
 const at = { version: 0, position: 8, stored: 16, raw: 24, sha256: 32, crc: 64, magic: 72 } as const;
 
-export function encodeFooter(position: number, tailStored: Uint8Array, tailRawBytes: number): Buffer {
+export function encodeFooter(
+  position: number,
+  tailStored: Uint8Array,
+  tailRawBytes: number,
+  hasValueFingerprints: boolean,
+): Buffer {
   const footer = Buffer.alloc(footerBytes);
-  footer.writeUInt32BE(indexVersion, at.version);
+  footer.writeUInt32BE(hasValueFingerprints ? indexVersion : versionWithoutValueFingerprints, at.version);
   footer.writeBigUInt64BE(BigInt(position), at.position);
   footer.writeBigUInt64BE(BigInt(tailStored.length), at.stored);
   footer.writeBigUInt64BE(BigInt(tailRawBytes), at.raw);
@@ -32,6 +39,7 @@ export type Tail = {
   readonly raw: Buffer;
   /** The start of the tail, which is the end of the blocks. */
   readonly position: number;
+  readonly hasValueFingerprints: boolean;
 };
 
 /**
@@ -51,7 +59,7 @@ export async function readTail(source: IndexSource): Promise<Tail> {
   if (footer.readUInt32BE(at.crc) !== crc32(footer.subarray(0, at.crc)))
     throw createDamagedIndexError("its footer is");
   const version = footer.readUInt32BE(at.version);
-  if (version !== indexVersion) {
+  if (version !== indexVersion && version !== versionWithoutValueFingerprints) {
     throw new ContentsIndexError(
       "VERSION",
       `The contents index is of version ${version}, not ${indexVersion}.`,
@@ -68,5 +76,9 @@ export async function readTail(source: IndexSource): Promise<Tail> {
   const digest = createHash("sha256").update(stored).digest();
   if (!digest.equals(footer.subarray(at.sha256, at.crc)))
     throw createDamagedIndexError("the checksum of its tail is wrong");
-  return { raw: inflateExactly(stored, rawBytes), position };
+  return { raw: inflateExactly(stored, rawBytes), position, hasValueFingerprints: version === indexVersion };
 }
+
+/** Whether an index with this footer is from before values had fingerprints. */
+export const isFooterWithoutValueFingerprints = (footer: Buffer): boolean =>
+  footer.length === footerBytes && footer.readUInt32BE(at.version) === versionWithoutValueFingerprints;

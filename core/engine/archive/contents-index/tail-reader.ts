@@ -9,6 +9,7 @@ import { blockKeysMax, recordBlockRecordsMax, separatorBytesMax, tailRawBytesMax
 
 /** A run of keys in byte order. For each block: its position, and the totals before it. */
 export type RunDirectory = {
+  readonly hasValueFingerprints: boolean;
   readonly ranges: readonly BlockRange[];
   /** Separator i: the bytes between the last key of block i - 1 and the first key of block i, all in a row. */
   readonly separators: Buffer;
@@ -40,9 +41,7 @@ export function decodeTail(tail: Tail): IndexDirectory {
   const facts = decodeFacts(from.text(tailRawBytesMax));
   const keys = from.varint();
   const keyRecordBytes = from.varint();
-  const runs = buildArray(from.readVarintUpTo(from.left, "the number of runs"), () =>
-    decodeRun(from, tail.position),
-  );
+  const runs = buildArray(from.readVarintUpTo(from.left, "the number of runs"), () => decodeRun(from, tail));
   const kinds = buildArray(from.readVarintUpTo(from.left, "the number of kinds"), () =>
     decodeKind(from, tail.position),
   );
@@ -51,7 +50,7 @@ export function decodeTail(tail: Tail): IndexDirectory {
   return { facts, keys, keyRecordBytes, runs, kinds };
 }
 
-function decodeRun(from: ByteReader, end: number): RunDirectory {
+function decodeRun(from: ByteReader, { position: end, hasValueFingerprints }: Tail): RunDirectory {
   const separators = new ByteWriter();
   const ranges: BlockRange[] = [];
   const separatorEnds = [0];
@@ -72,7 +71,14 @@ function decodeRun(from: ByteReader, end: number): RunDirectory {
     keysBefore.push((keysBefore[block] ?? 0) + from.readVarintUpTo(blockKeysMax, "the keys of a block"));
     valueBytesBefore.push((valueBytesBefore[block] ?? 0) + from.varint());
   });
-  return { ranges, separators: separators.view(), separatorEnds, keysBefore, valueBytesBefore };
+  return {
+    hasValueFingerprints,
+    ranges,
+    separators: separators.view(),
+    separatorEnds,
+    keysBefore,
+    valueBytesBefore,
+  };
 }
 
 function decodeKind(from: ByteReader, end: number): KindDirectory {

@@ -10,12 +10,15 @@ import { encodeFooter, indexMagic } from "./layout.ts";
 import { lateBytesFull, tailRawBytesMax } from "./limits.ts";
 import { createKindWriter, type KindWriter } from "./record-writer.ts";
 import { isLongKey, shortenLongKey } from "./short-key.ts";
+import type { ValueFingerprinter } from "./value-fingerprint.ts";
 
 export type ContentsIndexWriterOptions = {
   /** Gets the index piece by piece, in order. The callee owns each piece. */
   readonly onBytes: (chunk: Uint8Array) => void;
   /** Calculates the keyed fingerprint that replaces a secret. */
   readonly computeFingerprint: Fingerprinter;
+  /** Without it, the index has the format of 1.9, and the records need no values. */
+  readonly computeValueFingerprint?: ValueFingerprinter | undefined;
   /** How much memory unsorted keys can use before they are written. For tests. */
   readonly lateBytesFull?: number;
   /** Lists long keys in full, as earlier versions did. For tests. */
@@ -40,8 +43,8 @@ export type ContentsIndexWriter = Required<Pick<RecordVisitor, "kv" | "other">> 
 
 /**
  * Creates the index of an archive's contents while its state.bin is read, as a visitor of its records. The memory is
- * constant, except for about 30 bytes of directory per 256 keys. Ignores the values of keys. `kv` raises
- * ContentsIndexError TOO_LARGE if the directory gets too large; don't use the writer after that.
+ * constant, except for about 30 bytes of directory per 256 keys. Of a value, it only keeps the length and a fingerprint.
+ * `kv` raises ContentsIndexError TOO_LARGE if the directory gets too large; don't use the writer after that.
  */
 export function createContentsIndexWriter(options: ContentsIndexWriterOptions): ContentsIndexWriter {
   const sink = createBlockSink(options.onBytes);
@@ -58,9 +61,10 @@ export function createContentsIndexWriter(options: ContentsIndexWriterOptions): 
         : read;
     count.keys += 1;
     count.keyRecordBytes += record.bytes;
-    if (mainRun.add(record)) return;
+    const fingerprint = options.computeValueFingerprint?.(read) ?? null;
+    if (mainRun.add(record, fingerprint)) return;
     count.lateKeys += 1;
-    late.add(record);
+    late.add(record, fingerprint);
   };
   const other = (record: OtherRecord) => {
     let kind = kinds.get(record.kind);
@@ -77,6 +81,7 @@ export function createContentsIndexWriter(options: ContentsIndexWriterOptions): 
     const kindRows = new ByteWriter();
     for (const kind of kinds.values()) kind.finish(kindRows);
     writeTail(sink, facts, {
+      hasValueFingerprints: options.computeValueFingerprint !== undefined,
       runs: late.runs() + 1,
       runRows: Buffer.concat([mainRows.view(), lateRuns.view()]),
       keys: count.keys,
@@ -91,6 +96,7 @@ export function createContentsIndexWriter(options: ContentsIndexWriterOptions): 
 
 /** The finished parts of the directory. */
 type Directory = {
+  readonly hasValueFingerprints: boolean;
   readonly runs: number;
   readonly runRows: Uint8Array;
   readonly keys: number;
@@ -118,11 +124,11 @@ function writeTail(sink: BlockSink, facts: ContentsFacts, directory: Directory):
   const stored = deflateRawSync(tail.view(), { level: 6 });
   const position = sink.position();
   sink.raw(stored);
-  sink.raw(encodeFooter(position, stored, tail.length));
+  sink.raw(encodeFooter(position, stored, tail.length, directory.hasValueFingerprints));
 }
 
 type LateKeys = {
-  readonly add: (record: KvRecord) => void;
+  readonly add: (record: KvRecord, fingerprint: number | null) => void;
   /** Writes the remaining keys. Afterwards, `runs` and `directory` are complete. */
   readonly flush: () => void;
   readonly runs: () => number;
@@ -137,22 +143,22 @@ const entryBytes = 320;
  * therefore gives exact results with constant memory, but reading takes longer.
  */
 function createUnsortedKeyWriter(sink: BlockSink, directory: ByteWriter, bytesFull: number): LateKeys {
-  let records: KvRecord[] = [];
+  let records: (KvRecord & { fingerprint: number | null })[] = [];
   let bytes = 0;
   let runs = 0;
   const flush = () => {
     if (records.length === 0) return;
     records.sort((a, b) => Buffer.compare(a.key, b.key) || a.offset - b.offset);
     const run = createKvRunWriter(sink);
-    for (const record of records) run.add(record);
+    for (const record of records) run.add(record, record.fingerprint);
     run.finish(directory);
     runs += 1;
     records = [];
     bytes = 0;
   };
   return {
-    add: (record) => {
-      records.push({ ...record, key: Uint8Array.from(record.key), value: toNilOrEmpty(record) });
+    add: (record, fingerprint) => {
+      records.push({ ...record, fingerprint, key: Uint8Array.from(record.key), value: toNilOrEmpty(record) });
       bytes += record.key.length + entryBytes;
       if (bytes >= bytesFull) flush();
     },

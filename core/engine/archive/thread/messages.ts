@@ -6,14 +6,17 @@ import type { ArchiveRestoreFacts } from "../identity/restore-facts.ts";
 import type { Inspection } from "../inspect/contract.ts";
 import type { RecordKind } from "../records/visitor.ts";
 
+/** `omitsValueFingerprints`: in the format of 1.9, for which no value has to be read. */
+export type IndexOrder = { readonly fingerprintKey: string; readonly omitsValueFingerprints?: boolean };
+
 /**
  * Verifies an archive. With `index`, the job also summarizes the records and outputs the index of the contents.
- * `fingerprintKey` is the key for the fingerprints of secrets.
+ * `fingerprintKey` is the key for the fingerprints of secrets and values.
  */
 export type VerifyJob = {
   readonly kind: "verify";
   readonly limits?: Partial<ArchiveLimits>;
-  readonly index?: { readonly fingerprintKey: string };
+  readonly index?: IndexOrder;
   /** Replaces `index`: the job summarizes the records, and returns their outline. */
   readonly outline?: { readonly fingerprintKey: string };
 };

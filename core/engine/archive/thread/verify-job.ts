@@ -1,7 +1,11 @@
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { createIndexFactsCollector } from "../changes/index-facts.ts";
 import { createOutlinePass } from "../changes/outline-archive.ts";
-import { type ContentsFacts, createContentsIndexWriter } from "../contents-index/index.ts";
+import {
+  type ContentsFacts,
+  createContentsIndexWriter,
+  createValueFingerprinter,
+} from "../contents-index/index.ts";
 import type { VerifyReport } from "../contract.ts";
 import type { Inspection } from "../inspect/contract.ts";
 import { createInspector } from "../inspect/inspector.ts";
@@ -9,7 +13,7 @@ import type { RecordVisitor } from "../records/visitor.ts";
 import { createArchiveVerifier } from "../verify/verifier.ts";
 import { createFingerprinter } from "./fingerprint.ts";
 import type { RunningThreadJob } from "./job.ts";
-import type { VerifyJob, VerifyJobResult } from "./messages.ts";
+import type { IndexOrder, VerifyJob, VerifyJobResult } from "./messages.ts";
 import type { ThreadOutput } from "./output.ts";
 
 const withoutIndex = { inspection: null, isIndexed: false, indexFault: null };
@@ -20,9 +24,10 @@ export function startVerifyJob(
   output: ThreadOutput,
 ): RunningThreadJob {
   const outlining = outline === undefined ? null : createOutlining(outline.fingerprintKey);
-  const indexing = index === undefined ? outlining : createIndexing(index.fingerprintKey, output);
+  const indexing = index === undefined ? outlining : createIndexing(index, output);
   const verifier = createArchiveVerifier({
     freesOutput: true,
+    values: index !== undefined && !index.omitsValueFingerprints,
     ...(limits !== undefined && { limits }),
     ...(indexing !== null && { visitor: indexing.visitor }),
   });
@@ -53,7 +58,7 @@ function createOutlining(fingerprintKey: string): Indexing {
 
 /** A failed index says nothing about the archive. It is dropped and can be created again later. */
 export function createIndexing(
-  fingerprintKey: string,
+  { fingerprintKey, omitsValueFingerprints }: IndexOrder,
   output: Pick<ThreadOutput, "put" | "flush">,
 ): Indexing {
   // The index has the totals of every prefix, so there is no need to collect a hundred thousand of them here.
@@ -62,6 +67,7 @@ export function createIndexing(
   const writer = createContentsIndexWriter({
     onBytes: output.put,
     computeFingerprint: createFingerprinter(fingerprintKey),
+    computeValueFingerprint: omitsValueFingerprints ? undefined : createValueFingerprinter(fingerprintKey),
   });
   let fault: string | null = null;
   const runUnlessFailed = (step: () => void): void => {

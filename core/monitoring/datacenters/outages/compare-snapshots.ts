@@ -17,7 +17,7 @@ export async function compareRaftHistories(deps: IndexDeps, earlier: TakenSnapsh
     highestFork,
     /** Whether their keys, ACLs, intentions or config entries differ by more than deleted keys. */
     hasWrites: async (): Promise<boolean> =>
-      (await summarizeChanges(before, after)).kinds.some(({ kind, added, changed, removed }) => {
+      (await summarizeChanges(before, after, "writes")).kinds.some(({ kind, added, changed, removed }) => {
         if (kind === "kv") return added + changed > 0;
         return (
           (isAclKind(kind) || kind === "intention" || kind === "config-entry") &&
