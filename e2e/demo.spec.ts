@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Page } from "@playwright/test";
-import type { FleetOverviewData } from "#core/monitoring/datacenters/contract.ts";
+import type { FleetOverviewData, TimelinePage } from "#core/monitoring/datacenters/contract.ts";
 import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { applyPlan, stored } from "./support/acts.ts";
 import { cardOf, dc1Page, partsOf } from "./support/datacenter-page.ts";
@@ -22,6 +22,16 @@ async function expectStory(page: Page): Promise<void> {
     expect(facts.filter(({ state }) => state !== "ok")).toMatchObject([
       { name: "copy", state: "not_needed" },
     ]);
+  for (const { clusterId, datacenter } of datacenters) {
+    const timeline = await stored<TimelinePage>(
+      page,
+      `/api/v1/clusters/${clusterId}/datacenters/${datacenter}/timeline`,
+    );
+    const folded = timeline.rows.find(({ kind }) => kind === "folded");
+    expect(folded?.title.map(({ text }) => text).join(""), datacenter).toContain(
+      "with only background writes in heartbeats/",
+    );
+  }
   const snapshots = await stored<{ rows: { takenAt: string }[] }>(page, "/api/v1/snapshots?limit=200");
   expect(new Set(snapshots.rows.map(({ takenAt }) => takenAt.slice(0, 10))).size).toBeGreaterThanOrEqual(7);
   const { rows } = await stored<{ rows: AuditEntry[] }>(page, "/api/v1/audit?limit=200");
@@ -78,11 +88,13 @@ async function restoreOverwrittenValue(page: Page): Promise<void> {
 
 async function undoDeploy(page: Page): Promise<void> {
   await tryItOf(page).getByRole("button", { name: "Next step" }).click();
-  await tryItOf(page).getByRole("link", { name: "dc1" }).click();
+  const link = tryItOf(page).getByRole("link", { name: "its row in the timeline" });
+  await expect(link).toHaveAttribute("href", /row=/);
+  await link.click();
   const { timeline, picked } = partsOf(page);
   const deploy = timeline.getByRole("listitem").filter({ hasText: "after deploy 411" });
   await expect(deploy).toContainText("3 keys changed in shop/");
-  await deploy.click();
+  await expect(deploy.getByRole("radio")).toBeChecked();
   await expect(picked.getByRole("button", { name: /12 background writes/ })).toBeVisible();
   await picked.getByRole("link", { name: "Review and undo…" }).click();
   await page.getByRole("button", { name: "Restore 2 keys…" }).click();

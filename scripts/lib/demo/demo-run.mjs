@@ -178,7 +178,8 @@ async function startDemo({ host, port, isOnce, folder }, programs) {
       : await playStory(story, env, {
           consul: consul.targets,
           webhookUrl: await startReceiver(),
-          everyHours: Number(process.env.DEMO_EVERY_HOURS) || 12,
+          // With fewer snapshots, the last day wouldn't always have two in a row that fold.
+          everyHours: Number(process.env.DEMO_EVERY_HOURS) || 4,
         });
   const { server: program, reloads } = programs;
   const { server, setupToken } = await withStep("Starting Snapkeep", () =>

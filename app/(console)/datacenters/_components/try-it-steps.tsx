@@ -1,5 +1,6 @@
 "use client";
 
+import { useInfiniteQuery } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import type { ReactNode } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
@@ -8,12 +9,14 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterAction, DatacenterStatusView } from "#core/monitoring/datacenters/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { openUploadDialog } from "../../snapshots/index.ts";
 import { planPart } from "../actions.ts";
+import { timelineQuery } from "../queries.ts";
 import { isLossKind } from "./fleet/alert-lines.ts";
 import css from "./try-it.module.css";
 
@@ -31,6 +34,8 @@ export const findRestorableLoss = ({
 const aboutTheWeek = "The demo has a week of sample data.";
 /** The key that the last deploy of the demo's story overwrites. */
 const overwrittenKey = "checkout/config.yaml";
+/** The note of the snapshot that shows the story's deploy to shop/. */
+const deployNote = "after deploy 411";
 
 /** A step only links to what the user's role allows. */
 export function renderDemoSteps(
@@ -58,7 +63,10 @@ export function renderDemoSteps(
     <p key="deploy">
       Deploy 411 overwrote three keys in shop/, and a hotfix corrected one.{" "}
       {may("restore.run") ? (
-        <>Select it in the timeline of {toDatacenter}, and then “Review and undo…”. The hotfix stays.</>
+        <>
+          Open <DeployLink dc={dc}>its row in the timeline</DeployLink>, and then “Review and undo…”. The
+          hotfix stays.
+        </>
       ) : (
         "Sign in as admin to undo the deploy."
       )}
@@ -107,6 +115,15 @@ function StepLink({ href, children }: { href: string; children: ReactNode }) {
       {children}
     </Link>
   );
+}
+
+/** Until the row is known, it leads to the week's timeline. */
+function DeployLink({ dc, children }: { dc: Datacenter; children: ReactNode }) {
+  const url = { since: "7d", only: null, key: "" } as const;
+  const { data } = useInfiniteQuery(timelineQuery(dc, url, useTimeFormatters().timeZone));
+  const rows = data?.pages.flatMap((page) => page.rows);
+  const id = rows?.find(({ snapshot }) => snapshot?.note === deployNote)?.id ?? null;
+  return <StepLink href={buildTimelineHref(dc, { ...url, snapshot: id, row: id })}>{children}</StepLink>;
 }
 
 function Command({ text, label }: { text: string; label: string }) {

@@ -68,11 +68,14 @@ export const writeSettings = (consul: ConsulTarget): Promise<void> =>
 export const deleteFolder = (consul: ConsulTarget, folder: string): Promise<unknown> =>
   callConsul(consul, "DELETE", `/v1/kv/${folder}?recurse`);
 
-/** Most hours have a few builds, and about one a day has very many. */
+/** From then on, the timeline's first page should show how background writes fold. */
+const quietFromHour = 5 * 24;
+
+/** Each build has a folder. Most hours have one or two, and about one a day has very many. */
 function generateBuilds(datacenter: string, hour: number): [string, string][] {
   const [dice = 0] = seedBytes(`${datacenter} ${hour}`, 1);
-  return Array.from({ length: dice > 246 ? 40 : dice % 3 }, (_, at) => {
-    const key = `builds/${services[(hour + at) % services.length]}/${1_000 + hour}.${at}`;
+  return Array.from({ length: dice > 246 && hour < quietFromHour ? 40 : 1 + (dice % 2) }, (_, at) => {
+    const key = `builds/${1_000 + hour}.${at}/release`;
     const signature = seedBytes(`${datacenter} ${key}`, 192).toString("base64");
     return [key, JSON.stringify({ replicas: 2 + (at % 4), signature })];
   });

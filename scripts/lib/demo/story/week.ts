@@ -70,7 +70,6 @@ function planTeamScenes(stage: Stage, team: Team, startMs: number): Scene[] {
   const fromFollower = { ...dc1, note: "from a follower", mode: "stale" } as const;
   return [
     { atMs: toTimeMs(2, 8.43), play: () => takeSnapshot(stage, team.admin, pinned) },
-    // Heartbeats only count as background writes after twelve snapshots.
     { atMs: toTimeMs(6, 0.52), play: (atMs) => deployAndHotfixShop(stage, team, atMs, 6 * 24) },
     { atMs: toTimeMs(6, 7.21), play: () => takeSnapshot(stage, team.admin, fromFollower) },
     { atMs: toTimeMs(6, 10.68), play: (atMs) => loseAndRestoreSearch(stage, team, atMs) },
