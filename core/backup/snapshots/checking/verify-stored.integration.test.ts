@@ -1,8 +1,10 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { runArchiveJobInThread } from "#core/engine/archive/thread/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
+import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { verifyArchiveAndIndex } from "./verify-stored.ts";
@@ -38,4 +40,24 @@ it.each([
   expect(await check()).toBe(false);
   writeFileSync(file, "cut");
   expect(await check()).toBe(false);
+});
+
+it("the indexes that a released version has written still match their archives", async () => {
+  const folder = folderWith({});
+  execFileSync("tar", ["xzf", "testing/released-data/aa2b4550.tgz", "--no-same-owner", "-C", folder]);
+  const archives = path.join(folder, "data", "archives");
+  const options = {
+    signal: new AbortController().signal,
+    fingerprintKey: createSecretBox("released-data-folder-0123456789abcdef").sign("fingerprints", "key"),
+  };
+  const indexFiles = readdirSync(archives).filter((name) => name.endsWith(".contents"));
+  expect(indexFiles.length).toBeGreaterThan(0);
+  for (const name of indexFiles) {
+    const archive = {
+      id: path.basename(name, ".contents"),
+      store: createLocalStore(archives),
+      stateSha256: "",
+    };
+    expect((await verifyArchiveAndIndex(archive, options)).isIndexed, name).toBe(true);
+  }
 });
