@@ -144,3 +144,11 @@ it("names a deletion by what is gone, unless that has background deletions", () 
     "2 removed app/config/",
   ]);
 });
+
+it("keeps deleted keys before the later record types, because lines of the same size have that order", () => {
+  const changes: MadeUpChanges = {
+    keys: listKeys("shop/", 1, "removed"),
+    records: [{ kind: "config-entry", changed: 1 }],
+  };
+  expect(listForeground(summarize(0, changes), [])).toEqual(["1 removed shop/k0", "1 changed config-entry"]);
+});

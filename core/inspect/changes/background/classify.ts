@@ -29,10 +29,8 @@ function nameDeletedPaths(
     (folder) => folder.scope !== "unnamed" && !paths.some((path) => isOverlapping(path, folder)),
   );
   const totalKeys = deletions.reduce((sum, { count }) => sum + count, 0);
-  return [
-    ...foreground.filter((counted) => !isKeyDeletion(counted)),
-    ...addUnnamedKeys([...paths, ...otherFolders], "removed", totalKeys),
-  ];
+  const namedDeletions = addUnnamedKeys([...paths, ...otherFolders], "removed", totalKeys);
+  return foreground.toSpliced(foreground.findIndex(isKeyDeletion), deletions.length, ...namedDeletions);
 }
 
 /** Divides the changes of a summary by the verdict of `createBackgroundJudge`. */
