@@ -23,7 +23,7 @@ export function explainUnknownOwnKeys(change: SummarizedChange, sideAId: string 
     sideAId !== beforeId &&
       (isBeforeKept
         ? "This list doesn't start from the snapshot just before the change."
-        : "The snapshot just before the change was deleted or is damaged, so this list also has earlier writes."),
+        : "The snapshot just before the change was deleted or is damaged, so this list can also have earlier writes."),
     !isAfterKept &&
       "The snapshot with the change was deleted or is damaged, so Snapkeep can't tell the change from later writes.",
   ].filter((reason) => reason !== false);

@@ -93,6 +93,7 @@ async function compareWithNow() {
       const sections = toDifferenceSections(folders, toGroupSections(groups, focus, "the change"));
       return toDifferenceEntries(sections, {
         isOpen: () => true,
+        isSectionOpen: () => true,
         listRows: (folder) => rows.get(folder.id) ?? [],
       }).filter((entry) => listEntryItemIds(entry).length > 0);
     },

@@ -70,6 +70,15 @@ export function describeDifferenceFolder({ parts }: { parts: readonly OutlineFol
   return count === size ? counts : `${counts}, of ${formatNumber(size)}`;
 }
 
+/** `Undo “3 keys changed in shop/” (00:35)` */
+export function formatUndoTitle(
+  { title, takenAt }: NonNullable<DifferenceList["change"]>,
+  times: Times,
+): string {
+  const time = formatMinute(takenAt, times);
+  return title === "" ? `Undo the ${time} change` : `Undo “${title}” (${time})`;
+}
+
 /** @param lostWrites the list, if the page shows lost writes. */
 export function formatComparisonTitle(
   comparison: Comparison,

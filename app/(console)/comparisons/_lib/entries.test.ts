@@ -21,7 +21,7 @@ function createFolder(path: string, itemIds: number[], sharedPath = path): Outli
 const drawList = (...sections: OutlineFolder[][]): string[] =>
   toDifferenceEntries(
     sections.map((folders) => ({ title: "", hint: "", folders })),
-    { isOpen: () => true, listRows: ({ rows }) => rows },
+    { isOpen: () => true, isSectionOpen: () => true, listRows: ({ rows }) => rows },
   ).map((entry) => {
     const name =
       entry.type === "row" ? entry.row.label : entry.type === "folder" ? entry.folder.title : "section";
@@ -76,6 +76,7 @@ function listVisibleNames(labels: readonly string[], sharedPath: string): string
   const rows = folder.rows.map((row, position) => ({ ...row, label: sharedPath + labels[position] }));
   const entries = toDifferenceEntries([{ title: "", hint: "", folders: [folder] }], {
     isOpen: () => true,
+    isSectionOpen: () => true,
     listRows: () => rows,
   });
   return [...fitLineNames(entries, 380).values()].map(({ text, number }) =>

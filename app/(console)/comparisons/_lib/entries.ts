@@ -21,7 +21,7 @@ type Nesting = { parent: number; parentPath: string; level: number };
 
 /** One line of the list. */
 export type DifferenceListEntry = Nesting & { id: string } & (
-    | { type: "section"; section: DifferenceListSection }
+    | { type: "section"; section: DifferenceListSection; isOpen?: boolean }
     | { type: "folder"; folder: ListedFolder; isOpen: boolean }
     | { type: "row"; folder: OutlineFolder; row: OutlineRow }
     | { type: "more"; folder: OutlineFolder; from: number }
@@ -29,6 +29,8 @@ export type DifferenceListEntry = Nesting & { id: string } & (
 
 type FolderState = {
   isOpen: (folder: ListedFolder) => boolean;
+  /** Only asked for a section that folds. */
+  isSectionOpen: (section: DifferenceListSection) => boolean;
   /** The rows that have been loaded. */
   listRows: (folder: OutlineFolder) => readonly OutlineRow[];
 };
@@ -57,10 +59,13 @@ export function arrangeFolders(folders: readonly OutlineFolder[]): ListedFolder[
   });
 }
 
+/** It doesn't depend on the filter, so that the section stays open. */
+export const foldableSectionId = "section-foldable";
+
 /** Flattens the sections. A folder with one difference is only that row, so that a key never hides behind it. */
 export function toDifferenceEntries(
   sections: readonly DifferenceListSection[],
-  { isOpen, listRows }: FolderState,
+  { isOpen, isSectionOpen, listRows }: FolderState,
 ): DifferenceListEntry[] {
   const entries: DifferenceListEntry[] = [];
   function addRows(folder: OutlineFolder, nesting: Nesting): void {
@@ -89,11 +94,22 @@ export function toDifferenceEntries(
   }
   for (const [number, section] of sections.entries()) {
     const nesting = { parent: entries.length, parentPath: "", level: 2 };
-    entries.push({ type: "section", id: `section-${number}`, parent: -1, parentPath: "", level: 1, section });
+    const line = { type: "section", parent: -1, parentPath: "", level: 1, section } as const;
+    const isUnfolded = !section.isFoldable || isSectionOpen(section);
+    entries.push(
+      section.isFoldable
+        ? { ...line, id: foldableSectionId, isOpen: isUnfolded }
+        : { ...line, id: `section-${number}` },
+    );
+    if (!isUnfolded) continue;
     for (const folder of arrangeFolders(section.folders)) addFolder(folder, nesting);
   }
   return entries;
 }
+
+/** undefined: the line doesn't fold. */
+export const isEntryOpen = (entry: DifferenceListEntry): boolean | undefined =>
+  entry.type === "folder" || entry.type === "section" ? entry.isOpen : undefined;
 
 export const countFolderRows = (folders: readonly OutlineFolder[]): number =>
   folders.reduce((sum, { count }) => sum + count, 0);

@@ -45,8 +45,8 @@ export const compareParams = {
   /** The change or search that the user came from, as in `DifferenceFocus`. */
   within: textParam,
   changedIn: textParam,
-  /** Lists the writes that the datacenter has lost by going back in time. */
-  view: createEnumParam(["lost"]),
+  /** Lists the writes that the datacenter has lost by going back in time, or the change `changedIn` for an undo. */
+  view: createEnumParam(["lost", "undo"]),
 };
 
 export type CompareParams = {
@@ -66,7 +66,7 @@ export type CompareParams = {
   restore: boolean;
   within: string | null;
   changedIn: string | null;
-  view: "lost" | null;
+  view: "lost" | "undo" | null;
 };
 
 /** The parameters for a new pair of sides, without anything selected in the old comparison. */
@@ -92,6 +92,6 @@ export function createCompareParams(
 }
 
 export function toDifferenceFocus({ within, changedIn, view }: CompareParams): DifferenceFocus {
-  if (view !== null) return { view };
-  return { ...(within !== null && { within }), ...(changedIn ? { changedIn } : {}) };
+  if (view === "lost") return { view };
+  return { ...(within !== null && { within }), ...(changedIn ? { changedIn, ...(view && { view }) } : {}) };
 }

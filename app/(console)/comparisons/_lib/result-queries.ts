@@ -55,7 +55,7 @@ export function buildComparisonResultQueries(comparison: Comparison, params: Com
   return [
     outlineQuery(toOutlineInput(comparison, params)),
     ...(shouldOfferRestore(comparison, params) ? [restorableDifferencesQuery(comparison.id, focus)] : []),
-    ...(focus.changedIn === undefined ? [] : [snapshotDetailQuery(focus.changedIn)]),
+    ...(focus.changedIn === undefined || focus.view === "undo" ? [] : [snapshotDetailQuery(focus.changedIn)]),
     ...(isSame ? buildEarlierSnapshotQueries(comparison).map(({ query }) => query) : []),
   ];
 }

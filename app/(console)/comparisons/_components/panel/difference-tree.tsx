@@ -12,7 +12,7 @@ import {
 } from "react";
 import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
 import { useVirtualRows } from "#app/_client/browser/use-virtual-rows.ts";
-import type { DifferenceListEntry, EntryCheckboxState } from "../../_lib/entries.ts";
+import { type DifferenceListEntry, type EntryCheckboxState, isEntryOpen } from "../../_lib/entries.ts";
 import css from "./panel.module.css";
 import { TreeLine } from "./tree-line.tsx";
 import type { DifferenceEntriesState } from "./use-entries.ts";
@@ -83,7 +83,8 @@ export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle
   }, [currentId, current, entries, heights, show]);
 
   function activateEntry(entry: DifferenceListEntry): void {
-    if (entry.type === "folder") list.setOpen(entry.folder, !entry.isOpen);
+    const isOpen = isEntryOpen(entry);
+    if (isOpen !== undefined) list.setOpen(entry, !isOpen);
     if (entry.type === "more") list.retry();
     onPick(entry, true);
   }
@@ -102,10 +103,10 @@ export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle
     else if (event.key === " " || event.key === "x") onToggle(entry);
     else if (event.key === "Enter") activateEntry(entry);
     else if (event.key === "ArrowRight") {
-      if (entry.type === "folder" && !entry.isOpen) activateEntry(entry);
+      if (isEntryOpen(entry) === false) activateEntry(entry);
       else if (entry.type !== "row") moveTo(current + 1);
     } else if (event.key === "ArrowLeft") {
-      if (entry.type === "folder" && entry.isOpen) activateEntry(entry);
+      if (isEntryOpen(entry)) activateEntry(entry);
       else if (entry.parent !== -1) moveTo(entry.parent);
     } else return;
     event.preventDefault();

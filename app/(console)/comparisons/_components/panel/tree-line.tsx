@@ -17,7 +17,12 @@ import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
 import { describeDifferenceFolder, describeDifferenceRow } from "../../_lib/difference-text.ts";
-import { countFolderRows, type DifferenceListEntry, type EntryCheckboxState } from "../../_lib/entries.ts";
+import {
+  countFolderRows,
+  type DifferenceListEntry,
+  type EntryCheckboxState,
+  isEntryOpen,
+} from "../../_lib/entries.ts";
 import { findLineTag, type LineName } from "../../_lib/line-text.ts";
 import css from "./panel.module.css";
 import type { DifferenceEntriesState } from "./use-entries.ts";
@@ -92,6 +97,7 @@ export function TreeLine({
     return () => observer.disconnect();
   }, [title, onMeasure]);
   const texts = describeEntry(entry);
+  const isOpen = isEntryOpen(entry);
   const checkbox = check !== null && (
     // biome-ignore lint/a11y/useKeyWithClickEvents: it only keeps the click from opening the row
     // biome-ignore lint/a11y/noStaticElementInteractions: the checkbox inside it is the control
@@ -112,7 +118,7 @@ export function TreeLine({
     "aria-level": entry.level,
     "aria-selected": isCurrent,
     "aria-checked": check ?? undefined,
-    "aria-expanded": entry.type === "folder" ? entry.isOpen : undefined,
+    "aria-expanded": isOpen,
   };
   const frame = { ref: line, "data-first": top === 0 || undefined, onClick: onOpen };
   if (section !== null)
@@ -121,7 +127,8 @@ export function TreeLine({
         <div className={css.sectionHead}>
           <div {...item} className={css.sectionTitle} aria-description={section.hint || undefined}>
             {checkbox}
-            <b>{section.title}</b> <span className={css.word}>{texts?.summary}</span>
+            <b>{section.title}</b> {isOpen !== undefined && <Chevron isOpen={isOpen} />}
+            <span className={css.word}>{texts?.summary}</span>
           </div>
           {check !== null && section.hint !== "" && (
             <p className={`fs12 t3 ${css.sectionHint}`} aria-hidden>
@@ -145,13 +152,17 @@ export function TreeLine({
   );
 }
 
+function Chevron({ isOpen }: { isOpen: boolean }) {
+  const Icon = isOpen ? IconChevronDown : IconChevronRight;
+  return <Icon size={14} aria-hidden />;
+}
+
 type NameProps<Type> = { entry: Extract<DifferenceListEntry, { type: Type }>; name: LineName };
 
 function FolderName({ entry: { folder, isOpen }, name }: NameProps<"folder">) {
-  const Chevron = isOpen ? IconChevronDown : IconChevronRight;
   return (
     <>
-      <Chevron size={14} aria-hidden />
+      <Chevron isOpen={isOpen} />
       {folder.path === "" ? (
         <span className="med">{folder.title}</span>
       ) : (

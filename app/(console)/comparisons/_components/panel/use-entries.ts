@@ -4,14 +4,24 @@ import { useQueries, useQuery } from "@tanstack/react-query";
 import { useCallback, useMemo, useState } from "react";
 import { snapshotDetailQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
-import type { FolderRows, OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
+import type {
+  DifferenceList,
+  FolderRows,
+  OutlineFolder,
+  OutlineRow,
+} from "#core/restore/differences/contract.ts";
 import {
   countFolderRows,
   type DifferenceListEntry,
-  type ListedFolder,
+  foldableSectionId,
   toDifferenceEntries,
 } from "../../_lib/entries.ts";
-import { toDifferenceSections, toGroupSections } from "../../_lib/sections.ts";
+import {
+  findKnownChange,
+  toDifferenceSections,
+  toGroupSections,
+  toUndoSections,
+} from "../../_lib/sections.ts";
 import { formatMinute } from "../../_lib/side-text.ts";
 import { folderRowsQuery } from "../../queries.ts";
 import type { LoadedDifferences } from "../use-differences.ts";
@@ -20,7 +30,7 @@ export type DifferenceEntriesState = {
   entries: readonly DifferenceListEntry[];
   /** The rows that have been loaded. */
   listRows: (folder: OutlineFolder) => readonly OutlineRow[];
-  setOpen: (folder: ListedFolder, isOpen: boolean) => void;
+  setOpen: (entry: DifferenceListEntry, isOpen: boolean) => void;
   loadMore: (folder: OutlineFolder, from: number) => void;
   /** Why more rows could not be loaded. */
   error: Error | null;
@@ -41,10 +51,12 @@ const combinePages = (results: PageResult[]) => ({
 /**
  * The lines of the list, with the folders that are open and the rows that were loaded for them.
  * @param isLinked finds the row of the address, whose folder starts open.
+ * @param hasDroppedRows the hints then no longer speak of a preselection.
  */
 export function useDifferenceEntries(
   { outline, list, focus, input, isOutdated }: LoadedDifferences,
   isLinked: (row: OutlineRow) => boolean,
+  hasDroppedRows: boolean,
 ): DifferenceEntriesState {
   const filter = JSON.stringify(input);
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
@@ -59,8 +71,9 @@ export function useDifferenceEntries(
     folderRowsQuery({ ...input, keyMatch: outline?.keyMatch, folder, from }),
   );
   const loaded = useQueries({ queries, combine: combinePages });
-  const changeName = useChangeTimeLabel(focus.changedIn);
-  const { within, changedIn, view } = focus;
+  const changeName = useChangeTimeLabel(focus.changedIn, list);
+  const { changedIn, view } = focus;
+  const within = hasDroppedRows ? undefined : focus.within;
   const listRows = useCallback(
     ({ id, rows }: OutlineFolder) =>
       rows.concat(...pages.map((page, index) => (page.folder === id && loaded.rows[index]) || [])),
@@ -70,14 +83,17 @@ export function useDifferenceEntries(
   const entries = useMemo(() => {
     // No type of change is selected. The server would read that as all of them.
     const folders = input.changes === "" ? [] : (outline?.folders ?? []);
-    const sections = toDifferenceSections(
-      folders,
-      toGroupSections(list?.groups ?? [], { within, changedIn, view }, changeName),
-    );
+    const groups = list?.groups ?? [];
+    const sections =
+      findKnownChange(list) === undefined
+        ? toDifferenceSections(folders, toGroupSections(groups, { within, changedIn, view }, changeName))
+        : toUndoSections(folders, groups, { within, changedIn });
+    const hasLinkedRow = (parts: readonly OutlineFolder[]) => parts.some(({ rows }) => rows.some(isInLink));
     return toDifferenceEntries(sections, {
       isOpen: ({ id, parts, ownParts }) =>
-        toggled.get(id) ??
-        (countFolderRows(ownParts) <= openRowsMax || parts.some(({ rows }) => rows.some(isInLink))),
+        toggled.get(id) ?? (countFolderRows(ownParts) <= openRowsMax || hasLinkedRow(parts)),
+      isSectionOpen: (section) =>
+        toggled.get(foldableSectionId) ?? (section === sections[0] || hasLinkedRow(section.folders)),
       listRows,
     });
   }, [outline, list, input.changes, within, changedIn, view, changeName, toggled, isInLink, listRows]);
@@ -100,8 +116,11 @@ export function useDifferenceEntries(
   };
 }
 
-function useChangeTimeLabel(changedIn: string | undefined): string {
+function useChangeTimeLabel(changedIn: string | undefined, list: DifferenceList | undefined): string {
   const times = useTimeFormatters();
-  const { data } = useQuery({ ...snapshotDetailQuery(changedIn ?? ""), enabled: changedIn !== undefined });
-  return data === undefined ? "this change" : `the ${formatMinute(data.takenAt, times)} change`;
+  // The list of an undo has the time, even if the snapshot is gone.
+  const enabled = changedIn !== undefined && list !== undefined && list.change === undefined;
+  const { data } = useQuery({ ...snapshotDetailQuery(changedIn ?? ""), enabled });
+  const takenAt = list?.change?.takenAt ?? data?.takenAt;
+  return takenAt === undefined ? "this change" : `the ${formatMinute(takenAt, times)} change`;
 }
