@@ -56,46 +56,48 @@ let clicks = 0;
 
 test.describe.configure({ mode: "serial" });
 
-test("a bad deploy is undone with five clicks and a reason, and other writes stay", async () => {
+test("a bad deploy is undone with six clicks and a reason, and other writes stay", async () => {
   await deploy("good", "http");
   await writeKey(consul.target(), "billing/password", "old");
   const before = await takeCompared(page, "before the deploy");
   await deploy("bad", "tcp");
   await writeKey(consul.target(), "billing/password", "rotated");
   await writeKey(consul.target(), "orders/1", "new");
-  await takeCompared(page, "after the deploy");
+  const after = await takeCompared(page, "after the deploy");
   await writeKey(consul.target(), "web/config/99", "hotfix");
   await page.exposeFunction("countClick", () => clicks++);
   await page.addInitScript("addEventListener('pointerdown', () => countClick(), true)");
 
-  await page.goto("/");
-  await parts.picked.getByRole("link", { name: "web/config/ 260 changed" }).click();
+  await page.goto(`/?snapshot=${after}&row=${after}`);
+  await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
   await expect(page).toHaveURL(new RegExp(`a=${before}`));
   const { readLines, line, checkbox } = findDifferences(page);
   await expect
     .poll(readLines)
     .toEqual([
-      "Deleted or changed, 280",
-      "web/config/, 259 changed",
+      "Changed or deleted, 280",
       "billing/password, Changed",
+      "web/config/, 259 changed",
       "Config entries, 20 changed",
-      expect.stringMatching(/^Written again since the .*\d\d:\d\d change, 1$/),
-      "web/config/99, Changed",
-      "Added since the snapshot, 1",
+      "Added, 1",
       "orders/1, Added",
+      "Written again since, 1",
+      "web/config/99, Changed",
     ]);
+  await checkbox("web/config/").check();
   await expect(page.getByText("259 of 282 selected")).toBeVisible();
   await checkbox("Config entries").check();
-  await expect(line("Deleted or changed")).toHaveAttribute("aria-checked", "mixed");
+  await expect(line("Changed or deleted")).toHaveAttribute("aria-checked", "mixed");
   await expect(page.getByText("279 of 282 selected")).toBeVisible();
   await expectGoodLooks(page, "the list of what differs");
   await page.getByRole("button", { name: "Restore 259 keys and 20 records…" }).click();
+  await expect(page.getByText('1 key that the change added stays in Consul: "orders/1".')).toBeVisible();
   await page.getByLabel("Reason").click();
   await page.keyboard.insertText("bad deploy");
   await page.getByRole("button", { name: "Restore 279 keys and records in dc1" }).click();
   await expect(page.getByRole("heading", { name: "279 keys and records restored in dc1" })).toBeVisible();
 
-  expect(clicks).toBe(5);
+  expect(clicks).toBe(6);
   const read = (path: string) => callConsul(consul.target(), "GET", path);
   expect(await read("/v1/kv/web/?recurse")).toMatchObject([
     ...Array(259).fill({ Value: btoa("good") }),
@@ -120,7 +122,9 @@ test("a bad deploy is undone with only the keyboard, and a hotfix and a deselect
   await tabTo(parts.timeline.getByLabel("Find a key or folder"));
   await page.keyboard.insertText("api/");
   await page.keyboard.press("Enter");
-  await expect(parts.timeline.getByRole("radio", { name: /Changed between/ })).toBeChecked();
+  await tabTo(parts.timeline.getByRole("radio", { name: /Changed between/ }));
+  await expect(parts.picked.getByRole("link", { name: "Review and undo…" })).toBeHidden();
+  await page.keyboard.press("Space");
   await tabTo(parts.picked.getByRole("link", { name: "Review and undo…" }));
   await page.keyboard.press("Enter");
   const { tree, line, value } = findDifferences(page);

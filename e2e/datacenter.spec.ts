@@ -191,8 +191,8 @@ test("after all keys were deleted and a snapshot was taken, the page is red and 
   await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);
   await expectGoodLooksOnPhone(page, "an emptied datacenter");
 
-  await tabTo(parts.timeline.getByRole("radio", { checked: true }));
-  await page.keyboard.press("ArrowUp");
+  await tabTo(parts.timeline.getByRole("radio").first());
+  await page.keyboard.press("Space");
   await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${empty}`);
   await page.keyboard.press("ArrowDown");
   await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);

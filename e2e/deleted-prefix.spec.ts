@@ -21,10 +21,7 @@ test("a deleted prefix is found and restored using only the keyboard", async ({ 
   await page.keyboard.press("Enter");
   const { now, picked } = partsOf(page);
   await expect(now).toContainText("It was last seen in the");
-  await expect(picked.getByRole("link", { name: /\d snapshot$/ })).toHaveAttribute(
-    "href",
-    `/snapshots/${held}`,
-  );
+  await expect(picked.getByRole("link", { name: "Details" })).toHaveAttribute("href", `/snapshots/${held}`);
   await press(picked.getByRole("button", { name: "Restore selected…" }));
   await applyPlan(page, "3 keys");
   expect(await readKey(world.dc1, `${prefix}url`)).toBe("the url");
@@ -56,7 +53,8 @@ test("the history of a key is accessible and fits the screen", async ({ page }) 
   await timeline.getByLabel("Find a key or folder").fill(` ${prefix} `);
   await page.keyboard.press("Enter");
   await expect(timeline).toContainText(/snapshots searched/);
-  await expect(timeline.getByRole("radio", { name: /Deleted between/ })).toBeChecked();
+  await timeline.getByRole("radio", { name: /Deleted between/ }).check();
+  await expect(partsOf(page).picked.getByRole("link", { name: "Review and undo…" })).toBeVisible();
   await expectGoodLooks(page, "the history of a key");
 });
 

@@ -6,6 +6,7 @@ import type { AuditEntry } from "#core/platform/audit/contract.ts";
 import { applyPlan, stored } from "./support/acts.ts";
 import { cardOf, dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { commandOf, type Demo, startDemo, tryItOf } from "./support/demo.ts";
+import { findDifferences } from "./support/differences-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 
 async function expectStatuses(page: Page, expected: { dc1: string; dc2: string }): Promise<void> {
@@ -97,6 +98,7 @@ async function undoDeploy(page: Page): Promise<void> {
   await expect(deploy.getByRole("radio")).toBeChecked();
   await expect(picked.getByRole("button", { name: /12 background writes/ })).toBeVisible();
   await picked.getByRole("link", { name: "Review and undo…" }).click();
+  await findDifferences(page).checkbox("Changed or deleted").check();
   await page.getByRole("button", { name: "Restore 2 keys…" }).click();
   await expect(page.getByRole("region", { name: "Plan" })).toContainText(/cart-ttl.*page-size/);
   await page.getByLabel("Reason").fill("deploy 411 was wrong");

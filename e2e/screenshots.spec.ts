@@ -139,8 +139,9 @@ async function showDeploy(page: Page): Promise<void> {
   await page.goto(dc1Page);
   await timeline.getByRole("listitem").filter({ hasText: "after deploy 411" }).getByRole("radio").click();
   await picked.getByRole("link", { name: "Review and undo…" }).click();
-  await expect(page.getByRole("button", { name: "Restore 2 keys…" })).toBeEnabled();
   const differences = findDifferences(page);
+  await differences.checkbox("Changed or deleted").check();
+  await expect(page.getByRole("button", { name: "Restore 2 keys…" })).toBeEnabled();
   await differences.line("shop/cart-ttl, Changed").click();
   await expect(differences.value).toContainText("30m");
   await shoot(page, "differences");

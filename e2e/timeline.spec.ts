@@ -18,7 +18,7 @@ let snapkeep: Snapkeep;
 let page: Page;
 let parts: ReturnType<typeof partsOf>;
 let errors: string[] = [];
-let ids: Record<"before" | "deploy" | "mixed", string>;
+let ids: Record<"earlier" | "before" | "deploy" | "mixed", string>;
 
 const deployed = ["shop/app.ini", "shop/cart/limit", "shop/gateway/timeout"];
 const write = (keys: readonly string[], value: string) =>
@@ -45,13 +45,14 @@ test.beforeAll(async ({ browser }) => {
   parts = partsOf(page);
   errors = watchConsole(page);
   await write([...deployed, "search/limit", "security/smtp/password"], "good");
-  for (let hour = 0; hour < 15; hour++) await beatAndTake();
+  for (let hour = 0; hour < 14; hour++) await beatAndTake();
+  const earlier = await beatAndTake();
   const before = await beatAndTake("before deploy 414");
   await write(deployed, "bad");
   const deploy = await beatAndTake("deploy 414");
   await write(["shop/cart/limit"], "hotfix");
   await write(["search/limit", "security/smtp/password"], "new");
-  ids = { before, deploy, mixed: await beatAndTake() };
+  ids = { earlier, before, deploy, mixed: await beatAndTake() };
   await expect.poll(async () => (await stored<ChangesPage>(page, "/api/v1/changes")).waiting).toBe(0);
   // Only scheduled snapshots fold.
   const database = new Database(path.join(snapkeep.dataFolder, "snapkeep.db"));
@@ -68,8 +69,30 @@ test.afterAll(async () => {
   await consul?.stop();
 });
 
-test("a snapshot with the writes of several teams preselects nothing, and each of its lines only what it counts", async () => {
+test("the page opens with the latest snapshot, and only shows its change once the user selects the row", async () => {
+  const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
+  for (const address of [`/?snapshot=${ids.mixed}`, "/"]) {
+    await page.goto(address);
+    await expect(parts.picked.getByRole("link", { name: "Details" })).toHaveAttribute(
+      "href",
+      `/snapshots/${ids.mixed}`,
+    );
+    await expect(page.getByText("To undo a change, select its row.")).toBeVisible();
+    await expect(undo).toBeHidden();
+  }
+  await expect(parts.picked).not.toContainText("A full restore discards");
+  await expectGoodLooks(page, "a datacenter without a selected row", [laptop]);
+  const latest = parts.timeline.getByRole("radio").first();
+  await expect(latest).toBeEnabled();
+  await latest.press("Space");
+  await expect(undo).toBeVisible();
+  await page.reload();
+  await expect(undo).toBeVisible();
+});
+
+test("a snapshot with the writes of several teams preselects nothing, and each of its lines only filters", async () => {
   await page.goto("/");
+  await selectRow(/3 keys changed in search\//);
   await expect(findRow(/3 keys changed in search\/, security\/smtp\/ and 1 more/)).toContainText(
     /Latest\s*After/,
   );
@@ -85,7 +108,10 @@ test("a snapshot with the writes of several teams preselects nothing, and each o
   await expect(parts.picked.getByRole("link", { name: "shop/beats/a Changed" })).toBeVisible();
   await expectGoodLooks(page, "a timeline with changes", [phone, laptop]);
   await parts.picked.getByRole("link", { name: "search/limit Changed" }).click();
-  await expect(findDifferences(page).line("search/limit, Changed")).toHaveAttribute("aria-checked", "true");
+  const { readLines, checkbox } = findDifferences(page);
+  await expect.poll(readLines).toEqual(["Changed or deleted, 1", "search/limit, Changed"]);
+  await expect(page.getByText("Select what to restore")).toBeVisible();
+  await checkbox("Changed or deleted").check();
   await expect(page.getByRole("button", { name: "Restore 1 key…" })).toBeVisible();
 });
 
@@ -112,7 +138,7 @@ test("a row stays selected while a slow browser hasn't applied the new address",
   await expect(findRow(/“deploy 414”/).getByRole("radio")).toBeChecked();
   await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
   await expect(page).toHaveURL(new RegExp(`a=${ids.before}&.*changedIn=${ids.deploy}`));
-  await expect(page.getByRole("button", { name: "Restore 2 keys…" })).toBeEnabled();
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("3 keys changed in shop/");
 });
 
 test("a search only filters the comparison with now", async () => {
@@ -149,7 +175,37 @@ test("on a phone, nothing starts selected, and a tap opens the change as a sheet
   await expect(parts.picked).toBeHidden();
 });
 
-test("a deploy of three keys is undone with five clicks and a reason, and its hotfix stays", async () => {
+test("an undo starts with the change's own keys, and folds all other differences", async () => {
+  await page.goto(`/?snapshot=${ids.deploy}&row=${ids.deploy}`);
+  await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
+  const { readLines, line, checkbox, tree } = findDifferences(page);
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(
+    /^Undo “3 keys changed in shop\/” \(.*\d\d:\d\d\)$/,
+  );
+  await expect
+    .poll(readLines)
+    .toEqual([
+      "Changed or deleted, 2",
+      "shop/, 2 changed",
+      "shop/gateway/timeout, Changed",
+      "shop/app.ini, Changed",
+      "Written again since, 1",
+      "shop/cart/limit, Changed",
+      "Other differences, 6",
+    ]);
+  await expect(tree.getByRole("treeitem", { checked: true })).toHaveCount(0);
+  await expectGoodLooks(page, "the undo of a change", [phone, laptop]);
+  await checkbox("Other differences").check();
+  await expect(page.getByRole("button", { name: "Restore 6 keys…" })).toBeVisible();
+  await expect(line("Changed or deleted")).toHaveAttribute("aria-checked", "false");
+  for (const key of ["End", "Space", "ArrowRight"]) await tree.press(key);
+  await expect(line("Other differences")).toHaveAttribute("aria-expanded", "true");
+  await expect(line("cursors/mail, Changed")).toHaveAttribute("aria-checked", "false");
+  await line("Other differences").click();
+  await expect(line("cursors/mail, Changed")).toBeHidden();
+});
+
+test("a deploy of three keys is undone with six clicks and a reason, and its hotfix stays", async () => {
   let clicks = 0;
   await page.exposeFunction("countClick", () => clicks++);
   await page.addInitScript("addEventListener('pointerdown', () => countClick(), true)");
@@ -159,7 +215,8 @@ test("a deploy of three keys is undone with five clicks and a reason, and its ho
   await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${ids.deploy}`);
   await expect(findRow(/before deploy 414/)).toContainText(/Only background writes.*Before/);
   await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
-  await expect(page.getByText(/may include other teams' writes/)).toBeVisible();
+  await expect(page.getByText(/May include other teams' writes/)).toBeVisible();
+  await findDifferences(page).checkbox("Changed or deleted").check();
   await page.getByRole("button", { name: "Restore 2 keys…" }).click();
   await page.getByLabel("Reason").click();
   await page.keyboard.insertText("bad deploy");
@@ -167,7 +224,7 @@ test("a deploy of three keys is undone with five clicks and a reason, and its ho
   await expect(page.getByRole("heading", { name: "2 keys restored in dc1" })).toBeVisible();
   await expect(page.getByRole("main")).not.toContainText("(differences)");
 
-  expect(clicks).toBe(5);
+  expect(clicks).toBe(6);
   const keys = [...deployed, "shop/beats/a", "security/smtp/password"];
   expect(await Promise.all(keys.map((key) => readKey(consul.target(), key)))).toEqual([
     "good",
@@ -178,44 +235,58 @@ test("a deploy of three keys is undone with five clicks and a reason, and its ho
   ]);
 });
 
-test("the snapshot after that undo doesn't suggest reverting it", async () => {
+test("the snapshot after that undo warns of reverting it", async () => {
   await takeCompared(page, "after the undo");
   await page.goto("/");
+  await selectRow(/“after the undo”/);
   await expect(parts.picked).toContainText("A restore ran between these snapshots.");
   const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
-  await expect(undo).toHaveAttribute("data-variant", "default");
   await expectGoodLooks(page, "the change of a restore", [laptop]);
   await undo.click();
   await expect(page.getByText("Select what to restore")).toBeVisible();
 });
 
-test("neither does its folder, nor that folder's history", async () => {
-  await page.goto("/");
-  await parts.picked.getByRole("list", { name: "What changed" }).getByRole("link").first().click();
-  await expect(page.getByText("Select what to restore")).toBeVisible();
+test("the history of its folder preselects nothing", async () => {
   await page.goto("/?key=shop/");
   await parts.timeline.getByRole("radio").first().click();
   await expect(parts.picked).toContainText("A restore ran between these snapshots.");
   const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
-  await expect(undo).toHaveAttribute("data-variant", "default");
   await expectGoodLooks(page, "a restore in a folder's history", [laptop]);
   await undo.click();
-  await expect(page.getByText(/^No keys are preselected/)).toBeVisible();
+  await expect(findDifferences(page).line("shop/app.ini, Changed")).toBeVisible();
   await expect(page.getByText("Select what to restore")).toBeVisible();
 });
 
-test("a change outlives its snapshots, and says why it can't be undone", async () => {
-  for (const id of [ids.before, ids.deploy]) await send(page, "delete", `/snapshots/${id}`, {});
+test("a change outlives its snapshots, and is then compared with the nearest earlier one", async () => {
+  await write(["shop/app.ini"], "bad");
+  await takeCompared(page, "bad again");
+  const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
+  const { readLines } = findDifferences(page);
+  await send(page, "delete", `/snapshots/${ids.before}`, {});
+  await page.goto("/");
+  await selectRow(/“deploy 414”/);
+  await expect(parts.picked).toContainText("this is the nearest earlier one");
+  await expect(undo).toHaveAttribute("href", new RegExp(`a=${ids.earlier}&`));
+  await undo.click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^\d+ differences since the/);
+  await expect(page.getByText(/so this list can also have earlier writes/)).toBeVisible();
+  await expect
+    .poll(async () => (await readLines()).slice(0, 2))
+    .toEqual(["Deleted or changed, 1", "shop/app.ini, Changed"]);
+  await expectGoodLooks(page, "an undo without the snapshot before its change", [phone, laptop]);
+
+  await send(page, "delete", `/snapshots/${ids.deploy}`, {});
   await page.goto("/");
   await selectRow(/3 keys changed in shop\/.*snapshot is gone/);
   await expect(parts.picked).toContainText("shop/gateway/timeout");
-  await expect(parts.picked.getByRole("button", { name: "Review and undo…" })).toHaveAccessibleDescription(
-    /was deleted/,
-  );
   await expect(parts.picked.getByText("Restore everything…")).toBeHidden();
+  await undo.click();
+  await expect(page.getByText(/can't tell the change from later writes/)).toBeVisible();
+  await expect.poll(async () => (await readLines())[1]).toMatch(/^shop\//);
+  await expect(page.getByText("Select what to restore")).toBeVisible();
 });
 
-test("if defaults have replaced deleted keys, the page doesn't suggest deleting them again", async () => {
+test("if defaults have replaced deleted keys, the page warns of deleting them again", async () => {
   await callConsul(consul.target(), "DELETE", "/v1/kv/search/limit");
   await takeCompared(page, "the accident");
   await write(["search/limit"], "default");
@@ -224,7 +295,6 @@ test("if defaults have replaced deleted keys, the page doesn't suggest deleting 
   await selectRow(/search\/limit added/);
   const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
   await expect(parts.picked).toContainText("undoing it deletes them");
-  await expect(undo).toHaveAttribute("data-variant", "default");
   await selectRow(/search\/limit deleted/);
   await expect(parts.picked).toContainText("may have written its defaults");
   await undo.click();

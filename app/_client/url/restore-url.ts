@@ -4,12 +4,12 @@ import { withQuery } from "./with-query.ts";
 
 /**
  * Compare with now: compares a snapshot with a datacenter, by default its own, and lists what can be restored from it.
- * @param focus the change that the user came from. Without one, nothing is preselected. A `pattern` only filters the list.
+ * @param focus the change that the user came from. Only `within` and lost writes preselect. `pattern` and `kind` filter the list.
  */
 export const buildDifferencesHref = (
   snapshotId: string,
   dc?: Datacenter,
-  focus: DifferenceFocus & { pattern?: string } = {},
+  focus: DifferenceFocus & { pattern?: string; kind?: string } = {},
 ): string =>
   withQuery("/comparisons", {
     a: snapshotId,

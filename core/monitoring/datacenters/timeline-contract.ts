@@ -254,10 +254,8 @@ export const pickedSnapshot = z.object({
   keys: z.number().nullable(),
   /** Losses first. Routine removals are one group at the end. */
   comesBack: z.array(pickGroup),
-  /** What the lists don't cover, or that they are empty. */
-  note: z.string(),
-  /** "A full restore discards the changes made since this snapshot (42 min ago) and removes 3 newer keys." */
-  everythingText: z.string(),
+  /** What to know before relying on this snapshot or its list. Usually empty. */
+  warning: z.string(),
   /** As in the proof of an offer. */
   showsAccident: z.literal(true).optional(),
 });

@@ -11,6 +11,7 @@ import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { ChangeDetails, ChangeLine } from "#core/monitoring/datacenters/contract.ts";
+import { toUndoFocus } from "../_lib/undo.ts";
 import { changeDetailsQuery } from "../queries.ts";
 import { PhraseText } from "./phrase-text.tsx";
 import css from "./rail.module.css";
@@ -19,16 +20,16 @@ type Props = { dc: Datacenter; change: NonNullable<ChangeDetails["change"]> };
 
 const icons = { folder: IconFolder, key: IconFile, records: IconBox };
 
-/** The folders, keys and record types of a change. Each links to the differences, and preselects only what it counts. */
+/** The folders, keys and record types of a change. Each links to its undo, with a filter: a folder can hold every team. */
 export function ChangeLines({ dc, change }: Props) {
-  const { snapshotId, before, lineCount, background } = change;
+  const { snapshotId, undoFrom, lineCount, background } = change;
   const [showsMore, setShowsMore] = useState(false);
   const [showsBackground, setShowsBackground] = useState(false);
   const fullDetails = useQuery({
     ...changeDetailsQuery(dc, snapshotId, "all"),
     enabled: showsMore || showsBackground,
   });
-  const canUndo = useCan("snapshot.take", dc).allowed && before.isKept && change.isKept;
+  const canUndo = useCan("snapshot.take", dc).allowed;
   const lines = (showsMore && fullDetails.data?.change?.lines) || change.lines;
   const renderLines = (shownLines: readonly ChangeLine[]) =>
     shownLines.map((line, index) => (
@@ -37,8 +38,8 @@ export function ChangeLines({ dc, change }: Props) {
         key={index}
         line={line}
         href={
-          canUndo
-            ? buildDifferencesHref(before.snapshotId, dc, { changedIn: snapshotId, within: line.within })
+          canUndo && undoFrom !== null
+            ? buildDifferencesHref(undoFrom.snapshotId, dc, { ...toUndoFocus(snapshotId), ...line.filter })
             : null
         }
       />

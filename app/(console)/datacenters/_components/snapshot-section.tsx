@@ -23,8 +23,6 @@ type Props = {
   picked: PickedSnapshot;
   side: "Before" | "After" | null;
   compareHref: string;
-  /** Sentences below the buttons. */
-  note: string;
   /** More buttons for the heading. */
   tools: ReactNode;
   /** The missing records. */
@@ -32,8 +30,8 @@ type Props = {
 };
 
 /** A snapshot, and the ways to restore from it. A comparison makes Consul take a snapshot, so only the user starts it. */
-export function SnapshotSection({ dc, picked, side, compareHref, note, tools, children }: Props) {
-  const { snapshot, keys, everythingText, showsAccident } = picked;
+export function SnapshotSection({ dc, picked, side, compareHref, tools, children }: Props) {
+  const { snapshot, keys, warning, showsAccident } = picked;
   const name = `Snapshot from ${useTimeFormatters().exact(snapshot.takenAt)}`;
   const common = { scopes: [dc], size: "xs", reason: explainNotRestorable(snapshot) };
   return (
@@ -55,6 +53,7 @@ export function SnapshotSection({ dc, picked, side, compareHref, note, tools, ch
         {side === "After" && "Includes the change. "}
         {describeSnapshotOrigin(snapshot)}
       </p>
+      {children}
       <dl>
         {listFacts(snapshot, keys).map(([label, value]) => (
           <div key={label}>
@@ -63,7 +62,6 @@ export function SnapshotSection({ dc, picked, side, compareHref, note, tools, ch
           </div>
         ))}
       </dl>
-      {children}
       <div className={css.buttons}>
         <GuardedButton
           {...common}
@@ -84,9 +82,7 @@ export function SnapshotSection({ dc, picked, side, compareHref, note, tools, ch
           </GuardedButton>
         )}
       </div>
-      <p className={css.after}>
-        {note} {everythingText}
-      </p>
+      {warning !== "" && <p className={css.after}>{warning}</p>}
     </section>
   );
 }

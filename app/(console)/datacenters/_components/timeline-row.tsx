@@ -36,7 +36,7 @@ export type TimelineView = {
   url: DatacenterUrl;
   /** null while a phone doesn't show the rail. */
   selection: TimelineSelection | null;
-  /** The snapshot before the selected change. */
+  /** The snapshot that undoes the selected change. */
   before: { snapshotId: string; takenAt: string } | null;
   offeredId: string | undefined;
   /** @param isPointer false for the keyboard */
@@ -82,7 +82,8 @@ export function TimelineListRow({ row, view }: Props) {
             type="radio"
             name="snapshot"
             aria-description={`Taken at ${times.exact(row.at)}`}
-            checked={isPicked}
+            // The page opens with a snapshot, but without its change. A checked radio button would ignore the space bar.
+            checked={isPicked && (view.url.row === row.id || selection?.changeId != null)}
             // Without scripts, the mark would move, but the rail's buttons would stay with the previous row.
             disabled={!isHydrated}
             onChange={() => view.onPick(row, false)}

@@ -43,11 +43,7 @@ export function UndoSection({
           permission="snapshot.take"
           scopes={[dc]}
           variant={isPrimary ? "primary" : "default"}
-          reason={
-            isKept
-              ? null
-              : `The ${name} was deleted or is damaged. Select an earlier one, and compare it with now`
-          }
+          reason={isKept ? null : `The ${name} was deleted or is damaged, and there is no earlier one`}
           leftSection={<IconArrowBackUp aria-hidden />}
           href={buildDifferencesHref(snapshotId, dc, focus)}
         >

@@ -30,34 +30,24 @@ const selectSnapshot = (snapshotId: string | null): TimelineSelection => ({
   missingFromId: snapshotId,
 });
 
-/** The status points to a snapshot to restore, so the rail shouldn't suggest undoing what led up to it. */
+/** The status points to a snapshot to restore, so an undo isn't the page's main action. */
 export const isSuggestingRestore = (page: DatacenterPage): boolean =>
   isIncident(page) || (page.toRestore !== null && page.toRestore.pick !== "latest");
 
-/**
- * By default, the deletion whose keys are still missing, or else the latest row. If the folder was overwritten or deleted
- * more than once, that row may be the hotfix, so the user has to choose.
- */
+/** Until the user selects a row, the last snapshot that has all of the folder. Any change may be a hotfix or a good deploy. */
 function selectInHistory(
   url: DatacenterUrl,
   { key, rows }: Pick<TimelinePage, "key" | "rows">,
 ): TimelineSelection {
-  const changes = rows.filter(({ change }) => change?.before != null);
-  const deletion = changes.find(({ snapshotId }) => snapshotId === key?.snapshotId);
-  const defaultRow = changes.filter(({ kind }) => kind !== "added").length > 1 ? undefined : changes[0];
-  const row =
-    url.row !== null
-      ? changes.find(({ id }) => id === url.row)
-      : url.snapshot !== null
-        ? changes.find(({ change }) => change?.snapshotId === url.snapshot)
-        : (deletion ?? defaultRow);
-  if (row?.change === undefined) return selectSnapshot(url.snapshot ?? key?.snapshotId ?? null);
+  const row = rows.find(({ id }) => id === url.row);
+  if (row?.change?.before == null) return selectSnapshot(url.snapshot ?? key?.snapshotId ?? null);
   const { snapshotId } = row.change;
-  const missingFromId = row === deletion || row.kind === "removed" ? row.snapshotId : snapshotId;
+  const isDeletion = row.kind === "removed" || row.snapshotId === key?.snapshotId;
+  const missingFromId = isDeletion ? row.snapshotId : snapshotId;
   return { snapshotId, changeId: null, row, rowId: url.row, missingFromId };
 }
 
-/** The user's choice, or else the server's. */
+/** The user's choice, or else the server's snapshot. Only a selected row shows its change, because the latest may be good. */
 export function chooseTimelineSelection(
   url: DatacenterUrl,
   page: DatacenterPage | undefined,
@@ -74,9 +64,7 @@ export function chooseTimelineSelection(
     return { ...selectSnapshot(row?.change === undefined ? changeId : null), changeId };
   if (url.row !== null && url.row !== url.snapshot)
     return { ...selectSnapshot(url.snapshot), row, rowId: url.row };
-  if (page === undefined) return selectSnapshot(url.snapshot);
-  const hasDefault = page.steps.length === 0 && page.toRestore?.pick !== "none";
-  const snapshotId = url.snapshot ?? (hasDefault ? page.pickedId : null);
-  const isSuggested = url.row === null && snapshotId === page.pickedId && isSuggestingRestore(page);
-  return { ...selectSnapshot(snapshotId), changeId: isSuggested ? null : snapshotId };
+  if (url.snapshot !== null) return { ...selectSnapshot(url.snapshot), changeId: url.row };
+  const hasDefault = page !== undefined && page.steps.length === 0 && page.toRestore?.pick !== "none";
+  return selectSnapshot(hasDefault ? page.pickedId : null);
 }

@@ -3,24 +3,24 @@ import type { DifferenceFocus } from "#core/restore/differences/contract.ts";
 import { describeSnapshotOrigin } from "./snapshot-origin.ts";
 
 type Side = { snapshotId: string; takenAt: string; isKept: boolean };
-/** What *Review and undo…* compares and preselects. `after` is null if no snapshot includes the change. */
+/** What *Review and undo…* compares. `after` is null if no snapshot includes the change. */
 export type Undo = {
   before: Side;
   after: Side | null;
-  focus: DifferenceFocus;
+  focus: DifferenceFocus & { pattern?: string };
   note: string;
-  /** The change may have repaired a loss, so the page doesn't suggest undoing it. */
-  mayBeRepair?: boolean;
 };
 
+/** Lists a change, and preselects nothing: Consul doesn't record who wrote a key. */
+export const toUndoFocus = (changedIn: string): DifferenceFocus => ({ view: "undo", changedIn });
+
 function findSummaryUndo(change: NonNullable<ChangeDetails["change"]>): Undo {
-  const { snapshotId, before, isKept, within, note, mayBeRepair } = change;
+  const { snapshotId, before, undoFrom, note } = change;
   return {
-    before,
+    before: undoFrom === null ? before : { ...undoFrom, isKept: true },
     after: change,
-    focus: isKept ? { changedIn: snapshotId, within } : {},
-    note: note === "" && before.origin !== null ? describeSnapshotOrigin(before.origin) : note,
-    mayBeRepair,
+    focus: toUndoFocus(snapshotId),
+    note: note === "" && undoFrom !== null ? describeSnapshotOrigin(undoFrom.origin) : note,
   };
 }
 
@@ -40,14 +40,13 @@ export function findUndo(
   if (row?.change?.before != null) {
     const { snapshotId, before } = row.change;
     const note = row.undoWarning ?? "";
-    // A search for `s` covers the folders of several teams.
-    const focus = searched.includes("/") && note === "" ? { ...row.focus } : { changedIn: snapshotId };
+    // A search for `s` names no folder, and covers those of several teams.
+    const preselects = searched.includes("/") && note === "";
     return {
       before: { ...before, isKept: true },
       after: { snapshotId, takenAt: row.at, isKept: true },
-      focus,
+      focus: { ...toUndoFocus(snapshotId), ...(preselects ? row.focus : { pattern: searched }) },
       note,
-      mayBeRepair: row.kind === "added" || note !== "",
     };
   }
   if (row?.kind !== "removed" || picked === undefined) return null;

@@ -60,6 +60,10 @@ describe("without a deletion check", () => {
     const { note, everythingText } = await pick("latest");
     expect(`${note} ${everythingText}`).not.toMatch(/is missing in Consul|No keys would be removed/);
   });
+
+  it("a list of missing keys warns that it is only from the latest snapshot", async () => {
+    expect((await pick("full")).warning).toBe("Compared with the latest snapshot, and not with Consul.");
+  });
 });
 
 describe("with a deletion check", () => {
@@ -76,6 +80,15 @@ describe("with a deletion check", () => {
     ["unreadable", "app/kept", /Could not read/],
   ] as const)("the note of the %s snapshot for the key %j says %s", async (name, key, note) => {
     expect((await pick(name, key)).note).toMatch(note);
+  });
+
+  it.each([
+    ["latest", "", /^$/],
+    ["full", "", /^$/],
+    ["latest", "app/gone", /isn't in this snapshot/],
+    ["unreadable", "", /Could not read/],
+  ] as const)("the warning of the %s snapshot for the key %j is %s", async (name, key, warning) => {
+    expect((await pick(name, key)).warning).toMatch(warning);
   });
 
   it("only the missing keys of a folder are preselected", async () => {

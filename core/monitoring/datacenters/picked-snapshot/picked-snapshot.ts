@@ -29,7 +29,9 @@ type Deps = {
 type ChangedData = ChangedKeys & { configEntries: string[] };
 type PickInput = z.output<typeof pickedSnapshotInput>;
 type PickedRow = Datacenter & Pick<PickInput, "rowId">;
-type PickLists = Pick<PickedSnapshot, "comesBack" | "note"> & {
+type PickLists = Pick<PickedSnapshot, "comesBack" | "warning"> & {
+  /** What the lists don't cover, or that they are empty. */
+  note: string;
   /** What was written between this snapshot and the latest one. */
   changed?: ChangedData | null;
   /** The searched key or folder, if some of it still exists. */
@@ -40,10 +42,10 @@ const foldersMax = 20;
 const cachedPairsMax = 16;
 const accidentText =
   "This snapshot lacks records that were deleted and came back later. A full restore would delete them again.";
-const unreadableLists: PickLists = {
-  comesBack: [],
-  note: "Could not read the key names in this snapshot. Open Details to see its contents.",
-};
+const createEmptyLists = (warning: string): PickLists => ({ comesBack: [], note: warning, warning });
+const unreadableLists = createEmptyLists(
+  "Could not read the key names in this snapshot. Open Details to see its contents.",
+);
 
 /** What a restore of one snapshot would change. Reads only indexes and the stored deletion check. */
 export function createPickedSnapshotReader({ snapshots, contents, losses, outages, store, clock }: Deps) {
@@ -85,15 +87,14 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
       unlisted > 0 ? `Keys have changed in more than ${foldersMax} folders.` : "",
       `To see ${isLive ? "changed values" : "all that differs from Consul"}, use Compare with now.`,
     );
-    return {
-      comesBack: buildMissingGroups(
-        missingRecords,
-        createRecurringPartPredicate(history, takenAt, nowMs),
-        rowId,
-      ),
-      changed,
-      note,
-    };
+    const comesBack = buildMissingGroups(
+      missingRecords,
+      createRecurringPartPredicate(history, takenAt, nowMs),
+      rowId,
+    );
+    const warning =
+      isLive || comesBack.length === 0 ? "" : "Compared with the latest snapshot, and not with Consul.";
+    return { comesBack, changed, note, warning };
   }
 
   /** One key or folder. Its old values can be restored although nothing is missing. */
@@ -110,7 +111,7 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
       present,
       missing,
     } = await readKeyPresence(index, name, (key) => losses.hasKey(dc, key));
-    if (count === 0) return { comesBack: [], note: "This key or folder isn't in this snapshot." };
+    if (count === 0) return createEmptyLists("This key or folder isn't in this snapshot.");
     const selection = isKey ? { keyId: Buffer.from(name).toString("base64url") } : { prefix: name };
     const whole: PickGroup = {
       id: "key",
@@ -124,9 +125,9 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
       selections: [selection],
     };
     const selections = [{ ...selection, onlyMissing: true }];
-    if (missing === count) return { comesBack: [{ ...whole, selections }], note: "" };
+    if (missing === count) return { comesBack: [{ ...whole, selections }], note: "", warning: "" };
     const note = "To see changed values, use Compare with now.";
-    if (missing === 0) return { comesBack: [], existing: whole, note };
+    if (missing === 0) return { comesBack: [], existing: whole, note, warning: "" };
     const onlyMissing: PickGroup = {
       ...whole,
       id: "key:missing",
@@ -135,14 +136,14 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
       countText: `${present + missing < count ? "at least " : ""}${formatCountWithNoun(missing, "key")}`,
       selections,
     };
-    return { comesBack: [onlyMissing], existing: { ...whole, isPreselected: false }, note };
+    return { comesBack: [onlyMissing], existing: { ...whole, isPreselected: false }, note, warning: "" };
   }
 
   /** @param latest the latest good snapshot */
   return async function readPickedSnapshot(
     input: PickInput,
     latest: { id: string; takenAt: string } | null,
-  ): Promise<PickedSnapshot & PickLists> {
+  ): Promise<PickedSnapshot & PickLists & { everythingText: string }> {
     const { clusterId, datacenter, snapshotId: id, key = "", rowId } = input;
     const snapshot = await snapshots.get(id);
     if (toScopeKey(snapshot) !== toScopeKey(input)) throw createNotFoundError("snapshot");
@@ -156,8 +157,10 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
         : await loadKeyRestoreChoices({ ...dc, rowId }, id, key);
     const summary = await store.findChangeSummary(dc, id);
     const keys = summary && countSummaryKeys(summary);
-    if (await outages.showsAccident(dc, id))
-      return { snapshot, keys, ...lists, everythingText: accidentText, showsAccident: true };
+    if (await outages.showsAccident(dc, id)) {
+      const warning = joinSentences(lists.warning, accidentText);
+      return { snapshot, keys, ...lists, warning, everythingText: accidentText, showsAccident: true };
+    }
     const ageMs = clock.nowMs() - Date.parse(snapshot.takenAt);
     const everythingText = `A full restore discards the changes made since this snapshot (${ageMs < minuteMs ? "less than a minute" : formatElapsedTime(ageMs)} ago)${describeRemovedKeys(missingRecords, changed)}`;
     return { snapshot, keys, ...lists, everythingText };

@@ -20,7 +20,13 @@ export const createReleasedPickOperations = (
   { datacenters }: Pick<Services, "datacenters">,
 ) => ({
   "datacenters.pick": replaceOperationOutput(today, {
-    output: today.output.extend({ reverted: z.array(pickGroup) }),
+    output: today.output.extend({
+      reverted: z.array(pickGroup),
+      /** What the lists don't cover, or that they are empty. */
+      note: z.string(),
+      /** "A full restore discards the changes made since this snapshot (42 min ago) and removes 3 newer keys." */
+      everythingText: z.string(),
+    }),
     async run(_, input) {
       const { changed, existing, ...picked } = await datacenters.readPickedSnapshot(input);
       const groups = changed
