@@ -23,6 +23,8 @@ it.each([
   ["Slack", "alerts#notification-channels"],
   ["OIDC", "access#an-identity-provider-openid-connect"],
   ["rollback", "restores#roll-back after-an-accident#undo-a-restore"],
+  ["bad deploy", "after-an-accident"],
+  ["revert deploy", "after-an-accident#restore-what-differs"],
   ["stale mode", "snapshots#take-a-snapshot snapshots#staleness"],
   ["no leader", "no-leader"],
   ["lost quorum", "no-leader datacenters#no-leader"],
