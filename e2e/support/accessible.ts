@@ -32,7 +32,7 @@ export const expectGoodLooksOnPhone = (page: Page, where: string) => expectGoodL
 
 /** axe's own script, injected once per page, which takes half as long as a check. */
 const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-const wcag = ["wcag2a", "wcag2aa", "wcag21aa", "wcag22aa"];
+const wcag = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
 type Check = RunOptions & { colorScheme: "light" | "dark" };
 const checks = {
   light: { colorScheme: "light", runOnly: wcag },
