@@ -2,6 +2,7 @@
 import { useSearchParams } from "next/navigation";
 import { useCallback, useEffect, useMemo } from "react";
 import { createStore } from "../store.ts";
+import { createAddressPace } from "./address-pace.ts";
 import { readParams, type UrlParam, type UrlParams } from "./url-params.ts";
 
 /** null removes a parameter from the address. */
@@ -9,18 +10,14 @@ type Change<State> = { [Name in keyof State]?: State[Name] | null };
 /** `push` is a step that Back undoes. */
 type HistoryMode = "push" | "replace";
 
-/** Combines quick changes, such as letters of a word. */
-const typingMs = 50;
-/** Safari refuses more than a hundred changes of the address in half a minute. */
-const refusedMs = 2_000;
-
 /**
  * The query string that is about to be written. Next.js updates its own only in the next transition, but a field must show the change at
  * once.
  */
 const pendingQuery = createStore<string | null>(null);
-let writing: { timer: ReturnType<typeof setTimeout>; path: string } | null = null;
-let writtenMs = Number.NEGATIVE_INFINITY;
+/** The write that waits for its turn. */
+let writing: { timer: ReturnType<typeof setTimeout>; path: string; historyMode: HistoryMode } | null = null;
+const pace = createAddressPace();
 
 const readQueryString = (): string => new URLSearchParams(window.location.search).toString();
 
@@ -29,31 +26,36 @@ function cancelScheduledUrlWrite(): void {
   writing = null;
 }
 
-function writePendingQueryToUrl(historyMode: HistoryMode): void {
-  const query = pendingQuery.get();
-  const hasLeftPage = writing !== null && writing.path !== window.location.pathname;
+/** @param isUrgent Back and links need the address at once. */
+function writePendingQueryToUrl(historyMode: HistoryMode, isUrgent = historyMode === "push"): void {
   cancelScheduledUrlWrite();
-  if (hasLeftPage) {
-    pendingQuery.set(null);
-    return;
-  }
+  const query = pendingQuery.get();
   // Even if the address has this query, it stays pending until Next.js has applied it.
   if (query === null || query === readQueryString()) return;
-  writtenMs = performance.now();
-  const address = `${window.location.pathname}${query === "" ? "" : `?${query}`}`;
-  try {
-    if (historyMode === "push") window.history.pushState(null, "", address);
-    else window.history.replaceState(null, "", address);
-  } catch {
-    scheduleUrlWrite(refusedMs);
+  const path = window.location.pathname;
+  const waitMs = pace.computeWaitMs(performance.now(), isUrgent);
+  if (waitMs > 0) {
+    writing = { timer: setTimeout(resumeUrlWrite, waitMs), path, historyMode };
+    return;
   }
+  pace.noteWrite(performance.now());
+  const address = `${path}${query === "" ? "" : `?${query}`}`;
+  if (historyMode === "push") window.history.pushState(null, "", address);
+  else window.history.replaceState(null, "", address);
 }
 
-function scheduleUrlWrite(ms: number): void {
-  writing ??= {
-    timer: setTimeout(() => writePendingQueryToUrl("replace"), ms),
-    path: window.location.pathname,
-  };
+function resumeUrlWrite(isUrgent?: boolean): void {
+  discardQueryOfLeftPage();
+  if (writing !== null) writePendingQueryToUrl(writing.historyMode, isUrgent);
+}
+
+function discardQueryOfLeftPage(): void {
+  if (writing !== null && writing.path !== window.location.pathname) discardPendingQuery();
+}
+
+/** A later write would cancel the navigation, and Back would lack the last change. */
+function writeUrlBeforeLink({ target }: MouseEvent): void {
+  if (target instanceof Element && target.closest("a[href]") !== null) resumeUrlWrite(true);
 }
 
 /** Back also undoes a change that Next.js hasn't applied yet, so there is nothing left to apply. */
@@ -61,7 +63,10 @@ function discardPendingQuery(): void {
   cancelScheduledUrlWrite();
   pendingQuery.set(null);
 }
-if (typeof window !== "undefined") window.addEventListener("popstate", discardPendingQuery);
+if (typeof window !== "undefined") {
+  window.addEventListener("popstate", discardPendingQuery);
+  window.addEventListener("click", writeUrlBeforeLink, true);
+}
 
 /**
  * The state of a page, stored in its address, so that a link shows the same.
@@ -73,12 +78,14 @@ export function useUrlState<State extends object>(
   const followed = useSearchParams().toString();
   const early = pendingQuery.useValue((query) => query);
   useEffect(() => {
+    discardQueryOfLeftPage();
     const hasUnwrittenChange = writing !== null && pendingQuery.get() !== followed;
     if (early !== null && !hasUnwrittenChange && followed === readQueryString()) pendingQuery.set(null);
   }, [early, followed]);
 
   const change = useCallback(
     (next: Change<State>, historyMode: HistoryMode = "replace") => {
+      discardQueryOfLeftPage();
       const query = new URLSearchParams(pendingQuery.get() ?? window.location.search);
       for (const [name, value] of Object.entries(next)) {
         const param = params[name as keyof State] as UrlParam<unknown>;
@@ -87,9 +94,7 @@ export function useUrlState<State extends object>(
         else query.set(name, param.write(value));
       }
       pendingQuery.set(query.toString());
-      const waitMs = writtenMs + typingMs - performance.now();
-      if (historyMode === "push" || waitMs <= 0) writePendingQueryToUrl(historyMode);
-      else scheduleUrlWrite(waitMs);
+      writePendingQueryToUrl(writing?.historyMode === "push" ? "push" : historyMode);
     },
     [params],
   );
