@@ -27,7 +27,8 @@ test("the chart shows the trend of imported files, and sorting finds the largest
   world: { dc1 },
 }) => {
   const env = { CONSUL_HTTP_ADDR: dc1.httpAddress, CONSUL_HTTP_TOKEN: dc1.token ?? "" };
-  const snapkeep = await startSnapkeep(env);
+  // On a busy host, data that arrives after the page would move the chart during a click.
+  const snapkeep = await startSnapkeep({ ...env, SNAPKEEP_PAGE_WAIT_MS: "60000" });
   const context = await browser.newContext({
     baseURL: snapkeep.baseUrl,
     storageState: await signUp(snapkeep),
