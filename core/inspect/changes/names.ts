@@ -1,6 +1,8 @@
 // Texts and lists, without zod, because the browser imports this file.
+
 import { formatAclTokenLabel } from "#core/engine/archive/names.ts";
 import { formatAndList } from "#core/kernel/text/format-text.ts";
+import { recordNouns } from "#core/kernel/text/record-nouns.ts";
 
 /** The effect of a loss, lowest first. A small one is a notice that is only listed, without a status or an alert. */
 export const lossLevels = ["small", "notice", "warning", "critical"] as const;
@@ -28,23 +30,9 @@ export type LossKind = (typeof lossKinds)[number];
  */
 export const deletionCheckStates = ["off", "waiting", "checked", "partial", "failed"] as const;
 
-const lossNouns: Record<LossKind, readonly [one: string, many: string]> = {
-  kv: ["key", "keys"],
-  "acl-policy": ["ACL policy", "ACL policies"],
-  "acl-role": ["ACL role", "ACL roles"],
-  "config-entry": ["config entry", "config entries"],
-  intention: ["intention", "intentions"],
-  "prepared-query": ["prepared query", "prepared queries"],
-  "acl-token": ["ACL token", "ACL tokens"],
-  "acl-auth-method": ["auth method", "auth methods"],
-  "acl-binding-rule": ["binding rule", "binding rules"],
-  node: ["node", "nodes"],
-  service: ["service instance", "service instances"],
-};
-
 /** `keys and nodes`. */
 export const formatRecordTypes = (kinds: readonly LossKind[]): string =>
-  formatAndList(kinds.map((kind) => lossNouns[kind][1]));
+  formatAndList(kinds.map((kind) => recordNouns[kind][1]));
 
 /** `602 keys and 1 ACL policy`. Never contains names, so it can be sent to notification channels. */
 export function formatLossCounts(parts: readonly { kind: LossKind; count: number }[]): string {
@@ -54,7 +42,7 @@ export function formatLossCounts(parts: readonly { kind: LossKind; count: number
       count: parts.reduce((sum, part) => sum + (part.kind === kind ? part.count : 0), 0),
     }))
     .filter(({ count }) => count !== 0)
-    .map(({ kind, count }) => `${count.toLocaleString("en-US")} ${lossNouns[kind][count === 1 ? 0 : 1]}`);
+    .map(({ kind, count }) => `${count.toLocaleString("en-US")} ${recordNouns[kind][count === 1 ? 0 : 1]}`);
   return formatAndList(phrases);
 }
 

@@ -205,7 +205,7 @@ export function createDatacenterStore(db: Database) {
           ...(period.until !== null && { appliedAt: { lt: period.until } }),
         },
         orderBy: { undoneAt: "desc" },
-        select: { id: true, state: true, undoneAt: true, selectionJson: true },
+        select: { id: true, state: true, undoneAt: true, selectionJson: true, countsJson: true },
       });
       const findUndos = await approvals.readUndos(rows.map(({ id }) => id));
       return rows

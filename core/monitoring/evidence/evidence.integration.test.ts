@@ -375,7 +375,7 @@ it("distinguishes a rollback from the restore that it rolled back", async () => 
   expect(rows.map(({ sentence }) => sentence.map(({ text }) => text).join(""))).toEqual(
     expect.arrayContaining([
       expect.stringMatching(/^ada rolled back prod\/dc1 to s-\w+$/),
-      "bob restored 1 key from payments/ in prod/dc1 (requested by ada, approved by bob)",
+      "bob restored payments/route in prod/dc1 (requested by ada, approved by bob)",
     ]),
   );
 });

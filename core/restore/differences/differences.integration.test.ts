@@ -272,3 +272,17 @@ it("a comparison with another cluster deletes nothing, and a plan needs the perm
   const grants = [...restorer.grants, { role: "viewer", ...other }];
   await expect(plan({}, { ...restorer, grants })).rejects.toMatchObject({ code: "forbidden" });
 });
+
+it("the audit log and the timeline say what a plan wrote, and a search for a record's name finds its restore", async () => {
+  const { execute } = fixture.snapkeep();
+  await writeEntry(fixture.target, "shop", "http2");
+  const { groups, plan } = await compare();
+  const entries = groups.find(({ title, action }) => title === "Config entries" && action === "restore");
+  const { id } = await plan({ groups: [entries?.id ?? -1] });
+  await fixture.apply(id);
+  const toText = (parts: readonly { text: string }[] = []) => parts.map(({ text }) => text).join("");
+  const { rows } = await execute("audit.list", { q: "restored service-defaults/shop", outcome: "ok" });
+  expect([rows[0]?.targetId, toText(rows[0]?.sentence)]).toEqual([id, "ada restored 1 config entry in dc1"]);
+  const timeline = await execute("datacenters.timeline", dc);
+  expect(toText(timeline.rows.find((row) => row.id === id)?.title)).toBe("ada restored 1 config entry");
+});

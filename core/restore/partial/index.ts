@@ -11,7 +11,12 @@ export { compareStoredRecords, type LinkNames } from "./records/compare-stored.t
 export { hasSameName } from "./records/find-same.ts";
 export { parseSelections, parseStoredPlanFacts } from "./rows.ts";
 export { toBulkChoice, toKindAndIdentity } from "./selection/selection.ts";
-export { formatPartialRestoreLabel, formatSelectionNames } from "./selection/selection-names.ts";
+export {
+  formatListedWrites,
+  formatPartialRestoreLabel,
+  formatSelectionNames,
+} from "./selection/selection-names.ts";
+export { chooseAppliedTense, describePlanWrites } from "./sentence.ts";
 export { createPartialRestoreService, type PartialRestoreService } from "./service.ts";
 export { createPartialRestoreStore, type PartialRestoreStore } from "./store.ts";
 export { listUndos } from "./undos.ts";

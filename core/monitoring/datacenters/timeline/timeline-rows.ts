@@ -7,7 +7,14 @@ import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import type { PlannedSelection } from "#core/restore/partial/contract.ts";
-import { formatSelectionNames, parseSelections, parseStoredPlanFacts } from "#core/restore/partial/index.ts";
+import {
+  chooseAppliedTense,
+  describePlanWrites,
+  formatListedWrites,
+  formatSelectionNames,
+  parseSelections,
+  parseStoredPlanFacts,
+} from "#core/restore/partial/index.ts";
 import type { Phrase, SnapshotOrigin, TimelineRow } from "../contract.ts";
 import {
   buildPhrase,
@@ -275,27 +282,43 @@ const listSelectionPhrases = (selections: readonly PlannedSelection[]): Phrase[]
   ...new Map(selections.map(toSelectionPhrase).map((phrase) => [toPlainText(phrase), phrase])).values(),
 ];
 
-export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): TimelineRow {
+/** The sentence of the list of restores. A plan of an older version, or one without writes, names its selections. */
+function buildPartialRestoreTitle(partialRestore: PartialRestoreEntry): Phrase {
+  const { state } = partialRestore;
+  const facts = parseStoredPlanFacts(partialRestore);
+  const byName = partialRestore.approval?.requestedBy ?? partialRestore.byName;
+  const undoText = undoStateTexts[state] ?? "";
+  const sentence = describePlanWrites(facts, chooseAppliedTense(state, facts.counts));
+  if (sentence !== null) {
+    const { action, path, ending } = sentence;
+    return buildPhrase(
+      `${byName} ${action}`,
+      path === "" ? "" : buildPhrase(" ", toNamePhrase(path)),
+      ending,
+      undoText,
+    );
+  }
   const selections = parseSelections(partialRestore);
   const selected = listSelectionPhrases(selections);
   const noun = selections.some((selection) => "kind" in selection) ? "record" : "key";
-  const { applied, delete: deleted } = parseStoredPlanFacts(partialRestore).counts;
-  const byName = partialRestore.approval?.requestedBy ?? partialRestore.byName;
   const isFolder = toPlainText(selected.flat()).endsWith("/");
   // A plan skips what already matches, and the counts don't say which selection that was.
   const what = buildPhrase(
     selected.length > 1 ? " from " : isFolder ? " in " : ": ",
     joinPhraseList(selected, namedMax),
   );
+  return state === "applied" && facts.counts.delete === 0
+    ? buildPhrase(`${byName} restored ${formatCountWithNoun(facts.counts.applied, noun)}`, what)
+    : buildPhrase(`Partial restore by ${byName}${undoText}`, what);
+}
+
+export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): TimelineRow {
   return createTimelineRow({
     id: partialRestore.id,
     kind: "partialRestore",
     at: partialRestore.appliedAt ?? new Date(0),
     href: `/recoveries/${partialRestore.id}`,
-    title:
-      partialRestore.state === "applied" && deleted === 0
-        ? buildPhrase(`${byName} restored ${formatCountWithNoun(applied, noun)}`, what)
-        : buildPhrase(`Partial restore by ${byName}${undoStateTexts[partialRestore.state] ?? ""}`, what),
+    title: buildPartialRestoreTitle(partialRestore),
     detail: joinWithCommas(
       partialRestoreStateTexts[partialRestore.state] ?? "",
       partialRestore.approval !== null && `approved by ${partialRestore.approval.approvedBy}`,
@@ -305,7 +328,15 @@ export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): Tim
 }
 
 export function buildUndoRow(undo: UndoEntry): TimelineRow {
-  const what = joinPhraseList(listSelectionPhrases(parseSelections(undo)), namedMax);
+  const selections = parseSelections(undo);
+  const writesText = formatListedWrites(selections, parseStoredPlanFacts(undo));
+  // Only a path has a slash, and only paths look like keys.
+  const what =
+    writesText === null
+      ? joinPhraseList(listSelectionPhrases(selections), namedMax)
+      : writesText.includes("/")
+        ? toNamePhrase(writesText)
+        : writesText;
   const isComplete = undo.isLast && undo.state === "undone";
   const byName = undo.byName ?? "Someone";
   return createTimelineRow({

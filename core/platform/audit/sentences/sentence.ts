@@ -1,6 +1,12 @@
 import type { AuditOutcome, SentenceFacts, SentencePart } from "../contract.ts";
 import { auditActionTexts, isExpiry, type Wording } from "./action-text.ts";
-import { auditTargetTexts, type SentenceEntry, toNamePart, toPlainPart } from "./target-text.ts";
+import {
+  auditTargetTexts,
+  type SentenceEntry,
+  toNamePart,
+  toPlainPart,
+  toStoredSentenceParts,
+} from "./target-text.ts";
 import { pastTenses, type Verb } from "./verbs.ts";
 
 /** The parts of Snapkeep that act without a user. */
@@ -35,7 +41,7 @@ export function buildAuditSentence(entry: SentenceEntry): SentencePart[] {
   return [
     buildActorPart(entry),
     toPlainPart(" "),
-    ...fillSentenceTemplate(conjugatedWording, entry),
+    ...(toStoredSentenceParts(entry) ?? fillSentenceTemplate(conjugatedWording, entry)),
     ...buildApprovalParts(entry),
   ];
 }

@@ -1,3 +1,4 @@
+import { z } from "zod";
 import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { isAdditionsSelection, stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import type { AuditApproval, AuditCluster, SentenceFacts, SentencePart } from "../contract.ts";
@@ -67,7 +68,9 @@ function toRestoreParts(label: string, entry: SentenceEntry, preposition: string
 }
 
 function toSelectionPart(stored: string): SentencePart {
-  return /^(?:all keys|every missing \S+)$/.test(stored)
+  return /^(?:all keys|every missing \S+|[\d,]+ (?:keys?|records?|intentions?|(?:ACL|auth|binding|config|prepared) \w+)(?: and [\d,]+ records?)?)$/.test(
+    stored,
+  )
     ? toPlainPart(stored)
     : toCodePart(stored.replace(/\/\*$/, "/"));
 }
@@ -123,6 +126,24 @@ function toPartialRestoreResultParts(label: string, entry: SentenceEntry): Parts
   const isAll = selected.length === 1 && selected[0]?.text === "all keys";
   const sourceParts = selected.length === 0 || isAll ? [] : [toPlainPart(" from "), ...selected];
   return [toPlainPart(isNothing ? "nothing" : count), ...sourceParts, ...where];
+}
+
+const storedSentence = z.object({ action: z.string(), path: z.string(), ending: z.string() });
+
+/** The result of a partial restore has the sentence that the list of restores shows. null for older and other entries. */
+export function toStoredSentenceParts(entry: SentenceEntry): Parts | null {
+  if (entry.action !== "recovery.apply" || entry.outcome !== "ok") return null;
+  const sentence = storedSentence.safeParse(entry.changes?.after?.sentence).data;
+  const where = parseSelection(entry.target, entry)?.where;
+  if (sentence === undefined || where === undefined) return null;
+  const { action, path, ending } = sentence;
+  if (path === "") return [toPlainPart(action), ...where];
+  return [
+    toPlainPart(`${action} `),
+    toCodePart(path),
+    ...(ending === "" ? [] : [toPlainPart(ending)]),
+    ...where,
+  ];
 }
 
 function toDestinationParts(label: string, { changes }: SentenceFacts): Parts {

@@ -1,13 +1,20 @@
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
+import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { keyNamesLead } from "#core/platform/audit/names.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import { writeAuditEntryForSource } from "#core/restore/origin/index.ts";
+import { countWrites } from "../names.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
 import { loadPlanResults } from "../plan-files/results.ts";
 import { parseSelections, type StoredPlanFacts, toFactsJson } from "../rows.ts";
-import { findNamesMissingFromLabel } from "../selection/selection-names.ts";
+import {
+  findNamesMissingFromLabel,
+  formatListedWrites,
+  formatSelectionNames,
+} from "../selection/selection-names.ts";
+import { chooseAppliedTense, describePlanWrites } from "../sentence.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
 import type { PartialRestoreOutcome } from "./outcome.ts";
 
@@ -40,17 +47,19 @@ export async function buildPartialRestoreEnd(
   const hasSentData = subject.action === "recovery.apply" && facts.counts.applied + facts.counts.unknown > 0;
   const names = hasWritten ? await readAuditNames(files, ended, isUndo) : [];
   // The outcome has to be recorded even if the plan's files are gone.
-  const keyNames = hasWritten
-    ? await readKeyNamesText(files, { id: row.id, facts, isUndo }).catch(() => "")
-    : "";
+  const keyNames = hasWritten ? await readItemNamesText(files, { row, facts, isUndo }).catch(() => "") : "";
   const findApproval = await audit.approvals.loadForPartialRestores(
     hasSentData && facts.origin?.source ? [row.id] : [],
   );
   const requested = { ...row, byName: findApproval(row.id)?.requestedBy ?? row.byName };
   const action = isUndo ? "recovery.undo.names" : "recovery.apply.names";
   const namesSubject = { ...subject, action, target: { ...subject.target, snapshotId: null } };
+  const sentence =
+    subject.action === "recovery.apply" && outcome.audit === "ok"
+      ? describePlanWrites(facts, chooseAppliedTense(state, facts.counts))
+      : null;
   return {
-    subject,
+    subject: sentence === null ? subject : { ...subject, changes: { before: null, after: { sentence } } },
     outcome: outcome.audit,
     text: (isUndo ? text : `${text} ${facts.unacceptedText}`.trim()) + keyNames,
     row: async (tx) => {
@@ -72,14 +81,22 @@ export async function buildPartialRestoreEnd(
  */
 async function readAuditNames(
   files: PartialRestoreFiles,
-  { row, subject }: Ended,
+  { row, subject, facts }: Ended,
   isUndo: boolean,
 ): Promise<string[]> {
   const selections = parseSelections(row);
-  const names = findNamesMissingFromLabel(subject.target.label, selections).map(
-    (name) => `Selected: ${name}`,
-  );
-  if (!selections.some((selection) => "kind" in selection)) return names;
+  const isListed = formatListedWrites(selections, facts) !== null;
+  // The other folders of a list are only counted in the label.
+  const unnamed = isListed
+    ? formatSelectionNames(selections)
+        .map(stripSelectionSuffixes)
+        .filter((name) => name.endsWith("/") && !subject.target.label.includes(name))
+    : findNamesMissingFromLabel(subject.target.label, selections);
+  const names = [...new Set(unnamed)].map((name) => `Selected: ${name}`);
+  const hasRecords = isListed
+    ? countRecords(facts) > namedItemsMax
+    : selections.some((selection) => "kind" in selection);
+  if (!hasRecords) return names;
   const { byItem, open } = await loadPlanResults(files, row.id);
   for await (const { text } of files.readLines(row.id, "items")) {
     const { n, kind, label } = parsePlanItem(text);
@@ -100,26 +117,40 @@ function splitIntoAuditEntries(names: readonly string[]): string[] {
   return entries;
 }
 
-const namedKeysMax = 5;
+const namedItemsMax = 5;
 /** Five such names fit into an audit entry. */
 const nameCharsMax = 300;
 
-/** The end of the audit entry of a plan that writes few keys, so that a search for one of them finds it. */
-async function readKeyNamesText(
+const countRecords = ({ counts, keys }: StoredPlanFacts): number =>
+  countWrites(counts) - (keys?.written ?? 0);
+
+/**
+ * The end of the audit entry of a plan that writes few keys, so that a search for one of them finds it. The same for
+ * the few records of a list of differences, whose selections don't name them.
+ */
+async function readItemNamesText(
   files: PartialRestoreFiles,
-  { id, facts, isUndo }: { id: string; facts: StoredPlanFacts; isUndo: boolean },
+  { row, facts, isUndo }: Pick<Ended, "row" | "facts"> & { isUndo: boolean },
 ): Promise<string> {
-  if ((facts.keys?.written ?? 0) > namedKeysMax) return "";
-  const { byItem, open } = await loadPlanResults(files, id);
-  const names: string[] = [];
-  for await (const { text } of files.readLines(id, "items")) {
+  const namesKeys = (facts.keys?.written ?? 0) <= namedItemsMax;
+  const isListed = formatListedWrites(parseSelections(row), facts) !== null;
+  const namesRecords = isListed && countRecords(facts) > 0 && countRecords(facts) <= namedItemsMax;
+  if (!namesKeys && !namesRecords) return "";
+  const { byItem, open } = await loadPlanResults(files, row.id);
+  const keyNames: string[] = [];
+  const recordNames: string[] = [];
+  for await (const { text } of files.readLines(row.id, "items")) {
     const { n, kind, label, action } = parsePlanItem(text);
     const result = open.includes(n) ? "unknown" : byItem.get(n)?.result;
-    if (kind !== "kv" || (result !== "unknown" && result !== (isUndo ? "undone" : "applied"))) continue;
-    if (names.length === namedKeysMax) return "";
+    if (!(kind === "kv" ? namesKeys : namesRecords)) continue;
+    if (result !== "unknown" && result !== (isUndo ? "undone" : "applied")) continue;
+    const names = kind === "kv" ? keyNames : recordNames;
+    if (names.length === namedItemsMax) return "";
     const name = toShortPrintableLine(label, nameCharsMax);
     if (result === "unknown") names.push(`${name} (result unknown)`);
     else names.push(action === (isUndo ? "create" : "delete") ? `${name} (deleted)` : name);
   }
-  return names.length === 0 ? "" : `${keyNamesLead}${names.join(", ")}`;
+  const formatNames = (lead: string, names: string[]) =>
+    names.length === 0 ? "" : `${lead}${names.join(", ")}`;
+  return formatNames(" Records: ", recordNames) + formatNames(keyNamesLead, keyNames);
 }

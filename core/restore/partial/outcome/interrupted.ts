@@ -107,7 +107,11 @@ const actions: Partial<Record<PartialRestoreState, string>> = {
 
 export function createInterruptedPlanSubject(row: PartialRestoreRecord): AuditSubject {
   const { id, snapshotId, clusterId, datacenter, correlationId } = row;
-  const label = formatPartialRestoreLabel({ ...row, selections: parseSelections(row) });
+  const label = formatPartialRestoreLabel({
+    ...row,
+    selections: parseSelections(row),
+    writes: parseStoredPlanFacts(row),
+  });
   const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
   const action = actions[row.state] ?? "recovery.apply";
   const reason = row.reason === "" ? null : row.reason;

@@ -4,8 +4,9 @@ import { formatTimeLeft } from "#app/_ui/restores/job-text.ts";
 import { rolledBackBadge, toRestoreBadge } from "#app/_ui/restores/restore-text.ts";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
+import { formatVerb, type Tense } from "#core/kernel/text/restore-verbs.ts";
 import type { RestoreRow, RestoreState } from "#core/restore/full/contract.ts";
-import { formatVerb, type RestoreLine, type Tense } from "./restore-line.ts";
+import type { RestoreLine } from "./restore-line.ts";
 
 const tenses = {
   waiting: "asked",
