@@ -61,7 +61,8 @@ function NoRows({ url, onClear }: { url: AuditUrl; onClear: () => void }) {
         picture={false}
         actions={<Button onClick={onClear}>Clear filters</Button>}
       >
-        Try different filters. Archived entries are not searched.
+        Try different filters. Archived entries are not searched. For who had access in a period, which days
+        had no snapshot, or how copies are protected, create an evidence report.
       </Empty>
     </Panel>
   );

@@ -24,6 +24,7 @@ export const actionSynonyms = new Map([
   ["audit.archive", "of the"],
   ["audit.facets", "actors of"],
   ["audit.get", "of the"],
+  ["audit.verify", "complete"],
   ["cluster.needed", "count counted gap in the protection of"],
   ["cluster.not_needed", "gap in the protection of"],
   ["copy.bring_back", "its deletion"],
@@ -32,6 +33,8 @@ export const actionSynonyms = new Map([
   ["destination.retry", "waiting of"],
   ["drill.schedule", "of"],
   ["drill.unschedule", "of"],
+  ["person.disable", "before leaving"],
+  ["person.remove", "before leaving"],
   // "ada restored" has to find what ada requested and someone else approved.
   ["recovery.apply.request", "restored requested"],
   ["restore.request", "restored requested"],
@@ -46,7 +49,10 @@ export const actionSynonyms = new Map([
   ["session.sign_in", signIn],
   ["session.sign_out", "logout logoff signout log logged"],
   // An archive has all secrets of its datacenter.
-  ["snapshot.download", "secret has a copy of"],
+  ["snapshot.download", "secret has a copy of file come from"],
+  ["snapshot.drill", "restore last tested"],
+  ["snapshot.take", "file come from"],
+  ["snapshot.upload", "file come from"],
   ["snapshot.values", "secret has a copy of"],
   ["restore.send", "secret has a copy of"],
 ]);

@@ -23,23 +23,27 @@ export const toClusterSearchKey = (id: string): string => `zzc${Buffer.from(id).
 const toTokenSearchKey = (id: string): string => `zzt${Buffer.from(id).toString("hex")}`;
 
 /** The most words that can name an action or a cluster together. */
-const nameWordsMax = 6;
+const nameWordsMax = 8;
 
 /**
  * Divides a text at its spaces into terms that must all match: the longest runs of words that name actions or clusters,
  * the words for results, and the phrases between them. So `ada downloaded prod` has three terms, and `pay/token/key` has
- * one. The "who" of a question and the "to" of `failed to sign in` are no terms: an empty result would suggest that no
- * user did it.
+ * one. The small words of a question such as `who deleted a snapshot?` are no terms: an empty result would suggest that
+ * no user did it.
  */
 export function toAuditSearchTerms(q: string, names: SearchableNames): AuditSearchTerm[] {
   const parts = q
-    .replace(/^\s*who\s+(?=\S)/i, "")
     .split(/\s+/)
     .flatMap((part) => splitDatacenterLabel(part, names.clusters))
     .filter((part) => splitNormalizedText(part).length > 0);
   const findSearchKeys = createSearchKeyFinder(names);
   const terms: AuditSearchTerm[] = [];
   for (let from = 0; from < parts.length; ) {
+    const placeholderCount = countPlaceholderParts(parts.slice(from));
+    if (placeholderCount > 0 && terms.length > 0) {
+      from += placeholderCount;
+      continue;
+    }
     let to = Math.min(parts.length, from + nameWordsMax) + 1;
     let term: AuditSearchTerm;
     do {
@@ -49,7 +53,7 @@ export function toAuditSearchTerms(q: string, names: SearchableNames): AuditSear
     } while (term.keys.length === 0 && to > from + 1);
     const last = terms.at(-1);
     term.outcomes = outcomesByWord.get(splitNormalizedText(term.text).join(" ")) ?? [];
-    if (last !== undefined && isPlainTextTerm(last) && isPlainTextTerm(term)) last.text += ` ${term.text}`;
+    if (last !== undefined && isPhrasePart(last) && isPlainTextTerm(term)) last.text += ` ${term.text}`;
     else terms.push(term);
     from = to;
   }
@@ -61,6 +65,20 @@ export function toAuditSearchTerms(q: string, names: SearchableNames): AuditSear
 
 const isPlainTextTerm = ({ keys, outcomes = [] }: AuditSearchTerm): boolean =>
   keys.length + outcomes.length === 0;
+
+/** A phrase keeps the small words inside it, but doesn't begin with one. */
+const isPhrasePart = (term: AuditSearchTerm): boolean =>
+  isPlainTextTerm(term) && !splitNormalizedText(term.text).every(isStopWord);
+
+const placeholderNouns = new Set("acl folder key policy record role token".split(" "));
+
+/** In `who restored a folder?`, the last two words stand for any name. @returns how many such parts come first. */
+function countPlaceholderParts([article = "", ...parts]: readonly string[]): number {
+  if (!/^an?$/i.test(article)) return 0;
+  const end = parts.findIndex((part) => !placeholderNouns.has(splitNormalizedText(part).join(" ")));
+  const nounCount = end === -1 ? parts.length : end;
+  return nounCount === 0 ? 0 : nounCount + 1;
+}
 
 /** Sentences say `prod/dc1`, but entries store the two names apart. */
 function splitDatacenterLabel(part: string, clusters: SearchableNames["clusters"]): string[] {
@@ -74,8 +92,25 @@ function splitDatacenterLabel(part: string, clusters: SearchableNames["clusters"
 const splitNormalizedText = (text: string): string[] => parseSearchTerms(normalizeSearchText(text)).words;
 
 /** These only name an action together with other words. */
-const smallWords = new Set("a an and as for from in its not of on or s that the to up was with".split(" "));
-const isStopWord = (word: string): boolean => smallWords.has(word);
+const smallWords = new Set("as for from in not of on to up with".split(" "));
+/** These never help to name one. */
+const fillerWords = new Set(
+  "a an and anyone anything are did do does had has have is its or s someone something that the was were what when where which who".split(
+    " ",
+  ),
+);
+const isStopWord = (word: string): boolean => smallWords.has(word) || fillerWords.has(word);
+
+/** The words that an action needs. `created or revoked` is one need with two choices. */
+function listNeededWords(words: readonly string[]): number[][] {
+  const needs: number[][] = [];
+  for (const [at, word] of words.entries()) {
+    if (fillerWords.has(word)) continue;
+    if (words[at - 1] === "or") needs.at(-1)?.push(at);
+    else needs.push([at]);
+  }
+  return needs;
+}
 
 function createSearchKeyFinder({ actions, clusters, tokens }: SearchableNames) {
   // A user's name also stands for the API tokens that they created.
@@ -90,12 +125,21 @@ function createSearchKeyFinder({ actions, clusters, tokens }: SearchableNames) {
       word === `${vocabularyWord}s` ||
       (isOpen && at === words.length - 1 && vocabularyWord.startsWith(word));
     const matchesAction = (action: string) =>
-      words.every((word, at) =>
-        getActionVocabulary(action).some((vocabularyWord) => matchesWord(vocabularyWord, word, at)),
+      listNeededWords(words).every((choices) =>
+        choices.some((at) =>
+          getActionVocabulary(action).some((vocabularyWord) =>
+            matchesWord(vocabularyWord, words[at] ?? "", at),
+          ),
+        ),
       );
+    // A filler at either end belongs to no name. At the end of the text, it can be the beginning of a word.
+    const canNameAction =
+      !words.every(isStopWord) &&
+      !fillerWords.has(words[0] ?? "") &&
+      (isOpen || !fillerWords.has(words.at(-1) ?? ""));
     const phrase = ` ${splitNormalizedText(text.replace(/\b['’]s\b/i, "")).join(" ")}${isOpen ? "" : " "}`;
     return [
-      ...(words.every(isStopWord) ? [] : actions.filter(matchesAction).map(toActionSearchKey)),
+      ...(canNameAction ? actions.filter(matchesAction).map(toActionSearchKey) : []),
       ...namedObjects.filter(({ id, name }) => id === text || name.includes(phrase)).map(({ key }) => key),
     ];
   };
