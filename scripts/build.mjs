@@ -120,7 +120,7 @@ async function build(driverReady) {
   rmSync(partial, { recursive: true, force: true });
   const bundled = await withStep("Bundling the server", () => bundle(partial));
   await Promise.all([withStep("Building the pages (next build)", buildPages), driverReady]);
-  completeAppFolder(partial, bundled);
+  await completeAppFolder(partial, bundled);
   const folder = getBuildFolder(stamp);
   rmSync(folder, { recursive: true, force: true });
   renameSync(partial, folder);

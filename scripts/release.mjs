@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { dirtyMark, readCurrentCommit } from "./lib/build/commit.mjs";
+import { denyNodeGyp } from "./lib/install/deny-node-gyp.mjs";
 import { toRepoPath } from "./lib/paths.mjs";
 import { run } from "./lib/run.mjs";
 import { say } from "./lib/say.mjs";
@@ -16,6 +17,9 @@ const packageName = `${name}-${version}.tgz`;
 const ownSbomName = `${name}-${version}.cdx.json`;
 
 function requireCleanCommit() {
+  // Each update by Dependabot drops that field, so only a release insists on it.
+  if (denyNodeGyp())
+    throw new ScriptError("package-lock.json lacked `gypfile: false`, and has it now. Commit that change.");
   const commit = readCurrentCommit();
   if (commit === null)
     throw new ScriptError(

@@ -81,14 +81,14 @@ function addDrivers(folder) {
  * @param {string} folder
  * @param {string[]} bundled the folders of the bundled packages
  */
-export function completeAppFolder(folder, bundled) {
+export async function completeAppFolder(folder, bundled) {
   addPages(folder);
   addManual(folder);
   add(folder, "public");
   add(folder, "prisma/migrations", "migrations");
   add(folder, "prisma/migrations-postgresql", "migrations-postgresql");
   addDrivers(folder);
-  const files = listNextFiles();
+  const files = await listNextFiles();
   for (const file of files) add(folder, file);
   const packages = [
     ...bundled,

@@ -2,7 +2,6 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "
 import { createRequire } from "node:module";
 import path from "node:path";
 import { repoRoot, toRepoPath } from "../lib/paths.mjs";
-import { ScriptError } from "../lib/script-error.mjs";
 
 const require = createRequire(import.meta.url);
 
@@ -32,7 +31,7 @@ function readBuildFileList() {
  *
  * @returns {Promise<string[]>}
  */
-export async function traceServerFiles() {
+async function traceServerFiles() {
   // Next contains the tracer. Its separate package has a dozen dependencies.
   const { nodeFileTrace } = require("next/dist/compiled/@vercel/nft");
   const next = toRepoPath("node_modules", "next", "dist");
@@ -56,25 +55,40 @@ export async function traceServerFiles() {
 
 const serverFileList = toRepoPath("scripts", "package", "next-files.txt");
 
-/** @returns {string[]} the committed result of {@link traceServerFiles} */
-export const readServerFileList = () => readFileSync(serverFileList, "utf8").trim().split(/\r?\n/);
+/** The installed versions of the packages that some files belong to. */
+function formatPackageVersions(files) {
+  const folders = new Set(files.map((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? ""));
+  const formatVersion = (folder) => {
+    const manifest = toRepoPath(folder, "package.json");
+    const version = existsSync(manifest) ? JSON.parse(readFileSync(manifest, "utf8")).version : "missing";
+    return `${path.relative("node_modules", folder)}@${version}`;
+  };
+  return [...folders].map(formatVersion).join(" ");
+}
+
+/**
+ * The first line of the committed list has the versions that it was traced from. After an update of one of them, each
+ * build traces the files itself until `node scripts/lock.mjs` has renewed the list.
+ *
+ * @returns {Promise<string[]>}
+ */
+export async function readOrTraceServerFiles(listFile = serverFileList) {
+  const [versions, ...files] = readFileSync(listFile, "utf8").trim().split(/\r?\n/);
+  return versions === formatPackageVersions(files) ? files : traceServerFiles();
+}
 
 export async function writeServerFileList() {
-  writeFileSync(serverFileList, `${(await traceServerFiles()).join("\n")}\n`);
+  const files = await traceServerFiles();
+  writeFileSync(serverFileList, `${[formatPackageVersions(files), ...files].join("\n")}\n`);
 }
 
 /**
  * The files in node_modules that Next's server loads, as paths in the checkout.
  *
- * @returns {string[]}
+ * @returns {Promise<string[]>}
  */
-export function listNextFiles() {
-  const serverFiles = readServerFileList();
-  const missingFile = serverFiles.find((file) => !existsSync(toRepoPath(file)));
-  if (missingFile !== undefined)
-    throw new ScriptError(
-      `${missingFile} is missing. If you have updated Next, run \`node scripts/lock.mjs\`.`,
-    );
+export async function listNextFiles() {
+  const serverFiles = await readOrTraceServerFiles();
   const files = new Set([...serverFiles, ...readBuildFileList()]);
   return [...files].filter(
     (file) => file.startsWith("node_modules/") && isUsed(file) && statSync(toRepoPath(file)).isFile(),

@@ -9,12 +9,7 @@ describe("package-lock.json", () => {
     expect(listMissingOptionals(lock).map(({ name }) => name)).toEqual([]);
   });
 
-  it("keeps npm 10 from running node-gyp for the portable SQLite driver, which node scripts/lock.mjs repairs", () => {
-    const { packages } = JSON.parse(readFileSync(toRepoPath("package-lock.json"), "utf8"));
-    expect(packages["node_modules/better-sqlite3-13"].gypfile).toBe(false);
-  });
-
-  it("installs no SVG files of the icons (else: give scripts/without-svg-icons the version of the React icons)", () => {
+  it("installs no SVG files of the icons", () => {
     const { packages } = JSON.parse(readFileSync(toRepoPath("package-lock.json"), "utf8"));
     const installed = Object.entries(packages).filter(([folder]) => folder.endsWith("/@tabler/icons"));
     expect(installed.map(([, entry]) => entry.resolved)).toEqual(["scripts/without-svg-icons"]);
