@@ -13,7 +13,10 @@ export const nobodyAsked: ConditionContext["ask"] = {
   approvalStore: { list: async () => [] },
   audit: { feeds: { listFailures: () => [], has: () => true } },
   clusters: { list: async () => [] },
-  drillStore: { isScheduled: async () => true, findLatestFinished: async () => null },
+  drillStore: {
+    findEnabledSchedule: async () => ({ cron: "0 4 * * 1", enabled: true }),
+    findLatestFinished: async () => null,
+  },
   health: { hasCompared: () => true, getAddressSides: () => [] },
   growth: { findSteadyGrowth: async () => null, findLargestRecordType: async () => null },
   losses: {

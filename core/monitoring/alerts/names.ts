@@ -8,9 +8,6 @@ import { compareBySeverity, type Severity } from "#core/monitoring/channels/name
 /** The page of a change that waits for approval. */
 export const buildPendingChangeHref = (id: string): string => `/schedules#${id}`;
 
-/** How long a drill or a restore proves that a datacenter can be restored. */
-export const restoreProofDaysMax = 35;
-
 /**
  * Whether a channel gets an alert. A large loss is only sent as `removal`, so `loss` includes it.
  * @param only the alerts that it names. Without any, it gets all.

@@ -37,6 +37,18 @@ const getting = (id: string, alerts: string[]) => channel({ id, alerts: new Set(
 
 it.each<[string, Partial<Protection>, Partial<SafeguardActivity>, string[]]>([
   ["everything is just in time", {}, {}, []],
+  [
+    "a quarterly drill isn't due yet",
+    { drillSchedule: schedule({ cron: "0 4 1 */3 *" }) },
+    { lastProven: { at: ago(97 * dayMs).toISOString() } },
+    [],
+  ],
+  [
+    "a quarterly drill is overdue",
+    { drillSchedule: schedule({ cron: "0 4 1 */3 *" }) },
+    { lastProven: { at: ago(98 * dayMs).toISOString() } },
+    ["No successful restore test in 97 days"],
+  ],
   ["the schedule is disabled", { schedule: schedule({ enabled: false }) }, {}, ["The schedule is disabled"]],
   [
     "a run is retried",

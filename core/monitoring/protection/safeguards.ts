@@ -1,11 +1,11 @@
+import { computeCopyExpiryMs } from "#core/backup/destinations/names.ts";
 import { describeKeepRules } from "#core/backup/retention/names.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { describeCron } from "#core/kernel/time/cron.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { restoreProofDaysMax } from "#core/monitoring/alerts/names.ts";
 import { channelKindLabels } from "#core/monitoring/channels/names.ts";
-import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
+import { computeProofLimitDays } from "#core/restore/drills/index.ts";
 import type { NotNeededMark, Safeguard } from "./contract.ts";
 import { type SafeguardFormName, type SafeguardName, safeguardNames } from "./names.ts";
 import type { ChannelSettings, Protection } from "./protection.ts";
@@ -91,7 +91,9 @@ function judgeCopySafeguard({ destinations }: Protection, state: SafeguardActivi
     const { takenAt, destinationName } = latestOffHost;
     const isLatest = lastGood !== null && takenAt.getTime() >= Date.parse(lastGood.takenAt);
     const common = { detail: destinationName, at: takenAt };
-    return isLatest || nowMs - takenAt.getTime() <= computeOverdueAgeMs(state.objectiveMinutes)
+    // Only whether there is a later snapshot matters now, and not when it was taken.
+    const nextSnapshotMs = isLatest ? null : takenAt.getTime();
+    return nowMs <= computeCopyExpiryMs(takenAt.getTime(), nextSnapshotMs, state.objectiveMinutes)
       ? { title: "Off-host copy", short: destinationName, ...common }
       : {
           title: "The off-host copy is too old",
@@ -134,7 +136,7 @@ function judgeRetentionSafeguard({ retention }: Protection): SafeguardContent {
 }
 
 function judgeDrillSafeguard(
-  _: Protection,
+  { drillSchedule }: Protection,
   { lastProven, lastGood, nowMs }: SafeguardActivity,
 ): SafeguardContent {
   const action =
@@ -143,9 +145,10 @@ function judgeDrillSafeguard(
       : ({ kind: "drill", label: "Run drill", snapshotId: lastGood.id, permission: "drill.run" } as const);
   if (lastProven === null) return { title: "No successful restore test yet", short: "Never", action };
   const at = new Date(lastProven.at);
-  return nowMs - at.getTime() <= restoreProofDaysMax * dayMs
+  const limitDays = computeProofLimitDays(drillSchedule);
+  return nowMs - at.getTime() <= limitDays * dayMs
     ? { title: "Restore proven", short: "", at }
-    : { title: `No successful restore test in ${restoreProofDaysMax} days`, short: "", at, action };
+    : { title: `No successful restore test in ${limitDays} days`, short: "", at, action };
 }
 
 /** The alerts of a datacenter in trouble. Different channels can get them. */

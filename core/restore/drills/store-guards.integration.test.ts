@@ -74,7 +74,7 @@ it.each<[string, boolean, boolean, Partial<DrillScheduleRecord>]>([
   ["is of another datacenter", false, false, { datacenter: "dc2" }],
 ])("a schedule that %s counts for dc1: %s, and its viewers see it: %s", async (_, counts, isSeen, change) => {
   const { store } = await fixtureWith({}, change);
-  expect(await store.isScheduled(dc1)).toBe(counts);
+  expect((await store.findEnabledSchedule(dc1)) !== null).toBe(counts);
   expect(await store.listSchedules([dc1])).toHaveLength(isSeen ? 1 : 0);
 });
 

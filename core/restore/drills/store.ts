@@ -54,8 +54,11 @@ export function createDrillStore(db: Database) {
           orderBy: { clusterId: "asc" },
         })
         .then((rows) => rows.sort((a, b) => compareNames(a.datacenter, b.datacenter))),
-    isScheduled: async ({ clusterId, datacenter }: Datacenter): Promise<boolean> =>
-      (await prisma.drillSchedule.count({ where: { clusterId, datacenter, enabled: true } })) > 0,
+    findEnabledSchedule: ({
+      clusterId,
+      datacenter,
+    }: Datacenter): Promise<Pick<DrillScheduleRecord, "cron" | "enabled"> | null> =>
+      prisma.drillSchedule.findFirst({ where: { clusterId, datacenter, enabled: true } }),
     findSchedule: (id: string, tx: Tx = prisma) => tx.drillSchedule.findUnique({ where: { id } }),
     findScheduleByDatacenter: (clusterId: string, datacenter: string, tx: Tx = prisma) =>
       tx.drillSchedule.findUnique({ where: { clusterId_datacenter: { clusterId, datacenter } } }),

@@ -62,7 +62,7 @@ export type ConditionContext = SystemStatus & {
     clusters: Pick<ClusterService, "list">;
     health: Pick<HealthMonitor, "hasCompared" | "getAddressSides">;
     growth: Pick<GrowthDetector, "findLargestRecordType" | "findSteadyGrowth">;
-    drillStore: Pick<DrillStore, "isScheduled" | "findLatestFinished">;
+    drillStore: Pick<DrillStore, "findEnabledSchedule" | "findLatestFinished">;
     losses: Pick<LossService, "listAlerting" | "isSearched" | "readState" | "findByAlertKey" | "postpone">;
     oldDatabase: Pick<OldDatabase, "readView">;
     outages: {

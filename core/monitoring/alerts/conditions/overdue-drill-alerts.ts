@@ -1,6 +1,6 @@
 import { dayMs } from "#core/kernel/time/durations.ts";
+import { computeProofLimitDays } from "#core/restore/drills/index.ts";
 import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
-import { restoreProofDaysMax } from "../names.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-text.ts";
 
@@ -12,15 +12,20 @@ export async function findOverdueDrills({
 }: ConditionContext): Promise<AlertFinding[]> {
   const findings: AlertFinding[] = [];
   for (const { clusterId, clusterName, datacenter, lastProven } of datacenters) {
-    if (lastProven === null || nowMs - Date.parse(lastProven.at) <= restoreProofDaysMax * dayMs) continue;
+    if (lastProven === null) continue;
+    const ageDays = (nowMs - Date.parse(lastProven.at)) / dayMs;
+    // A schedule can only extend the limit, so a recent proof needs no query.
+    if (ageDays <= computeProofLimitDays(null)) continue;
     const dc = { clusterId, clusterName, datacenter };
-    if (!(await ask.drillStore.isScheduled(dc))) continue;
+    const schedule = await ask.drillStore.findEnabledSchedule(dc);
+    const limitDays = computeProofLimitDays(schedule);
+    if (schedule === null || ageDays <= limitDays) continue;
     // The refused drill has its own warning, and another drill would be refused, too.
     if (isMemoryRefusal((await ask.drillStore.findLatestFinished(dc))?.outcomeText ?? null)) continue;
     const content = {
       severity: "warning",
       title: `No restore or drill of ${formatDatacenterInCluster(dc)} has succeeded since ${formatUtcTimestamp(lastProven.at)}.`,
-      detail: `Run a drill of the latest snapshot at least every ${restoreProofDaysMax} days.`,
+      detail: `Run a drill of the latest snapshot at least every ${limitDays} days.`,
       action: createLinkAction("Restore drills", "/drills"),
     } as const;
     findings.push({ ...dc, content });

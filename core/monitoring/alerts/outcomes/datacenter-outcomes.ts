@@ -1,6 +1,7 @@
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
+import { computeProofLimitDays } from "#core/restore/drills/index.ts";
 import type {
   AlertOutcome,
   AlertOutcomeRule,
@@ -15,7 +16,6 @@ import {
 } from "../conditions/condition-text.ts";
 import { droppedConfigEntriesAdvice, findOfferAlertKey } from "../conditions/outage-alerts.ts";
 import type { MonitoredDatacenter } from "../conditions/system-status.ts";
-import { restoreProofDaysMax } from "../names.ts";
 
 /** A deletion check that fails for another reason must not keep an outage open for ever. */
 const deletionCheckWaitMs = 30 * minuteMs;
@@ -154,8 +154,8 @@ export const judgeFailedSnapshotOutcome = createDatacenterRule(
   },
 );
 
-export const judgeOverdueDrillOutcome = createDatacenterRule(({ lastProven }, _, { nowMs }) =>
-  lastProven !== null && nowMs - Date.parse(lastProven.at) <= restoreProofDaysMax * dayMs
-    ? "works"
-    : { stays: { severity: "notice" } },
-);
+export const judgeOverdueDrillOutcome = createDatacenterRule(async (dc, _, { ask, nowMs }) => {
+  const limitDays = computeProofLimitDays(await ask.drillStore.findEnabledSchedule(dc));
+  const isProven = dc.lastProven !== null && nowMs - Date.parse(dc.lastProven.at) <= limitDays * dayMs;
+  return isProven ? "works" : { stays: { severity: "notice" } };
+});

@@ -32,7 +32,7 @@ const leaderless = { health: { state: "no_leader", serversHealthy: null } };
 const rejected = { health: { tokenProblem: "ACL not found", serversHealthy: null } };
 const noSnapshot = { facts: { lastGood: null } };
 const oldProof = { facts: { lastProven: { at: ago(900) } } };
-const noDrills = { ...oldProof, ...asked("drillStore", { isScheduled: gives(false) }) };
+const noDrills = { ...oldProof, ...asked("drillStore", { findEnabledSchedule: gives(null) }) };
 const restore = [{ ...dc, id: "r-1", state: "unknown", returnOf: null, openRepairsJson: null }];
 const listed = (change: object) => ({
   own: { listings: [{ ...disk, unaccepted: 0, fault: null, unchecked: 0, unencrypted: null, ...change }] },
