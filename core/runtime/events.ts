@@ -38,6 +38,7 @@ const topicsByTable: Record<TableName | "AuditAppend", readonly ChangeTopic[]> =
   LossReport: [],
   SnapshotAges: [],
   SnapshotBackground: [],
+  OffHostRecord: [],
   Outage: ["datacenters", "retention"],
   Passkey: ["account"],
   Recovery: ["recoveries"],

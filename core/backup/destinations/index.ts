@@ -1,5 +1,6 @@
 export { createCopier } from "./copying/copier.ts";
 export { parseCopyName, toSafeFolderName } from "./copying/object-name.ts";
+export { createOffHostRecorder } from "./coverage/off-host-recorder.ts";
 export { createSameDiskOrHostDetector } from "./coverage/shared-loss.ts";
 export { createDrivers, type Drivers } from "./drivers.ts";
 export { parseDestinationKeys, withNewIdentity } from "./encryption/keys.ts";
@@ -11,6 +12,7 @@ export { createDestinationOperations } from "./operations.ts";
 export { fingerprintDataFolder, readMarker } from "./ownership/marker.ts";
 export { createOwnership } from "./ownership/ownership.ts";
 export { createFoundFileStore } from "./queries/found-file-store.ts";
+export { createOffHostRecordStore } from "./queries/off-host-record-store.ts";
 export { createDestinationService } from "./service.ts";
 export { type CopyStore, createCopyStore, type DestinationRecord } from "./store.ts";
 export { isOnHold } from "./views.ts";

@@ -1,4 +1,8 @@
-import { createCopier } from "#core/backup/destinations/index.ts";
+import {
+  createCopier,
+  createOffHostRecorder,
+  createOffHostRecordStore,
+} from "#core/backup/destinations/index.ts";
 import { createSweep } from "#core/backup/retention/index.ts";
 import { createScheduleRunner } from "#core/backup/schedules/index.ts";
 import { lossCheckName } from "#core/backup/snapshots/names.ts";
@@ -120,6 +124,11 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     log,
     store: copyStore,
     foundStore,
+    offHostRecorder: createOffHostRecorder({
+      store: createOffHostRecordStore(services.db),
+      detectSharedLoss: services.detectSharedLoss,
+      clock,
+    }),
     hasSeveralHosts: options.lease !== undefined,
     remove: (id) =>
       execute("snapshots.delete", createSystemCaller("destination"), { id }, createSystemRequest()),

@@ -2,6 +2,8 @@ import {
   createDestinationService,
   createDrivers,
   createListingTimes,
+  createSameDiskOrHostDetector,
+  type DestinationRecord,
 } from "#core/backup/destinations/index.ts";
 import { createBackupStates, noDestinationBackups } from "#core/backup/self/index.ts";
 import { createProtectionSettingsReader } from "#core/monitoring/protection/index.ts";
@@ -34,7 +36,10 @@ export function wireDestinations(deps: SnapshotServices & RetentionServices) {
     backups: backsUpDatabase ? backupStates : noDestinationBackups,
     backsUpDatabase,
   });
+  const detectByConfig = createSameDiskOrHostDetector(archivesFolder);
   return {
+    detectSharedLoss: (destination: DestinationRecord) =>
+      detectByConfig(destination.kind, drivers.tryDecryptConfig(destination)),
     drivers,
     listingTimes,
     backupStates,

@@ -11,6 +11,7 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
+import type { OffHostRecorder } from "../coverage/off-host-recorder.ts";
 import type { Drivers } from "../drivers.ts";
 import { createCopyRetention } from "../expiry/copy-retention.ts";
 import { createLocks } from "../expiry/locks.ts";
@@ -41,6 +42,7 @@ export type CopierDeps = ListingDeps &
     contents: Pick<ContentsService, "openForSinglePass">;
     retention: Pick<RetentionService, "loadKeepReasons" | "findEffectiveRules">;
     hasSeveralHosts: boolean;
+    offHostRecorder: OffHostRecorder;
     clock: SeenClock;
   };
 
@@ -48,7 +50,7 @@ export type CopierDeps = ListingDeps &
 export function createCopier(deps: CopierDeps) {
   const { audit, clock, log } = deps;
   const { contents, deletion, drivers, hasSeveralHosts, listingTimes } = deps;
-  const { loadLossHoldFinder, oldDatabase, ownership, snapshots, store } = deps;
+  const { loadLossHoldFinder, offHostRecorder, oldDatabase, ownership, snapshots, store } = deps;
   const stopping = new AbortController();
   const locks = createLocks(deps);
   const checks = createCopyChecks({ store, deletion, snapshots, audit, clock, log, locks });
@@ -130,6 +132,7 @@ export function createCopier(deps: CopierDeps) {
         queueCopies(deps, destination).then(writeCopiesIfUsable),
       );
       await writeCopiesIfUsable();
+      await offHostRecorder.recordNewCopies(destination);
       // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
       const isStillUsable =
         canWrite && !stopping.signal.aborted && (await checkUsableAndNoteFailure(destination, driver));
@@ -221,7 +224,10 @@ export function createCopier(deps: CopierDeps) {
       await waitAtMost(repaired, destinationPatienceMs);
     }
     await listing.dropLost();
+    await offHostRecorder.beginAndExpireRecords();
     for (const destination of await store.listDestinations()) {
+      // A destination that is disabled or unreachable still has the copies from before.
+      await offHostRecorder.recordNewCopies(destination);
       // A crash or a failed write can leave a copy in progress that nothing works on.
       if (!destinationJobs.isBusy(destination.id)) await store.requeueInterruptedCopies(destination.id);
       if (!destination.enabled) await store.holdIfChecksOverdue(destination, getNow());
