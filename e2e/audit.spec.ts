@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { evidenceReport } from "#core/monitoring/evidence/contract.ts";
-import { exceptionKinds } from "#core/monitoring/evidence/names.ts";
-import { renderEvidencePage } from "#core/monitoring/evidence/page.ts";
+import { renderEvidencePage } from "#core/monitoring/evidence/page/page.ts";
 import type { Activity, AuditFacets, AuditPage } from "#core/platform/audit/contract.ts";
+import { toLongestEvidence } from "#testing/data/longest-evidence.ts";
 import { expectGoodLooksOnDesktop, expectGoodLooksOnPhone } from "./support/accessible.ts";
 import { chooseAction, openSnapshotTab, stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
@@ -250,16 +250,11 @@ test("the evidence report begins at the installation, and its summary fits one p
   await page.getByRole("button", { name: "Save report" }).click();
   const found = evidenceReport.parse(JSON.parse(readFileSync(await (await download).path(), "utf8")));
 
-  // The longest summary: every kind of exception, in 37 datacenters with long names.
-  const where = Array.from({ length: 37 }, (_, at) => ({
-    name: `${"long-name-".repeat(20)}${at}`,
-    count: 1,
-  }));
-  const text = "1,000 restores or rollbacks failed or had an unknown result.";
-  const exceptions = exceptionKinds.map((kind) => ({ kind, text, where }));
+  const longName = `</style><img src=x>${"long-name-".repeat(20)}`;
   await page.goto("about:blank");
-  await page.setContent(await renderEvidencePage({ ...found, verdict: "exceptions", exceptions }));
-  await page.addStyleTag({ content: ".summary ~ * { display: none }" });
+  await page.setContent(await renderEvidencePage(toLongestEvidence(found, longName)));
+  await expect(page.locator("img")).toHaveCount(0);
+  await page.addStyleTag({ content: ".rest { display: none } .first { break-after: auto }" });
   const pdf = await page.pdf({ preferCSSPageSize: true });
   expect(pdf.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);
 });

@@ -92,7 +92,11 @@ function createFeatureOperations(deps: OperationDeps) {
     }),
     ...createUserOperations({ access }),
     ...createAccountOperations({ access }),
-    ...createEvidenceOperations(deps.evidence),
+    ...createEvidenceOperations({
+      ...deps.evidence,
+      drivers: deps.drivers,
+      detectSharedLoss: deps.detectSharedLoss,
+    }),
     ...createTokenOperations(deps.tokens),
     ...createClusterOperations({ clusters, health, clock }),
     ...createProtectionOperations({ protection, clusters, onMarked: () => events.publish(["datacenters"]) }),

@@ -113,7 +113,7 @@ it("the evidence report judges each hour by the RPO that alerts used, also while
   ]);
   const [firstPage, rest] = (await report("html")).split("</section>");
   for (const text of [
-    "0 of 1 datacenter met",
+    "missed the recovery point objective",
     "from 25 h to 2 h",
     "from 2 h to 25 h",
     "not needed: Off-host copy",

@@ -3,7 +3,7 @@ import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts
 import { type AuditOutcome, auditEdit, type ChainReport } from "#core/platform/audit/contract.ts";
 import type { DrillState } from "#core/restore/drills/names.ts";
 import type { RestoreState } from "#core/restore/full/names.ts";
-import { exceptionKinds } from "./names.ts";
+import { answerResults, exceptionKinds, questionNames } from "./names.ts";
 
 const day = z.iso.date("Enter a date such as 2026-10-01");
 
@@ -58,6 +58,25 @@ const alert = z.object({
   endedAt: at.nullable(),
 });
 
+/**
+ * A time in which a rule wasn't met. `new`: a new datacenter still had time. Times that are less than a day apart are
+ * joined, and `minutes` is their sum.
+ */
+const calendarPeriod = z.object({
+  from: at,
+  until: at,
+  state: z.enum(["exception", "unknown", "not-needed", "new"]),
+  minutes: z.number(),
+});
+export type CalendarPeriod = z.infer<typeof calendarPeriod>;
+const accessCounts = z.object({
+  completed: z.number(),
+  /** These may have sent secrets, too. */
+  interrupted: z.number(),
+  firstAt: at,
+  lastAt: at,
+});
+
 export const evidenceReport = z.object({
   format: z.literal(1),
   version: z.string(),
@@ -65,11 +84,13 @@ export const evidenceReport = z.object({
   madeBy: z.string(),
   from: at,
   to: at,
+  /** What the report is limited to. Both null: it covers all datacenters. */
+  scope: z.object({ clusterName: z.string().nullable(), datacenter: z.string().nullable() }),
   reviewer: z.string(),
   note: z.string(),
   /** `passed`: there is no exception. `empty`: the period has no datacenter, so the report proves nothing. */
   verdict: z.enum(["passed", "exceptions", "empty"]),
-  /** Each kind once, the most severe first. `where` has the datacenters, clusters or "Snapkeep", worst first. */
+  /** Each kind once. `where` has the datacenters, clusters or "Snapkeep", worst first. */
   exceptions: z.array(
     z.object({
       kind: z.enum(exceptionKinds),
@@ -77,6 +98,8 @@ export const evidenceReport = z.object({
       where: z.array(z.object({ name: z.string(), count: z.number() })),
     }),
   ),
+  /** The questions of the first page. An answer that is unknown or to review doesn't change `verdict`. */
+  answers: z.array(z.object({ question: z.enum(questionNames), result: z.enum(answerResults) })),
   /** Parts of the period without data. */
   gaps: z.array(z.string()),
   datacenters: z.array(
@@ -124,6 +147,36 @@ export const evidenceReport = z.object({
         checked: z.number(),
         corrupt: z.number(),
       }),
+      /** The part of the period that counts. All of it met the console's rules, except for these periods. */
+      calendar: z.object({
+        from: at,
+        until: at,
+        snapshots: z.array(calendarPeriod),
+        offHost: z.array(calendarPeriod),
+        proofs: z.array(calendarPeriod),
+      }),
+      offHost: z.object({
+        /** When the latest snapshot with a recorded off-host copy was taken. */
+        lastTakenAt: at.nullable(),
+        /** The change that had left no enabled destination when the last exception began. */
+        stop: z
+          .object({
+            at,
+            byName: z.string(),
+            entry: z.number(),
+            destination: z.string(),
+            action: z.enum(["disabled", "removed", "changed"]),
+          })
+          .nullable(),
+      }),
+      /** Passed drills and successful restores of the datacenter's snapshots. The last one can be before the period. */
+      proof: z.object({
+        provenAt: z.array(at),
+        lastAt: at.nullable(),
+        /** How long a proof lasted at the end of the period. */
+        limitDays: z.number(),
+        longestGapDays: z.number(),
+      }),
       /** Snapshots deleted in this period, by user, API token or part of Snapkeep. */
       deleted,
       copies: z.array(
@@ -166,6 +219,79 @@ export const evidenceReport = z.object({
   ),
   /** Deleted uploads and imports that belonged to no datacenter. */
   deletedOthers: deleted,
+  /** What users and API tokens have deleted or unpinned, by user, datacenter and day. */
+  manualDeletions: z.array(
+    z.object({
+      /** null: an upload that belongs to no cluster. */
+      clusterName: z.string().nullable(),
+      datacenter: z.string().nullable(),
+      byName: z.string(),
+      action: z.enum(["delete", "unpin"]),
+      /** The time of the first. */
+      at,
+      count: z.number(),
+      /** The first 500 of a report. `copiesIn`: the destinations that have a good copy today. */
+      snapshots: z.array(
+        z.object({
+          id: z.string(),
+          at,
+          entry: z.number(),
+          takenAt: at.nullable(),
+          copiesIn: z.array(z.string()),
+        }),
+      ),
+    }),
+  ),
+  /** As of today. */
+  destinations: z.array(
+    z.object({
+      name: z.string(),
+      /** As in the audit log. null: its settings can't be decrypted. */
+      location: z.string().nullable(),
+      /** What it is for. null: all. */
+      clusterName: z.string().nullable(),
+      datacenter: z.string().nullable(),
+      state: z.enum(["enabled", "disabled", "on-hold"]),
+      stateSince: at.nullable(),
+      isOffHost: z.boolean(),
+      /** The settings for new copies. `days` null: by the retention rules, or there is no lock. */
+      isEncrypted: z.boolean(),
+      lock: z.object({
+        mode: z.enum(["none", "governance", "compliance", "unknown"]),
+        days: z.number().nullable(),
+      }),
+      /** Its good copies of the report's datacenters, and the oldest of their last verifications. */
+      copies: z.object({
+        good: z.number(),
+        encrypted: z.number(),
+        locked: z.number(),
+        verifiedSince: at.nullable(),
+      }),
+    }),
+  ),
+  /** Each role of each user and API token, from the start of the period until today. */
+  accounts: z.array(
+    z.object({
+      /** The same in all rows of an account. */
+      id: z.string(),
+      name: z.string(),
+      kind,
+      /** Who created an API token. */
+      createdBy: z.string().nullable(),
+      /** null: a user without a role. */
+      role: z.string().nullable(),
+      scope: z.string(),
+      /** `from` null: since before the period; `until` null: today, too. */
+      from: at.nullable(),
+      until: at.nullable(),
+      endedBy: z.string().nullable(),
+      couldRestore: z.boolean(),
+      couldDelete: z.boolean(),
+      couldGetSecrets: z.boolean(),
+      /** Today. An identity provider only reports it at a sign-in. null: an API token, or a removed user. */
+      twoFactor: z.enum(["passkey", "code", "none", "reported", "not-reported", "unknown"]).nullable(),
+    }),
+  ),
   /** Changes of rules, rights and settings. */
   changes: z.array(
     z.object({
@@ -200,11 +326,10 @@ export const evidenceReport = z.object({
       /** null: an upload that belongs to no cluster. */
       clusterName: z.string().nullable(),
       datacenter: z.string().nullable(),
-      completed: z.number(),
-      /** These may have sent secrets, too. */
-      interrupted: z.number(),
-      firstAt: at,
-      lastAt: at,
+      ...accessCounts.shape,
+      /** The two parts of `reveal`: values that were only read, as in a comparison, and secrets that were revealed. */
+      read: accessCounts.optional(),
+      revealed: accessCounts.optional(),
     }),
   ),
   chain: z.object({

@@ -1,9 +1,12 @@
 import { z } from "zod";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { addGoodTime } from "./good-snapshot-times.ts";
+import { createManualDeletions, type ManualDeletions } from "./manual-deletions.ts";
 import { listPartialRestores } from "./partial-restores.ts";
-import { listRpoChangeTimes } from "./rpo-periods.ts";
+import { addSnapshotOrCopy } from "./recent-times.ts";
+import { listRpoSpans } from "./rpo-periods.ts";
 import { allTime, type ReportSpan, type ScopeFilter, splitIntoTimeSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 import {
@@ -23,16 +26,27 @@ const storedVerdict = defineStoredJson(
   z.object({ snapshot: identity.nullish() }),
 );
 
-/** Goes through the rows of a period, and counts them by datacenter. */
-export async function tallyPeriodPerDatacenter(store: EvidenceStore, span: ReportSpan, scope: ScopeFilter) {
+/**
+ * Goes through the rows of a period, and counts them by datacenter.
+ * @param findCurrentRpo for a datacenter without a recorded RPO. null: its cluster was removed.
+ */
+export async function tallyPeriodPerDatacenter(
+  store: EvidenceStore,
+  span: ReportSpan,
+  scope: ScopeFilter,
+  findCurrentRpo: (dc: Datacenter) => number | null = () => null,
+) {
   const objectiveHistory = await store.readRpoHistory();
-  const tallies = createTallies((key) => listRpoChangeTimes(objectiveHistory[key] ?? []));
+  const tallies = createTallies((dc) =>
+    listRpoSpans(objectiveHistory[toScopeKey(dc)] ?? [], findCurrentRpo(dc)),
+  );
   const reading = { store, span, scope, tallies };
   await countSnapshots(reading);
-  const deletedOthers = await countDeletions(reading);
+  const manualDeletions = createManualDeletions();
+  const deletedOthers = await countDeletions(reading, manualDeletions);
   await collectDrillsAndRestores(reading);
   await countCopies(reading);
-  return { tallies, deletedOthers, objectiveHistory };
+  return { tallies, deletedOthers, manualDeletions, objectiveHistory };
 }
 
 const isWithin = (at: string | null, { from, until }: ReportSpan): boolean =>
@@ -63,7 +77,7 @@ async function* readSnapshots(store: EvidenceStore, span: ReportSpan, scope: Sco
 }
 
 async function countSnapshots({ store, span, scope, tallies }: PeriodQuery): Promise<void> {
-  let waiting: { clusterId: string | null; datacenter: string | null; ms: number }[] = [];
+  let waiting: { clusterId: string | null; datacenter: string | null; ms: number; copiedMs?: number }[] = [];
   for await (const { slice, runs, stored, good } of readSnapshots(store, span, scope)) {
     for (const run of runs) {
       const tally = tallies.findOrCreate(run[0], run[1], run[2]);
@@ -75,15 +89,26 @@ async function countSnapshots({ store, span, scope, tallies }: PeriodQuery): Pro
       tally.checked += Number(isWithin(checkedAt, span));
       tally.corrupt += Number(state === "corrupt");
     }
-    // A run can finish after the slice in which it was due.
-    const goodSnapshots = [...waiting, ...good].sort((a, b) => a.ms - b.ms);
-    waiting = goodSnapshots.filter(({ ms }) => ms >= slice.until.getTime());
-    for (const { clusterId, datacenter, ms } of goodSnapshots.slice(
+    const copies = (await store.listOffHostCopies(slice, scope)).map(
+      ([clusterId, datacenter, takenAt, copiedAt]) => ({
+        clusterId,
+        datacenter,
+        ms: Date.parse(takenAt),
+        copiedMs: Date.parse(copiedAt),
+      }),
+    );
+    // A run can finish after the slice in which it was due. The sort is stable, so a copy follows its snapshot.
+    const events: typeof waiting = [...waiting, ...good, ...copies].sort((a, b) => a.ms - b.ms);
+    waiting = events.filter(({ ms }) => ms >= slice.until.getTime());
+    for (const { clusterId, datacenter, ms, copiedMs = null } of events.slice(
       0,
-      goodSnapshots.length - waiting.length,
+      events.length - waiting.length,
     )) {
-      const tally = tallies.findOrCreate(clusterId, datacenter);
-      if (tally !== null) addGoodTime(tally.good, ms);
+      const tally =
+        copiedMs === null ? tallies.findOrCreate(clusterId, datacenter) : tallies.find(clusterId, datacenter);
+      if (!tally) continue;
+      if (copiedMs === null) addGoodTime(tally.good, ms);
+      addSnapshotOrCopy(tally.recent, ms, copiedMs);
     }
   }
 }
@@ -112,17 +137,19 @@ export async function readLastGoodTimes({
 }
 
 /** @returns the deletions of snapshots that belong to no datacenter. */
-async function countDeletions({
-  store,
-  span,
-  scope,
-  tallies,
-}: PeriodQuery): Promise<EvidenceReport["deletedOthers"]> {
+async function countDeletions(
+  { store, span, scope, tallies }: PeriodQuery,
+  manualDeletions: ManualDeletions,
+): Promise<EvidenceReport["deletedOthers"]> {
   const others: EvidenceReport["deletedOthers"] = [];
   for await (const slice of splitIntoTimeSlices(span, store.ends.entries)) {
     const rows = (await store.listDeletions(slice, scope)).sort((a, b) => a[4] - b[4]);
-    for (const [clusterId, datacenter, byName, id] of rows)
-      addDeletion(tallies.findOrCreate(clusterId, datacenter)?.deleted ?? others, byName, id ?? "");
+    for (const row of rows) {
+      const [clusterId, datacenter, byName, id, , action] = row;
+      manualDeletions.add(row);
+      if (action === "snapshot.delete")
+        addDeletion(tallies.findOrCreate(clusterId, datacenter)?.deleted ?? others, byName, id ?? "");
+    }
   }
   return others;
 }

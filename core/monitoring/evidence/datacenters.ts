@@ -2,14 +2,18 @@ import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { computeRpoMinutes } from "#core/backup/schedules/index.ts";
 import { type Datacenter as Known, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { describeCron } from "#core/kernel/time/cron.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
+import { findApplicableSetting } from "#core/platform/clusters/names.ts";
+import { judgeCalendar } from "./calendar.ts";
+import type { loadCalendarFactsReader } from "./calendar-facts.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { readLastGoodTimes, tallyPeriodPerDatacenter } from "./count-period.ts";
 import { computeCoverage } from "./coverage.ts";
 import { judgeRpoPeriods } from "./rpo-periods.ts";
-import { allTime, type ReportSpan, type ScopeFilter } from "./slices.ts";
-import type { EvidenceStore } from "./store.ts";
+import type { ReportSpan, ScopeFilter } from "./slices.ts";
+import type { AuditRow, EvidenceStore } from "./store.ts";
 import { type DatacenterTally, summarizeRuns } from "./tallies.ts";
 
 type Datacenter = EvidenceReport["datacenters"][number];
@@ -18,6 +22,9 @@ type ReportScope = {
   scope: ScopeFilter;
   clusters: readonly ClusterView[];
   known: readonly Known[];
+  /** The audit entries of all time about adding and removing clusters and datacenters. */
+  clusterEntries: readonly AuditRow[];
+  readCalendarFacts: Awaited<ReturnType<typeof loadCalendarFactsReader>>;
 };
 
 /**
@@ -25,31 +32,37 @@ type ReportScope = {
  * @param end the end of the period, or now if it isn't over.
  */
 export async function gatherDatacenters(store: EvidenceStore, reportScope: ReportScope, end: Date) {
-  const { span, scope, clusters, known } = reportScope;
-  const { tallies, deletedOthers, objectiveHistory } = await tallyPeriodPerDatacenter(store, span, scope);
+  const { span, scope, clusters, known, clusterEntries, readCalendarFacts } = reportScope;
+  const { getSettings, listCopies } = await readSettings(store, clusters, end);
+  const { tallies, objectiveHistory, ...deletions } = await tallyPeriodPerDatacenter(
+    store,
+    span,
+    scope,
+    (dc) => getSettings(dc).objectiveMinutes,
+  );
   // A datacenter without any snapshot is what an auditor looks for.
   for (const knownDatacenter of known)
     if (isExpectedInReport(knownDatacenter, reportScope))
       tallies.findOrCreate(knownDatacenter.clusterId, knownDatacenter.datacenter);
   const earlier = await readLastGoodTimes({ store, span, scope, tallies });
-  const removals = (
-    await store.listAuditEntries(["cluster.remove", "cluster.remove_datacenter"], allTime)
-  ).reverse();
+  const removals = clusterEntries.filter(({ action }) => action.startsWith("cluster.remove")).reverse();
   const filterRemovals = (clusterId: string, datacenter: string | null) =>
     removals.filter((removal) => removal.clusterId === clusterId && removal.datacenter === datacenter);
-  const additions = await store.listAuditEntries(["cluster.add"], allTime);
-  const getSettings = await readSettings(store, end);
+  const additions = clusterEntries.filter(({ action }) => action === "cluster.add");
 
-  const datacenterReports = tallies.list().map((tally) => {
+  async function reportDatacenter(tally: DatacenterTally) {
     const { clusterId, datacenter } = tally;
     const cluster = clusters.find(({ id }) => id === clusterId);
     const clusterRemovals = filterRemovals(clusterId, null);
-    const { mayBeNew, snapshots, judged, ...covered } = computeCoverage(
+    const lastEarlierSnapshot = earlier.get(tally) ?? null;
+    const createdAt = cluster === undefined ? null : new Date(cluster.createdAt);
+    const addition = additions.find(({ targetId }) => targetId === clusterId)?.at;
+    const coverage = computeCoverage(
       {
         times: tally.good,
-        before: earlier.get(tally) ?? null,
-        createdAt: cluster === undefined ? null : new Date(cluster.createdAt),
-        addition: additions.find(({ targetId }) => targetId === clusterId)?.at,
+        before: lastEarlierSnapshot,
+        createdAt,
+        addition,
         isListed:
           cluster !== undefined && known.some((knownDatacenter) => isSameDatacenter(knownDatacenter, tally)),
         clusterRemovals: clusterRemovals.map(({ at }) => at),
@@ -58,22 +71,29 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
       span.from,
       end,
     );
-    const settings = getSettings(tally, cluster);
+    const { mayBeNew, snapshots, judged, ...covered } = coverage;
+    const clusterAddedAt = addition ?? createdAt;
+    const settings = getSettings(tally);
     const figures: Datacenter = {
       clusterName: cluster?.name ?? tally.clusterName ?? clusterRemovals[0]?.target ?? clusterId,
       datacenter,
       ...covered,
       ...settings,
+      copies: listCopies(tally),
       ...judgeRpoPeriods(objectiveHistory[toScopeKey(tally)] ?? [], settings.objectiveMinutes, judged),
       runs: summarizeRuns(tally),
       snapshots: { ...snapshots, checked: tally.checked, corrupt: tally.corrupt },
+      ...judgeCalendar(await readCalendarFacts(tally, { coverage, lastEarlierSnapshot, clusterAddedAt })),
       deleted: tally.deleted,
       drills: tally.drills,
       restores: tally.restores,
       partialRestores: tally.partialRestores,
     };
     return { figures, mayBeNew };
-  });
+  }
+
+  const datacenterReports: { figures: Datacenter; mayBeNew: boolean }[] = [];
+  for (const tally of tallies.list()) datacenterReports.push(await reportDatacenter(tally));
   datacenterReports.sort(
     ({ figures: a }, { figures: b }) =>
       compareNames(a.clusterName, b.clusterName) || compareNames(a.datacenter, b.datacenter),
@@ -81,7 +101,7 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
   return {
     datacenters: datacenterReports.map(({ figures }) => figures),
     perhapsNew: datacenterReports.filter(({ mayBeNew }) => mayBeNew).map(({ figures }) => figures),
-    deletedOthers,
+    ...deletions,
   };
 }
 
@@ -96,35 +116,30 @@ const isExpectedInReport = (
   clusterId === (scope.clusterId ?? clusterId) &&
   datacenter === (scope.datacenter ?? datacenter);
 
-async function readSettings(store: EvidenceStore, end: Date) {
+async function readSettings(store: EvidenceStore, clusters: readonly ClusterView[], end: Date) {
   const schedules = await store.listSchedules();
   const retentions = await store.listRetentions();
   const destinations = await store.listDestinations();
-  return (
-    tally: DatacenterTally,
-    cluster: ClusterView | undefined,
-  ): Pick<Datacenter, "objectiveMinutes" | "schedule" | "retention" | "copies"> => {
-    const findApplicableRule = <Rule extends { clusterId: string; datacenter: string | null }>(
-      candidates: readonly Rule[],
-    ) =>
-      candidates.find((rule) => isSameDatacenter(rule, tally)) ??
-      candidates.find((rule) => rule.clusterId === tally.clusterId && rule.datacenter === null);
-    const schedule = findApplicableRule(schedules);
-    const rules = findApplicableRule(retentions);
-    return {
-      objectiveMinutes: cluster === undefined ? null : computeRpoMinutes(cluster, schedule ?? null, end),
-      schedule:
-        schedule === undefined
-          ? null
-          : `${describeCron(schedule.cron)}, ${schedule.timeZone}${schedule.enabled ? "" : " (off)"}`,
-      retention: rules === undefined ? null : `${describeKeepRules(rules)}${rules.enabled ? "" : " (off)"}`,
-      copies: destinations
+  return {
+    getSettings(dc: Known): Pick<Datacenter, "objectiveMinutes" | "schedule" | "retention"> {
+      const cluster = clusters.find(({ id }) => id === dc.clusterId);
+      const schedule = findApplicableSetting(schedules, dc);
+      const rules = findApplicableSetting(retentions, dc);
+      return {
+        objectiveMinutes: cluster === undefined ? null : computeRpoMinutes(cluster, schedule, end),
+        schedule:
+          schedule &&
+          `${describeCron(schedule.cron)}, ${schedule.timeZone}${schedule.enabled ? "" : " (off)"}`,
+        retention: rules && `${describeKeepRules(rules)}${rules.enabled ? "" : " (off)"}`,
+      };
+    },
+    listCopies: ({ copies }: DatacenterTally): Datacenter["copies"] =>
+      destinations
         .map(({ id, name }) => {
-          const counts = tally.copies.get(id);
+          const counts = copies.get(id);
           return counts === undefined ? null : { destination: name, ...counts };
         })
         .filter((row) => row !== null),
-    };
   };
 }
 
@@ -135,5 +150,5 @@ function describeKeepRules({ last, leastDays, ...rules }: KeepRules): string {
     ...(last > 0 ? [`latest ${last}`] : []),
     ...spans.filter((span) => rules[span] > 0).map((span) => `${rules[span]} ${span}`),
   ];
-  return `${ruleTexts.join(", ")}${leastDays > 0 ? `; all for ${leastDays} days` : ""}`;
+  return `${ruleTexts.join(", ")}${leastDays > 0 ? `; all for ${formatCountWithNoun(leastDays, "day")}` : ""}`;
 }

@@ -29,6 +29,7 @@ beforeAll(async () => {
   }
   fixture.now.ms += 1_000;
   await write(actOf({ action: "secret.reveal" }), "ok");
+  for (const _ of [1, 2]) await write(actOf({ action: "snapshot.values" }), "ok");
   await write(actOf({ action: "snapshot.pin" }), "ok");
 });
 afterAll(() => fixture.close());
@@ -36,7 +37,14 @@ afterAll(() => fixture.close());
 const ofAda = { byName: "ada", clusterName: "prod", datacenter: "dc1", completed: 1 };
 const both = [
   { ...ofAda, action: "download", interrupted: 2 },
-  { ...ofAda, action: "reveal", interrupted: 0 },
+  {
+    ...ofAda,
+    action: "reveal",
+    completed: 3,
+    interrupted: 0,
+    read: { completed: 2 },
+    revealed: { completed: 1 },
+  },
 ];
 
 it.each([

@@ -1,5 +1,5 @@
 import { compareNames } from "#core/kernel/text/compare-names.ts";
-import type { AuditCluster } from "#core/platform/audit/contract.ts";
+import type { AuditCluster, AuditOutcome } from "#core/platform/audit/contract.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { type ReportSpan, type ScopeFilter, splitIntoTimeSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
@@ -9,6 +9,20 @@ type Disclosure = EvidenceReport["disclosures"][number];
 function toAction(action: string, target: string): Pick<Disclosure, "action" | "route"> {
   if (action === "restore.send") return { action: "restore", route: target };
   return { action: action === "snapshot.download" ? "download" : "reveal" };
+}
+
+type AccessCounts = NonNullable<Disclosure["read"]>;
+const createAccessCounts = (at: string): AccessCounts => ({
+  completed: 0,
+  interrupted: 0,
+  firstAt: at,
+  lastAt: at,
+});
+
+function countAccess(counts: AccessCounts, outcome: AuditOutcome, at: string): void {
+  counts[outcome === "ok" ? "completed" : "interrupted"] += 1;
+  if (at < counts.firstAt) counts.firstAt = at;
+  if (at > counts.lastAt) counts.lastAt = at;
 }
 
 /** Who took secrets out of each datacenter. They are counted, because a script can download all day. */
@@ -34,14 +48,14 @@ export async function gatherDisclosures(
         ...what,
         clusterName: clusterId === null ? null : (names.get(clusterId) ?? clusterId),
         datacenter,
-        completed: 0,
-        interrupted: 0,
-        firstAt: at,
-        lastAt: at,
+        ...createAccessCounts(at),
       };
-      disclosure[outcome === "ok" ? "completed" : "interrupted"] += 1;
-      if (at < disclosure.firstAt) disclosure.firstAt = at;
-      if (at > disclosure.lastAt) disclosure.lastAt = at;
+      countAccess(disclosure, outcome, at);
+      if (what.action === "reveal") {
+        const part = action === "secret.reveal" ? "revealed" : "read";
+        disclosure[part] ??= createAccessCounts(at);
+        countAccess(disclosure[part], outcome, at);
+      }
       if (action === "restore.send") {
         const [targetId, requestId, correlationId] = ids;
         const approval = (await store.loadApprovals([{ targetId, requestId, correlationId }]))({

@@ -168,10 +168,14 @@ describe("a report over a quarter", () => {
     const ops = { name: "ops", grants: [{ role: "restorer" as const, ...dc }] };
     const { id } = await snapkeep.execute("people.create", ops);
     await snapkeep.execute("people.setGrants", { id, grants: [{ role: "viewer" }] });
-    const { token } = await snapkeep.execute("tokens.create", {
-      name: "ci",
-      grants: [{ role: "operator" }],
-    });
+    const { token } = await snapkeep.execute(
+      "tokens.create",
+      {
+        name: "ci",
+        grants: [{ role: "operator" }],
+      },
+      systemCaller,
+    );
     await snapkeep.execute("tokens.revoke", { id: token.id });
     const { rolesHeld, people: users } = await jsonReport();
     const time = expect.stringMatching(/Z$/);
@@ -391,7 +395,7 @@ it("says who downloaded an archive", async () => {
     { byName: "ada", action: "download", clusterName: "prod", completed: 1 },
   ]);
   expect((await report()).content).toContain(
-    "<td>ada</td><td>download</td><td>prod</td><td>dc1</td><td>1</td>",
+    "<td>ada</td><td>Downloaded an archive</td><td>prod/dc1</td><td>1</td>",
   );
 });
 

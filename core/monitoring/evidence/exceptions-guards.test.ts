@@ -14,7 +14,11 @@ const healthy = {
   drills: [passed],
   restores: [],
   partialRestores: [],
+  calendar: { offHost: [], proofs: [] },
 };
+const withPeriod = (row: "offHost" | "proofs", state: string) => ({
+  calendar: { ...healthy.calendar, [row]: [{ state }] },
+});
 const restore = (state: string, rollbackOf: string | null = null) => ({ restores: [{ state, rollbackOf }] });
 
 function expectExceptions(change: object, kinds: string[]): void {
@@ -56,6 +60,11 @@ it.each<[string, string[], object]>([
   ["a stale run", ["runs"], { runs: { ...runs, stale: 1 } }],
   ["a missed run", ["runs"], { runs: { ...runs, missed: 1 } }],
   ["a skipped run", ["runs"], { runs: { ...runs, skipped: 1 } }],
+  ["a time without an off-host copy", ["off-host"], withPeriod("offHost", "exception")],
+  ["a time with unknown copies", [], withPeriod("offHost", "unknown")],
+  ["copies that aren't needed", [], withPeriod("offHost", "not-needed")],
+  ["a long time without a proof", ["proof-gap"], withPeriod("proofs", "exception")],
+  ["no proof in its first days", [], withPeriod("proofs", "new")],
 ])("a datacenter with %s has the exceptions %j", (_, kinds, change) => {
   expectExceptions({ datacenters: [{ ...healthy, ...change }] }, kinds);
 });

@@ -99,6 +99,15 @@ const rules: Record<ExceptionKind, Rule> = {
     find: countPerDatacenter(({ runs }) => runs.failed + runs.stale + runs.missed + runs.skipped),
     text: (count) => `${formatCountWithNoun(count, "scheduled run")} produced no good snapshot.`,
   },
+  "off-host": {
+    find: countPerDatacenter(({ calendar }) => calendar.offHost.some(({ state }) => state === "exception")),
+    text: (count) => `${formatCountWithNoun(count, "datacenter")} had no recent off-host copy for some time.`,
+  },
+  "proof-gap": {
+    find: countPerDatacenter(({ calendar }) => calendar.proofs.some(({ state }) => state === "exception")),
+    text: (count) =>
+      `${formatCountWithNoun(count, "datacenter")} went too long without a passed drill or a restore.`,
+  },
 };
 
 /** Judges a period by the figures of its report, so that each exception can be looked up there. */

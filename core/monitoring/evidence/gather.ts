@@ -9,33 +9,41 @@ import {
   listFieldEdits,
   parseChanges,
 } from "#core/platform/audit/index.ts";
+import { listAccounts } from "./accounts.ts";
 import { rolesActions, rulesActions } from "./actions.ts";
 import { gatherAlerts } from "./alerts.ts";
+import { answerQuestions } from "./answers.ts";
+import { type CalendarSources, loadCalendarFactsReader } from "./calendar-facts.ts";
 import type { EvidenceReport, evidenceInput } from "./contract.ts";
 import { gatherDatacenters } from "./datacenters.ts";
+import { type DestinationSources, listDestinationProtection, readDestinations } from "./destinations.ts";
 import { gatherDisclosures } from "./disclosures.ts";
 import { judgeReportPeriod } from "./exceptions.ts";
 import { listHeldRoles, listUsersWithAssumedRoles } from "./held-roles.ts";
-import { type HolderSources, listPermissionHolders } from "./holders.ts";
+import {
+  type Accounts,
+  type HolderSources,
+  listPermissionHolders,
+  readAccounts,
+  secretPermissions,
+} from "./holders.ts";
 import { formatEvidenceLabel } from "./labels.ts";
-import { listReportLimitations } from "./limitations.ts";
-import { allTime, type ReportSpan } from "./slices.ts";
-import type { EvidenceStore } from "./store.ts";
+import { findMissingHistory, listReportLimitations } from "./limitations.ts";
+import { settingActions } from "./setting-history.ts";
+import { allTime, type ReportSpan, type ScopeFilter } from "./slices.ts";
+import type { AuditRow, EvidenceStore } from "./store.ts";
 
-export type EvidenceSources = HolderSources & {
-  store: EvidenceStore;
-  /** The known datacenters, also those without any snapshot. */
-  datacenters: () => Promise<readonly Datacenter[]>;
-  /** The safeguards of a cluster that are marked as not needed. */
-  listNotNeededSafeguards: (
-    clusterId: string,
-  ) => Promise<Omit<EvidenceReport["notNeeded"][number], "clusterName">[]>;
-  verify: () => Promise<ChainReport>;
-  readInstallTime: () => Promise<string | null>;
-  version: string;
-};
+export type EvidenceSources = HolderSources &
+  CalendarSources &
+  DestinationSources & {
+    /** The known datacenters, also those without any snapshot. */
+    datacenters: () => Promise<readonly Datacenter[]>;
+    verify: () => Promise<ChainReport>;
+    readInstallTime: () => Promise<string | null>;
+    version: string;
+  };
 
-type Entries = Awaited<ReturnType<EvidenceStore["listAuditEntries"]>>;
+const clusterActions = ["cluster.add", "cluster.remove", "cluster.remove_datacenter"];
 
 /** Collects the data of a period from the database. */
 export async function gatherEvidence(
@@ -49,22 +57,33 @@ export async function gatherEvidence(
   const span = { from, until: until < allTime.until ? until : allTime.until };
   const end = until < now ? until : now;
   const scope = { clusterId: input.clusterId, datacenter: input.datacenter };
+  const { clusterEntries, settingEntries, roleEntries, removals } = await readHistoryEntries(store);
+  const clusters = await sources.clusters.list();
+  const allClusters = [
+    ...removals.map(({ targetId, target }) => ({ id: targetId ?? "", name: target })),
+    ...clusters,
+  ];
+  const destinations = await readDestinations(sources);
+  const names = { clusters: toNamesById(allClusters), destinations: toNamesById(destinations) };
+  const readCalendarFacts = await loadCalendarFactsReader(sources, { settingEntries, destinations, now });
   const reportScope = {
     span,
     scope,
-    clusters: await sources.clusters.list(),
+    clusters,
     known: await sources.datacenters(),
+    clusterEntries,
+    readCalendarFacts,
   };
-  const { perhapsNew, ...counted } = await gatherDatacenters(store, reportScope, end);
-  const removals = await store.listAuditEntries(["cluster.remove"], allTime);
-  const removed = removals.map(({ targetId, target }) => ({ id: targetId ?? "", name: target }));
-  const { assumed, ...access } = await gatherAccess(sources, { from, until: end }, removals);
+  const { perhapsNew, manualDeletions, ...counted } = await gatherDatacenters(store, reportScope, end);
+  const accounts = await readAccounts(sources, roleEntries, removals);
+  const { assumed, ...access } = summarizeAccess(accounts, { from, until: end });
   const { state, archivesElsewhere, lastEntry, head, checkedAt } = await sources.verify();
   const changes = await store.listAuditEntries(rulesActions, span);
   const findApproval = await store.loadApprovals(changes);
   const figures = {
     ...counted,
     ...(await gatherAlerts(store, span, scope)),
+    manualDeletions: await manualDeletions.list(store, names),
     changes: changes.map((row) => toChange(row, findApproval)),
     ...access,
     chain: { state, archivesElsewhere, lastEntry, head, checkedAt },
@@ -73,7 +92,9 @@ export async function gatherEvidence(
     ...(await store.readFirstRecordTimes()),
     installedAt: await sources.readInstallTime(),
     assumed,
+    perhapsNew: perhapsNew.map(formatEvidenceLabel),
   };
+  const judgement = judgeReportPeriod(figures);
   return {
     format: 1,
     version: sources.version,
@@ -81,17 +102,55 @@ export async function gatherEvidence(
     madeBy,
     from: from.toISOString(),
     to: until.toISOString(),
+    scope: await readReportScope(sources, input),
     reviewer: input.reviewer,
     note: input.note,
-    ...judgeReportPeriod(figures),
-    gaps: listReportLimitations(
-      { ...recordedPeriods, perhapsNew: perhapsNew.map(formatEvidenceLabel) },
-      span,
-      now,
-    ),
+    ...judgement,
+    answers: answerQuestions({ ...figures, ...judgement }, findMissingHistory(recordedPeriods, from, now)),
+    gaps: listReportLimitations(recordedPeriods, span, now),
     ...figures,
+    destinations: await listDestinationProtection(store, destinations, {
+      scope,
+      settingEntries,
+      clusterNames: names.clusters,
+      now,
+    }),
+    accounts: await listAccounts(store, accounts, { from, now }),
     notNeeded: await gatherNotNeededSafeguards(sources, counted.datacenters),
-    disclosures: await gatherDisclosures(store, span, scope, [...removed, ...reportScope.clusters]),
+    disclosures: await gatherDisclosures(store, span, scope, allClusters),
+  };
+}
+
+/** What a report is limited to. It can be a cluster that was removed. */
+export async function readReportScope(
+  { clusters, store }: Pick<EvidenceSources, "clusters" | "store">,
+  { clusterId, datacenter }: ScopeFilter,
+): Promise<EvidenceReport["scope"]> {
+  const clusterName =
+    clusterId === undefined
+      ? null
+      : ((await clusters.list()).find(({ id }) => id === clusterId)?.name ??
+        (await store.findRemovedClusterName(clusterId)) ??
+        clusterId);
+  return { clusterName, datacenter: datacenter ?? null };
+}
+
+const toNamesById = (rows: readonly { id: string; name: string }[]) =>
+  new Map(rows.map(({ id, name }) => [id, name]));
+
+/** Goes through the whole log only once for all that also needs the time before the period. */
+async function readHistoryEntries(store: EvidenceStore) {
+  const entries = await store.listAuditEntries(
+    [...clusterActions, ...settingActions, ...rolesActions],
+    allTime,
+  );
+  const filterEntries = (actions: readonly string[]) =>
+    entries.filter(({ action }) => actions.includes(action));
+  return {
+    clusterEntries: filterEntries(clusterActions),
+    removals: filterEntries(["cluster.remove"]),
+    settingEntries: filterEntries(settingActions),
+    roleEntries: filterEntries(rolesActions),
   };
 }
 
@@ -106,17 +165,9 @@ async function gatherNotNeededSafeguards(
   return marks;
 }
 
-async function gatherAccess(sources: EvidenceSources, span: ReportSpan, removals: Entries) {
-  const changes = await sources.store.listAuditEntries(rolesActions, allTime);
-  const restorers = await listPermissionHolders(
-    sources,
-    changes,
-    ["restore.run", "snapshot.delete"],
-    removals,
-  );
-  // A backup token receives the archive of each snapshot that it takes.
-  const reading = ["snapshot.download", "snapshot.save", "secret.reveal"] as const;
-  const readers = await listPermissionHolders(sources, changes, reading, removals);
+function summarizeAccess(accounts: Accounts, span: ReportSpan) {
+  const restorers = listPermissionHolders(accounts, ["restore.run", "snapshot.delete"]);
+  const readers = listPermissionHolders(accounts, secretPermissions);
   return {
     rolesHeld: listHeldRoles(restorers.histories, span),
     people: restorers.now,
@@ -127,7 +178,7 @@ async function gatherAccess(sources: EvidenceSources, span: ReportSpan, removals
   };
 }
 
-function toChange(row: Entries[number], findApproval: ApprovalLookup): EvidenceReport["changes"][number] {
+function toChange(row: AuditRow, findApproval: ApprovalLookup): EvidenceReport["changes"][number] {
   const { entry, at, actorName: byName, action, target } = row;
   const actorKind = actorKinds.find((kind) => kind === row.actorKind) ?? "unknown";
   const auditEntry: SentenceFacts = {

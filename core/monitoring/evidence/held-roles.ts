@@ -3,8 +3,12 @@ import type { EvidenceReport } from "./contract.ts";
 /** What a user or API token was allowed to do after each change, oldest first. */
 export type RoleHistory = {
   kind: "person" | "token";
-  /** `holder` null: didn't exist. `sinceMs` -Infinity: before all changes. */
-  states: readonly { sinceMs: number; holder: { name: string; roles: readonly string[] } | null }[];
+  /** `holder` null: didn't exist. `sinceMs` -Infinity: before all changes. `cause`: what ended the earlier roles. */
+  states: readonly {
+    sinceMs: number;
+    holder: { name: string; roles: readonly string[] } | null;
+    cause?: string;
+  }[];
   /** Older versions didn't record roles from groups. Until then, the next known roles are assumed. */
   assumedUntilMs: number;
 };
@@ -64,14 +68,17 @@ export function listHeldRoles(
 }
 
 /** The time of each role. A change of another role doesn't interrupt it. */
-function toRolePeriods(states: RoleHistory["states"]) {
-  const periods: { name: string; role: string; fromMs: number; untilMs: number }[] = [];
+export function toRolePeriods(states: RoleHistory["states"]) {
+  const periods: { name: string; role: string; fromMs: number; untilMs: number; endedBy: string | null }[] =
+    [];
   for (const [at, { sinceMs, holder }] of states.entries()) {
     const untilMs = states[at + 1]?.sinceMs ?? Number.POSITIVE_INFINITY;
+    const endedBy = states[at + 1]?.cause ?? null;
     for (const role of new Set(holder?.roles)) {
       const last = periods.findLast((period) => period.role === role && period.untilMs === sinceMs);
-      if (last === undefined) periods.push({ name: holder?.name ?? "", role, fromMs: sinceMs, untilMs });
-      else last.untilMs = untilMs;
+      if (last === undefined)
+        periods.push({ name: holder?.name ?? "", role, fromMs: sinceMs, untilMs, endedBy });
+      else Object.assign(last, { untilMs, endedBy });
     }
   }
   return periods;

@@ -2,8 +2,9 @@ import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import type { Prisma } from "#core/engine/db/generated/client.ts";
 import { createTokenService, createTokenStore } from "#core/platform/tokens/index.ts";
 import { everywhere, openAccess, type TestAccess } from "#testing/fixtures/access-fixture.ts";
+import type { RoleChange } from "./account-histories.ts";
 import { listHeldRoles, listUsersWithAssumedRoles } from "./held-roles.ts";
-import { listPermissionHolders, type RoleChange } from "./holders.ts";
+import { listPermissionHolders, readAccounts } from "./holders.ts";
 
 const march = (day: number) => new Date(Date.UTC(2020, 2, day));
 const period = { from: march(1), until: march(32) };
@@ -32,7 +33,7 @@ async function report(changes: RoleChange[] = []) {
     readUserGrants: access.readUserGrants,
   });
   const sources = { access, tokens, clusters: { list: async () => [] } };
-  const { now, histories } = await listPermissionHolders(sources, changes, ["restore.run"], []);
+  const { now, histories } = listPermissionHolders(await readAccounts(sources, changes, []), ["restore.run"]);
   return {
     now: now.map(({ roles }) => roles.join()),
     ends: listHeldRoles(histories, period).map(({ until }) => until),
@@ -63,6 +64,17 @@ it.each([
   const data = { ...holder, prefix: "sk", hash: "h", makerName: "ada", ...change };
   await fixture.db.prisma.apiToken.create({ data });
   expect(await report()).toEqual({ ...lasting, ...difference });
+});
+
+it.each([
+  ["is a restorer", {}, [null], ["restorer: all clusters"]],
+  ["was disabled", { disabledAt: march(10) }, ended.ends, []],
+  ["is only a viewer", withGrant({ role: "viewer" }), [], []],
+])("an API token whose creator %s can restore as long as its creator", async (_, change, ends, now) => {
+  await addUser(change);
+  const data = { ...holder, id: "t", prefix: "sk", hash: "h", makerId: holder.id, makerName: "ada" };
+  await fixture.db.prisma.apiToken.create({ data });
+  expect(await report()).toMatchObject({ now: [...now, ...now], ends: [...ends, ...ends] });
 });
 
 const local = { name: "ada", grants: [restorer] };

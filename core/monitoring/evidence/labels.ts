@@ -14,3 +14,9 @@ export function relabelExceptions(report: EvidenceReport): EvidenceReport["excep
     where: exception.where.map(({ name, count }) => ({ name: labels.get(name) ?? name, count })),
   }));
 }
+
+/** `all datacenters`, `staging only`, `staging/dc1 only` or `dc1 of each cluster only`. */
+export function formatReportScope({ clusterName, datacenter }: EvidenceReport["scope"]): string {
+  if (clusterName !== null) return `${formatEvidenceLabel({ clusterName, datacenter })} only`;
+  return datacenter === null ? "all datacenters" : `${datacenter} of each cluster only`;
+}

@@ -1,4 +1,5 @@
 import { dayMs } from "#core/kernel/time/durations.ts";
+import type { MissingHistory } from "./answers.ts";
 import type { ReportSpan } from "./slices.ts";
 
 type RecordedPeriods = {
@@ -15,6 +16,21 @@ type RecordedPeriods = {
 const alertsKeptDays = 400;
 const formatDay = (date: Date): string => date.toISOString().slice(0, 10);
 
+const getAlertsCutoff = (now: Date): Date => new Date(now.getTime() - alertsKeptDays * dayMs);
+
+/** Which history of a period the database no longer has. */
+export function findMissingHistory(
+  { entry, installedAt }: Pick<RecordedPeriods, "entry" | "installedAt">,
+  from: Date,
+  now: Date,
+): MissingHistory {
+  const alertsSince = getAlertsCutoff(now);
+  return {
+    entries: entry !== null && entry > from,
+    alerts: alertsSince > from && alertsSince > new Date(installedAt ?? from),
+  };
+}
+
 /** What a report can't know about its period. */
 export function listReportLimitations(
   periods: RecordedPeriods,
@@ -23,19 +39,18 @@ export function listReportLimitations(
 ): string[] {
   const { entry, run, perhapsNew, assumed } = periods;
   const installed = new Date(periods.installedAt ?? from);
-  const alertsSince = new Date(now.getTime() - alertsKeptDays * dayMs);
+  const missing = findMissingHistory(periods, from, now);
   return [
     formatDay(installed) > formatDay(from) && `Snapkeep was first used on ${formatDay(installed)}.`,
     entry !== null &&
-      entry > from &&
+      missing.entries &&
       `Audit entries from before ${formatDay(entry)} are archived. Changes, deletions and partial restores until then are not listed, and roles are shown as of that day.`,
     run === null && "No scheduled runs are recorded.",
     run !== null &&
       run > from &&
       `Scheduled runs are recorded since ${formatDay(run)}. Earlier snapshots may not be counted if they were deleted.`,
-    alertsSince > from &&
-      alertsSince > installed &&
-      `Losses and alerts that ended before ${formatDay(alertsSince)} are no longer recorded.`,
+    missing.alerts &&
+      `Losses and alerts that ended before ${formatDay(getAlertsCutoff(now))} are no longer recorded.`,
     until > now && "The period isn't over yet.",
     perhapsNew.length > 0 &&
       `Snapkeep doesn't record when a datacenter joined its cluster. These datacenters have no earlier good snapshot, so they may not have existed yet on their first days without a snapshot: ${perhapsNew.join(", ")}.`,

@@ -1,6 +1,6 @@
 // Lists and rules, without zod: the browser imports these.
 
-/** The most severe first. Programs read these names. */
+/** Programs read these names and their order, so new ones go to the end. */
 export const exceptionKinds = [
   "chain",
   "no-snapshot",
@@ -13,8 +13,25 @@ export const exceptionKinds = [
   "unproven",
   "alerts",
   "runs",
+  "off-host",
+  "proof-gap",
 ] as const;
 export type ExceptionKind = (typeof exceptionKinds)[number];
+
+/** The questions of the first page, in its order. */
+export const questionNames = [
+  "snapshots",
+  "off-host",
+  "proofs",
+  "incidents",
+  "deletions",
+  "audit-log",
+] as const;
+export type QuestionName = (typeof questionNames)[number];
+
+/** `review`: a user did something that an auditor should know, and that may have been right. */
+export const answerResults = ["exception", "review", "unknown", "not-needed", "met"] as const;
+export type AnswerResult = (typeof answerResults)[number];
 
 type Period = { from: string; to: string };
 const formatDay = (ms: number): string => new Date(ms).toISOString().slice(0, 10);

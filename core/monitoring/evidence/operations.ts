@@ -1,11 +1,25 @@
 import { createHash } from "node:crypto";
+import { toSafeFolderName } from "#core/backup/destinations/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
-import { evidenceFile, evidenceInput } from "./contract.ts";
-import { type EvidenceSources, gatherEvidence } from "./gather.ts";
+import { type EvidenceReport, evidenceFile, evidenceInput } from "./contract.ts";
+import { type EvidenceSources, gatherEvidence, readReportScope } from "./gather.ts";
+import { formatReportScope } from "./labels.ts";
 import { resolveReportPeriod } from "./names.ts";
-import { renderEvidencePage } from "./page.ts";
+import { renderEvidencePage } from "./page/page.ts";
+
+const isLimited = ({ clusterName, datacenter }: EvidenceReport["scope"]): boolean =>
+  clusterName !== null || datacenter !== null;
+
+/** Programs rely on the name of a JSON file, so that only says what it is limited to in its field `scope`. */
+function formatFileName(
+  { clusterName, datacenter }: EvidenceReport["scope"],
+  { from, to, format }: Record<"from" | "to" | "format", string>,
+): string {
+  const limits = format === "json" ? [] : [clusterName, datacenter].filter((name) => name !== null);
+  return `${["backup-evidence", ...limits.map(toSafeFolderName), from, "to", to].join("-")}.${format}`;
+}
 
 export function createEvidenceOperations(deps: EvidenceSources & { clock: Clock }) {
   const readReportPeriod = async (requestedDays: Parameters<typeof resolveReportPeriod>[0]) =>
@@ -21,10 +35,12 @@ export function createEvidenceOperations(deps: EvidenceSources & { clock: Clock 
       auditAction: "evidence.report",
       target: async (_, input) => {
         const { from, to } = await readReportPeriod(input);
+        const scope = await readReportScope(deps, input);
+        const limit = isLimited(scope) ? ` for ${formatReportScope(scope)},` : "";
         return {
           kind: "audit",
           id: null,
-          label: `backup evidence from ${from} to ${to}`,
+          label: `backup evidence${limit} from ${from} to ${to}`,
           scopes: [everywhere],
         };
       },
@@ -38,7 +54,7 @@ export function createEvidenceOperations(deps: EvidenceSources & { clock: Clock 
             ? `${JSON.stringify(evidence, null, 2)}\n`
             : await renderEvidencePage(evidence);
         return {
-          fileName: `backup-evidence-${input.from}-to-${input.to}.${input.format}`,
+          fileName: formatFileName(evidence.scope, input),
           sha256: createHash("sha256").update(content).digest("hex"),
           content,
         };

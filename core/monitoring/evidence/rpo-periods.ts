@@ -3,6 +3,8 @@ import { minuteMs } from "#core/kernel/time/durations.ts";
 import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
 import type { EvidenceReport } from "./contract.ts";
 import type { SnapshotCoverage } from "./coverage.ts";
+import type { RpoSpan } from "./recent-times.ts";
+import { always } from "./time-spans.ts";
 
 type RpoResults = Pick<EvidenceReport["datacenters"][number], "objectives" | "objectiveAssumedUntil">;
 
@@ -12,6 +14,17 @@ const firstCheckMs = 5 * minuteMs;
 /** When the RPO changed, oldest first. If the clock was set back, the later record wins. */
 export const listRpoChangeTimes = (records: readonly RpoRecord[]): number[] =>
   records.map((_, at) => Math.min(...records.slice(at).map(({ sinceMs }) => sinceMs))).slice(1);
+
+/** The RPO at each time. Empty if none is known. @param currentMinutes as for `judgeRpoPeriods` */
+export function listRpoSpans(records: readonly RpoRecord[], currentMinutes: number | null): RpoSpan[] {
+  if (records.length === 0) return currentMinutes === null ? [] : [{ ...always, minutes: currentMinutes }];
+  const changesMs = listRpoChangeTimes(records);
+  return records.map(({ minutes }, at) => ({
+    fromMs: changesMs[at - 1] ?? always.fromMs,
+    untilMs: changesMs[at] ?? always.untilMs,
+    minutes,
+  }));
+}
 
 /**
  * Judges each part of a period by the RPO that alerts used then. The time before the first record uses that record.

@@ -10,6 +10,7 @@ import {
   toStoredTime,
 } from "#core/platform/audit/index.ts";
 import { formatInterruptedDetail, secretActions } from "#core/platform/audit/names.ts";
+import { createProtectionQueries } from "./protection-store.ts";
 import {
   type ReportSpan,
   readAllSlices,
@@ -19,6 +20,7 @@ import {
 } from "./slices.ts";
 
 export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
+export type AuditRow = Awaited<ReturnType<EvidenceStore["listAuditEntries"]>>[number];
 
 type Where = [clusterId: string | null, datacenter: string | null];
 /** `isOnlyRecord`: it took a good snapshot, of which nothing else is left. */
@@ -49,7 +51,17 @@ type CopyRow = [
   state: ColumnTypes["Copy"]["state"],
   checkedAt: string | null,
 ];
-type DeletionRow = [...Where, actorName: string, targetId: string | null, entry: number];
+type OffHostRow = [...Where, takenAt: string, copiedAt: string];
+/** The last two are null if Snapkeep itself did it. */
+export type DeletionRow = [
+  ...Where,
+  actorName: string,
+  targetId: string | null,
+  entry: number,
+  action: string,
+  at: string | null,
+  changesJson: string | null,
+];
 /** The second `Where` is also known for outcomes of earlier versions. */
 type DisclosureRow = [
   ...Where,
@@ -147,6 +159,7 @@ export function createEvidenceStore(db: Database) {
   }
 
   return {
+    ...createProtectionQueries(db),
     ends,
     listAuditEntries,
     loadApprovals: approvals.loadForEntries,
@@ -186,11 +199,25 @@ export function createEvidenceStore(db: Database) {
       ['"destinationId"', '"state"', toJsonTimeSql("checkedAt")],
       `${unindexed('"state"')} IN ('good', 'damaged', 'gone', 'unreadable')`,
     ),
+    listOffHostCopies: createSliceReader<OffHostRow>("OffHostRecord", "takenAt", [
+      toJsonTimeSql("takenAt"),
+      toJsonTimeSql("copiedAt"),
+    ]),
+    /** Also the snapshots that were unpinned. */
     listDeletions: createSliceReader<DeletionRow>(
       "AuditEntry",
       "at",
-      ['"actorName"', '"targetId"', '"entry"'],
-      `"action" = 'snapshot.delete' AND "outcome" = 'ok'`,
+      [
+        '"actorName"',
+        '"targetId"',
+        '"entry"',
+        '"action"',
+        ...["at", "changesJson"].map(
+          (column) => `CASE WHEN "actorKind" IN ('person', 'token') THEN "${column}" END`,
+        ),
+      ],
+      `"action" IN ('snapshot.delete', 'snapshot.pin') AND ${unindexed('"outcome"')} = 'ok'
+        AND ("action" = 'snapshot.delete' OR "detail" = 'unpinned')`,
     ),
     /** Downloads, reveals and restores that sent secrets, or may have. After a crash, only the intent names the user. */
     listDisclosures: createSliceReader<DisclosureRow>(
@@ -220,10 +247,14 @@ export function createEvidenceStore(db: Database) {
       });
       return change?.takenAt ?? null;
     },
+    async findRemovedClusterName(id: string): Promise<string | null> {
+      const where = { targetId: id, action: "cluster.remove" };
+      return (await prisma.auditEntry.findFirst({ where, select: { target: true } }))?.target ?? null;
+    },
     readRpoHistory: createRpoHistory(db).read,
     listSchedules: () => prisma.schedule.findMany(),
     listRetentions: () => prisma.retention.findMany(),
-    listDestinations: () => prisma.destination.findMany({ select: { id: true, name: true } }),
+    listDestinations: () => prisma.destination.findMany(),
     listDrills: (slice: ReportSpan, scope: ScopeFilter) =>
       prisma.drill.findMany({
         where: { ...scope, startedAt: toTimeFilter(slice) },

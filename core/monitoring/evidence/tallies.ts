@@ -2,6 +2,7 @@ import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { createEmptyGoodTimes, type GoodTimes } from "./good-snapshot-times.ts";
+import { createRecentTimes, type RecentTimes, type RpoSpan } from "./recent-times.ts";
 import type { RunRow } from "./store.ts";
 
 type Datacenter = EvidenceReport["datacenters"][number];
@@ -13,6 +14,7 @@ export type DatacenterTally = {
   /** From its rows, for a cluster that was removed. */
   clusterName: string | null;
   good: GoodTimes;
+  recent: RecentTimes;
   runs: Omit<Datacenter["runs"], "causes">;
   causes: Map<string, number>;
   checked: number;
@@ -30,8 +32,9 @@ const causesShown = 10;
 const causesKept = 100;
 const newestShown = 10;
 
-/** @param listRpoChanges when the RPO of a datacenter changed, by `toScopeKey` */
-export function createTallies(listRpoChanges: (key: string) => number[] = () => []) {
+export function createTallies(
+  listRpos: (dc: { clusterId: string; datacenter: string }) => RpoSpan[] = () => [],
+) {
   const talliesByKey = new Map<string, DatacenterTally>();
   return {
     list: (): DatacenterTally[] => [...talliesByKey.values()],
@@ -45,7 +48,8 @@ export function createTallies(listRpoChanges: (key: string) => number[] = () => 
     ): DatacenterTally | null {
       if (clusterId === null || datacenter === null) return null;
       const key = toScopeKey({ clusterId, datacenter });
-      const tally = talliesByKey.get(key) ?? createEmptyTally(clusterId, datacenter, listRpoChanges(key));
+      const tally =
+        talliesByKey.get(key) ?? createEmptyTally(clusterId, datacenter, listRpos({ clusterId, datacenter }));
       tally.clusterName ??= clusterName;
       talliesByKey.set(key, tally);
       return tally;
@@ -53,11 +57,12 @@ export function createTallies(listRpoChanges: (key: string) => number[] = () => 
   };
 }
 
-const createEmptyTally = (clusterId: string, datacenter: string, changesMs: number[]): DatacenterTally => ({
+const createEmptyTally = (clusterId: string, datacenter: string, rpos: RpoSpan[]): DatacenterTally => ({
   clusterId,
   datacenter,
   clusterName: null,
-  good: createEmptyGoodTimes(changesMs),
+  good: createEmptyGoodTimes(rpos.slice(1).map(({ fromMs }) => fromMs)),
+  recent: createRecentTimes(rpos),
   checked: 0,
   corrupt: 0,
   runs: { due: 0, done: 0, late: 0, failed: 0, stale: 0, missed: 0, skipped: 0 },

@@ -117,6 +117,7 @@ it("counts each run and each snapshot once, and finds the day without one", asyn
     ["unproven", "dc1 in old", 1],
     ["alerts", "dc2 in old", 2],
     ["runs", "dc2 in old", 24],
+    ["proof-gap", "dc1 in old", 1],
   ]);
 });
 

@@ -128,7 +128,11 @@ export async function openLocalRuntime({
     ...createReleasedLossOperations(createLossOperations({ losses }), { losses }),
     ...createTokenOperations(platform.tokens),
     ...createUserOperations({ access: platform.access }),
-    ...createEvidenceOperations(platform.evidence),
+    ...createEvidenceOperations({
+      ...platform.evidence,
+      drivers: services.drivers,
+      detectSharedLoss: services.detectSharedLoss,
+    }),
   });
   const executing = {
     db,

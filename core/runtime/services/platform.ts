@@ -14,6 +14,7 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { postJson } from "#core/monitoring/channels/index.ts";
 import { createEvidenceStore } from "#core/monitoring/evidence/index.ts";
 import { createProtectionStore } from "#core/monitoring/protection/index.ts";
+import { safeguardLabels } from "#core/monitoring/protection/names.ts";
 import { createAccessService, readOidcSettings } from "#core/platform/access/index.ts";
 import { createAuditService, createSystemSubject } from "#core/platform/audit/index.ts";
 import {
@@ -112,6 +113,7 @@ export function createPlatformServices({
     access,
     tokens,
     listNotNeededSafeguards: createProtectionStore(db).listNotNeededSafeguards,
+    safeguardLabels,
     readInstallTime: audit.readFirstEntryTime,
     verify: audit.verify,
     version,

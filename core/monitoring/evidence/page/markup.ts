@@ -22,5 +22,5 @@ export function html(texts: TemplateStringsArray, ...parts: readonly Part[]): Ma
   };
 }
 
-/** Marks a text as safe. Only for constants. */
+/** Marks a text as safe. Only for constants, and for text that was escaped in another way. */
 export const markAsSafeHtml = (text: string): Markup => ({ text });

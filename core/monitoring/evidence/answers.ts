@@ -1,0 +1,54 @@
+import type { CalendarPeriod, EvidenceReport } from "./contract.ts";
+import { type AnswerResult, type ExceptionKind, type QuestionName, questionNames } from "./names.ts";
+
+type Figures = Pick<EvidenceReport, "verdict" | "exceptions" | "datacenters" | "manualDeletions" | "chain">;
+/** Whether the database no longer has all of the period's alerts, or all of its audit entries. */
+export type MissingHistory = { alerts: boolean; entries: boolean };
+
+export const questionsByException: Record<ExceptionKind, QuestionName> = {
+  chain: "audit-log",
+  "no-snapshot": "snapshots",
+  objective: "snapshots",
+  losses: "incidents",
+  damaged: "incidents",
+  restores: "proofs",
+  rollbacks: "proofs",
+  drills: "proofs",
+  unproven: "proofs",
+  alerts: "incidents",
+  runs: "snapshots",
+  "off-host": "off-host",
+  "proof-gap": "proofs",
+};
+
+/** The worst result of one row of a calendar. A new datacenter is only unknown while it still lacks the safeguard. */
+export function judgePeriods(periods: readonly CalendarPeriod[], calendarEnd: string): AnswerResult {
+  if (periods.some(({ state }) => state === "exception")) return "exception";
+  if (periods.some(({ state, until }) => state === "unknown" || (state === "new" && until === calendarEnd)))
+    return "unknown";
+  return periods.some(({ state }) => state === "not-needed") ? "not-needed" : "met";
+}
+
+/** Answers the six questions of the first page. Only exceptions decide the report's `verdict`. */
+export function answerQuestions(figures: Figures, missing: MissingHistory): EvidenceReport["answers"] {
+  const { verdict, exceptions, datacenters, manualDeletions, chain } = figures;
+  const judgeRow = (row: "offHost" | "proofs"): AnswerResult => {
+    const results = datacenters.map(({ calendar }) => judgePeriods(calendar[row], calendar.until));
+    return (["unknown", "not-needed"] as const).find((result) => results.includes(result)) ?? "met";
+  };
+  const hasDatacenters = verdict !== "empty" && datacenters.length > 0;
+  const resultsWithoutException: Record<QuestionName, AnswerResult> = {
+    snapshots: hasDatacenters ? "met" : "unknown",
+    "off-host": hasDatacenters ? judgeRow("offHost") : "unknown",
+    proofs: hasDatacenters ? judgeRow("proofs") : "unknown",
+    incidents: missing.alerts ? "unknown" : "met",
+    deletions: manualDeletions.length > 0 ? "review" : missing.entries ? "unknown" : "met",
+    "audit-log": chain.archivesElsewhere > 0 ? "unknown" : "met",
+  };
+  return questionNames.map((question) => ({
+    question,
+    result: exceptions.some(({ kind }) => questionsByException[kind] === question)
+      ? "exception"
+      : resultsWithoutException[question],
+  }));
+}

@@ -1,0 +1,53 @@
+import { parseChanges } from "#core/platform/audit/index.ts";
+import type { EvidenceReport } from "./contract.ts";
+import type { DeletionRow, EvidenceStore } from "./store.ts";
+
+type Group = EvidenceReport["manualDeletions"][number];
+export type ManualDeletions = ReturnType<typeof createManualDeletions>;
+
+/** A script can delete a snapshot every hour. Beyond this number, snapshots are only counted. */
+const namedSnapshotsMax = 500;
+
+/** Collects what users and API tokens have deleted or unpinned, by user, datacenter and day. */
+export function createManualDeletions() {
+  const groups = new Map<string, Omit<Group, "clusterName"> & { clusterId: string | null }>();
+  let namedCount = 0;
+  return {
+    /** Add the oldest first. Deletions by Snapkeep itself are ignored. */
+    add([clusterId, datacenter, byName, id, entry, auditAction, storedAt, changesJson]: DeletionRow): void {
+      if (storedAt === null) return;
+      const action = auditAction === "snapshot.delete" ? "delete" : "unpin";
+      const before = parseChanges(changesJson)?.before;
+      if (action === "unpin" && before?.pinned === false) return;
+      const at = new Date(storedAt).toISOString();
+      const key = JSON.stringify([clusterId, datacenter, byName, action, at.slice(0, 10)]);
+      const group = groups.get(key) ?? { clusterId, datacenter, byName, action, at, count: 0, snapshots: [] };
+      groups.set(key, group);
+      group.count += 1;
+      if (namedCount === namedSnapshotsMax) return;
+      namedCount += 1;
+      const takenAt = typeof before?.takenAt === "string" ? before.takenAt : null;
+      group.snapshots.push({ id: id ?? "", at, entry, takenAt, copiesIn: [] });
+    },
+
+    /** Adds what is known about each snapshot today. */
+    async list(
+      store: EvidenceStore,
+      names: Record<"clusters" | "destinations", ReadonlyMap<string, string>>,
+    ): Promise<Group[]> {
+      const ids = [...groups.values()].flatMap(({ snapshots }) => snapshots.map(({ id }) => id));
+      const { takenTimes, copies } = await store.readSnapshotTraces(ids);
+      return [...groups.values()].map(({ clusterId, snapshots, ...group }) => ({
+        clusterName: clusterId === null ? null : (names.clusters.get(clusterId) ?? clusterId),
+        ...group,
+        snapshots: snapshots.map((snapshot) => ({
+          ...snapshot,
+          takenAt: snapshot.takenAt ?? takenTimes.get(snapshot.id)?.toISOString() ?? null,
+          copiesIn: copies
+            .filter(({ snapshotId }) => snapshotId === snapshot.id)
+            .map(({ destinationId }) => names.destinations.get(destinationId) ?? destinationId),
+        })),
+      }));
+    },
+  };
+}

@@ -1,0 +1,101 @@
+import { z } from "zod";
+import { createOffHostRecordStore } from "#core/backup/destinations/index.ts";
+import { type Database, readSetting } from "#core/engine/db/index.ts";
+import { encryptedSuffix } from "#core/engine/storage/index.ts";
+import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { userKeys } from "#core/platform/access/index.ts";
+import { origin } from "#core/restore/origin/contract.ts";
+import type { ScopeFilter } from "./slices.ts";
+
+const storedOrigin = defineStoredJson(
+  "the origin of a restored snapshot",
+  z.object({ source: origin.shape.source }),
+);
+
+/** The report's queries about how datacenters and accounts are protected. */
+export function createProtectionQueries(db: Database) {
+  const { prisma } = db;
+  return {
+    readOffHostStartTime: createOffHostRecordStore(db).readStartTime,
+    listDrillSchedules: () => prisma.drillSchedule.findMany(),
+
+    /** What still protected a datacenter when a period began, and when it got its first known snapshot. */
+    async readEarlierProtection(datacenter: Datacenter, before: Date) {
+      const dc = pickScope(datacenter);
+      const findLatestCopy = (filter: object) =>
+        prisma.offHostRecord.findFirst({
+          where: { ...dc, takenAt: { lt: before }, ...filter },
+          orderBy: { takenAt: "desc" },
+        });
+      // The latest snapshot may only have been copied after the period began.
+      const copies = [await findLatestCopy({ copiedAt: { lte: before } }), await findLatestCopy({})];
+      const drill = await prisma.drill.findFirst({
+        where: { ...dc, state: "passed", startedAt: { lt: before } },
+        orderBy: { startedAt: "desc" },
+        select: { startedAt: true, finishedAt: true },
+      });
+      const firstSnapshot = await prisma.snapshotChange.findFirst({
+        where: { ...dc, isTaken: true },
+        orderBy: { takenAt: "asc" },
+        select: { takenAt: true },
+      });
+      return {
+        copies: copies
+          .filter((copy) => copy !== null)
+          .map(({ takenAt, copiedAt }) => ({ takenMs: takenAt.getTime(), copiedMs: copiedAt.getTime() })),
+        drillTimes: drill === null ? [] : [drill.finishedAt ?? drill.startedAt],
+        firstSnapshotAt: firstSnapshot?.takenAt ?? null,
+      };
+    },
+
+    /** As in the console, a successful restore proves the datacenter that its snapshot is from. */
+    async listProvingRestores() {
+      const restores = await prisma.restore.findMany({
+        where: { state: "succeeded" },
+        select: { clusterId: true, datacenter: true, originJson: true, startedAt: true, finishedAt: true },
+      });
+      return restores.map((restore) => ({
+        ...pickScope(storedOrigin.readOr(restore.originJson, null)?.source ?? restore),
+        at: restore.finishedAt ?? restore.startedAt,
+      }));
+    },
+
+    async countGoodCopies(destinationId: string, scope: ScopeFilter, now: Date) {
+      const where = { ...scope, destinationId, state: "good" } as const;
+      const { _count: good, _min: oldest } = await prisma.copy.aggregate({
+        where,
+        _count: true,
+        _min: { checkedAt: true },
+      });
+      return {
+        good,
+        encrypted: await prisma.copy.count({
+          where: { ...where, objectName: { endsWith: encryptedSuffix } },
+        }),
+        locked: await prisma.copy.count({ where: { ...where, lockedUntil: { gt: now } } }),
+        verifiedSince: oldest.checkedAt?.toISOString() ?? null,
+      };
+    },
+
+    /** When some snapshots were taken, and their good copies. The snapshots may have been deleted. */
+    async readSnapshotTraces(ids: string[]) {
+      const query = { where: { id: { in: ids } }, select: { id: true, takenAt: true } } as const;
+      const rows = [
+        ...(await prisma.snapshotChange.findMany(query)),
+        ...(await prisma.snapshot.findMany(query)),
+      ];
+      const copies = await prisma.copy.findMany({
+        where: { snapshotId: { in: ids }, state: "good" },
+        select: { snapshotId: true, destinationId: true },
+      });
+      return { takenTimes: new Map(rows.map(({ id, takenAt }) => [id, takenAt])), copies };
+    },
+
+    /** What the identity provider reported at a user's last sign-in. null: nothing is recorded. */
+    async readReportedTwoFactor(userId: string): Promise<boolean | null> {
+      const text = await readSetting(prisma, userKeys.reportedTwoFactor(userId));
+      return text === null ? null : text === "true";
+    },
+  };
+}
