@@ -102,7 +102,7 @@ const fillerWords = new Set(
 const isStopWord = (word: string): boolean => smallWords.has(word) || fillerWords.has(word);
 
 /** The words that an action needs. `created or revoked` is one need with two choices. */
-function listNeededWords(words: readonly string[]): number[][] {
+function groupWordsIntoNeeds(words: readonly string[]): number[][] {
   const needs: number[][] = [];
   for (const [at, word] of words.entries()) {
     if (fillerWords.has(word)) continue;
@@ -125,7 +125,7 @@ function createSearchKeyFinder({ actions, clusters, tokens }: SearchableNames) {
       word === `${vocabularyWord}s` ||
       (isOpen && at === words.length - 1 && vocabularyWord.startsWith(word));
     const matchesAction = (action: string) =>
-      listNeededWords(words).every((choices) =>
+      groupWordsIntoNeeds(words).every((choices) =>
         choices.some((at) =>
           getActionVocabulary(action).some((vocabularyWord) =>
             matchesWord(vocabularyWord, words[at] ?? "", at),
