@@ -1,11 +1,11 @@
 // npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
 // --only a,b         of accidents, accidents-tenfold, values, values-tenfold, timeline, snapshots, usual, tenfold,
 //                    gigabyte, crowd, memory, keys, indexing, search, audit, take-over, losses, live, load,
-//                    evidence, pages, fleet (all)
+//                    report, pages, fleet (all)
 // --runs N           rounds per figure (5, but 20 for snapshots, and 1 at ten times the size and for gigabyte)
 // --databases a,b    for the fleet: sqlite, postgresql (both)
 // --days N           for the fleet: the length of its history (365)
-// --baseline FOLDER  for values, timeline, indexing and evidence: another built checkout to compare with
+// --baseline FOLDER  for values, timeline, indexing and report: another built checkout to compare with
 // --quick            a tenth of the sizes: only for work on the benchmark itself
 // --no-build         uses the last build of the pages, with a newly bundled server
 // BENCH_STATES names a folder that keeps Consul's states for the next run.
@@ -52,7 +52,7 @@ const names = [
   "values",
   "values-tenfold",
   "timeline",
-  "evidence",
+  "report",
   "snapshots",
   "usual",
   "tenfold",
@@ -78,7 +78,7 @@ const timedStates = [
   { name: "values", sizeName: "usual", kind: "usual", rounds: 5, measure: measureValues },
   { name: "values-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureValues },
   { name: "timeline", sizeName: "small", kind: "usual", rounds: 5, measure: measureTimeline },
-  { name: "evidence", sizeName: "small", kind: "usual", rounds: 5, measure: measureEvidence },
+  { name: "report", sizeName: "small", kind: "usual", rounds: 5, measure: measureEvidence },
   { name: "snapshots", sizeName: "usual", kind: "usual", rounds: 20, measure: measureSnapshots },
   { name: "usual", kind: "usual", rounds: 5 },
   { name: "tenfold", kind: "usual", rounds: 1 },

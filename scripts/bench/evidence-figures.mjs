@@ -20,7 +20,7 @@ export async function measureEvidence(kit, step) {
     const period = { from: formatDay(nowMs - hourCount * hourMs), to: formatDay(nowMs) };
     const measures = stages.map(([name, stage]) => [name, () => measureReport(stage, period)]);
     const results = await alternate(kit.runs, measures, step);
-    return [toBaselineFigure("evidence: processor time of a year's report", results, "cpuMs", 1.5)];
+    return [toBaselineFigure("report: processor time of the evidence for a year", results, "cpuMs", 1.5)];
   });
 }
 
