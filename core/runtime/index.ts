@@ -17,6 +17,7 @@ export { parseBearerToken } from "./callers/identify-caller.ts";
 export { type LocalRuntime, openLocalRuntime } from "./commands/local.ts";
 export { removeOldProgramCopies } from "./database/data-folder.ts";
 export { moveDatabaseToPostgresql } from "./database/move-to-postgresql.ts";
+export { resolveSqlitePath } from "./database/open-server-database.ts";
 export { checkInstallation } from "./doctor/check-installation.ts";
 export { tunnelAddressSuffixes, waitForActiveLease } from "./instances/active-instance.ts";
 export { createStandbySignerLoader } from "./instances/instance-signature.ts";

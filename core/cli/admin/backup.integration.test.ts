@@ -15,6 +15,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
+import Sqlite from "better-sqlite3";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isAllowedBackupName } from "#core/backup/self/backup-file-names.ts";
 import { readEnv } from "#core/kernel/env.ts";
@@ -162,6 +163,21 @@ describe("a backup of a running Snapkeep that takes snapshots", () => {
     const { rows } = await contentsOf(restored, { SNAPKEEP_ARCHIVES: archives });
     expect(new Set(rows.map(([, state]) => state))).toEqual(new Set(["verified"]));
   });
+});
+
+it("says that the backup of a newer version needs that version", async () => {
+  const newer = path.join(folder, "newer");
+  const tar = path.join(folder, "newer.tar");
+  const first = await backup(newer, ["--restore", file]);
+  expect(first.out).not.toContain("newer version");
+  const database = new Sqlite(path.join(newer, "snapkeep.db"));
+  database.exec(
+    `INSERT INTO "_prisma_migrations" (id, checksum, migration_name) VALUES ('later', '', '29990101000000_later')`,
+  );
+  database.close();
+  await writeBackup(direct(newer, tar));
+  const second = await backup(path.join(folder, "older"), ["--restore", tar]);
+  expect(second).toMatchObject({ code: 0, out: expect.stringContaining("Install the newer version first.") });
 });
 
 it("if killed in the middle, leaves the earlier backup complete, and the next one removes its leftovers", async () => {

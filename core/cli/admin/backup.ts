@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import path from "node:path";
-import { toKeyFilePath } from "#core/engine/db/index.ts";
+import { isDatabaseFromNewerVersion, toKeyFilePath } from "#core/engine/db/index.ts";
 import { addressingStyles, type DriverConfig } from "#core/engine/storage/contract.ts";
 import { type AddressOptions, parseDestinationAddress } from "#core/engine/storage/index.ts";
 import { type Env, readEnv } from "#core/kernel/env.ts";
@@ -22,6 +22,7 @@ import {
   type BackupOptions,
   countUnlistedArchives,
   type DestinationRestore,
+  resolveSqlitePath,
   restoreBackup,
   restoreFromDestination,
   writeBackup,
@@ -35,10 +36,13 @@ import { readRecoveryKeys } from "../sources/recovery-key.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 import { parseBackupChoice } from "./backup-choice.ts";
-import { withDatabase } from "./with-database.ts";
+import { findMigrationsFolder, withDatabase } from "./with-database.ts";
 
 const rehearsalText =
   "This is a rehearsal: it runs no schedules, sends nothing, and only reads destinations and Consul. You can start it while production runs. To end it, stop it and delete its data folder.";
+
+const newerBackupText =
+  "This backup is from a newer version of Snapkeep, so this version can't open it. Install the newer version first.";
 
 /** snapkeep backup FILE, snapkeep backup --restore FILE, snapkeep backup --restore DESTINATION */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -82,7 +86,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
           `Moved ${formatCountWithNoun(movedNames.length, "replaced file")} to ${folder}: ${formatShortList(movedNames, 10)}.`,
         ),
       );
-    lines.push(...(await checkUnlistedArchives(env)));
+    const isNewer = isDatabaseFromNewerVersion(resolveSqlitePath(env), findMigrationsFolder());
+    lines.push(...(isNewer ? [newerBackupText] : await checkUnlistedArchives(env)));
     if (!restored.hasKey && !hasSecret) lines.push(describeBackupWithoutKey(restored.dataFolder));
     lines.push(isRehearsal ? rehearsalText : "Make sure that the old host is off. Then start Snapkeep.");
     io.progress.hide();

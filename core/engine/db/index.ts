@@ -30,6 +30,7 @@ export {
   writeOldAndNextKeyFiles,
 } from "./key-file.ts";
 export { computeKeyMark, computeMarkFromKey, readKeyMark, writeKeyMark } from "./key-mark.ts";
+export { isDatabaseFromNewerVersion } from "./migrations.ts";
 export { defineOperation } from "./operation.ts";
 export type { PostgresqlSource } from "./postgresql/connect.ts";
 export { type PostgresqlContents, readPostgresqlDataState } from "./postgresql/contents.ts";

@@ -56,20 +56,27 @@ export function assertKnownMigrations(
   }
 }
 
-/** @throws AppError `conflict` if a migration is missing. Only the server may apply it. */
-export function assertMigrated(file: string, folder: string): void {
+function readAppliedMigrationNames(file: string): string[] {
   const db = new Sqlite(file, { readonly: true, timeout: 10_000 });
   try {
-    const applied = new Set(
-      db
-        .prepare(`SELECT migration_name FROM "_prisma_migrations" WHERE rolled_back_at IS NULL`)
-        .pluck()
-        .all(),
-    );
-    if (readMigrations(folder).every(({ name }) => applied.has(name))) return;
+    return db
+      .prepare<[], string>(`SELECT migration_name FROM "_prisma_migrations" WHERE rolled_back_at IS NULL`)
+      .pluck()
+      .all();
   } finally {
     db.close();
   }
+}
+
+export function isDatabaseFromNewerVersion(file: string, folder: string): boolean {
+  const knownNames = new Set(readMigrations(folder).map(({ name }) => name));
+  return readAppliedMigrationNames(file).some((name) => !knownNames.has(name));
+}
+
+/** @throws AppError `conflict` if a migration is missing. Only the server may apply it. */
+export function assertMigrated(file: string, folder: string): void {
+  const applied = new Set(readAppliedMigrationNames(file));
+  if (readMigrations(folder).every(({ name }) => applied.has(name))) return;
   throw new AppError({
     code: "conflict",
     userMessage: `${file} is from an earlier version of Snapkeep. Start or restart the server with this version first.`,
