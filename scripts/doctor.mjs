@@ -1,5 +1,5 @@
 // npm run doctor: shows what is installed, what is missing and how to install it. Works before any installation.
-import { constants, existsSync, promises as fs } from "node:fs";
+import { constants, existsSync, promises as fs, readFileSync } from "node:fs";
 import path from "node:path";
 import { findProgram, programsOfThisSystem, sourcesOf } from "../testing/programs/find-program.mjs";
 import { programs } from "../testing/programs/programs.mjs";
@@ -32,8 +32,10 @@ function checkNodeVersion() {
   try {
     checkNode();
     const version = process.versions.node;
-    const major = Number.parseInt(version, 10);
-    return major < 22 || major === 23 || major === 25
+    const lastDays = JSON.parse(
+      readFileSync(toRepoPath("core/runtime/doctor/node-support-ends.json"), "utf8"),
+    );
+    return Date.now() > Date.parse(lastDays[Number.parseInt(version, 10)])
       ? toMissingLine(`${version} no longer gets security fixes. Install Node 24.`)
       : toOkLine(version);
   } catch (error) {

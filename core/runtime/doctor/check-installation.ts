@@ -16,6 +16,7 @@ import { newDatabaseWarning } from "../database/restored-dump-check.ts";
 import { formatOwnAddress } from "../services/platform.ts";
 import { checkPostgresql } from "./check-postgresql.ts";
 import type { DoctorFinding } from "./finding.ts";
+import nodeSupportEnds from "./node-support-ends.json" with { type: "json" };
 
 const answerMs = 15_000;
 const lowBytes = 1e9;
@@ -82,10 +83,10 @@ export async function* checkInstallation({
   yield* checkClustersAndCloseRuntime(local);
 }
 
-/** Node 20 and 25 no longer get fixes, but Snapkeep still supports them. scripts/doctor.mjs has the same rule. */
-export function checkNodeSupport(version = process.versions.node): DoctorFinding {
-  const major = Number.parseInt(version, 10);
-  const isOld = major < 22 || major === 23 || major === 25;
+/** Snapkeep still runs on versions that no longer get fixes. */
+export function checkNodeSupport(version = process.versions.node, nowMs = Date.now()): DoctorFinding {
+  const lastDays: Readonly<Record<string, string>> = nodeSupportEnds;
+  const isOld = nowMs > Date.parse(lastDays[Number.parseInt(version, 10)] ?? "");
   return {
     name: "Node",
     result: isOld ? "warning" : "pass",
