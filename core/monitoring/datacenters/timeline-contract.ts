@@ -67,7 +67,7 @@ export const timelineRow = z.object({
   snapshotId: z.string().nullable(),
   /** Only for a change: what undoes it in the list of differences between that snapshot and now. */
   focus: differenceFocus.optional(),
-  /** Only for a step of a history that includes a restore. Its `focus` can revert that repair. */
+  /** Only for a change that includes a restore. Its `focus` can revert that repair. */
   undoWarning: z.string().optional(),
   /**
    * All that has changed since the previous snapshot, or one step in the history of a folder. A snapshot's row has it. If

@@ -18,7 +18,7 @@ import {
 import {
   buildMissingKeyParts,
   compareMissingParts,
-  findCommonFolder,
+  findCommonPrefixPath,
   mergeKeyPaths,
   missingNamesShownMax,
   toRecordSelections,
@@ -65,7 +65,9 @@ async function buildKeyParts(
   if (count === 0) return [];
   if (count === sumPartCounts(before)) return [...before];
   if (index === null) {
-    const folder = findCommonFolder(before.map((part) => part.place).filter((keyPath) => keyPath !== null));
+    const folder = findCommonPrefixPath(
+      before.map((part) => part.place).filter((keyPath) => keyPath !== null),
+    );
     const of = before.reduce((sum, part) => sum + part.of, 0);
     return [
       {

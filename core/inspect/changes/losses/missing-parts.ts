@@ -65,7 +65,7 @@ export const toFolderKeyPath = (text: string): KeyPath => ({
 });
 
 /** The innermost folder that contains all of them and that a plan takes as a prefix. */
-export function findCommonFolder(keyPaths: readonly KeyPath[]): KeyPath {
+export function findCommonPrefixPath(keyPaths: readonly KeyPath[]): KeyPath {
   const [first = Buffer.alloc(0), ...others] = keyPaths.map(({ keyId }) => decodeKvKeyId(keyId));
   const shared = others.reduce(findSharedFolder, first);
   // A plan can't name a folder behind a byte that isn't UTF-8.
@@ -81,7 +81,7 @@ export function mergeKeyPaths(keyPaths: readonly KeyPath[]): KeyPath[] {
   const joined = [...groups.values()]
     .map(([first, ...others]): KeyPath | null => {
       if (first === undefined) return null;
-      if (first.isFolder || others.length > 0) return findCommonFolder([first, ...others]);
+      if (first.isFolder || others.length > 0) return findCommonPrefixPath([first, ...others]);
       return { keyId: first.keyId, text: first.text, isUtf8: first.isUtf8, isFolder: false };
     })
     .filter((path) => path !== null);

@@ -7,7 +7,7 @@ import {
   wasLargeLoss,
 } from "./loss.ts";
 import { sumPartCounts } from "./lost-counts.ts";
-import { findCommonFolder } from "./missing-parts.ts";
+import { findCommonPrefixPath } from "./missing-parts.ts";
 
 /** `isRestorable`: whether its snapshot is good. */
 export type ShownLoss = StoredLoss & Pick<Loss, "isRestorable" | "earlierSnapshot">;
@@ -44,7 +44,7 @@ const withLossId = (parts: readonly MissingPart[], lossId: string): MissingPart[
   }));
 
 const findCommonFolderName = (parts: readonly MissingPart[]): string | null =>
-  findCommonFolder(parts.map((part) => part.place).filter((keyPath) => keyPath !== null)).text || null;
+  findCommonPrefixPath(parts.map((part) => part.place).filter((keyPath) => keyPath !== null)).text || null;
 
 function toLoss(loss: ShownLoss, nowMs: number): Loss | null {
   const { currentLevel: level, startedAt } = loss;

@@ -5,7 +5,7 @@ import { buildPhrase } from "../phrase.ts";
 import type { SnapshotEntry, SummaryEntry } from "../store.ts";
 import type { ChangeDigest } from "./change-digests.ts";
 import { describeChanges } from "./change-text.ts";
-import { preselectForPrograms } from "./preselection.ts";
+import { describeIncludedRestore, preselectForPrograms } from "./preselection.ts";
 import { createTimelineRow } from "./timeline-rows.ts";
 
 type RowChange = NonNullable<TimelineRow["change"]>;
@@ -54,9 +54,14 @@ export function describeMissingSummary(
 export function buildChangeRows(
   summary: SummaryEntry,
   digest: ChangeDigest,
-  { keptIds, hasOpenLoss }: { keptIds: ReadonlySet<string>; hasOpenLoss: boolean },
+  {
+    keptIds,
+    hasOpenLoss,
+    restoreTimes,
+  }: { keptIds: ReadonlySet<string>; hasOpenLoss: boolean; restoreTimes: readonly Date[] },
 ): TimelineRow[] {
-  const { id, takenAt, beforeId } = summary;
+  const { id, takenAt, beforeId, beforeAt } = summary;
+  const undoWarning = beforeAt && describeIncludedRestore(restoreTimes, beforeAt, takenAt);
   const isComparable = beforeId !== null && keptIds.has(beforeId) && keptIds.has(id);
   const removals = hasOpenLoss ? [] : digest.foreground.filter(({ change }) => change === "removed");
   const writes = digest.foreground.filter(({ change }) => change !== "removed");
@@ -74,6 +79,7 @@ export function buildChangeRows(
         href: isComparable ? `/comparisons?${new URLSearchParams({ a: beforeId, b: id })}` : null,
         title: describeChanges(changes),
         focus: { changedIn: id, within: preselectForPrograms({ ...digest, foreground: changes }) },
+        ...(undoWarning !== null && { undoWarning }),
       });
     });
   const partOf = keptIds.has(id) ? id : rows[0]?.id;

@@ -32,7 +32,7 @@ export const formatChangeCounts = (changes: readonly CountedChange[], noun?: str
     .join(", ");
 
 /** The innermost folder that contains all these names, or else the first name. */
-function findCommonFolder(names: readonly string[]): string {
+function findFolderOrFirstName(names: readonly string[]): string {
   const [first = ""] = names;
   const levels = first.match(/[^/]*\//g) ?? [];
   const folders = levels.map((_, at) => levels.slice(0, at + 1).join(""));
@@ -49,7 +49,7 @@ function describeKeyChanges(changes: readonly CountedChange[]): Phrase {
   if (namedChanges.length === 0) return buildPhrase(counts);
   const folders = sortLargestFirst(
     [...groupBy(namedChanges, ({ name }) => toFirstLevel(name)).values()].map((group) => ({
-      name: findCommonFolder(group.map(({ name }) => name)),
+      name: findFolderOrFirstName(group.map(({ name }) => name)),
       count: sumCounts(group),
     })),
   );

@@ -170,10 +170,15 @@ export function createTimelineReader(
       ]),
       ...uncompared.flatMap(({ id, beforeId }) => [id, beforeId]),
     ]);
+    const oldestBeforeMs = Math.min(...summaries.map(({ beforeAt }) => beforeAt?.getTime() ?? Infinity));
+    const restoreTimes =
+      oldestBeforeMs === Infinity ? [] : await store.listRestoreTimes(dc, new Date(oldestBeforeMs));
     const changeRows = await mapWithBreaks(summaries, (summary) => {
       const digest = digests.get(summary.id);
       const hasOpenLoss = now.losses.some(({ missingIn }) => missingIn?.snapshotId === summary.id);
-      return digest === undefined ? [] : buildChangeRows(summary, digest, { keptIds, hasOpenLoss });
+      return digest === undefined
+        ? []
+        : buildChangeRows(summary, digest, { keptIds, hasOpenLoss, restoreTimes });
     });
     const isInPeriod = ({ at: time }: TimelineRow) =>
       Date.parse(time) >= period.from.getTime() && Date.parse(time) < (at.untilMs ?? Infinity);
