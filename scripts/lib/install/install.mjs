@@ -78,7 +78,7 @@ export function explainInstallFailure(output, missing) {
   if (isNative && /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT/.test(output)) {
     return (
       "better-sqlite3 has to be compiled here, and Node's headers can't be downloaded. Install Node with its " +
-      "headers (include/node beside bin), or name them: `npm config set nodedir <prefix>`."
+      "headers (include/node beside bin), or set the variable npm_config_nodedir to the folder that contains include/."
     );
   }
   if (/ENOTFOUND|EAI_AGAIN|ECONNREFUSED|ETIMEDOUT|ECONNRESET|network/i.test(output)) {

@@ -109,9 +109,10 @@ function Actions({ children }: { children: ReactNode }) {
 }
 
 function NoToken({ make }: { make: ReactNode }) {
+  const seesAllTokens = useCan("access.manage", everywhere).allowed;
   return (
     <Empty
-      title="No API tokens"
+      title={seesAllTokens ? "No API tokens" : "You have no API tokens"}
       actions={make}
       command={<CliStrip command="snapkeep token create --role operator --name ci" />}
       picture={false}

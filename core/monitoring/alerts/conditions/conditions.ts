@@ -148,8 +148,9 @@ export const alertConditions = {
       if (state === "unknown") return "as before";
       if (findRestoreObstacle(health) !== null || healthy === null || total === null) return null;
       const action = createLinkAction("Open", buildDatacenterHref(dc));
+      const advice = total > 2 ? "A third server has joined, but doesn't vote." : "Add a third server.";
       const detail = hasOnlyTwoVoters(health)
-        ? `Snapshots keep working, but ${twoVotersText}. Add a third server.`
+        ? `Snapshots keep working, but ${twoVotersText}. ${advice}`
         : "Snapshots keep working as long as there is a leader.";
       if (healthy >= total)
         return hasOnlyTwoVoters(health)

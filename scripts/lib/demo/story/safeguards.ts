@@ -16,6 +16,8 @@ export async function protect({ act, runtime, webhookUrl, everyHours }: Stage, a
   });
   for (const dc of [dc1, dc2]) await takeSnapshot({ act }, admin, { ...dc, note: "first snapshot" });
   await act(admin, "schedules.save", { clusterId, cron: `0 */${everyHours} * * *`, timeZone: "UTC" });
+  // Records the schedule's RPO today. Otherwise, the evidence report would date it from the first page that asks for it.
+  await act(admin, "clusters.datacenters", {});
   await act(admin, "retention.save", { clusterId, ...usualRules });
   const secret = `whsec_${randomBytes(24).toString("base64")}`;
   const config = { kind: "webhook", url: webhookUrl, secret } as const;
