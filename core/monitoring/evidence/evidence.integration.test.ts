@@ -345,7 +345,10 @@ it("the log, the lists and the timeline name the same users as the report", asyn
     timeline.rows.filter((row) => row.kind === kind).map((row) => JSON.stringify(row));
   const approved = expect.stringMatching(/by ada.*approved by bob/);
   expect(listRowTexts("restore")).toEqual([approved]);
-  expect(listRowTexts("partialRestore")).toEqual([expect.stringContaining("bob undid"), approved]);
+  expect(listRowTexts("partialRestore")).toEqual([
+    expect.stringContaining("bob undid"),
+    expect.stringMatching(/ada restored.*approved by bob/),
+  ]);
 });
 
 it("a search for a key finds the restore of its folder", async () => {

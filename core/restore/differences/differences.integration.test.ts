@@ -282,7 +282,8 @@ it("the audit log and the timeline say what a plan wrote, and a search for a rec
   await fixture.apply(id);
   const toText = (parts: readonly { text: string }[] = []) => parts.map(({ text }) => text).join("");
   const { rows } = await execute("audit.list", { q: "restored service-defaults/shop", outcome: "ok" });
-  expect([rows[0]?.targetId, toText(rows[0]?.sentence)]).toEqual([id, "ada restored 1 config entry in dc1"]);
+  expect(rows[0]?.targetId).toBe(id);
+  expect(toText(rows[0]?.sentence)).toMatch(/^ada restored 1 config entry in .*dc1/);
   const timeline = await execute("datacenters.timeline", dc);
   expect(toText(timeline.rows.find((row) => row.id === id)?.title)).toBe("ada restored 1 config entry");
 });

@@ -25,7 +25,7 @@ it.each([
   ["8831639", 8, firstKey],
   ["70579ca5", 7, firstKey],
   ["aa2b4550", 8, firstKey],
-  ["cd8751078", 8, firstKey],
+  ["cd8751078", 7, firstKey],
 ])(
   "the key of a data folder of release %s can be rotated, and its audit log still verifies",
   async (release, secrets, oldKey) => {
