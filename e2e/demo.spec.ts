@@ -89,7 +89,7 @@ async function restoreOverwrittenValue(page: Page): Promise<void> {
 
 async function undoDeploy(page: Page): Promise<void> {
   await tryItOf(page).getByRole("button", { name: "Next step" }).click();
-  const link = tryItOf(page).getByRole("link", { name: "its row in the timeline" });
+  const link = tryItOf(page).getByRole("link", { name: "its row" });
   await expect(link).toHaveAttribute("href", /row=/);
   await link.click();
   const { timeline, picked } = partsOf(page);

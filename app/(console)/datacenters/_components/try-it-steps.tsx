@@ -64,8 +64,7 @@ export function renderDemoSteps(
       Deploy 411 overwrote three keys in shop/, and a hotfix corrected one.{" "}
       {may("restore.run") ? (
         <>
-          Open <DeployLink dc={dc}>its row in the timeline</DeployLink>, and then “Review and undo…”. The
-          hotfix stays.
+          Open <DeployLink dc={dc}>its row</DeployLink>, and then “Review and undo…”. The hotfix stays.
         </>
       ) : (
         "Sign in as admin to undo the deploy."
