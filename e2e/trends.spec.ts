@@ -27,8 +27,7 @@ test("the chart shows the trend of imported files, and sorting finds the largest
   world: { dc1 },
 }) => {
   const env = { CONSUL_HTTP_ADDR: dc1.httpAddress, CONSUL_HTTP_TOKEN: dc1.token ?? "" };
-  // On a busy host, data that arrives after the page would move the chart during a click.
-  const snapkeep = await startSnapkeep({ ...env, SNAPKEEP_PAGE_WAIT_MS: "60000" });
+  const snapkeep = await startSnapkeep(env);
   const context = await browser.newContext({
     baseURL: snapkeep.baseUrl,
     storageState: await signUp(snapkeep),
@@ -65,6 +64,8 @@ test("the chart shows the trend of imported files, and sorting finds the largest
     await chart.getByRole("button", { name: "Expand" }).click();
     await expect(lane).toContainText("100 KB");
     await expectGoodLooks(page, "the expanded chart");
+    // On a phone, the scripts remove the page's head, which moves the chart away from a click at that moment.
+    await page.setViewportSize(desktop);
     await lane.press("Home");
     await lane.press("ArrowRight");
     await expect(lane).toContainText(/File, .*size 1[01]\.\d KB/);
