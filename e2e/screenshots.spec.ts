@@ -1,5 +1,6 @@
 // Follows the guides "Getting started" and "Snapshots", and the demo's story. With `npm run screenshots`, it replaces the
 // pictures of the guides and the README.
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { Page } from "@playwright/test";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
@@ -147,6 +148,19 @@ async function showDeploy(page: Page): Promise<void> {
   await shoot(page, "differences");
 }
 
+async function showEvidence(page: Page): Promise<void> {
+  await page.goto("/audit");
+  await press(page, "Evidence report…");
+  const download = page.waitForEvent("download");
+  await press(page, "Save report");
+  const report = await page.context().newPage();
+  await report.setContent(readFileSync(await (await download).path(), "utf8"));
+  const firstPage = report.locator(".first");
+  await expect(firstPage).toContainText("Were snapshots taken on time?");
+  await firstPage.screenshot({ path: fileOf("evidence") });
+  await report.close();
+}
+
 async function takeWithoutLeader(page: Page, demo: Demo, commands: { pause: string; resume: string }) {
   await page.goto(dc1Page);
   demo.run(commands.pause);
@@ -179,6 +193,7 @@ test("a small laptop shows twelve snapshots in one line each, a deleted folder, 
     await shoot(page, "audit");
     await showEarlierValue(page);
     await showDeploy(page);
+    await showEvidence(page);
 
     await takeWithoutLeader(page, demo, { pause, resume });
     await page.setViewportSize({ width: 1280, height: 720 });

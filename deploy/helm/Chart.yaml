@@ -2,5 +2,5 @@ apiVersion: v2
 name: snapkeep
 description: A console for Consul snapshots
 type: application
-version: 1.9.0
-appVersion: 1.9.0
+version: 1.10.0
+appVersion: 1.10.0
