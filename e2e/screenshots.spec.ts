@@ -153,12 +153,12 @@ async function showEvidence(page: Page): Promise<void> {
   await press(page, "Evidence report…");
   const download = page.waitForEvent("download");
   await press(page, "Save report");
-  const report = await page.context().newPage();
-  await report.setContent(readFileSync(await (await download).path(), "utf8"));
-  const firstPage = report.locator(".first");
+  const report = readFileSync(await (await download).path(), "utf8");
+  await page.goto("about:blank");
+  await page.setContent(report);
+  const firstPage = page.locator(".first");
   await expect(firstPage).toContainText("Were snapshots taken on time?");
   await firstPage.screenshot({ path: fileOf("evidence") });
-  await report.close();
 }
 
 async function takeWithoutLeader(page: Page, demo: Demo, commands: { pause: string; resume: string }) {
