@@ -151,6 +151,7 @@ async function showDeploy(page: Page): Promise<void> {
 async function showEvidence(page: Page): Promise<void> {
   await page.goto("/audit");
   await press(page, "Evidence report…");
+  await page.getByLabel("Last day").fill(new Date().toISOString().slice(0, 10));
   const download = page.waitForEvent("download");
   await press(page, "Save report");
   const report = readFileSync(await (await download).path(), "utf8");

@@ -64,8 +64,6 @@ test("the chart shows the trend of imported files, and sorting finds the largest
     await chart.getByRole("button", { name: "Expand" }).click();
     await expect(lane).toContainText("100 KB");
     await expectGoodLooks(page, "the expanded chart");
-    // On a phone, the scripts remove the page's head, which moves the chart away from a click at that moment.
-    await page.setViewportSize(desktop);
     await lane.press("Home");
     await lane.press("ArrowRight");
     await expect(lane).toContainText(/File, .*size 1[01]\.\d KB/);

@@ -20,22 +20,24 @@ type Props = {
 export function HistoryHead({ page, wide, quietTake }: Props) {
   if (!wide) return <h1 className="sr-only">Snapshots</h1>;
   return (
-    <PageHead
-      title="Snapshots"
-      sub={page === undefined ? undefined : describeStoredSnapshots(page)}
-      actions={
-        <>
-          <GuardedButton
-            permission="snapshot.upload"
-            leftSection={<IconUpload aria-hidden />}
-            onClick={openUploadDialog}
-          >
-            Upload
-          </GuardedButton>
-          <TakeButton primary={!quietTake} />
-        </>
-      }
-    />
+    <div className={classes.wideHead}>
+      <PageHead
+        title="Snapshots"
+        sub={page === undefined ? undefined : describeStoredSnapshots(page)}
+        actions={
+          <>
+            <GuardedButton
+              permission="snapshot.upload"
+              leftSection={<IconUpload aria-hidden />}
+              onClick={openUploadDialog}
+            >
+              Upload
+            </GuardedButton>
+            <TakeButton primary={!quietTake} />
+          </>
+        }
+      />
+    </div>
   );
 }
 
