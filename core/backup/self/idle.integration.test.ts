@@ -1,7 +1,9 @@
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { minuteMs } from "#core/kernel/time/durations.ts";
+import { startConsulServer } from "#testing/consul-cluster.ts";
+import { writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
@@ -25,6 +27,8 @@ beforeEach(async () => {
   snapkeep = await startRuntime({ consulAddress: "", clock });
   await snapkeep.execute("copies.saveDestination", { name: "nas", config: { kind: "folder", path: disk } });
   await snapkeep.runtime.copy();
+  // The notice about the instance key is a real change.
+  await snapkeep.runtime.watch();
   for (let round = 0; round < 3; round += 1) await passTenMinutes();
 });
 afterEach(async () => {
@@ -41,6 +45,30 @@ it("two idle hours write no backup, and count as successful ones", async () => {
   await snapkeep.runtime.watch();
   const { alarms: alerts } = await snapkeep.execute("alerts.active", {});
   expect(alerts.filter(({ title }) => /database/i.test(title))).toEqual([]);
+});
+
+it("other teams' writes to Consul write no backup between two snapshots", async () => {
+  const consul = await startConsulServer({ dev: true });
+  onTestFinished(() => consul.stop());
+  const cluster = { name: "prod", addresses: [consul.server.httpAddress] };
+  const { id: clusterId } = await snapkeep.execute("clusters.create", cluster);
+  await snapkeep.take({ clusterId, datacenter: "dc1" });
+  async function passBusyRounds(count: number): Promise<void> {
+    for (let round = 0; round < count; round += 1) {
+      await writeKey(consul.target(), `jobs/${passedMs}`, "done");
+      await snapkeep.runtime.checkLive();
+      await snapkeep.runtime.copy();
+      await snapkeep.runtime.sweep();
+      await snapkeep.runtime.watch();
+      // After a longer pause, the deletion check would be overdue, and its return would be news.
+      passedMs += 5 * minuteMs;
+      await snapkeep.runtime.backUp();
+    }
+  }
+  await passBusyRounds(8);
+  const filesBefore = listBackupFiles();
+  await passBusyRounds(6);
+  expect(listBackupFiles()).toEqual(filesBefore);
 });
 
 it("a destination that was emptied meanwhile gets its backup again", async () => {

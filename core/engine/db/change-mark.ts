@@ -5,14 +5,18 @@ import { writeSetting } from "./settings.ts";
 const bookkeepingRows = new WeakMap<Database["prisma"], number>();
 
 /**
- * Writes a setting that changes although nothing happens, and that a restored database can do without. It is no reason
- * for a backup. The transaction keeps `readChangeMark` from seeing the write before it is counted.
- * @param tx the open transaction, if there is one.
+ * Marks one written row as no reason for a backup: it changes although nothing happens, and a restored database can do
+ * without the change. Call it in the transaction of the write, so that `readChangeMark` can't see one without the other.
  */
+export function countRowAsBookkeeping(db: Database): void {
+  bookkeepingRows.set(db.prisma, (bookkeepingRows.get(db.prisma) ?? 0) + 1);
+}
+
+/** Writes a setting that is only bookkeeping. @param tx the open transaction, if there is one. */
 export async function writeBookkeeping(db: Database, key: string, value: string, tx?: Tx): Promise<void> {
   if (tx === undefined) return db.transaction((ownTx) => writeBookkeeping(db, key, value, ownTx));
   await writeSetting(tx, key, value);
-  bookkeepingRows.set(db.prisma, (bookkeepingRows.get(db.prisma) ?? 0) + 1);
+  countRowAsBookkeeping(db);
 }
 
 /**

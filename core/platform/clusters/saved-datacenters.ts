@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import { type Database, readSetting, type Tx, writeBookkeeping, writeSetting } from "#core/engine/db/index.ts";
 import { raftServerList } from "#core/kernel/consul/consul-servers.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { datacenterHealth } from "./contract.ts";
@@ -36,7 +36,7 @@ export type SavedDatacenter = z.infer<typeof seenDatacenter>;
 
 /** The last known state of datacenters. It is stored, because it is most useful during an outage. */
 export function createSavedDatacenters(db: Database) {
-  let lastWrittenJson = "";
+  let lastWritten = { json: "", stateJson: "" };
   async function readRemovedKeys(tx: Tx = db.prisma): Promise<Set<string>> {
     const stored = await readSetting(tx, removedKey);
     return new Set(storedRemoved.readOr(stored, []));
@@ -55,12 +55,15 @@ export function createSavedDatacenters(db: Database) {
       const stored = await readSetting(db.prisma, settingKey);
       return storedSeen.readOr(stored, []);
     },
-    /** Only writes if more than the index has changed. */
+    /** A datacenter's index changes all the time, so that alone is no reason for a backup. */
     async write(datacenters: readonly SavedDatacenter[]): Promise<void> {
-      const stateJson = JSON.stringify(datacenters.map(({ raftIndex: _, ...dc }) => dc));
-      if (stateJson === lastWrittenJson) return;
-      await writeSetting(db.prisma, settingKey, JSON.stringify(seenList.parse(datacenters)));
-      lastWrittenJson = stateJson;
+      const saved = seenList.parse(datacenters);
+      const json = JSON.stringify(saved);
+      if (json === lastWritten.json) return;
+      const stateJson = JSON.stringify(saved.map(({ raftIndex: _, ...dc }) => dc));
+      if (stateJson === lastWritten.stateJson) await writeBookkeeping(db, settingKey, json);
+      else await writeSetting(db.prisma, settingKey, json);
+      lastWritten = { json, stateJson };
     },
   };
 }

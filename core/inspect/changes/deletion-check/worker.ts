@@ -128,7 +128,8 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
       const stored = { ...result, checkedAt, validUntil };
       const hasChanged =
         JSON.stringify(pickShownFields(before, nowMs)) !== JSON.stringify(pickShownFields(stored, nowMs));
-      if (hasChanged || isRead) await store.saveDeletionCheck(dc, stored, tx);
+      if (hasChanged) await store.saveDeletionCheck(dc, stored, tx);
+      else if (isRead) await store.renewDeletionCheck(dc, stored, tx);
       return hasChanged;
     });
     if (isNews) deps.onNews();

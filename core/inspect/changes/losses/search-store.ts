@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Database, Tx } from "#core/engine/db/index.ts";
+import { countRowAsBookkeeping, type Database, type Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, pickScope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { deletionCheckSchema } from "../contract.ts";
@@ -30,7 +30,8 @@ const toSearchableSnapshot = (
 });
 
 /** Reads the snapshots and summaries that are searched for losses, and remembers how far that has come. */
-export function createSearchStore({ prisma }: Database) {
+export function createSearchStore(db: Database) {
+  const { prisma } = db;
   const findReport = (dc: Datacenter, tx: Tx = prisma) =>
     tx.lossReport.findUnique({ where: { clusterId_datacenter: pickScope(dc) } });
   const putReport = (
@@ -57,6 +58,11 @@ export function createSearchStore({ prisma }: Database) {
       ),
     saveDeletionCheck: (dc: Datacenter, check: StoredDeletionCheck, tx: Tx) =>
       putReport(dc, { checkJson: JSON.stringify(check) }, tx),
+    /** For a check with the same result as the one before it. */
+    async renewDeletionCheck(dc: Datacenter, check: StoredDeletionCheck, tx: Tx): Promise<void> {
+      await putReport(dc, { checkJson: JSON.stringify(check) }, tx);
+      countRowAsBookkeeping(db);
+    },
     listFormerReports: (tx: Tx = prisma) => tx.lossReport.findMany({ where: { foundJson: { not: "null" } } }),
     clearFormerReport: (dc: Datacenter, tx: Tx) => putReport(dc, { foundJson: "null" }, tx),
 
