@@ -45,6 +45,7 @@ export {
 export { hasReturnedRecords, type LossOutline } from "./search/returned.ts";
 export { createLossFollowUpWorker } from "./search/second-look.ts";
 export { type ChangeService, createChangeService, findDatacenterOnFirstPage, parseSince } from "./service.ts";
+export { createSnapshotSequence, type SnapshotSequence } from "./snapshot-sequence.ts";
 export { type ChangeStore, createChangeStore } from "./store.ts";
 export { createSummaryWorker } from "./summaries.ts";
 export { createUsualCounts, type OwnWrites } from "./usual-counts.ts";

@@ -16,11 +16,11 @@ import { getExpiryCutoff, type SeenClock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
-import { isMislabelled } from "#core/restore/origin/index.ts";
 import { toWatchedPrefixes } from "./names.ts";
 import { sumChanges, toKindsJson } from "./rows.ts";
 import { lessonKeptMs } from "./rule/ages.ts";
 import { getUsualPeriod } from "./rule/counts.ts";
+import { createSnapshotSequence } from "./snapshot-sequence.ts";
 import type { ChangeStore, UncomparedSnapshot } from "./store.ts";
 
 const checkEveryMs = 15_000;
@@ -83,20 +83,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
     return contents.openForSinglePass(id, stopping.signal);
   }
 
-  /** What another datacenter's file or a lagging follower's snapshot lacks would look like deletions. */
-  async function isOutOfSequence(id: string): Promise<boolean> {
-    const snapshot = await snapshots.get(id);
-    return snapshot.behindIndex != null || isMislabelled(deps.health, snapshot);
-  }
-
-  async function findPreviousSnapshot(
-    snapshot: UncomparedSnapshot,
-  ): Promise<Pick<UncomparedSnapshot, "id" | "takenAt"> | null> {
-    const earlier = await store.findPreviousGood(snapshot);
-    return earlier !== null && (await isOutOfSequence(earlier.id))
-      ? findPreviousSnapshot({ ...snapshot, ...earlier })
-      : earlier;
-  }
+  const { isOutOfSequence, findPreviousSnapshot } = createSnapshotSequence(deps);
 
   /** @returns false: an index isn't there. */
   async function compareAndSaveSummary(snapshot: UncomparedSnapshot): Promise<boolean> {

@@ -1,8 +1,10 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
+import { startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { call, consul, prepareLossFixture, remove, snapkeep, take } from "#testing/fixtures/loss-fixture.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
+import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { DifferenceFocus, DifferenceGroup } from "./contract.ts";
 import { formatWithinPart } from "./focus.ts";
@@ -190,4 +192,21 @@ it("a list that starts from another snapshot calls no key the change's own", asy
   const { listNames, change } = await openUndo(earlier, { changedIn: after });
   expect(change?.whyUnknown).toMatch(/doesn't start from the snapshot just before/);
   expect(listNames(({ relation }) => relation === "own")).toEqual([]);
+});
+
+it("an undo doesn't fall back to an upload of another cluster's archive", async () => {
+  const staging = await startConsulServer({ dev: true });
+  onTestFinished(() => staging.stop());
+  const address = staging.server.httpAddress;
+  const { id } = await snapkeep.execute("clusters.create", { name: "staging", addresses: [address] });
+  await snapkeep.take({ clusterId: id, datacenter: "dc1" });
+  const earlier = await beatAndTake();
+  const archive = Buffer.from(await (await fetch(`${address}/v1/snapshot`)).arrayBuffer());
+  await uploadArchive(snapkeep, archive, dc);
+  const before = await beatAndTake();
+  await write(inApp("url"), "bad");
+  const after = await beatAndTake();
+  await deleteSnapshot(before);
+  const { change } = await snapkeep.execute("datacenters.change", { ...dc, snapshotId: after });
+  expect(change?.undoFrom?.snapshotId).toBe(earlier);
 });

@@ -1,3 +1,4 @@
+import { createSnapshotSequence } from "#core/inspect/changes/index.ts";
 import { createSupervisor } from "#core/kernel/workers/supervisor.ts";
 import {
   createAlertService,
@@ -76,7 +77,8 @@ export function wireMonitoring(deps: Deps) {
     protection,
     store: createDatacenterStore(db),
     goodAmong: changeStore.filterGoodIds,
-    findPreviousGood: changeStore.findPreviousGood,
+    findPreviousSnapshot: createSnapshotSequence({ store: changeStore, snapshots, health })
+      .findPreviousSnapshot,
   });
   return { proxy, supervisor, facts, protection, alerts, silences, datacenters };
 }

@@ -17,7 +17,7 @@ async function prepareDeploy(deploy: MadeUpChanges = { keys: [...beats, ...listK
   const store = createDatacenterStore(fixture.db);
   const { filterGoodIds: goodAmong, findPreviousGood } = createChangeStore(fixture.db);
   const read = createChangeDetailsReader(
-    { store, goodAmong, findPreviousGood },
+    { store, goodAmong, findPreviousSnapshot: findPreviousGood },
     createChangeDigestReader(store, createLogger("silent")),
   );
   const before = { beforeId: "before", beforeAt: daysAgo(6) };

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import type { ChangeStore, CountedChange } from "#core/inspect/changes/index.ts";
+import type { CountedChange, SnapshotSequence } from "#core/inspect/changes/index.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { ChangeDetails, ChangeLine, changeDetailsInput } from "../contract.ts";
 import { joinSentences } from "../phrase.ts";
@@ -13,7 +13,7 @@ import { toSnapshotOrigin } from "./timeline-rows.ts";
 type Deps = {
   store: DatacenterStore;
   goodAmong: (ids: string[]) => Promise<ReadonlySet<string>>;
-  findPreviousGood: ChangeStore["findPreviousGood"];
+  findPreviousSnapshot: SnapshotSequence["findPreviousSnapshot"];
 };
 
 const firstLinesMax = 4;
@@ -54,7 +54,7 @@ function describeUndo(changes: readonly CountedChange[], undoWarning: string | n
 
 /** What one snapshot has changed, and what undoes it. It only reads the summary, so both snapshots can be gone. */
 export function createChangeDetailsReader(
-  { store, goodAmong, findPreviousGood }: Deps,
+  { store, goodAmong, findPreviousSnapshot }: Deps,
   digestReader: ChangeDigestReader,
 ) {
   return async function readChangeDetails({
@@ -71,7 +71,7 @@ export function createChangeDetailsReader(
     const isBeforeKept = keptIds.has(beforeId);
     const undoFromId = isBeforeKept
       ? beforeId
-      : (await findPreviousGood({ ...dc, id: beforeId, takenAt: summary.beforeAt }))?.id;
+      : (await findPreviousSnapshot({ ...dc, id: beforeId, takenAt: summary.beforeAt }))?.id;
     const undoFrom = undoFromId === undefined ? null : await store.findSnapshot(undoFromId);
     const before = isBeforeKept ? undoFrom : null;
     const [classified] = extent === "all" ? await digestReader.readClassifiedChanges(dc, [summary]) : [];
