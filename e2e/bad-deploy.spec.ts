@@ -240,7 +240,7 @@ test("a folder includes its subfolders, and a selection stays after a reload, an
   const sides = { a: { snapshotId }, b: { clusterId: "c-environment", datacenter: "dc1" } };
   for (let count = 0; count < 12; count++)
     await ended(page, `/comparisons/${(await send<{ id: string }>(page, "post", "/comparisons", sides)).id}`);
-  await page.goto(`/comparisons?a=${snapshotId}&b=live&within=prefix:${storeId}`);
+  await chooseAction(page, "Compare again");
   await expect(page.getByText("4 rows are no longer selected.")).toBeVisible();
   await expect(restoreButton).toHaveText("Restore…");
   await expect(checkbox("store/cart/")).not.toBeChecked();
@@ -261,6 +261,20 @@ test("comparing again doesn't preselect a hotfix or a new difference", async () 
   await expect(page.getByText("1 row is no longer selected.")).toBeVisible();
   await expect(page.getByRole("button", { name: "Restore 1 key…" })).toBeVisible();
   await expect(findDifferences(page).checkbox("mail/host")).toBeChecked();
+});
+
+test("a selection that the user has left doesn't come back with the next link", async () => {
+  const writeBoth = (value: string) =>
+    Promise.all(["left/a", "left/b"].map((key) => writeKey(consul.target(), key, value)));
+  await writeBoth("good");
+  const snapshotId = await takeCompared(page, "before leaving");
+  await writeBoth("bad");
+  for (const key of ["left/a", "left/b"]) {
+    await page.goto(`/comparisons?a=${snapshotId}&b=live`);
+    const checkbox = findDifferences(page).checkbox(key);
+    await expect(() => checkbox.check()).toPass();
+    await expect(page.getByRole("button", { name: "Restore 1 key…" })).toBeVisible();
+  }
 });
 
 test("a viewer sees the sizes of a difference, and nothing to select", async ({ browser }) => {

@@ -7,7 +7,7 @@ import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
 import { encodeItemBitmap } from "#core/restore/differences/names.ts";
 import { findChosenRestoreTarget, getDefaultRestoreTarget } from "../_lib/live-datacenter.ts";
-import type { CompareParams, UpdateCompareParams } from "../_lib/params.ts";
+import { type CompareParams, liveSideParam, type UpdateCompareParams } from "../_lib/params.ts";
 import { planDifferences } from "../actions.ts";
 import { type DifferenceChoiceState, useDifferenceChoice } from "./use-choice.ts";
 import type { LoadedDifferences } from "./use-differences.ts";
@@ -41,7 +41,11 @@ export function useDifferenceRestore(
   const usualTarget = comparison === undefined ? null : getDefaultRestoreTarget(comparison);
   const ownTarget = findChosenRestoreTarget(params);
   const target = ownTarget ?? usualTarget;
-  const choiceState = useDifferenceChoice(differences, target);
+  const choiceState = useDifferenceChoice(
+    differences,
+    target,
+    params.b === liveSideParam && params.id === null,
+  );
   const scopes = [comparison?.a, comparison?.b, target].filter((scope) => scope != null);
   const isAllowed = useCanInAllScopes("restore.run", scopes).allowed;
   if (!differences?.isForRestore) return null;
