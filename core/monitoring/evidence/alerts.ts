@@ -1,5 +1,5 @@
 import type { EvidenceReport } from "./contract.ts";
-import { allTime, type ReportSpan, type ScopeFilter, splitIntoTimeSlices } from "./slices.ts";
+import { allTime, isInScope, type ReportSpan, type ScopeFilter, splitIntoTimeSlices } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
 
 type Alert = Awaited<ReturnType<EvidenceStore["listAlerts"]>>[number];
@@ -36,11 +36,6 @@ export async function gatherAlerts(
     }
   return { losses, criticalAlerts: [...critical.values()] };
 }
-
-/** An alert about a whole cluster, or about Snapkeep, concerns each datacenter in it. */
-const isInScope = ({ clusterId, datacenter }: Alert, scope: ScopeFilter): boolean =>
-  (clusterId === null || clusterId === (scope.clusterId ?? clusterId)) &&
-  (datacenter === null || datacenter === (scope.datacenter ?? datacenter));
 
 const toReportAlert = ({ clusterName, datacenter, title, since, endedAt }: Alert) => ({
   clusterName,

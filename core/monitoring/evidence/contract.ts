@@ -199,6 +199,8 @@ export const evidenceReport = z.object({
           action: z.enum(["apply", "undo"]),
           snapshotId: z.string().nullable(),
           selected: z.array(z.string()),
+          /** What a plan from a list of differences writes, as in the timeline. null for other plans. */
+          writes: z.string().nullable(),
           /** As in the audit log. null: it is still running. */
           outcome: createTypedStringSchema<AuditOutcome>().nullable(),
           text: z.string().nullable(),

@@ -30,7 +30,7 @@ import {
 import { formatEvidenceLabel } from "./labels.ts";
 import { findMissingHistory, listReportLimitations } from "./limitations.ts";
 import { settingActions } from "./setting-history.ts";
-import { allTime, type ReportSpan, type ScopeFilter } from "./slices.ts";
+import { allTime, isInScope, type ReportSpan, type ScopeFilter } from "./slices.ts";
 import type { AuditRow, EvidenceStore } from "./store.ts";
 
 export type EvidenceSources = HolderSources &
@@ -78,7 +78,7 @@ export async function gatherEvidence(
   const accounts = await readAccounts(sources, roleEntries, removals);
   const { assumed, ...access } = summarizeAccess(accounts, { from, until: end });
   const { state, archivesElsewhere, lastEntry, head, checkedAt } = await sources.verify();
-  const changes = await store.listAuditEntries(rulesActions, span);
+  const changes = (await store.listAuditEntries(rulesActions, span)).filter((row) => isInScope(row, scope));
   const findApproval = await store.loadApprovals(changes);
   const figures = {
     ...counted,

@@ -1,6 +1,11 @@
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { withoutKeyNames } from "#core/platform/audit/names.ts";
-import { formatSelectionNames, parseSelections } from "#core/restore/partial/index.ts";
+import {
+  formatListedWrites,
+  formatSelectionNames,
+  parseSelections,
+  parseStoredPlanFacts,
+} from "#core/restore/partial/index.ts";
 import type { EvidenceReport } from "./contract.ts";
 import type { ReportSpan } from "./slices.ts";
 import type { EvidenceStore } from "./store.ts";
@@ -26,6 +31,8 @@ export function listPartialRestores({ entries, plans, findApproval }: Stored, { 
         action: intent.action === "recovery.undo" ? "undo" : "apply",
         snapshotId: intent.snapshotId,
         selected: plan === undefined ? [] : formatSelectionNames(parseSelections(plan)),
+        writes:
+          plan === undefined ? null : formatListedWrites(parseSelections(plan), parseStoredPlanFacts(plan)),
         outcome: end?.outcome ?? null,
         text: end?.detail == null ? null : withoutKeyNames(end.detail),
         byName: approval?.requestedBy ?? actorName,

@@ -150,6 +150,13 @@ it("a report for one cluster says so in its title, its file name and its audit e
   expect(content).not.toContain(s3.secretAccessKey);
 });
 
+it("a report for one cluster leaves out the changes to another one", async () => {
+  const listActions = async (scope: object) => (await readReport(scope)).changes.map(({ action }) => action);
+  expect(await listActions(good.dc)).toContain("retention.set");
+  expect(await listActions(bad.dc)).toContain("destination.set");
+  expect(await listActions(bad.dc)).not.toContain("retention.set");
+});
+
 it("after an upgrade, the remaining copies are filled in, and the time of expired ones is unknown", async () => {
   const { dataFolder } = snapkeep;
   await snapkeep.stop();

@@ -280,10 +280,13 @@ export function createEvidenceStore(db: Database) {
         ["intent", "ok", "failed", "unknown"],
         scope,
       );
-      const plans: ({ id: string; selectionJson: string } | null)[] = [];
+      const plans: ({ id: string; selectionJson: string; countsJson: string } | null)[] = [];
       for (const id of new Set(auditEntries.map(({ targetId }) => targetId).filter((id) => id !== null)))
         plans.push(
-          await prisma.recovery.findUnique({ where: { id }, select: { id: true, selectionJson: true } }),
+          await prisma.recovery.findUnique({
+            where: { id },
+            select: { id: true, selectionJson: true, countsJson: true },
+          }),
         );
       return {
         entries: auditEntries,

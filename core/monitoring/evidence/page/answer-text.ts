@@ -116,7 +116,7 @@ function describeProofs(evidence: EvidenceReport): string[] {
     const overdue = listWith("exception");
     const limits = [...new Set(overdue.map(({ proof }) => proof.limitDays))];
     const limitText = limits.length === 1 ? `, against a limit of ${limits[0]} days` : "";
-    return `${nameOrCount(overdue)} went ${overdue.length > 1 ? "up to " : ""}${formatLongestGap(overdue)} without a passed drill or a restore${limitText}.`;
+    return `${nameOrCount(overdue)} went ${overdue.length > 1 ? "up to" : "about"} ${formatLongestGap(overdue)} without a passed drill or a restore${limitText}.`;
   };
   const exceptions = describeExceptions(evidence, "proofs", { "proof-gap": describeGap });
   if (exceptions.length > 1) return exceptions;
@@ -143,7 +143,7 @@ function describeIncidents(evidence: EvidenceReport, result: AnswerResult): stri
   return [
     result === "unknown"
       ? "Snapkeep no longer has the alerts of the whole period. None that it still has is a loss or critical."
-      : "No loss or critical alert was recorded.",
+      : "No loss raised an alert, and no alert was critical.",
     `Nothing is known to be damaged today${unchecked.length === 0 ? "" : `, but the copies in ${formatCountWithNoun(unchecked.length, "destination")} aren't being checked`}.`,
   ];
 }

@@ -123,7 +123,7 @@ function renderKey(lanes: readonly Lane[]): Markup {
     [
       true,
       html`<rect class="g" x="1" y="3.5" width="5" height="8" rx="1"/><rect class="g" x="7.5" y="3.5" width="5" height="8" rx="1"/>`,
-      "Within the RPO",
+      "Met",
     ],
     [true, html`<svg x="7" overflow="visible">${marks.proof}</svg>`, "Passed drill or restore"],
     [hasState("exception"), marks.exception, "Exception"],

@@ -234,7 +234,7 @@ const toRestoreRow = (restore: ReportDatacenter["restores"][number]): ReportCell
 const toPartialRestoreRow = (restore: ReportDatacenter["partialRestores"][number]): ReportCell[] => [
   renderTimeCell(restore.at),
   restore.action === "undo" ? "undo" : "restore",
-  [...new Set(restore.selected.map(stripSelectionSuffixes))].join(", "),
+  restore.writes ?? [...new Set(restore.selected.map(stripSelectionSuffixes))].join(", "),
   restore.outcome === "ok"
     ? (restore.text ?? "")
     : renderWithDetail(renderProblem(restore.outcome ?? "running"), restore.text),
