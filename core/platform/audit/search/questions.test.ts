@@ -45,3 +45,14 @@ it.each([
 it("a name after a small word is still searched for", () => {
   expect(toAuditSearchTerms("who restored the billing-read", names).at(-1)?.text).toBe("billing-read");
 });
+
+it("a small word between a text and an action belongs to neither", () => {
+  expect(toAuditSearchTerms("who unpinned a snapshot?", names).map(({ text }) => text)).toEqual([
+    "unpinned",
+    "snapshot?",
+  ]);
+});
+
+it("a question about a disabled destination finds the changes to destinations", () => {
+  expect(findActions("who disabled a destination?")).toEqual(["destination.set"]);
+});

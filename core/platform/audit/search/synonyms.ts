@@ -31,6 +31,7 @@ export const actionSynonyms = new Map([
   ["copy.coverage", "what the copies cover"],
   ["destination.accept", "that were"],
   ["destination.retry", "waiting of"],
+  ["destination.set", "disable disabled enable enabled"],
   ["drill.schedule", "of"],
   ["drill.unschedule", "of"],
   ["person.disable", "before leaving"],

@@ -54,7 +54,10 @@ export function toAuditSearchTerms(q: string, names: SearchableNames): AuditSear
     const last = terms.at(-1);
     term.outcomes = outcomesByWord.get(splitNormalizedText(term.text).join(" ")) ?? [];
     if (last !== undefined && isPhrasePart(last) && isPlainTextTerm(term)) last.text += ` ${term.text}`;
-    else terms.push(term);
+    else {
+      if (last !== undefined && isPhrasePart(last)) last.text = trimTrailingStopWords(last.text);
+      terms.push(term);
+    }
     from = to;
   }
   const meaningfulTerms = terms.filter(
@@ -69,6 +72,14 @@ const isPlainTextTerm = ({ keys, outcomes = [] }: AuditSearchTerm): boolean =>
 /** A phrase keeps the small words inside it, but doesn't begin with one. */
 const isPhrasePart = (term: AuditSearchTerm): boolean =>
   isPlainTextTerm(term) && !splitNormalizedText(term.text).every(isStopWord);
+
+/** `unpinned` for `unpinned a`, which stands before the name of an action. */
+function trimTrailingStopWords(phrase: string): string {
+  const parts = phrase.split(" ");
+  return parts
+    .slice(0, parts.findLastIndex((part) => !splitNormalizedText(part).every(isStopWord)) + 1)
+    .join(" ");
+}
 
 const placeholderNouns = new Set("acl folder key policy record role token".split(" "));
 
