@@ -41,6 +41,7 @@ test("a new user reaches a protected datacenter in 4 screens and 12 clicks", asy
     await fill("ACL token", world.dc1.token ?? "");
     await press("Save and continue");
     await expect(page.getByRole("switch", { checked: true })).toHaveCount(3);
+    await expect(page.getByText(/dc1.*dc2/)).toBeVisible();
     await press("Finish setup");
 
     await press("Run drill");

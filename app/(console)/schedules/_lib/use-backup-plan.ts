@@ -20,14 +20,21 @@ export type BackupPlanState = ReturnType<typeof useBackupPlan>;
 /** The preselected plan for a new cluster. @param onApplied gets its first datacenter. */
 export function useBackupPlan(cluster: ClusterView, onApplied: (first: Datacenter | undefined) => void) {
   const health = useQuery({ ...datacentersQuery, refetchInterval: 1_000 });
-  const datacenters = (health.data?.datacenters ?? []).filter(({ clusterId }) => clusterId === cluster.id);
+  const filterOwn = (list: typeof health.data) =>
+    (list?.datacenters ?? []).filter(({ clusterId }) => clusterId === cluster.id);
+  const datacenters = filterOwn(health.data);
   const names = datacenters.map(({ datacenter }) => datacenter);
   const { offers, error } = usePlanOffers(cluster, names);
   const [switched, setSwitched] = useState<Partial<Record<SettingsPart, boolean>>>({});
   const isChosen = (part: SettingsPart) =>
     offers?.[part].state !== "unavailable" && (switched[part] ?? offers?.[part].state === "preselected");
   const finish = useMutation({
-    mutationFn: () => savePlanAndTakeSnapshots(cluster, names, isChosen),
+    async mutationFn() {
+      // Remote datacenters answer a moment after the first one, so the list on the page may still lack some.
+      const { data } = await health.refetch();
+      const currentNames = filterOwn(data).map(({ datacenter }) => datacenter);
+      await savePlanAndTakeSnapshots(cluster, currentNames, isChosen);
+    },
     onSuccess: () => onApplied(datacenters[0]),
   });
   const choose = (part: SettingsPart, isOn: boolean) => setSwitched({ ...switched, [part]: isOn });
