@@ -149,14 +149,15 @@ test("overwritten values are compared on request, and are restored from the hist
 test("recurring deletions leave the page green, and a loss among them has the same count everywhere", async () => {
   await fill("nomad/jobs/a", 2);
   await takeCompared(page, "");
-  for (const [old, next] of ["ab", "bc", "cd", "de"]) {
+  // The timeline needs twelve snapshots to count these deletions as background.
+  for (const [old, next] of "ab bc cd de ef fg gh hi ij jk kl lm".split(" ")) {
     await Promise.all([remove(`nomad/jobs/${old}`), fill(`nomad/jobs/${next}`, 2)]);
     await takeCompared(page, "");
   }
   await page.goto("/");
   await expect(parts.glyph).toHaveAttribute("data-tone", "good");
 
-  await Promise.all([remove("nomad/jobs/e"), remove("search/words/")]);
+  await Promise.all([remove("nomad/jobs/m"), remove("search/words/")]);
   const expectOneCount = async () => {
     for (const part of [parts.verdict, parts.now, parts.picked]) await expect(part).toContainText("602 keys");
     const text = await page.locator("body").ariaSnapshot();

@@ -22,6 +22,7 @@ const writes: Record<string, readonly (string | null)[]> = {
   "gateway/by-mouse.yaml": [119, 131, 250].map(config),
   "gateway/by-keyboard.yaml": [119, 131, 250].map(config),
   "gateway/größe + 1": ["same", "same", "same\r\n"],
+  "gateway/line-end": ["first", "same", "same\r\n"],
   "gateway/password": ["first-secret", "second-secret", "third-secret"],
   "gateway/long": ["\0\u0001", `${half}blue${half}`, `${half}pink${half}`],
   "gateway/overwritten": ["2000", "2250", "2500"],
@@ -96,8 +97,8 @@ test("only the selected version and the one before are read, and both reads are 
 
 test("a rewrite, a line end, 512 KiB on one line and a binary value each get a readable answer", async () => {
   await open("gateway/größe + 1");
-  await versions().nth(1).click();
-  await expect(selected()).toContainText("Written again with the same value");
+  // The rewrite with the same value is no version.
+  await expect(versions()).toHaveText([/Latest/, /Oldest/]);
   await versions().first().click();
   await expect(selected()).toContainText("Only line ends differ.");
   await open("gateway/long");
@@ -195,7 +196,7 @@ for (const device of ["mouse", "keyboard"]) {
 test("a value has no diff if the archive before is damaged, or would have to be downloaded", async () => {
   const archive = path.join(snapkeep.dataFolder, "archives", `${snapshotIds[0]}.snap`);
   writeFileSync(archive, Buffer.alloc(statSync(archive).size));
-  await open("gateway/größe + 1");
+  await open("gateway/line-end");
   await versions().nth(1).click();
   await expect(selected()).toContainText("the version before could not be read");
   await expect(selected().getByRole("tabpanel")).toHaveText("same");
@@ -207,7 +208,7 @@ test("a value has no diff if the archive before is damaged, or would have to be 
   await expect(selected().getByRole("tabpanel")).toHaveText("same");
 
   await makeRemoteOnly(page, snapkeep, snapshotIds[1] ?? "");
-  await open("gateway/größe + 1");
+  await open("gateway/line-end");
   const requests: string[] = [];
   page.on("request", (request) => requests.push(request.url()));
   await versions().first().click();

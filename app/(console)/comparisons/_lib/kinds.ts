@@ -8,9 +8,9 @@ export const sumDifferences = (counts: Counts): number => counts.added + counts.
 export const churnText =
   "Churn is Consul's bookkeeping, such as indexes, tombstones and sessions, and writes that change no value.";
 
-/** The timeline and the history can't compare values, so they count these keys as changed. Empty if there are none. */
+/** Empty if there are none. */
 export function describeRewrittenKeys(kinds: readonly KindDifference[]): string {
   const count = kinds.find(({ kind }) => kind === "kv")?.churn ?? 0;
   if (count === 0) return "";
-  return `${formatCountWithNoun(count, "key was", "keys were")} written again with the same value. The timeline and the history count that as a change.`;
+  return `${formatCountWithNoun(count, "key was", "keys were")} written again with the same value.`;
 }
