@@ -43,7 +43,13 @@ export function createDestinationBackups(deps: Deps) {
   const runExclusively = <T>(work: () => Promise<T>) =>
     turns.run({ system: "database", signal: rounds.signal }, work);
   const backupWriter = createDestinationBackupWriter(
-    { ...deps, images: { read: (work, signal) => runExclusively(() => deps.images.read(work, signal)) } },
+    {
+      ...deps,
+      images: {
+        ...deps.images,
+        read: (work, signal) => runExclusively(() => deps.images.read(work, signal)),
+      },
+    },
     folder,
   );
   const lastTries = new Map<string, { terms: string; atMs: number }>();

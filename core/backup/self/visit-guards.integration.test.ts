@@ -72,7 +72,7 @@ async function afterRound({ destination = {}, ownership, isMoved, around }: Visi
       mayBelongToOriginalInstance: () => false,
       ...ownership,
     },
-    images: { read: (use) => use(image) } as BackupDeps["images"],
+    images: { read: (use) => use(image), readChangeMark: async () => "" } as BackupDeps["images"],
     box: createSecretBox(testChainKey),
     dataFolder: folder,
     version: "1.0.0",

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
+import { readChangeMark } from "./change-mark.ts";
 import { collapseToOneLine, startDatabaseCheck } from "./check.ts";
 import type { Database } from "./database.ts";
 import { readSqliteKeyMark } from "./stored-key-mark.ts";
@@ -72,6 +73,8 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
   }
 
   return {
+    /** While it stays the same, a new image would only differ in bookkeeping. */
+    readChangeMark: () => readChangeMark(db),
     /** One at a time. @throws AppError `conflict` while an old reader is active. */
     async read<T>(work: (image: DatabaseImage) => Promise<T>, signal?: AbortSignal): Promise<T> {
       while (isChecking()) await sleep(100, undefined, signal && { signal });

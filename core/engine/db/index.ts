@@ -1,4 +1,4 @@
-export { countRowAsBookkeeping, probeDatabaseWrite, readChangeMark, writeBookkeeping } from "./change-mark.ts";
+export { countRowAsBookkeeping, probeDatabaseWrite, writeBookkeeping } from "./change-mark.ts";
 export { describeDamagedDatabase, startDatabaseCheck, toDamageErrorIfCorrupt } from "./check.ts";
 export {
   copyDatabase,
