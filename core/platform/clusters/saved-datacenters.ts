@@ -1,5 +1,11 @@
 import { z } from "zod";
-import { type Database, readSetting, type Tx, writeBookkeeping, writeSetting } from "#core/engine/db/index.ts";
+import {
+  type Database,
+  readSetting,
+  type Tx,
+  writeBookkeeping,
+  writeSetting,
+} from "#core/engine/db/index.ts";
 import { raftServerList } from "#core/kernel/consul/consul-servers.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { datacenterHealth } from "./contract.ts";
