@@ -55,7 +55,7 @@ export function toAuditSearchTerms(q: string, names: SearchableNames): AuditSear
     term.outcomes = outcomesByWord.get(splitNormalizedText(term.text).join(" ")) ?? [];
     if (last !== undefined && isPhrasePart(last) && isPlainTextTerm(term)) last.text += ` ${term.text}`;
     else {
-      if (last !== undefined && isPhrasePart(last)) last.text = removeTrailingStopWords(last.text);
+      if (last !== undefined && isPhrasePart(last)) last.text = trimPhraseEnd(last.text);
       terms.push(term);
     }
     from = to;
@@ -74,7 +74,7 @@ const isPhrasePart = (term: AuditSearchTerm): boolean =>
   isPlainTextTerm(term) && !splitNormalizedText(term.text).every(isStopWord);
 
 /** `unpinned` for `unpinned a`, which stands before the name of an action. */
-function removeTrailingStopWords(phrase: string): string {
+function trimPhraseEnd(phrase: string): string {
   const parts = phrase.split(" ");
   return parts
     .slice(0, parts.findLastIndex((part) => !splitNormalizedText(part).every(isStopWord)) + 1)
