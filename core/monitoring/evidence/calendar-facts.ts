@@ -22,6 +22,8 @@ export type CalendarSources = {
 type Installation = {
   settingEntries: readonly AuditRow[];
   destinations: readonly KnownDestination[];
+  /** The time of the oldest audit entry. null: no entries were archived. */
+  loggedSince: Date | null;
   now: Date;
 };
 type DatacenterTimes = {
@@ -33,8 +35,8 @@ type DatacenterTimes = {
 /** Reads what all datacenters share. @returns a function that completes a datacenter's tally for its calendar. */
 export async function loadCalendarFactsReader(sources: CalendarSources, installation: Installation) {
   const { store, safeguardLabels } = sources;
-  const { settingEntries, destinations, now } = installation;
-  const loggedSinceMs = (await store.readFirstRecordTimes()).entry?.getTime() ?? Number.NEGATIVE_INFINITY;
+  const { settingEntries, destinations, loggedSince, now } = installation;
+  const loggedSinceMs = loggedSince?.getTime() ?? Number.NEGATIVE_INFINITY;
   const listSpansWithoutDestination = createDestinationHistory(settingEntries, destinations, loggedSinceMs);
   const copiesRecordedSinceMs = Math.max(
     ((await store.readOffHostStartTime()) ?? now).getTime(),

@@ -12,7 +12,7 @@ import type { EvidenceReport } from "./contract.ts";
 import { readLastGoodTimes, tallyPeriodPerDatacenter } from "./count-period.ts";
 import { computeCoverage } from "./coverage.ts";
 import { judgeRpoPeriods } from "./rpo-periods.ts";
-import type { ReportSpan, ScopeFilter } from "./slices.ts";
+import { isInScope, type ReportSpan, type ScopeFilter } from "./slices.ts";
 import type { AuditRow, EvidenceStore } from "./store.ts";
 import { type DatacenterTally, summarizeRuns } from "./tallies.ts";
 
@@ -108,13 +108,9 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
 const isSameDatacenter = (scope: { clusterId: string; datacenter: string | null }, other: Known): boolean =>
   scope.clusterId === other.clusterId && scope.datacenter === other.datacenter;
 
-const isExpectedInReport = (
-  { clusterId, datacenter }: Known,
-  { span, scope, clusters }: ReportScope,
-): boolean =>
-  clusters.some(({ id, createdAt }) => id === clusterId && new Date(createdAt) < span.until) &&
-  clusterId === (scope.clusterId ?? clusterId) &&
-  datacenter === (scope.datacenter ?? datacenter);
+const isExpectedInReport = (dc: Known, { span, scope, clusters }: ReportScope): boolean =>
+  clusters.some(({ id, createdAt }) => id === dc.clusterId && new Date(createdAt) < span.until) &&
+  isInScope(dc, scope);
 
 async function readSettings(store: EvidenceStore, clusters: readonly ClusterView[], end: Date) {
   const schedules = await store.listSchedules();

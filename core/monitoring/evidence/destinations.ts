@@ -4,7 +4,7 @@ import { type DriverConfig, formatDestinationLocation } from "#core/engine/stora
 import { sortByName } from "#core/kernel/text/compare-names.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { findDisabledTime } from "./setting-history.ts";
-import type { ScopeFilter } from "./slices.ts";
+import { isInScope, type ScopeFilter } from "./slices.ts";
 import type { AuditRow, EvidenceStore } from "./store.ts";
 
 export type DestinationSources = {
@@ -60,9 +60,7 @@ export async function listDestinationProtection(
   const rows: Listed[] = [];
   for (const destination of destinations) {
     const { id, name, clusterId, datacenter, enabled, location, isOffHost, isEncrypted, lock } = destination;
-    const isForScope = (limit: string | null, chosen: string | undefined) =>
-      limit === null || limit === (chosen ?? limit);
-    if (!isForScope(clusterId, scope.clusterId) || !isForScope(datacenter, scope.datacenter)) continue;
+    if (!isInScope(destination, scope)) continue;
     rows.push({
       name,
       location,

@@ -65,7 +65,13 @@ export async function gatherEvidence(
   ];
   const destinations = await readDestinations(sources);
   const names = { clusters: toNamesById(allClusters), destinations: toNamesById(destinations) };
-  const readCalendarFacts = await loadCalendarFactsReader(sources, { settingEntries, destinations, now });
+  const firstRecordTimes = await store.readFirstRecordTimes();
+  const readCalendarFacts = await loadCalendarFactsReader(sources, {
+    settingEntries,
+    destinations,
+    loggedSince: firstRecordTimes.entry,
+    now,
+  });
   const reportScope = {
     span,
     scope,
@@ -89,7 +95,7 @@ export async function gatherEvidence(
     chain: { state, archivesElsewhere, lastEntry, head, checkedAt },
   };
   const recordedPeriods = {
-    ...(await store.readFirstRecordTimes()),
+    ...firstRecordTimes,
     installedAt: await sources.readInstallTime(),
     assumed,
     perhapsNew: perhapsNew.map(formatEvidenceLabel),

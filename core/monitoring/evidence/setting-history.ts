@@ -1,8 +1,9 @@
 import { z } from "zod";
-import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { parseChanges } from "#core/platform/audit/index.ts";
 import { computeProofLimitDays } from "#core/restore/drills/index.ts";
 import type { EvidenceReport } from "./contract.ts";
+import { isInScope } from "./slices.ts";
 import type { AuditRow } from "./store.ts";
 import { always, type TimeSpan } from "./time-spans.ts";
 
@@ -70,9 +71,6 @@ const destinationChange = z.object({ before: destinationState, after: destinatio
 type DestinationState = z.infer<typeof destinationState>;
 type DestinationStop = NonNullable<EvidenceReport["datacenters"][number]["offHost"]["stop"]>;
 
-export const coversDatacenter = ({ clusterId, datacenter }: Scope, dc: Scope): boolean =>
-  (clusterId ?? dc.clusterId) === dc.clusterId && (datacenter ?? dc.datacenter) === dc.datacenter;
-
 /**
  * Prepares a search for the times in which a datacenter provably had no enabled off-host destination. It goes back from
  * today's destinations, and undoes each change. A folder counts as off-host unless it is on this host today.
@@ -94,7 +92,7 @@ export function createDestinationHistory(
     const countIfUsable = (state: DestinationState): number =>
       Number(
         state?.enabled === true &&
-          coversDatacenter(state, dc) &&
+          isInScope(state, dc) &&
           !(state.location && onHostLocations.has(state.location)),
       );
     const spans: (TimeSpan & { stop: DestinationStop | null })[] = [];

@@ -39,7 +39,7 @@ export async function readAllSlices<Row>(
 /** All times that a row can have. SQLite compares times as texts, which needs years of four digits. */
 export const allTime: ReportSpan = { from: new Date(0), until: new Date("9000-01-01T00:00:00Z") };
 
-/** An alert or a change that is about a whole cluster, or about Snapkeep, concerns each datacenter in it. */
+/** What is about a whole cluster, or about Snapkeep, concerns each datacenter in it. */
 export const isInScope = (
   { clusterId, datacenter }: { clusterId: string | null; datacenter: string | null },
   scope: ScopeFilter,
