@@ -1,5 +1,5 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
-import { type ChangeType, createNameSet } from "#core/engine/archive/changes/index.ts";
+import { type ChangeType, changeTypes, createNameSet } from "#core/engine/archive/changes/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
@@ -18,8 +18,6 @@ type Deps = {
   contents: Pick<ContentsService, "loadIndex">;
   comparisons: Pick<ComparisonService, "compareAndStreamLines">;
 };
-
-const changeTypes = ["changed", "added", "removed"] as const;
 
 export const toChangeType = ({ change }: DifferenceLine): ChangeType =>
   change === "touched" ? "changed" : change;

@@ -1,8 +1,10 @@
 import type { IndexedKeyName } from "../contents-index/contract.ts";
 import type { RecordKind } from "../records/visitor.ts";
 
+/** Stored verdicts on background writes and the timeline's titles depend on this order. */
+export const changeTypes = ["changed", "added", "removed"] as const;
 /** `changed`: written again. See `KeyChangeBasis` for a key that has kept its value. */
-export type ChangeType = "added" | "changed" | "removed";
+export type ChangeType = (typeof changeTypes)[number];
 
 export type ChangeCounts = Readonly<Record<ChangeType, number>> & {
   /** Locks, and records that Consul changes all the time. They are only counted here. */

@@ -1,4 +1,4 @@
-import type { ChangeType, KindChanges } from "#core/engine/archive/changes/index.ts";
+import { type ChangeType, changeTypes, type KindChanges } from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { PathChange } from "../contract.ts";
 import { parseKindChanges, parsePathChanges, parseWrites } from "../rows.ts";
@@ -37,8 +37,6 @@ type StoredSummary = {
   removedFromJson: string;
   writesJson: string | null;
 };
-
-const changeTypes = ["changed", "added", "removed"] as const;
 
 const listPathChanges = (json: string, change: ChangeType): CountedChange[] =>
   parsePathChanges(json)

@@ -1,3 +1,4 @@
+import { changeTypes } from "#core/engine/archive/changes/index.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import { formatLossCounts, lossKinds } from "#core/inspect/changes/contract.ts";
 import type { CountedChange } from "#core/inspect/changes/index.ts";
@@ -9,7 +10,6 @@ import { type BackgroundTotal, sortLargestFirst, toFirstLevel } from "./change-d
 
 const namedMax = 2;
 const verbs = { changed: "changed", added: "added", removed: "deleted" } as const;
-const changeTypes = ["changed", "added", "removed"] as const;
 
 export const sumCounts = (changes: readonly { count: number }[]): number =>
   changes.reduce((sum, { count }) => sum + count, 0);
