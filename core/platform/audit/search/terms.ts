@@ -60,9 +60,7 @@ export function toAuditSearchTerms(q: string, names: SearchableNames): AuditSear
     }
     from = to;
   }
-  const meaningfulTerms = terms.filter(
-    (term) => !isPlainTextTerm(term) || !splitNormalizedText(term.text).every(isStopWord),
-  );
+  const meaningfulTerms = terms.filter((term) => !isPlainTextTerm(term) || hasMeaning(term.text));
   return meaningfulTerms.length > 0 ? meaningfulTerms : terms;
 }
 
@@ -70,15 +68,12 @@ const isPlainTextTerm = ({ keys, outcomes = [] }: AuditSearchTerm): boolean =>
   keys.length + outcomes.length === 0;
 
 /** A phrase keeps the small words inside it, but doesn't begin with one. */
-const isPhrasePart = (term: AuditSearchTerm): boolean =>
-  isPlainTextTerm(term) && !splitNormalizedText(term.text).every(isStopWord);
+const isPhrasePart = (term: AuditSearchTerm): boolean => isPlainTextTerm(term) && hasMeaning(term.text);
 
 /** `unpinned` for `unpinned a`, which stands before the name of an action. */
 function trimPhraseEnd(phrase: string): string {
   const parts = phrase.split(" ");
-  return parts
-    .slice(0, parts.findLastIndex((part) => !splitNormalizedText(part).every(isStopWord)) + 1)
-    .join(" ");
+  return parts.slice(0, parts.findLastIndex(hasMeaning) + 1).join(" ");
 }
 
 const placeholderNouns = new Set("acl folder key policy record role token".split(" "));
@@ -111,6 +106,7 @@ const fillerWords = new Set(
   ),
 );
 const isStopWord = (word: string): boolean => smallWords.has(word) || fillerWords.has(word);
+const hasMeaning = (text: string): boolean => !splitNormalizedText(text).every(isStopWord);
 
 /** The words that an action needs. `created or revoked` is one need with two choices. */
 function groupWordsIntoNeeds(words: readonly string[]): number[][] {
