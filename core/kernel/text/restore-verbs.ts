@@ -8,7 +8,7 @@ const verbForms = {
 } as const;
 export type RestoreVerb = keyof typeof verbForms;
 
-/** The verb alone, as it follows "and": `delete`, `deleting`, `deleted`. */
+/** Only the verb, as it follows "and": `delete`, `deleting`, `deleted`. */
 export const formatBareVerb = (verb: RestoreVerb, tense: Tense): string =>
   tense === "running" || tense === "done" ? verbForms[verb][tense] : verb;
 

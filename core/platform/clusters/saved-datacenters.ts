@@ -61,7 +61,7 @@ export function createSavedDatacenters(db: Database) {
       const stored = await readSetting(db.prisma, settingKey);
       return storedSeen.readOr(stored, []);
     },
-    /** A datacenter's index changes all the time, so that alone is no reason for a backup. */
+    /** A datacenter's index changes all the time, so a new index is no reason for a backup. */
     async write(datacenters: readonly SavedDatacenter[]): Promise<void> {
       const saved = seenList.parse(datacenters);
       const json = JSON.stringify(saved);

@@ -213,5 +213,5 @@ export type DifferenceSelection = Pick<
 /** `itemBitmap` has items of the comparison `earlierId`, with the same focus. */
 export const matchItemsInput = differenceListInput.extend({ earlierId: comparisonRef.shape.id, itemBitmap });
 export type MatchItemsRequest = z.output<typeof matchItemsInput>;
-/** The same keys and records in the comparison `id`, as far as it lists them and nobody has written them since. */
+/** The same keys and records in the comparison `id`, as far as it lists them and they weren't written since. */
 export const matchedItems = z.object({ itemBitmap });

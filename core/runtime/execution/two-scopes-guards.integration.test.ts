@@ -177,7 +177,7 @@ describe("once its snapshot is deleted, a plan", () => {
     expect(allowedNames).toEqual(readers);
   });
 
-  it("is still not applied by a restorer of the target alone", async () => {
+  it("is still not applied by a restorer of only the target", async () => {
     const snapshotId = await uploadNode(source, "to be deleted");
     const { id } = await snapkeep.execute("recoveries.plan", { ...inputs["recoveries.plan"], snapshotId });
     await waitFor(

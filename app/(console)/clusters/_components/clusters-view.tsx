@@ -23,7 +23,6 @@ import type { ClusterDialogRequest } from "./cluster-menu.tsx";
 import { ClusterTable } from "./cluster-table.tsx";
 import { WatchedFolderNotes } from "./watched-folder-notes.tsx";
 
-// Each has its own boundary, because next/dynamic would otherwise hide the whole page while loading.
 const AddClusterDialog = lazyDialog(() =>
   import("./add-cluster-dialog.tsx").then((module) => module.AddClusterDialog),
 );

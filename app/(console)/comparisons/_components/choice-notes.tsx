@@ -5,7 +5,7 @@ import type { DifferenceChoiceState } from "./use-choice.ts";
 
 const dropTexts: Record<DroppedRows["reason"], string> = {
   changed:
-    "A row only stays selected if nobody has written its key or record since the earlier comparison. A newer value could be a hotfix.",
+    "A row only stays selected if its key or record hasn't been written since the earlier comparison. A newer value could be a hotfix.",
   unknown:
     "Snapkeep could not look up your selection in the earlier comparison, so it can't tell what was written since. Select what you want to restore.",
   target:

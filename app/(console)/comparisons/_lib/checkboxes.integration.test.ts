@@ -191,7 +191,7 @@ it("a plan has exactly the ticked rows, after any clicks and filters", async () 
   );
 });
 
-it("the next comparison keeps the selected rows that nobody has written since, and selects no others", async () => {
+it("the next comparison keeps the selected rows that weren't written since, and selects no others", async () => {
   const earlier = await compareWithNow();
   let choice = createPreselectedChoice(earlier.groups);
   const ticked = new Set(preselectedNames);

@@ -134,7 +134,7 @@ export function toDifferenceSections(
   return [...offered, ...others].filter(hasRows);
 }
 
-/** The change of an undo, if both of its snapshots exist. Otherwise, nobody knows which keys are its own. */
+/** The change of an undo, if both of its snapshots exist. Otherwise, its own keys are unknown. */
 export const findKnownChange = (list: DifferenceList | undefined): DifferenceList["change"] =>
   list?.change?.whyUnknown === null ? list.change : undefined;
 

@@ -6,7 +6,7 @@ const font = `Inter,"Segoe UI",Helvetica,Arial,sans-serif`;
 const toCssString = (text: string): string =>
   `"${text.replace(/[^\w ,]/gu, (character) => `\\${character.codePointAt(0)?.toString(16)} `)}"`;
 
-/** No result depends on colour alone, so the report also reads in black and white. @param footer on each printed page. */
+/** No result depends only on color, so the report also reads in black and white. @param footer on each printed page. */
 export const renderStyle = (footer: string) =>
   markAsSafeHtml(`
 :root{--text:#13171E;--text-2:#454E5C;--text-3:#5F6877;--line:#E3E6EB;--line-strong:#CBD0D8;--good:#0E6A3B;--good-solid:#1E9A59;--bad:#B3221D;--bad-soft:#FDEBEA;--idle:#7E8896}

@@ -77,7 +77,7 @@ async function checkVersionAndRecords(
   );
 }
 
-/** The checks `records` and `version` right before sending. Nobody reviews them, so `version` only appears as a blocker. */
+/** The checks `records` and `version` right before sending. No user reviews them, so `version` only appears as a blocker. */
 export async function checkLoadableBeforeSending(
   question: SnapshotAndTarget,
 ): Promise<PreflightCheckResult[]> {
