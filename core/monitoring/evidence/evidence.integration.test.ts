@@ -21,6 +21,8 @@ const hourMs = 3_600_000;
 const ada = { ...userWith("restorer"), userId: "u-ada", name: "ada" };
 const bob = { ...userWith("restorer"), userId: "u-bob", name: "bob" };
 const auditor = { ...userWith("auditor"), userId: "u-eve", name: "eve" };
+/** The audit log files an upload under the connected datacenter whose servers wrote it, whatever its label says. */
+const archiveOfUnknownServers = new URL("../../../testing/consul-snapshots/1.8.7/full.snap", import.meta.url);
 const markup = `<img src=x onerror="alert(1)">`;
 
 let aheadMs = 0;
@@ -242,8 +244,8 @@ describe("a report over a quarter", () => {
   it("counts no uploads as good snapshots, and lists deleted ones without a datacenter", async () => {
     const idle = (await snapkeep.execute("clusters.list", {})).clusters.find(({ name }) => name === "idle");
     const there = { clusterId: idle?.id ?? "", datacenter: "dc1" };
-    const bytes = readFileSync(snapkeep.archivePath((await snapkeep.take(dc)).id));
-    await uploadArchive(snapkeep, bytes, there);
+    await uploadArchive(snapkeep, readFileSync(archiveOfUnknownServers), there);
+    const bytes = readFileSync(archiveOfUnknownServers);
     const id = await uploadArchive(snapkeep, bytes, { clusterId: null, datacenter: null });
     await snapkeep.execute("snapshots.delete", { id }, ada);
     await snapkeep.runtime.summarize();
