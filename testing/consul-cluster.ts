@@ -101,7 +101,8 @@ export async function startConsulClient(
   );
   if (token !== null && !isAtLeast(client.version, 1, 11))
     await waitForClientAcls(cluster.target(), client.httpAddress);
-  await completeOwnNode(cluster.target(client));
+  // A client with a rate limit can refuse this right after the requests above.
+  await waitFor(`${name} to complete its node`, () => completeOwnNode(cluster.target(client)));
   return client;
 }
 
