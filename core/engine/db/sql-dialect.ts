@@ -27,6 +27,8 @@ export type SqlDialect = {
   elements: (array: string, name: string) => string;
   /** Converts a text from JSON to a time, to compare it with a column. */
   toTime: (text: string) => string;
+  /** The milliseconds from one time to another. */
+  msBetween: (from: string, until: string) => string;
   /** Reads a table by this index alone. */
   indexedBy: (index: string) => string;
   /** Joins texts with a separator that users can't type. Indexes can contain this expression, so it must not change. */

@@ -14,6 +14,7 @@ export const sqliteDialect: SqlDialect = {
   integers: (array) => `SELECT "value" FROM json_each(${array})`,
   elements: (array, name) => `json_each(${array}) AS "${name}"`,
   toTime: (text) => text,
+  msBetween: (from, until) => `round((julianday(${until}) - julianday(${from})) * 86400000)`,
   indexedBy: (index) => `INDEXED BY "${index}"`,
   joined: (...texts) =>
     texts

@@ -8,10 +8,10 @@ import { listPartialRestores } from "./partial-restores.ts";
 import { addSnapshotOrCopy } from "./recent-times.ts";
 import { listRpoSpans } from "./rpo-periods.ts";
 import { allTime, type ReportSpan, type ScopeFilter, splitIntoTimeSlices } from "./slices.ts";
-import type { EvidenceStore } from "./store.ts";
+import type { EvidenceStore, RunGroup, SnapshotRow } from "./store.ts";
 import {
   addDeletion,
-  addRun,
+  addRuns,
   createTallies,
   type DatacenterTallies,
   type DatacenterTally,
@@ -52,64 +52,91 @@ export async function tallyPeriodPerDatacenter(
 const isWithin = (at: string | null, { from, until }: ReportSpan): boolean =>
   at !== null && Date.parse(at) >= from.getTime() && Date.parse(at) < until.getTime();
 
+/** A good snapshot, or its off-host copy. */
+type TimedEvent = {
+  clusterId: string | null;
+  datacenter: string | null;
+  ms: number;
+  /** null: this is the snapshot itself. */
+  copiedMs: number | null;
+};
+
+type TimedRow = readonly [
+  clusterId: string | null,
+  datacenter: string | null,
+  takenAt: string,
+  copiedAt?: string,
+];
+
+const toTimedEvent = ([clusterId, datacenter, takenAt, copiedAt]: TimedRow): TimedEvent => ({
+  clusterId,
+  datacenter,
+  ms: Date.parse(takenAt),
+  copiedMs: copiedAt === undefined ? null : Date.parse(copiedAt),
+});
+
 /**
- * Reads runs and snapshots. A good snapshot is known from its comparison with the previous one, which outlives it, or
+ * Reads snapshots. A good snapshot is known from its comparison with the previous one, which outlives it, or
  * else from its row, or else from its scheduled run. So `good` has each one once.
  */
 async function* readSnapshots(store: EvidenceStore, span: ReportSpan, scope: ScopeFilter) {
   const { ends } = store;
   for await (const slice of splitIntoTimeSlices(span, ends.runs, ends.compared, ends.snapshots)) {
-    const runs = await store.listRuns(slice, scope);
     const stored = await store.listSnapshots(slice, scope);
+    const knownFromRuns = await store.listSnapshotsKnownFromRuns(slice, scope);
     const good = [
       ...(await store.listComparedSnapshots(slice, scope)),
       ...stored
         .filter(([, , , , , , isOnlyRecord]) => isOnlyRecord)
-        .map(([id, name, , , at]) => [id, name, at] as const),
-      ...runs
-        .map(([id, name, , , , , , , at, isOnly]) =>
-          isOnly && at !== null && isWithin(at, span) ? ([id, name, at] as const) : null,
-        )
-        .filter((run) => run !== null),
-    ].map(([clusterId, datacenter, at]) => ({ clusterId, datacenter, ms: Date.parse(at) }));
-    yield { slice, runs, stored, good };
+        .map(([clusterId, datacenter, , , takenAt]) => [clusterId, datacenter, takenAt] as const),
+      ...knownFromRuns.filter(([, , finishedAt]) => isWithin(finishedAt, span)),
+    ].map(toTimedEvent);
+    yield { slice, stored, good };
   }
 }
 
 async function countSnapshots({ store, span, scope, tallies }: PeriodQuery): Promise<void> {
-  let waiting: { clusterId: string | null; datacenter: string | null; ms: number; copiedMs?: number }[] = [];
-  for await (const { slice, runs, stored, good } of readSnapshots(store, span, scope)) {
-    for (const run of runs) {
-      const tally = tallies.findOrCreate(run[0], run[1], run[2]);
-      if (tally !== null) addRun(tally, run);
-    }
-    for (const [clusterId, datacenter, clusterName, state, , checkedAt] of stored) {
-      const tally = tallies.findOrCreate(clusterId, datacenter, clusterName);
-      if (tally === null) continue;
-      tally.checked += Number(isWithin(checkedAt, span));
-      tally.corrupt += Number(state === "corrupt");
-    }
-    const copies = (await store.listOffHostCopies(slice, scope)).map(
-      ([clusterId, datacenter, takenAt, copiedAt]) => ({
-        clusterId,
-        datacenter,
-        ms: Date.parse(takenAt),
-        copiedMs: Date.parse(copiedAt),
-      }),
-    );
-    // A run can finish after the slice in which it was due. The sort is stable, so a copy follows its snapshot.
-    const events: typeof waiting = [...waiting, ...good, ...copies].sort((a, b) => a.ms - b.ms);
-    waiting = events.filter(({ ms }) => ms >= slice.until.getTime());
-    for (const { clusterId, datacenter, ms, copiedMs = null } of events.slice(
-      0,
-      events.length - waiting.length,
-    )) {
-      const tally =
-        copiedMs === null ? tallies.findOrCreate(clusterId, datacenter) : tallies.find(clusterId, datacenter);
-      if (!tally) continue;
-      if (copiedMs === null) addGoodTime(tally.good, ms);
-      addSnapshotOrCopy(tally.recent, ms, copiedMs);
-    }
+  let waiting: TimedEvent[] = [];
+  for await (const { slice, stored, good } of readSnapshots(store, span, scope)) {
+    addRunGroups(tallies, await store.countRuns(slice, scope));
+    countStoredSnapshots(tallies, stored, span);
+    const copies = (await store.listOffHostCopies(slice, scope)).map(toTimedEvent);
+    // The sort is stable, so a copy follows its snapshot.
+    const events = waiting.concat(good, copies).sort((a, b) => a.ms - b.ms);
+    // A run can finish after the slice in which it was due.
+    waiting = events.splice(events.findLastIndex(({ ms }) => ms < slice.until.getTime()) + 1);
+    countEvents(tallies, events);
+  }
+}
+
+function addRunGroups(tallies: DatacenterTallies, groups: readonly RunGroup[]): void {
+  for (const group of groups) {
+    const [clusterId, datacenter, clusterName] = group;
+    const tally = tallies.findOrCreate(clusterId, datacenter, clusterName);
+    if (tally !== null) addRuns(tally, group);
+  }
+}
+
+function countStoredSnapshots(
+  tallies: DatacenterTallies,
+  stored: readonly SnapshotRow[],
+  span: ReportSpan,
+): void {
+  for (const [clusterId, datacenter, clusterName, state, , checkedAt] of stored) {
+    const tally = tallies.findOrCreate(clusterId, datacenter, clusterName);
+    if (tally === null) continue;
+    tally.checked += Number(isWithin(checkedAt, span));
+    tally.corrupt += Number(state === "corrupt");
+  }
+}
+
+function countEvents(tallies: DatacenterTallies, events: readonly TimedEvent[]): void {
+  for (const { clusterId, datacenter, ms, copiedMs } of events) {
+    const tally =
+      copiedMs === null ? tallies.findOrCreate(clusterId, datacenter) : tallies.find(clusterId, datacenter);
+    if (!tally) continue;
+    if (copiedMs === null) addGoodTime(tally.good, ms);
+    addSnapshotOrCopy(tally.recent, ms, copiedMs);
   }
 }
 

@@ -47,6 +47,50 @@ it.each<[string, SnapshotChange, { good: number; checked: number; corrupt: numbe
   expect(await countDc1()).toMatchObject({ ...counts, good: { count: counts.good } });
 });
 
+it.each<[string, number, number, object]>([
+  ["verified", 1, 900_000, { done: 2 }],
+  ["verified", 1, 900_001, { done: 2, late: 2 }],
+  ["verified", 2, 900_000, { done: 2, late: 2 }],
+  ["stale", 1, 900_001, { stale: 2 }],
+  ["retrying", 2, 900_000, { failed: 2 }],
+  ["running", 1, 900_000, {}],
+])("two runs that are %s in attempt %i after %i ms count as %j", async (state, attempts, ms, counts) => {
+  for (const days of [30, 31]) {
+    const dueAt = daysAgo(days);
+    await fixture.addRun({
+      id: `r${days}`,
+      state,
+      attempts,
+      dueAt,
+      finishedAt: new Date(dueAt.getTime() + ms),
+    });
+  }
+  const none = { done: 0, late: 0, failed: 0, stale: 0, missed: 0, skipped: 0 };
+  expect((await countDc1())?.runs).toEqual({ ...none, due: 2, ...counts });
+});
+
+it("counts the runs of each cause, in the order in which the causes first appeared", async () => {
+  await fixture.addRun({ id: "a", state: "missed", text: "stopped", times: 3, dueAt: daysAgo(33) });
+  await fixture.addRun({ id: "b", state: "failed", text: "no leader", dueAt: daysAgo(32) });
+  await fixture.addRun({ id: "c", state: "missed", text: "stopped", times: 2, dueAt: daysAgo(31) });
+  await fixture.addRun({ id: "d", state: "failed", text: "no leader", datacenter: "dc2" });
+  expect([...((await countDc1())?.causes ?? [])]).toEqual([
+    ["stopped", 5],
+    ["no leader", 1],
+  ]);
+});
+
+it.each([
+  ["is all that is left of its snapshot", 1, { snapshotId: "deleted" }],
+  ["took a snapshot that has a summary", 0, { snapshotId: "s" }],
+  ["got a stale snapshot", 0, { snapshotId: "deleted", state: "stale" }],
+  ["ended after the period", 0, { snapshotId: "deleted", finishedAt: span.until }],
+])("a run that %s adds %i to the good snapshots", async (_, count, change) => {
+  await fixture.addSummary({});
+  await fixture.addRun({ finishedAt: daysAgo(30), ...change });
+  expect((await countDc1())?.good.count).toBe(1 + count);
+});
+
 it.each<[string, CopyChange, object | undefined]>([
   ["is good", {}, { good: 1, bad: 0, checked: 1 }],
   ["is damaged", { state: "damaged" }, { good: 0, bad: 1, checked: 1 }],

@@ -1,7 +1,7 @@
 import { createRpoHistory } from "#core/backup/schedules/index.ts";
 import type { ColumnTypes, Database } from "#core/engine/db/index.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
-import { dayMs } from "#core/kernel/time/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { AuditOutcome } from "#core/platform/audit/contract.ts";
 import {
   buildIntentColumnSql,
@@ -23,20 +23,17 @@ export type EvidenceStore = ReturnType<typeof createEvidenceStore>;
 export type AuditRow = Awaited<ReturnType<EvidenceStore["listAuditEntries"]>>[number];
 
 type Where = [clusterId: string | null, datacenter: string | null];
-/** `isOnlyRecord`: it took a good snapshot, of which nothing else is left. */
-export type RunRow = [
+/** The runs with the same result. */
+export type RunGroup = [
   ...Where,
   clusterName: string,
   state: ColumnTypes["ScheduleRun"]["state"],
-  attempts: number,
-  times: number,
   text: string | null,
-  dueAt: string,
-  finishedAt: string | null,
-  isOnlyRecord: boolean,
+  times: number,
+  late: number,
 ];
 /** `isOnlyRecord`: it is a good snapshot that wasn't compared with the previous one. */
-type SnapshotRow = [
+export type SnapshotRow = [
   ...Where,
   clusterName: string,
   state: ColumnTypes["Snapshot"]["state"],
@@ -44,7 +41,7 @@ type SnapshotRow = [
   checkedAt: string | null,
   isOnlyRecord: boolean,
 ];
-type ComparedRow = [...Where, takenAt: string];
+type GoodSnapshotRow = [...Where, takenAt: string];
 type CopyRow = [
   ...Where,
   destinationId: string,
@@ -77,6 +74,7 @@ type DisclosureRow = [
 ];
 
 const outcomeWithinMs = 8 * dayMs;
+const lateMs = 15 * minuteMs;
 /** The rows of a slice. Reading them takes some milliseconds. Drills and restores have large reports. */
 const sliceRows = { small: 2_000, entries: 5_000, large: 100 };
 
@@ -98,21 +96,38 @@ export function createEvidenceStore(db: Database) {
   const toJsonTimeSql = (column: string): string => dialect.jsonTime(`"row"."${column}"`);
   const toTimeFilter = ({ from, until }: ReportSpan) => ({ gte: from, lt: until });
 
-  /** As one JSON text, which is many times faster than Prisma's objects. Only the time may choose the index. */
+  /**
+   * As one JSON text, which is many times faster than Prisma's objects. Only the time may choose the index.
+   * @param buildSourceSql gets the `FROM` and `WHERE` of the slice's rows, and can group them.
+   */
   const createSliceReader =
-    <Row>(table: string, timeColumn: string, values: readonly string[], condition = "true") =>
+    <Row>(
+      table: string,
+      timeColumn: string,
+      values: readonly string[],
+      condition = "true",
+      buildSourceSql = (rows: string): string => rows,
+    ) =>
     async (slice: ReportSpan, scope: ScopeFilter): Promise<Row[]> => {
       const scopeFilters = Object.entries(scope).filter(([, value]) => value !== undefined);
       const list = dialect.jsonList(dialect.jsonArray('"clusterId"', '"datacenter"', ...values));
+      const rows = `FROM "${table}" AS "row" WHERE "${timeColumn}" >= ? AND "${timeColumn}" < ? AND ${condition}
+        ${scopeFilters.map(([column]) => `AND ${unindexed(`"${column}"`)} = ?`).join(" ")}`;
       const [resultRow] = await prisma.$queryRawUnsafe<{ json: string }[]>(
-        `SELECT ${dialect.jsonText(list)} AS "json" FROM "${table}" AS "row"
-        WHERE "${timeColumn}" >= ? AND "${timeColumn}" < ? AND ${condition}
-        ${scopeFilters.map(([column]) => `AND ${unindexed(`"${column}"`)} = ?`).join(" ")}`,
+        `SELECT ${dialect.jsonText(list)} AS "json" ${buildSourceSql(rows)}`,
         ...toSqlBounds(table, slice),
         ...scopeFilters.map(([, value]) => value),
       );
       return parseTransientJson<Row[]>(resultRow?.json ?? "[]");
     };
+
+  /** A run is late if it needed a second attempt, or ended long after it was due. */
+  function buildRunGroupsSql(rows: string): string {
+    const columns = '"clusterId", "datacenter", "clusterName", "state", "text"';
+    const isLate = `"attempts" > 1 OR ${dialect.msBetween('"dueAt"', '"finishedAt"')} > ${lateMs}`;
+    return `FROM (SELECT ${columns}, sum("times") AS "times", count(*) FILTER (WHERE ${isLate}) AS "late"
+      ${rows} GROUP BY ${columns} ORDER BY min("dueAt")) AS "group"`;
+  }
 
   const createSliceEndFinder =
     (table: string, column: string, rows = sliceRows.small): SliceEnd =>
@@ -163,19 +178,24 @@ export function createEvidenceStore(db: Database) {
     ends,
     listAuditEntries,
     loadApprovals: approvals.loadForEntries,
-    listRuns: createSliceReader<RunRow>("ScheduleRun", "dueAt", [
-      '"clusterName"',
-      '"state"',
-      '"attempts"',
-      '"times"',
-      '"text"',
-      toJsonTimeSql("dueAt"),
-      toJsonTimeSql("finishedAt"),
-      jsonFlag(`"state" = 'verified' AND NOT ${buildIsComparedSql('"row"."snapshotId"')} AND NOT coalesce(
-        (SELECT ${buildIsGoodSql("s")} FROM "Snapshot" AS "s" WHERE "s"."id" = "row"."snapshotId"), false)`),
-    ]),
+    countRuns: createSliceReader<RunGroup>(
+      "ScheduleRun",
+      "dueAt",
+      ['"clusterName"', '"state"', '"text"', '"times"', '"late"'],
+      "true",
+      buildRunGroupsSql,
+    ),
+    /** Good snapshots of which only their scheduled run is left, with the time at which it ended. */
+    listSnapshotsKnownFromRuns: createSliceReader<GoodSnapshotRow>(
+      "ScheduleRun",
+      "dueAt",
+      [toJsonTimeSql("finishedAt")],
+      `${unindexed('"state"')} = 'verified' AND "finishedAt" IS NOT NULL
+        AND NOT ${buildIsComparedSql('"row"."snapshotId"')} AND NOT coalesce(
+          (SELECT ${buildIsGoodSql("s")} FROM "Snapshot" AS "s" WHERE "s"."id" = "row"."snapshotId"), false)`,
+    ),
     /** Good snapshots, also deleted ones, that were compared with the previous one. */
-    listComparedSnapshots: createSliceReader<ComparedRow>(
+    listComparedSnapshots: createSliceReader<GoodSnapshotRow>(
       "SnapshotChange",
       "takenAt",
       [toJsonTimeSql("takenAt")],

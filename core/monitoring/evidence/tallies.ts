@@ -1,9 +1,7 @@
-import { toScopeKey } from "#core/kernel/operations/scope.ts";
-import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { createEmptyGoodTimes, type GoodTimes } from "./good-snapshot-times.ts";
 import { createRecentTimes, type RecentTimes, type RpoSpan } from "./recent-times.ts";
-import type { RunRow } from "./store.ts";
+import type { RunGroup } from "./store.ts";
 
 type Datacenter = EvidenceReport["datacenters"][number];
 
@@ -26,7 +24,6 @@ export type DatacenterTally = {
 
 export type DatacenterTallies = ReturnType<typeof createTallies>;
 
-const lateMs = 15 * minuteMs;
 const causesShown = 10;
 /** A cause can contain a time or a port, and then differs in each run. */
 const causesKept = 100;
@@ -35,11 +32,22 @@ const newestShown = 10;
 export function createTallies(
   listRpos: (dc: { clusterId: string; datacenter: string }) => RpoSpan[] = () => [],
 ) {
-  const talliesByKey = new Map<string, DatacenterTally>();
+  const tallies: DatacenterTally[] = [];
+  // By cluster and then by datacenter, because building a key for each of a million rows is slow.
+  const talliesByCluster = new Map<string | null, Map<string | null, DatacenterTally>>();
+  const find = (clusterId: string | null, datacenter: string | null): DatacenterTally | undefined =>
+    talliesByCluster.get(clusterId)?.get(datacenter);
+
+  function create(clusterId: string, datacenter: string): DatacenterTally {
+    const tally = createEmptyTally(clusterId, datacenter, listRpos({ clusterId, datacenter }));
+    talliesByCluster.set(clusterId, (talliesByCluster.get(clusterId) ?? new Map()).set(datacenter, tally));
+    tallies.push(tally);
+    return tally;
+  }
+
   return {
-    list: (): DatacenterTally[] => [...talliesByKey.values()],
-    find: (clusterId: string | null, datacenter: string | null) =>
-      talliesByKey.get(toScopeKey({ clusterId, datacenter })),
+    list: (): DatacenterTally[] => [...tallies],
+    find,
     /** Finds or begins the tally of a datacenter. null for uploads that belong to none. */
     findOrCreate(
       clusterId: string | null,
@@ -47,11 +55,8 @@ export function createTallies(
       clusterName: string | null = null,
     ): DatacenterTally | null {
       if (clusterId === null || datacenter === null) return null;
-      const key = toScopeKey({ clusterId, datacenter });
-      const tally =
-        talliesByKey.get(key) ?? createEmptyTally(clusterId, datacenter, listRpos({ clusterId, datacenter }));
+      const tally = find(clusterId, datacenter) ?? create(clusterId, datacenter);
       tally.clusterName ??= clusterName;
-      talliesByKey.set(key, tally);
       return tally;
     },
   };
@@ -83,14 +88,14 @@ const countedAs: Readonly<Record<string, keyof DatacenterTally["runs"]>> = {
   skipped: "skipped",
 };
 
-export function addRun({ runs, causes }: DatacenterTally, row: RunRow): void {
-  const [, , , state, attempts, times, text, dueAt, finishedAt] = row;
+export function addRuns({ runs, causes }: DatacenterTally, group: RunGroup): void {
+  const [, , , state, text, times, late] = group;
   const count = countedAs[state];
   runs.due += times;
   if (count === undefined) return;
   runs[count] += times;
   if (count === "done") {
-    if (attempts > 1 || Date.parse(finishedAt ?? dueAt) - Date.parse(dueAt) > lateMs) runs.late += 1;
+    runs.late += late;
     return;
   }
   const cause = causes.has(text ?? state) || causes.size < causesKept ? (text ?? state) : "Other causes";

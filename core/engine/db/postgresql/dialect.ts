@@ -14,6 +14,7 @@ export const postgresqlDialect: SqlDialect = {
   integers: (array) => `SELECT jsonb_array_elements_text(${array}::jsonb)::bigint`,
   elements: (array, name) => `jsonb_array_elements(${array}::jsonb) AS "${name}"("value")`,
   toTime: (text) => `(${text})::timestamp`,
+  msBetween: (from, until) => `(extract(epoch FROM ${until} - ${from}) * 1000)`,
   // PostgreSQL's planner chooses indexes by statistics and accepts no hints.
   indexedBy: () => "",
   joined: (...texts) => texts.map(({ column }) => `coalesce("${column}", '')`).join(" || chr(31) || "),
