@@ -1,7 +1,6 @@
 export { createCopier } from "./copying/copier.ts";
 export { parseCopyName, toSafeFolderName } from "./copying/object-name.ts";
 export { createOffHostRecorder } from "./coverage/off-host-recorder.ts";
-export { createSameDiskOrHostDetector } from "./coverage/shared-loss.ts";
 export { createDrivers, type Drivers } from "./drivers.ts";
 export { parseDestinationKeys, withNewIdentity } from "./encryption/keys.ts";
 export { toCopyRetention } from "./expiry/destination-rules.ts";

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { createSameDiskOrHostDetector } from "#core/backup/destinations/coverage/shared-loss.ts";
 import { createCopyStore, createDrivers } from "#core/backup/destinations/index.ts";
 import type { Prisma } from "#core/engine/db/generated/client.ts";
 import { driverConfig } from "#core/engine/storage/contract.ts";
@@ -35,11 +36,12 @@ beforeAll(async () => {
   await fixture.addSnapshot("s-1", { takenAt: at(-hourMs) });
   await fixture.addSnapshot("s-2");
   const { db } = fixture;
+  const detectByConfig = createSameDiskOrHostDetector(fixture.folder);
   protection = createProtectionService({
     store: createProtectionStore(db),
     copyStore: createCopyStore(db),
-    drivers,
-    archivesFolder: fixture.folder,
+    detectSharedLoss: (destination) =>
+      detectByConfig(destination.kind, drivers.tryDecryptConfig(destination)),
     readSettings: createProtectionSettingsReader({ db, box, drivers, clusters: fixture.services.clusters }),
     clock: { nowMs: () => at(0).getTime(), monotonicMs: () => 0 },
   });

@@ -1,9 +1,5 @@
-import {
-  type CopyStore,
-  createSameDiskOrHostDetector,
-  type Drivers,
-  isOnHold,
-} from "#core/backup/destinations/index.ts";
+import { type CopyStore, type DestinationRecord, isOnHold } from "#core/backup/destinations/index.ts";
+import type { SharedLoss } from "#core/backup/destinations/names.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
@@ -21,12 +17,10 @@ export function createProtectionService(deps: {
   store: ProtectionStore;
   readSettings: () => Promise<ProtectionSettings>;
   copyStore: Pick<CopyStore, "listDestinations">;
-  drivers: Pick<Drivers, "tryDecryptConfig">;
-  archivesFolder: string;
+  detectSharedLoss: (destination: DestinationRecord) => Promise<SharedLoss | null>;
   clock: Clock;
 }) {
-  const { store, copyStore, drivers, clock } = deps;
-  const detectSharedLoss = createSameDiskOrHostDetector(deps.archivesFolder);
+  const { store, copyStore, detectSharedLoss, clock } = deps;
 
   /** Copies in a destination on hold don't count, nor do those of a datacenter that no longer gets any. */
   async function readLatestOffHostCopies(
@@ -34,11 +28,7 @@ export function createProtectionService(deps: {
     now: Date,
   ) {
     const destinations = await copyStore.listDestinations();
-    const lost = await Promise.all(
-      destinations.map((destination) =>
-        detectSharedLoss(destination.kind, drivers.tryDecryptConfig(destination)),
-      ),
-    );
+    const lost = await Promise.all(destinations.map(detectSharedLoss));
     const offHost = destinations.filter((_, at) => lost[at] === null);
     const names = new Map(
       offHost.filter((destination) => !isOnHold(destination)).map(({ id, name }) => [id, name]),

@@ -2,8 +2,6 @@ import {
   createDestinationService,
   createDrivers,
   createListingTimes,
-  createSameDiskOrHostDetector,
-  type DestinationRecord,
 } from "#core/backup/destinations/index.ts";
 import { createBackupStates, noDestinationBackups } from "#core/backup/self/index.ts";
 import { createProtectionSettingsReader } from "#core/monitoring/protection/index.ts";
@@ -36,10 +34,8 @@ export function wireDestinations(deps: SnapshotServices & RetentionServices) {
     backups: backsUpDatabase ? backupStates : noDestinationBackups,
     backsUpDatabase,
   });
-  const detectByConfig = createSameDiskOrHostDetector(archivesFolder);
   return {
-    detectSharedLoss: (destination: DestinationRecord) =>
-      detectByConfig(destination.kind, drivers.tryDecryptConfig(destination)),
+    detectSharedLoss: destinationService.detectSharedLoss,
     drivers,
     listingTimes,
     backupStates,

@@ -24,7 +24,7 @@ type Deps = SnapshotServices &
 /** Alerts, the protection of each datacenter, and its status. */
 export function wireMonitoring(deps: Deps) {
   const { box, clock, db, env, log } = deps;
-  const { archivesFolder, changes, clusters, contents, deliveries, drivers, findToRestore } = deps;
+  const { changes, clusters, contents, deliveries, detectSharedLoss, drivers, findToRestore } = deps;
   const { health, heartbeats, link, listingTimes, losses, managed } = deps;
   const { outages, readSettings, snapshots, targets, whyLossNeeds } = deps;
   const { alertStore, changeStore, copyStore } = deps;
@@ -40,8 +40,7 @@ export function wireMonitoring(deps: Deps) {
   });
   const protection = createProtectionService({
     readSettings,
-    drivers,
-    archivesFolder,
+    detectSharedLoss,
     clock,
     store: createProtectionStore(db),
     copyStore,
