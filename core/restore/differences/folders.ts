@@ -1,4 +1,4 @@
-import { getTopFolder } from "./names.ts";
+import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 
 /** The title of the group for all keys whose top folder has no group of its own. */
 const otherFoldersTitle = "Other folders";

@@ -1,8 +1,5 @@
 // What the page and the server both have to know about a list of differences, without zod: the browser imports it.
 
-/** `shop/` for `shop/cart/ttl`. Empty if the key has no folder. */
-export const getTopFolder = (key: string): string => key.slice(0, key.indexOf("/") + 1);
-
 /** The innermost folder that contains both a folder and a name. */
 export function findCommonFolder(folder: string, name: string): string {
   if (name.startsWith(folder)) return folder;

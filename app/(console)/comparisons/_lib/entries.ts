@@ -1,6 +1,7 @@
 import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import type { OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
-import { findCommonFolder, getTopFolder } from "#core/restore/differences/names.ts";
+import { findCommonFolder } from "#core/restore/differences/names.ts";
 import { countSelectedItems, type DifferenceChoice, listMatchingItemIds } from "./difference-choice.ts";
 import type { DifferenceListSection } from "./sections.ts";
 

@@ -1,5 +1,7 @@
 // The rules for one loss. They are pure functions.
+
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
+import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { newLossId } from "#core/kernel/ids.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
@@ -95,7 +97,7 @@ export const isSecondLookDue = (now: Date, then: Date): boolean =>
 const unlistedKinds: readonly LossKind[] = ["acl-token", "acl-auth-method", "acl-binding-rule"];
 
 const toKindAndTopFolderKey = (part: MissingPart): string =>
-  `${part.kind} ${/^[^/]*\//.exec(part.place?.text ?? "") ?? ""}`;
+  `${part.kind} ${getTopFolder(part.place?.text ?? "")}`;
 
 /**
  * Whether newly missing records belong to a loss: its deletion is still running, its second look finds what the deletion check

@@ -1,6 +1,7 @@
 // Says which deleted records are young or recurring, and what their deletion teaches.
 
 import { memoize } from "#core/kernel/collections/once-per-key.ts";
+import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { LossKind } from "../names.ts";
 import { toTwoLevelFolder } from "./amounts.ts";
@@ -57,7 +58,7 @@ export type AgeFacts = {
 
 /** The groups that a record can count in, nearest first. The empty name is the folder of all keys. */
 export const listFolderOrKindGroups = ({ kind, name }: NamedLossRecord): string[] =>
-  kind === "kv" ? [...new Set([toTwoLevelFolder(name), name.slice(0, name.indexOf("/") + 1), ""])] : [kind];
+  kind === "kv" ? [...new Set([toTwoLevelFolder(name), getTopFolder(name), ""])] : [kind];
 
 /** The folder of all keys doesn't count: it always survives, and new keys anywhere would excuse any deletion. */
 const isFolder = (group: string): boolean => group.endsWith("/");

@@ -1,4 +1,5 @@
 import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { PathChange, SnapshotChange } from "../contract.ts";
 import { type LossKind, lossKinds } from "../names.ts";
@@ -47,7 +48,7 @@ function createUnusualRemovalFinder(
       const name = toTwoLevelFolder(keyPath.text);
       counts.set(name, (counts.get(name) ?? 0) + keyPath.removed);
     }
-    return [...counts].map(([name, count]) => ({ name, group: name.slice(0, name.indexOf("/") + 1), count }));
+    return [...counts].map(([name, count]) => ({ name, group: getTopFolder(name), count }));
   };
   const countByRecordType = (summary: SummaryAmounts) =>
     summary.kinds

@@ -1,4 +1,5 @@
 // Reads what the rule for losses has to know about a deletion.
+
 import {
   createMissingKeyFinder,
   createNameSet,
@@ -9,6 +10,7 @@ import {
   rootFolder,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
 import type { TrackedLoss } from "../losses/loss.ts";
 import { sumPartCounts } from "../losses/lost-counts.ts";
@@ -133,9 +135,7 @@ async function readSurvivingFolders(
 ) {
   const presentKeys = (await inventory.readNames("kv")) ?? createNameSet();
   const folders = createNameSet();
-  const firstLevels = keyPaths.map(({ text, isUtf8 }) =>
-    isUtf8 ? text.slice(0, text.indexOf("/") + 1) : "",
-  );
+  const firstLevels = keyPaths.map(({ text, isUtf8 }) => (isUtf8 ? getTopFolder(text) : ""));
   for (const firstLevel of new Set(firstLevels))
     for await (const keys of listIndexedKeys(snapshot?.index ?? base, toFolderKeyPath(firstLevel)))
       for (const key of keys)
