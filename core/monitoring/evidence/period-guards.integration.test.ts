@@ -10,6 +10,8 @@ import { gatherAlerts } from "./alerts.ts";
 import { tallyPeriodPerDatacenter } from "./count-period.ts";
 import { createEvidenceStore, type EvidenceStore } from "./store.ts";
 
+type RunChange = Partial<Prisma.ScheduleRunCreateManyInput>;
+
 const newFixture = prepareHistoryFixtures();
 const span = { from: daysAgo(40), until: daysAgo(20) };
 let fixture: HistoryFixture;
@@ -47,7 +49,7 @@ it.each<[string, SnapshotChange, { good: number; checked: number; corrupt: numbe
   expect(await countDc1()).toMatchObject({ ...counts, good: { count: counts.good } });
 });
 
-it.each<[string, number, number, object]>([
+it.each<[NonNullable<RunChange["state"]>, number, number, object]>([
   ["verified", 1, 900_000, { done: 2 }],
   ["verified", 1, 900_001, { done: 2, late: 2 }],
   ["verified", 2, 900_000, { done: 2, late: 2 }],
@@ -80,7 +82,7 @@ it("counts the runs of each cause, in the order in which the causes first appear
   ]);
 });
 
-it.each([
+it.each<[string, number, RunChange]>([
   ["is all that is left of its snapshot", 1, { snapshotId: "deleted" }],
   ["took a snapshot that has a summary", 0, { snapshotId: "s" }],
   ["got a stale snapshot", 0, { snapshotId: "deleted", state: "stale" }],
