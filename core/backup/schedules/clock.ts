@@ -12,6 +12,7 @@ import {
   findDueSlot,
   findExpectedSlot,
   type MissedSlots,
+  missedMax,
   type ScheduleSlot,
 } from "./slots.ts";
 import type { NewScheduleRun, ScheduleRunRecord, ScheduleStore, SnapshotScheduleRecord } from "./store.ts";
@@ -172,7 +173,7 @@ export function createScheduleRunner(deps: ScheduleClockDeps) {
             ...missed,
             id: missedId,
             state: "missed",
-            text: missedText,
+            text: describeMissedRuns(missed),
             finishedAt: now,
           });
         const before = openRuns.filter((run) => run.clusterId === clusterId && run.datacenter === datacenter);
@@ -283,5 +284,7 @@ const beforeAnyRun = new Date(0);
 const describeSkipReason = ({ dueAt }: ScheduleRunRecord): string =>
   `The ${dueAt.toISOString().slice(11, 16)} UTC snapshot was still running.`;
 const missedText = "Snapkeep wasn't running, a restore was in progress, or the clock was changed.";
+const describeMissedRuns = ({ times }: MissedSlots): string =>
+  times < missedMax ? missedText : `${missedText} At most ${missedMax} missed runs in a row are counted.`;
 /** If the clock is set back, a retry in minutes must not be delayed by days. */
 const longestWaitMs = 15 * 60_000;

@@ -161,6 +161,20 @@ describe("a schedule", () => {
       { ...dc, runs: [{ state: "verified" }, { state: "missed", times: 4 }, { state: "verified" }] },
     ]);
     expect(recent.places[0]?.archiveBytes).toBeGreaterThan(0);
+    expect(missed?.text).not.toContain("At most");
+  });
+
+  it("says that it stopped counting the missed ones after a long downtime", async () => {
+    nowMs += minuteMs;
+    await waitForRun(snapkeep, "verified");
+    await snapkeep.stop();
+    nowMs += 150 * hourMs;
+    snapkeep = await start(snapkeep.dataFolder);
+    const missed = await waitFor(
+      "the missed runs",
+      async () => (await runsOf(snapkeep)).find(({ state }) => state === "missed") ?? null,
+    );
+    expect(missed).toMatchObject({ times: 100, text: expect.stringContaining("At most 100 missed runs") });
   });
 });
 

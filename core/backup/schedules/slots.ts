@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { countRunsBetween, findLatestDueTime, findNextRunTime } from "#core/kernel/time/cron.ts";
 
 /** Counting takes time, and for a long pause an exact number isn't needed. */
-const missedMax = 100;
+export const missedMax = 100;
 
 type ScheduleTiming = { id: string; cron: string; timeZone: string; spreadSeconds: number; updatedAt: Date };
 /** A scheduled time with the ID of its run. */
