@@ -228,7 +228,8 @@ export const evidenceReport = z.object({
       clusterName: z.string().nullable(),
       datacenter: z.string().nullable(),
       byName: z.string(),
-      action: z.enum(["delete", "unpin"]),
+      /** `shorten-pin`: the snapshot stayed pinned, but its pin got an earlier end. */
+      action: z.enum(["delete", "unpin", "shorten-pin"]),
       /** The time of the first. */
       at,
       count: z.number(),

@@ -223,6 +223,21 @@ describe("a report over a quarter", () => {
     });
   });
 
+  it("names a pin that someone shortened, but none that was set or extended", async () => {
+    const { id } = await snapkeep.take(dc);
+    const pin = (days: number | null) => {
+      const until = days === null ? undefined : new Date(clock.nowMs() + days * 24 * hourMs).toISOString();
+      return snapkeep.execute("snapshots.pin", { id, pinned: true, until }, bob);
+    };
+    const listChanges = async () =>
+      (await jsonReport()).manualDeletions.filter(({ byName }) => byName === "bob");
+    for (const days of [10, 20, 20, null]) await pin(days);
+    expect(await listChanges()).toEqual([]);
+    await pin(1);
+    expect(await listChanges()).toMatchObject([{ action: "shorten-pin", count: 1, snapshots: [{ id }] }]);
+    expect((await report()).content).toContain("deleted 1 snapshot and shortened the pin of 1 snapshot of");
+  });
+
   it("has the datacenters of which no snapshot was ever taken", async () => {
     const { httpAddress } = consul.target();
     const { id: clusterId } = await snapkeep.execute("clusters.create", {

@@ -8,17 +8,31 @@ export type ManualDeletions = ReturnType<typeof createManualDeletions>;
 /** A script can delete a snapshot every hour. Beyond this number, snapshots are only counted. */
 const namedSnapshotsMax = 500;
 
+/** null: the snapshot is kept at least as long as before. Entries of earlier versions only have their detail. */
+function classifyPinChange(
+  detail: string | null,
+  changes: ReturnType<typeof parseChanges>,
+): Group["action"] | null {
+  if (changes?.before?.pinned === false) return null;
+  if (detail === "unpinned") return "unpin";
+  const toEndMs = (until: unknown): number =>
+    typeof until === "string" ? Date.parse(until) : Number.POSITIVE_INFINITY;
+  return toEndMs(changes?.after?.until) < toEndMs(changes?.before?.until) ? "shorten-pin" : null;
+}
+
 /** Collects what users and API tokens have deleted or unpinned, by user, datacenter and day. */
 export function createManualDeletions() {
   const groups = new Map<string, Omit<Group, "clusterName"> & { clusterId: string | null }>();
   let namedCount = 0;
   return {
     /** Add the oldest first. Deletions by Snapkeep itself are ignored. */
-    add([clusterId, datacenter, byName, id, entry, auditAction, storedAt, changesJson]: DeletionRow): void {
+    add(row: DeletionRow): void {
+      const [clusterId, datacenter, byName, id, entry, auditAction, storedAt, changesJson, detail] = row;
       if (storedAt === null) return;
-      const action = auditAction === "snapshot.delete" ? "delete" : "unpin";
-      const before = parseChanges(changesJson)?.before;
-      if (action === "unpin" && before?.pinned === false) return;
+      const changes = parseChanges(changesJson);
+      const action = auditAction === "snapshot.delete" ? "delete" : classifyPinChange(detail, changes);
+      if (action === null) return;
+      const before = changes?.before;
       const at = new Date(storedAt).toISOString();
       const key = JSON.stringify([clusterId, datacenter, byName, action, at.slice(0, 10)]);
       const group = groups.get(key) ?? { clusterId, datacenter, byName, action, at, count: 0, snapshots: [] };

@@ -49,7 +49,7 @@ type CopyRow = [
   checkedAt: string | null,
 ];
 type OffHostRow = [...Where, takenAt: string, copiedAt: string];
-/** The last two are null if Snapkeep itself did it. */
+/** The last three are null if Snapkeep itself did it. */
 export type DeletionRow = [
   ...Where,
   actorName: string,
@@ -58,6 +58,7 @@ export type DeletionRow = [
   action: string,
   at: string | null,
   changesJson: string | null,
+  detail: string | null,
 ];
 /** The second `Where` is also known for outcomes of earlier versions. */
 type DisclosureRow = [
@@ -223,7 +224,7 @@ export function createEvidenceStore(db: Database) {
       toJsonTimeSql("takenAt"),
       toJsonTimeSql("copiedAt"),
     ]),
-    /** Also the snapshots that were unpinned. */
+    /** Also the changes of pins. */
     listDeletions: createSliceReader<DeletionRow>(
       "AuditEntry",
       "at",
@@ -232,12 +233,11 @@ export function createEvidenceStore(db: Database) {
         '"targetId"',
         '"entry"',
         '"action"',
-        ...["at", "changesJson"].map(
+        ...["at", "changesJson", "detail"].map(
           (column) => `CASE WHEN "actorKind" IN ('person', 'token') THEN "${column}" END`,
         ),
       ],
-      `"action" IN ('snapshot.delete', 'snapshot.pin') AND ${unindexed('"outcome"')} = 'ok'
-        AND ("action" = 'snapshot.delete' OR "detail" = 'unpinned')`,
+      `"action" IN ('snapshot.delete', 'snapshot.pin') AND ${unindexed('"outcome"')} = 'ok'`,
     ),
     /** Downloads, reveals and restores that sent secrets, or may have. After a crash, only the intent names the user. */
     listDisclosures: createSliceReader<DisclosureRow>(

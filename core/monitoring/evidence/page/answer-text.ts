@@ -166,6 +166,8 @@ function describeDeletions({ manualDeletions: groups }: EvidenceReport, result: 
   const acts = [
     countSnapshots("delete") > 0 && `deleted ${formatCountWithNoun(countSnapshots("delete"), "snapshot")}`,
     countSnapshots("unpin") > 0 && `unpinned ${formatCountWithNoun(countSnapshots("unpin"), "snapshot")}`,
+    countSnapshots("shorten-pin") > 0 &&
+      `shortened the pin of ${formatCountWithNoun(countSnapshots("shorten-pin"), "snapshot")}`,
   ].filter((act) => act !== false);
   const when = days.length === 1 ? `On ${days[0]}` : `Between ${days[0]} and ${days.at(-1)}`;
   const who = names.length <= 2 ? formatAndList(names) : `${formatCount(names.length)} users or API tokens`;

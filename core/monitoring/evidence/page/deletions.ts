@@ -19,9 +19,15 @@ type Group = EvidenceReport["manualDeletions"][number];
 /** With more snapshots, each user has one row per datacenter and day. */
 const singleRowsMax = 20;
 
+const actionCells: Record<Group["action"], ReportCell> = {
+  delete: "Deleted",
+  unpin: html`<b>Unpinned</b>`,
+  "shorten-pin": html`<b>Pin shortened</b>`,
+};
+
 const toCommonCells = ({ byName, action, clusterName, datacenter }: Group): ReportCell[] => [
   byName,
-  action === "delete" ? "Deleted" : html`<b>Unpinned</b>`,
+  actionCells[action],
   clusterName === null ? "none" : formatEvidenceLabel({ clusterName, datacenter }),
 ];
 
