@@ -296,3 +296,19 @@ test("a selection for staging keeps its target after Back and a reload, and neve
   await page.goBack();
   await expectSelectionForStaging();
 });
+
+test("comparing production again keeps no row for staging, which may have a hotfix", async () => {
+  await writeKey(production.target(), "owner", "changed");
+  await page.goto(
+    `/comparisons?a=${productionSnapshotId}&b=live&pattern=owner&targetCluster=${stagingId}&targetDatacenter=dc1`,
+  );
+  const row = findDifferences(page).checkbox("owner");
+  await row.check();
+  // Staging has the tokens of production since it was replaced.
+  await writeKey({ ...production.target(), httpAddress: staging.server.httpAddress }, "owner", "hotfix");
+  await chooseAction(page, "Compare again");
+  await expect(page.getByText("1 row is no longer selected.")).toBeVisible();
+  await expect(page.getByText("The target isn't the compared datacenter")).toBeVisible();
+  await expect(row).not.toBeChecked();
+  await expectGoodLooks(page, "a selection for a target that wasn't compared");
+});

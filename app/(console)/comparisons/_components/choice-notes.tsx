@@ -10,6 +10,8 @@ const dropTexts: Record<DroppedRows["reason"], string> = {
     "Snapkeep could not look up your selection in the earlier comparison, so it can't tell what was written since. Select what you want to restore.",
   target:
     "Your selection was for another target datacenter. Check the target, then select what you want to restore.",
+  uncompared:
+    "The target isn't the compared datacenter, so Snapkeep can't tell what was written there since. A newer value could be a hotfix. Select what you want to restore.",
 };
 
 /** Says where the page can't keep a selection as the user has left it. */

@@ -4,9 +4,10 @@ import { isRecord } from "#core/kernel/collections/is-record.ts";
 
 /**
  * Why rows are no longer selected. `changed`: the next comparison doesn't list them as they were. `unknown`: they couldn't
- * be looked up in the earlier one. `target`: they were selected for another datacenter.
+ * be looked up in the earlier one. `target`: they were selected for another datacenter. `uncompared`: the target isn't the
+ * datacenter that was compared.
  */
-const dropReasons = ["changed", "unknown", "target"] as const;
+const dropReasons = ["changed", "unknown", "target", "uncompared"] as const;
 export type DroppedRows = { count: number; reason: (typeof dropReasons)[number] };
 
 export type SavedChoice = {
