@@ -96,3 +96,19 @@ test("after an upgrade, a value and a dialog offer a reload, which keeps the sel
   await expect(value).toContainText("before");
   await expect(page.getByRole("button", { name: "Restore 6 keys…" })).toBeVisible();
 });
+
+test("the messages about lost responses go away with the next comparison", async () => {
+  const messages = page.getByText("Snapkeep's response didn't arrive.");
+  const restoreButton = page.getByRole("button", { name: "Restore 6 keys…" });
+  await page.goto(address.replace(/&b=.*/, "&b=live"));
+  await findDifferences(page).checkbox("shop/").check();
+  await snapkeep.restart(async () => {
+    await restoreButton.click();
+    await expect(messages).toHaveCount(1);
+    await chooseAction(page, "Export diff");
+    await expect(messages).toHaveCount(2);
+  });
+  await chooseAction(page, "Compare again");
+  await expect(page.getByText("6 rows are no longer selected.")).toBeVisible();
+  await expect(messages).toHaveCount(0);
+});

@@ -1,6 +1,8 @@
 "use client";
 import { IconAlertTriangle, IconCircleCheck, IconCircleX, IconX } from "@tabler/icons-react";
+import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
+import { hideLostResponseToastOnSuccess } from "./failure-toast.ts";
 import { hideToast, type Toast, toasts } from "./toast.ts";
 import css from "./toast-host.module.css";
 
@@ -9,6 +11,8 @@ const icons = { good: IconCircleCheck, warn: IconAlertTriangle, bad: IconCircleX
 /** Shown at the bottom left, away from the headline and from the buttons of pages and dialogs. */
 export function ToastHost() {
   const visibleToasts = toasts.useValue((currentToasts) => currentToasts);
+  const client = useQueryClient();
+  useEffect(() => hideLostResponseToastOnSuccess(client.getMutationCache()), [client]);
   if (visibleToasts.length === 0) return null;
   return (
     <section className={css.host} aria-label="Messages">

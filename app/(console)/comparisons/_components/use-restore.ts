@@ -74,6 +74,7 @@ export function useDifferenceRestore(
       });
     },
     isPending: plan.isPending,
-    error: plan.error,
+    // The failure belongs to the list that the plan was made of.
+    error: plan.variables?.id === differences.comparison.id ? plan.error : null,
   };
 }
