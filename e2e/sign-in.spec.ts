@@ -110,6 +110,31 @@ for (const next of ["//evil.example", "/\\evil.example", "https://evil.example",
   });
 }
 
+test("missing code for passkeys isn't taken for a lost response", async ({ browser }) => {
+  const { tab, close } = await open(browser);
+  const removeUnloadedCode = () =>
+    tab.route("**/_next/static/chunks/**", (route) =>
+      route.continue({ url: `${snapkeep.baseUrl}/_next/static/chunks/of-an-older-version.js` }),
+    );
+  await removeUnloadedCode();
+  await tab.getByRole("button", { name: "Sign in with a passkey" }).click();
+  await expect(tab.getByText("Could not load the support for passkeys.")).toBeVisible();
+  await tab.unrouteAll();
+
+  await typePassword(tab);
+  await inTheConsole(tab);
+  await tab.goto("/account");
+  await tab.getByRole("button", { name: "Add passkey…" }).click();
+  const dialog = tab.getByRole("dialog");
+  await dialog.getByLabel("Your password").fill(admin.password);
+  await removeUnloadedCode();
+  await dialog.getByRole("button", { name: "Add passkey" }).click();
+  await expect(dialog.getByRole("alert")).toContainText(
+    /^Could not add the passkey\.\s*Could not load the support for passkeys\./,
+  );
+  await close();
+});
+
 test("a passkey is added with the password, and signs in without name, password or code", async ({
   browser,
 }) => {

@@ -1,5 +1,5 @@
 import { ApiError } from "#app/_client/requests/api.ts";
-import { ForeignAnswer, foreignAnswerHelp } from "#app/_client/server-actions/sending.ts";
+import { ActionNotSent, ForeignAnswer, foreignAnswerHelp } from "#app/_client/server-actions/sending.ts";
 import { isUpgradeError } from "#app/_client/server-actions/upgrade.ts";
 import { ReloadButton } from "#app/_ui/controls/reload-button.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -29,6 +29,7 @@ export function SignInError({ error }: { error: unknown }) {
 }
 
 function formatErrorTitle(error: unknown): string {
+  if (error instanceof ActionNotSent) return "Could not sign in.";
   if (!(error instanceof ApiError)) return "Can't connect to Snapkeep.";
   if (error.code === "rate_limited") return "Too many attempts.";
   return "Could not sign in.";

@@ -1,6 +1,7 @@
 import { isRecord } from "#core/kernel/collections/is-record.ts";
 import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
 import { formatAuditEdit } from "#core/platform/audit/names.ts";
+import { ActionNotSent } from "../server-actions/sending.ts";
 
 /** A form's values: those it started with, those it has now, and those that are saved now. */
 type Versions<Values> = { opened: Values; typed: Values; saved: Values };
@@ -18,7 +19,7 @@ export function findConcurrentEditConflict<Values extends Record<string, unknown
     overwritten.includes(field),
   );
   if (undone.length === 0) return null;
-  const error = new Error(
+  const error = new ActionNotSent(
     `These settings were changed while the form was open (${undone.map(formatShortEdit).join(", ")}). Nothing was saved. The form now has these changes, except where you changed the same value. Check it, then save again.`,
   );
   return { error, merged: mergeFormValues(versions) as Values };

@@ -1,5 +1,5 @@
 // An action is sent now or fails now. One that waited could run after its user has given up and done something else.
-import { parseActionRejection } from "../requests/api.ts";
+import { ApiError, parseActionRejection } from "../requests/api.ts";
 import { isUpgradeError } from "./upgrade.ts";
 
 /** An action may have reached Snapkeep, but its result didn't come back. */
@@ -9,6 +9,9 @@ export class AnswerLost extends Error {
 
 /** A response came, but not Snapkeep's. Next hides its status, so a firewall's 403 looks like a proxy's timeout. */
 export class ForeignAnswer extends AnswerLost {}
+
+/** A step in the browser has failed before the action was sent. Its message is for the user. */
+export class ActionNotSent extends Error {}
 
 export const foreignAnswerHelp =
   "If this repeats, check whether a proxy or web application firewall blocks the request.";
@@ -27,6 +30,9 @@ export async function awaitActionResponse<T>(action: Promise<T>): Promise<T> {
     return await action;
   } catch (error) {
     if (isUpgradeError(error) || isRedirect(error)) throw error;
+    // An action with several steps can fail with an error that already says what happened.
+    if (error instanceof ApiError || error instanceof AnswerLost || error instanceof ActionNotSent)
+      throw error;
     // The browser's message for a network error is useless. Other errors can contain a proxy's message.
     const isNetwork = error instanceof TypeError;
     if (isNetwork && wasOffline)

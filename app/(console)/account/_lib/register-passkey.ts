@@ -1,4 +1,5 @@
 import type { PublicKeyCredentialCreationOptionsJSON } from "@simplewebauthn/browser";
+import { ActionNotSent } from "#app/_client/server-actions/sending.ts";
 import { loadPasskeyLibrary } from "#app/_client/session/passkey-library.ts";
 import type { FinishPasskeyInput } from "#core/platform/access/contract.ts";
 
@@ -13,7 +14,7 @@ export async function createPasskeyInBrowser(options: {
   // The server's library created these options with an equivalent type from another package.
   const optionsJSON = options as PublicKeyCredentialCreationOptionsJSON;
   const credential = await startRegistration({ optionsJSON }).catch((cause: unknown) => {
-    throw new Error(describePasskeyError(cause), { cause });
+    throw new ActionNotSent(describePasskeyError(cause), { cause });
   });
   return { ...credential };
 }
