@@ -51,8 +51,14 @@ async function open(what: string, isWanted: (found: DatacenterPage) => boolean):
     return found;
   });
 }
+/** While the remaining server's `agent/self` is slow, the page already has the file, but only knows that server from gossip. */
 const openWithFile = () =>
-  open("peers.json", ({ steps }) => steps.some(({ name, code }) => name === "peers" && code !== null));
+  open(
+    "peers.json",
+    ({ steps, now }) =>
+      steps.some(({ name, code }) => name === "peers" && code !== null) &&
+      now.servers.some(({ state }) => state === "responds"),
+  );
 const openWithLeader = () => open("a leader", ({ health }) => health.state === "ok");
 const waitForValue = (key: string, target = consul()) => waitFor(key, () => readKey(target, key));
 
