@@ -82,3 +82,20 @@ test("pages arrive with their data in the chosen zone, and in UTC while the serv
   await page.getByTitle("Show times in your time zone").click();
   await expect(verdict).toContainText(/\d\d:\d\d CES?T/);
 });
+
+test("a time that is typed before a slow browser's next frame keeps the focus", async ({ page }) => {
+  await take(page, { datacenter: "dc1" });
+  await page.goto("/snapshots");
+  const heldFrames = await page.evaluateHandle(() => {
+    const callbacks: FrameRequestCallback[] = [];
+    window.requestAnimationFrame = (callback) => callbacks.push(callback);
+    return callbacks;
+  });
+  await page.getByRole("button", { name: /^Taken:/ }).click();
+  const field = page.getByLabel("To", { exact: true });
+  await field.fill("Tuesday 14:00");
+  await heldFrames.evaluate((callbacks) => {
+    for (const callback of callbacks.splice(0)) callback(performance.now());
+  });
+  expect(await field.evaluate((input) => input === document.activeElement)).toBe(true);
+});

@@ -105,6 +105,8 @@ function positionAndFocus(
 ): void {
   if (popup === null) return;
   positionPopup(popup, anchor, placement);
+  // In a slow browser, the user can already be in a field, and Enter would then pick the first item.
+  if (popup.contains(document.activeElement)) return;
   (popup.querySelector<HTMLElement>("[data-autofocus]") ?? listEnabledItems(popup)[0] ?? popup).focus();
 }
 
