@@ -33,8 +33,10 @@ export type S3Server = {
   expireHidden(bucket: string): Promise<void>;
   /** Every stored version by name, including hidden ones. @throws if the foreign object, which it leaves out, is gone. */
   versions(bucket: string): Promise<string[]>;
-  /** Locks all versions until this time. It bypasses governance mode, so it can also shorten a lock. */
+  /** Locks all versions until this time. */
   lockAll(bucket: string, until: Date): Promise<void>;
+  /** Lets the lock of each version end within a second, by bypassing governance mode. */
+  endLocks(bucket: string): Promise<void>;
   stop(): void;
 };
 
@@ -99,6 +101,16 @@ export async function startS3Server({ domain, tls, region }: Options = {}): Prom
       VersionId,
     }));
   };
+  const lockVersion = (
+    Bucket: string,
+    version: { Key: string; VersionId: string | undefined },
+    until: Date,
+  ) => {
+    const Retention = { Mode: "GOVERNANCE" as const, RetainUntilDate: until };
+    return client.send(
+      new PutObjectRetentionCommand({ Bucket, ...version, Retention, BypassGovernanceRetention: true }),
+    );
+  };
   await waitFor("the S3 server to answer", async () => {
     await client.send(new ListBucketsCommand());
     return true;
@@ -140,12 +152,13 @@ export async function startS3Server({ domain, tls, region }: Options = {}): Prom
           );
     },
     versions: async (bucket) => (await versionsIn(bucket)).map(({ Key }) => Key),
-    async lockAll(Bucket, until) {
-      const Retention = { Mode: "GOVERNANCE" as const, RetainUntilDate: until };
-      for (const which of await versionsIn(Bucket))
-        await client.send(
-          new PutObjectRetentionCommand({ Bucket, ...which, Retention, BypassGovernanceRetention: true }),
-        );
+    async lockAll(bucket, until) {
+      for (const version of await versionsIn(bucket)) await lockVersion(bucket, version, until);
+    },
+    async endLocks(bucket) {
+      // The server refuses a date in the past, so a slow request is repeated with a new one.
+      for (const version of await versionsIn(bucket))
+        await waitFor("a shorter lock", () => lockVersion(bucket, version, new Date(Date.now() + 1_000)));
     },
     stop() {
       client.destroy();

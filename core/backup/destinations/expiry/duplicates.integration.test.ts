@@ -106,7 +106,7 @@ it("a locked duplicate stays a listed copy until its lock has ended", async () =
   expect(rows.filter(({ snapshotId }) => snapshotId === id)).toMatchObject([
     { state: "good", lockedUntil: lockEnd.toISOString() },
   ]);
-  await s3.lockAll("locked-duplicate", new Date(Date.now() + 2_000));
+  await s3.endLocks("locked-duplicate");
   await expect
     .poll(async () => {
       await bucket.copyAfter(10);

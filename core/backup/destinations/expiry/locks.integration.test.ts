@@ -143,7 +143,7 @@ describe("a bucket whose locks follow the rules", () => {
     expect(Math.abs(Date.parse(locked?.lockedUntil ?? "") - later.getTime())).toBeLessThan(1_000);
     expect(await archives()).toHaveLength(2);
 
-    await s3.lockAll(bucket, new Date(Date.now() + 1_000));
+    await s3.endLocks(bucket);
     nowMs += 40 * dayMs;
     await expect
       .poll(() => {

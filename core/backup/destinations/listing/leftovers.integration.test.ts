@@ -99,16 +99,13 @@ describe("leftovers in a bucket", () => {
     for await (const one of driver.list()) listed.push(one);
     expect(listed).toEqual([]);
     expect(await s3.versions("locked")).toHaveLength(1);
-    await s3.lockAll("locked", new Date(Date.now() + 1_500));
+    await s3.endLocks("locked");
     await expect
-      .poll(
-        async () => {
-          nowMs += 26 * hourMs;
-          await removeLeftovers(driver);
-          return s3.versions("locked");
-        },
-        { timeout: 10_000 },
-      )
+      .poll(async () => {
+        nowMs += 26 * hourMs;
+        await removeLeftovers(driver);
+        return s3.versions("locked");
+      })
       .toEqual([]);
     driver.close();
   });
