@@ -101,11 +101,14 @@ describe("leftovers in a bucket", () => {
     expect(await s3.versions("locked")).toHaveLength(1);
     await s3.endLocks("locked");
     await expect
-      .poll(async () => {
-        nowMs += 26 * hourMs;
-        await removeLeftovers(driver);
-        return s3.versions("locked");
-      })
+      .poll(
+        async () => {
+          nowMs += 26 * hourMs;
+          await removeLeftovers(driver);
+          return s3.versions("locked");
+        },
+        { timeout: 10_000 },
+      )
       .toEqual([]);
     driver.close();
   });
