@@ -252,6 +252,14 @@ async function waitUntilServing(target: ConsulTarget, name: string, nodes: numbe
   });
 }
 
+/** A new leader knows of no server's version before autopilot's first round, which takes two seconds on Consul 1.8. */
+export async function waitForServerVersions(target: ConsulTarget): Promise<void> {
+  await waitFor("the servers' versions", async () => {
+    const { text } = await askConsul(target, "GET", "/v1/operator/autopilot/health");
+    return /"Version": ?"\d/.test(text) ? true : null;
+  });
+}
+
 /** Since Consul 1.9, autopilot calls a server that has just started unhealthy until its next round. That is an alert. */
 async function waitForAutopilot(target: ConsulTarget, running: ConsulAgent[]): Promise<void> {
   if (!running.every(({ version }) => isAtLeast(version, 1, 9))) return;

@@ -2,12 +2,11 @@ import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { minuteMs } from "#core/kernel/time/durations.ts";
-import { startConsulServer } from "#testing/consul-cluster.ts";
+import { startConsulServer, waitForServerVersions } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
-import { waitFor } from "#testing/wait-for.ts";
 
 let disk: string;
 let snapkeep: TestRuntime;
@@ -51,15 +50,11 @@ it("two idle hours write no backup, and count as successful ones", async () => {
 it("other teams' writes to Consul write no backup between two snapshots", async () => {
   const consul = await startConsulServer({ dev: true });
   onTestFinished(() => consul.stop());
+  // Saving the servers is a real change, so it has to happen in the first rounds.
+  await waitForServerVersions(consul.target());
   const cluster = { name: "prod", addresses: [consul.server.httpAddress] };
   const { id: clusterId } = await snapkeep.execute("clusters.create", cluster);
   await snapkeep.take({ clusterId, datacenter: "dc1" });
-  // Consul 1.8 names its servers two seconds after their election, and saving them is a real change.
-  await waitFor("Snapkeep to know the servers' version", async () => {
-    await snapkeep.runtime.checkLive();
-    const { datacenters } = await snapkeep.execute("clusters.datacenters", {});
-    return datacenters[0]?.consulVersion ?? null;
-  });
   async function passBusyRounds(count: number): Promise<void> {
     for (let round = 0; round < count; round += 1) {
       await writeKey(consul.target(), `jobs/${passedMs}`, "done");

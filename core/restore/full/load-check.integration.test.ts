@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { type ConsulAgent, reserveAgent, startAgent } from "#testing/consul/consul-agent.ts";
+import { waitForServerVersions } from "#testing/consul-cluster.ts";
 import { askConsul, callConsul, fetchArchive } from "#testing/consul-http.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { endedPreflight, restoreWords } from "#testing/fixtures/restore-fixture.ts";
@@ -29,11 +30,7 @@ beforeAll(async () => {
     const { text } = await askConsul(agent, "GET", "/v1/status/leader");
     return text.includes(":") ? true : null;
   });
-  // A new leader knows of no server's version before autopilot's first round.
-  await waitFor("the servers' versions", async () => {
-    const { text } = await askConsul(agent, "GET", "/v1/operator/autopilot/health");
-    return /"Version": ?"\d/.test(text) ? true : null;
-  });
+  await waitForServerVersions(agent);
   snapkeep = await startRuntime({ consulAddress: agent.httpAddress });
 });
 afterAll(async () => {

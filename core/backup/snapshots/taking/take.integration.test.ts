@@ -4,14 +4,13 @@ import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { runConsul } from "#testing/consul/consul-cli.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
-import type { ConsulCluster } from "#testing/consul-cluster.ts";
-import { askConsul, callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import { waitForServerVersions } from "#testing/consul-cluster.ts";
+import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { exchangeRaw } from "#testing/faults/raw-exchange.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
-import { waitFor } from "#testing/wait-for.ts";
 import type { SnapshotDetail } from "../contract.ts";
 
 let federation: Federation;
@@ -24,7 +23,7 @@ beforeAll(async () => {
   const { primary, secondary, managementToken } = federation;
   await seedKeys({ client: primary.target(), count: 600 });
   await seedKeys({ client: secondary.target(), count: 50, prefixes: ["west/"] });
-  await Promise.all([primary, secondary].map(waitForAutopilot));
+  await Promise.all([primary, secondary].map((cluster) => waitForServerVersions(cluster.target())));
   proxy = await startFaultProxy({ target: primary.target().httpAddress });
   snapkeep = await startRuntime({ consulAddress: proxy.address, token: managementToken });
 });
@@ -36,14 +35,6 @@ afterAll(async () => {
 });
 
 beforeEach(() => proxy.clear());
-
-/** A new leader knows of no server's version before autopilot's first round. */
-function waitForAutopilot(cluster: ConsulCluster): Promise<true> {
-  return waitFor(`autopilot of ${cluster.datacenter}`, async () => {
-    const { text } = await askConsul(cluster.target(), "GET", "/v1/operator/autopilot/health");
-    return text.includes('"Version"') ? true : null;
-  });
-}
 
 const sha256 = (bytes: Uint8Array) => createHash("sha256").update(bytes).digest("hex");
 const headerOf = (row: SnapshotDetail, name: string) =>
