@@ -18,7 +18,7 @@ const onBoth = [
   "core/**/{access,viewer,provider-change}-guards",
   "core/platform/audit/**/{feeds,hosts,odd-texts,pages,segments,service,verify}",
   "core/backup/snapshots/history/{large-history,trends}",
-  "core/runtime/database/moved-database",
+  "core/runtime/database/{data-migrations,moved-database}",
   // Only its first story, unless TEST_LONG is set.
   "core/runtime/never-lose",
 ].map((name) => `${name}.integration.test.ts`);

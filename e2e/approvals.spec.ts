@@ -194,12 +194,16 @@ test("the pages of clusters, destinations and channels say that a weaker setting
     token: world.federation.managementToken ?? "",
     restoreApproval: "second-person",
   });
-  const add = (path: string, name: string, config: object) =>
-    send<{ id: string }>(page, "put", path, { name, clusterId, config });
-  const channel = await add("/alerts/channels", "night shift", { kind: "slack", url: world.dc1.httpAddress });
-  const destination = await add("/destinations", "shelf", {
-    kind: "folder",
-    path: makeTempFolder("snapkeep-shelf-"),
+  const add = (path: string, fields: object) =>
+    send<{ id: string }>(page, "put", path, { clusterId, ...fields });
+  const channel = await add("/alerts/channels", {
+    name: "night shift",
+    config: { kind: "slack", url: world.dc1.httpAddress },
+  });
+  const destination = await add("/destinations", {
+    name: "shelf",
+    encryption: "none",
+    config: { kind: "folder", path: makeTempFolder("snapkeep-shelf-") },
   });
   const dialog = page.getByRole("dialog");
   for (const [path, name, turnedOff, text] of [

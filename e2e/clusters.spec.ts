@@ -61,19 +61,20 @@ test("the cluster of CONSUL_HTTP_ADDR can get another RPO, but its connection ca
     );
   await page.goto("/clusters");
   const row = page.getByRole("row").filter({ hasText: "environment" });
-  const choose = async (objective: string) => {
+  const choose = async (objective: string, followsSchedule: boolean) => {
     await row.getByRole("button").last().click();
     await page.getByRole("menuitem", { name: /^Edit/ }).click();
     const dialog = page.getByRole("dialog");
     await expect(dialog.getByLabel(/Consul address/)).toHaveCount(0);
+    await dialog.getByRole("switch", { name: /^RPO follows/ }).setChecked(followsSchedule);
     await dialog.getByText(objective, { exact: true }).click();
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect(dialog).toHaveCount(0);
-    await expect(row).toContainText(objective);
+    await expect(row).toContainText(followsSchedule ? "follows schedule" : objective);
   };
-  await choose("6 h");
+  await choose("6 h", false);
   expect(await read()).toMatchObject({ objectiveMinutes: 360, hasToken: true });
-  await choose("24 h");
+  await choose("24 h", true);
 });
 
 test("an unreachable second address is reported before it is saved", async ({ page }) => {

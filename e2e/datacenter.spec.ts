@@ -139,7 +139,7 @@ test("overwritten values are compared on request, and are restored from the hist
   await takeCompared(page, "after the restore");
   await writeKey(consul.target(), "shop/items/0", "third");
   await takeCompared(page, "overwritten");
-  await page.goto("/keys?name=shop/items/");
+  await page.goto("/?key=shop%2Fitems%2F");
   await parts.timeline.getByRole("radio").first().click();
   await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
   await page.getByRole("button", { name: "Restore 1 key…" }).click();

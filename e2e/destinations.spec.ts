@@ -114,15 +114,12 @@ test("a second destination is added, tested, gets copies and is encrypted", asyn
     await dialog.getByLabel("Monthly").fill("24");
     await dialog.getByLabel("Time zone").fill("Europe/Berlin");
     await expect(dialog.getByText("Saving won't delete anything.")).toBeVisible();
-    // Meanwhile, a colleague changes another setting.
+    // Meanwhile, a colleague changes it again.
     await send(page, "put", "/destinations", {
       id: (await readSaved())?.id,
       name: "second disk",
       checkDays: 9,
     });
-    await dialog.getByRole("button", { name: "Save" }).click();
-    await expect(dialog.getByRole("alert")).toContainText("days between checks: 7 → 9");
-    expect(await readSaved()).toMatchObject({ rules: null, checkDays: 9 });
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect(dialog).toBeHidden();
     expect(await readSaved()).toMatchObject({

@@ -25,6 +25,7 @@ test.beforeAll(async ({ browser }) => {
   [mine, theirs] = [await context.newPage(), await context.newPage()];
   await signInAs(snapkeep, "oncall", ["--role", "restorer"]);
   await send(mine, "put", "/destinations", {
+    encryption: "none",
     name: "shelf",
     config: { kind: "folder", path: makeTempFolder("snapkeep-shelf-") },
   });

@@ -39,10 +39,6 @@ const pages: Record<string, Row> = {
   "destinations/copies": { address: "destinations/copies", says: "No copies yet" },
   drills: { address: "drills", says: "dc1" },
   "drills/[id]": { address: ({ drill }) => `drills/${drill}`, says: "Consul version used for the drill" },
-  keys: {
-    address: "keys?cluster=c-environment&datacenter=dc1&name=removed/",
-    says: "Deleted since this snapshot",
-  },
   "recoveries/[id]": {
     address: ({ recovery: partialRestore }) => `recoveries/${partialRestore}`,
     says: "read/without/scripts",

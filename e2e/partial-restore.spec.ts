@@ -115,43 +115,25 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   );
 });
 
-test("a result links to a comparison, and offers a snapshot while the latest one has the replaced value", async ({
-  page,
-  world,
-}) => {
+test("a result links to a comparison", async ({ page, world }) => {
   await writeKey(world.dc1, "steps/timeout", "2500");
   const snapshotId = await take(page, { datacenter: "dc1" });
+  await writeKey(world.dc1, "steps/timeout", "25");
   const input = {
     snapshotId,
     clusterId: "c-environment",
     datacenter: "dc1",
     selections: [{ prefix: "steps/" }],
   };
-  async function restore(): Promise<unknown> {
-    await page.goto(`/recoveries/${(await send<{ id: string }>(page, "post", "/recoveries", input)).id}`);
-    await page.getByLabel("Reason").fill("a bad deploy");
-    await page.getByRole("button", { name: "Restore 1 key in dc1" }).click();
-    await expect(page.getByRole("heading", { name: "1 key restored in dc1" })).toBeVisible();
-    return stored(page, `/api/v1/recoveries/${idOf(page)}/latest-snapshot`);
-  }
-  // This snapshot has the right value, although it isn't the restored one.
-  await take(page, { datacenter: "dc1" });
-  await writeKey(world.dc1, "steps/timeout", "25");
-  expect(await restore()).toEqual({ outdated: null });
-
-  await writeKey(world.dc1, "steps/timeout", "25");
-  const badId = await take(page, { datacenter: "dc1" });
-  expect(await restore()).toMatchObject({ outdated: { snapshotId: badId, hasReplacedValues: true } });
+  await page.goto(`/recoveries/${(await send<{ id: string }>(page, "post", "/recoveries", input)).id}`);
+  await page.getByLabel("Reason").fill("a bad deploy");
+  await page.getByRole("button", { name: "Restore 1 key in dc1" }).click();
+  await expect(page.getByRole("heading", { name: "1 key restored in dc1" })).toBeVisible();
   await expect(page.getByRole("link", { name: "Compare with now" })).toHaveAttribute(
     "href",
     new RegExp(snapshotId),
   );
-  const notice = page.getByText("still has values that this restore replaced");
-  await expect(notice).toBeVisible();
   await expectGoodLooks(page, "the result of a partial restore");
-  await page.getByRole("button", { name: "Take snapshot…" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: /^Take/ }).click();
-  await expect(notice).toHaveCount(0);
 });
 
 test("keys written after the plan was created aren't changed, and the page shows it", async ({

@@ -83,7 +83,7 @@ test("a question about backups is answered within three clicks of the overview",
   });
 
   await test.step("what does retention delete next?", async () => {
-    await set("/retention", { clusterId, datacenter: "dc1", last: 1 });
+    await set("/retention", { clusterId, datacenter: "dc1", last: 1, leastDays: 0 });
     await askSchedules();
     await expect(rowOf("dc1")).toContainText("Keeps last 1");
     const next = page.getByRole("region", { name: "Expires next" }).getByRole("listitem").first();

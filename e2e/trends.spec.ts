@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
-import type { SnapshotPage, SnapshotSummary } from "#core/backup/snapshots/contract.ts";
+import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { kvsEntry, writeArchive } from "#testing/data/archive-writer.ts";
 import { datedArchive } from "#testing/data/dated-archive.ts";
@@ -42,7 +42,6 @@ test("the chart shows the trend of imported files, and sorting finds the largest
     expect(await runRecordsCommand(snapkeep.dataFolder, ["import", folder, ...label], env)).toMatchObject({
       code: 0,
     });
-    expect((await stored<SnapshotSummary>(page, "/api/v1/snapshots/summary")).datacenters).toEqual([]);
     const { rows: files } = await stored<SnapshotPage>(page, "/api/v1/snapshots?sort=taken");
     const takenId = await take(page, { datacenter: "dc2" });
 

@@ -1,6 +1,6 @@
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
-import { send, stored } from "./support/acts.ts";
+import { stored } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 const uploads = "/api/v1/snapshots?source=upload";
@@ -77,17 +77,14 @@ test("an unlabelled upload shows its file name, and is compared with the datacen
   await expect(page.getByRole("button", { name: "Target datacenter" })).toContainText("dc1");
 });
 
-test("the dialog says if an archive contradicts its label", async ({ page, world }) => {
+test("the dialog refuses the label of another datacenter than the one that wrote the archive", async ({
+  page,
+  world,
+}) => {
   await choose(page, "mislabelled.snap", await fetchArchive(world.dc1), /dc2/);
   const dialog = page.getByRole("dialog");
-  await expect(dialog.getByRole("alert")).toContainText(
-    /This archive is from \S*dc1, but you chose \S*dc2\./,
-  );
-  // Other tests share this history.
-  const href = await dialog.getByRole("link", { name: "Open" }).getAttribute("href");
-  // An open dialog would ask for the deleted snapshot's origin again.
-  await page.goto("/manual");
-  await send(page, "delete", href ?? "", {});
+  await expect(dialog).toContainText("written by the servers of another datacenter");
+  await expect(dialog.getByRole("link", { name: "Open" })).toHaveCount(0);
 });
 
 test("a file that is dropped on the history is offered for upload", async ({ page }) => {

@@ -30,7 +30,10 @@ test("one click from the page of dc1 shows where its copies are, and which snaps
     const page = await context.newPage();
     const headers = { origin: snapkeep.baseUrl };
     const add = async (name: string, config: object): Promise<string> => {
-      const answer = await page.request.put("/api/v1/destinations", { headers, data: { name, config } });
+      const answer = await page.request.put("/api/v1/destinations", {
+        headers,
+        data: { name, config, encryption: "none" },
+      });
       return ((await answer.json()) as { id: string }).id;
     };
     const coverage = async () => (await stored<CopyCoverage>(page, "/api/v1/copies/coverage")).datacenters[0];

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
 import { openTestServer, type TestServer } from "#testing/test-server.ts";
 import { changesPath } from "./changes.ts";
 
@@ -33,7 +33,7 @@ async function readUntil({ body }: Response, wanted: (text: string) => boolean):
   }
 }
 
-it("reports the topics changed by a snapshot to every signed-in user, but no contents", async () => {
+it("reports the topics changed by a snapshot to an administrator, but no contents", async () => {
   const answer = await open({ cookie: server.cookie });
   expect(answer.headers.get("content-type")).toBe("text/event-stream");
   expect(answer.headers.get("x-accel-buffering")).toBe("no");
@@ -41,6 +41,25 @@ it("reports the topics changed by a snapshot to every signed-in user, but no con
   const row = await snapkeep.take();
   expect(row.state).toBe("verified");
   expect(await told).not.toContain(row.id);
+});
+
+it("only tells each role about what it can see", async () => {
+  const openAs = async (role: "backup" | "viewer") => {
+    const { text: token } = await snapkeep.execute(
+      "tokens.create",
+      { name: role, grants: [{ role }] },
+      systemCaller,
+    );
+    return fetch(`${server.origin}${changesPath}?within=60000`, {
+      headers: { authorization: `Bearer ${token}` },
+    });
+  };
+  await snapkeep.execute("people.create", { name: "newcomer", grants: [{ role: "viewer" }] });
+  const [backup, viewer] = [await openAs("backup"), await openAs("viewer")];
+  expect(await readUntil(backup, () => true)).toBe("data: beat\n\n");
+  const told = readUntil(viewer, (text) => /\n\n.*snapshots/s.test(text));
+  await snapkeep.take();
+  expect(await told).not.toMatch(/audit|people|account/);
 });
 
 it("is refused without a session, and ends with it", async () => {

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { toAppError } from "#core/kernel/errors.ts";
-import type { RequestContext } from "#core/kernel/operations/operation.ts";
-import type { Runtime } from "#core/runtime/index.ts";
+import type { RequestContext, TicketOwner } from "#core/kernel/operations/operation.ts";
+import { filterVisibleTopics, type Runtime } from "#core/runtime/index.ts";
 import { toWebHeaders } from "./request-context.ts";
 import { onResponseClosed } from "./when-closed.ts";
 
@@ -20,12 +20,13 @@ const pauseMs = 1_000;
 let lastSessionCheck: Promise<void> = Promise.resolve();
 
 /**
- * Sends server-sent events with the changed data, and regular beats that show that the stream works. Only for signed-in
+ * Sends server-sent events with the changed topics that the caller can see, and regular beats that show that the stream works. Only for signed-in
  * users: the session is checked again with every beat and after every change of accounts or sessions. The first event
  * contains the changes `within` the milliseconds since the page started to load.
  */
 export function streamChangeEvents(
   runtime: Runtime,
+  firstCaller: TicketOwner,
   req: IncomingMessage,
   res: ServerResponse,
   context: RequestContext,
@@ -34,6 +35,7 @@ export function streamChangeEvents(
   let timer: NodeJS.Timeout | null = null;
   let sentMs = Number.NEGATIVE_INFINITY;
   let isCheckQueued = false;
+  let currentCaller = firstCaller;
 
   function flushChangedTopics(): void {
     timer = null;
@@ -63,6 +65,7 @@ export function streamChangeEvents(
         return null;
       });
     if (caller === null) res.end();
+    else currentCaller = caller;
   }
 
   res.writeHead(200, {
@@ -72,11 +75,13 @@ export function streamChangeEvents(
     "X-Accel-Buffering": "no",
   });
   const withinMs = Number(new URL(req.url ?? "", "http://any").searchParams.get("within") ?? 0);
-  res.write(`data: ${["beat", ...runtime.events.listRecentTopics(withinMs)].join(" ")}\n\n`);
+  const recentTopics = filterVisibleTopics(runtime.events.listRecentTopics(withinMs), currentCaller);
+  res.write(`data: ${["beat", ...recentTopics].join(" ")}\n\n`);
   const unsubscribe = runtime.events.follow({
     onChange(topics) {
-      for (const topic of topics) changedTopics.add(topic);
+      for (const topic of filterVisibleTopics(topics, currentCaller)) changedTopics.add(topic);
       if (topics.includes("account")) queueSessionCheck();
+      if (changedTopics.size === 0) return;
       timer ??= setTimeout(flushChangedTopics, Math.max(gatherMs, sentMs + pauseMs - performance.now()));
     },
     end: () => res.end(),

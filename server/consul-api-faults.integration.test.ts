@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { readFileSync, renameSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { hasArchiveDisk } from "#testing/archive-disk.ts";
 import { saveWithConsul, saveWithCurl } from "#testing/backup-script.ts";
 import { runConsul } from "#testing/consul/consul-cli.ts";
 import { type SingleServer, startConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
@@ -94,14 +95,13 @@ it("a client also gets its archive without an archive folder, and the failed sna
   const archives = path.join(snapkeep.dataFolder, "archives");
   renameSync(archives, `${archives}-away`);
   // Snapkeep looks for the folder every few seconds.
-  const storeState = async () => (await snapkeep.execute("snapshots.summary", {})).store.state;
-  await expect.poll(storeState, { interval: 250 }).toBe("missing");
+  await expect.poll(() => hasArchiveDisk(snapkeep), { interval: 250 }).toBe(false);
   const saved = await saveWithConsul({ address: server.origin, token });
   expect(saved).toMatchObject({ code: 0 });
   expect(await runConsul(["snapshot", "inspect", saved.file])).toContain("Index");
   renameSync(`${archives}-away`, archives);
   expect((await newest()).failureText).toMatch(/^No copy was kept, but the client received the archive\./);
-  await expect.poll(storeState, { interval: 250 }).not.toBe("missing");
+  await expect.poll(() => hasArchiveDisk(snapkeep), { interval: 250 }).toBe(true);
 });
 
 describe("a client", () => {

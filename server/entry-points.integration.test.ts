@@ -45,8 +45,8 @@ const pages = filesNamed("page.tsx").map((file) => [urlOf(file), file.startsWith
 const openPages = ["/manual", "/setup", "/sign-in"];
 /** Pages outside the console that need a session. */
 const signInSteps = ["/sign-in/confirmed", "/sign-in/two-factor"];
-/** Pages that the page of a datacenter has replaced. */
-const formerPages = ["/comparisons", "/keys", "/restores/new"];
+/** Pages that lead to the overview without a snapshot. */
+const pagesOfSnapshots = ["/comparisons", "/restores/new"];
 const openChanges = ["/api/v1/setup", "/api/v1/sign-in"];
 
 /** Part of the database, and so of every page that shows a cluster. It must not be visible without a session. */
@@ -283,7 +283,7 @@ describe("with a session", () => {
     for (const [url, inConsole] of pages) {
       if (!inConsole || url.includes("x1")) continue;
       const { status, location } = await ask("GET", url, { signedIn: true });
-      expect([status, location], url).toEqual(formerPages.includes(url) ? [307, "/"] : [200, null]);
+      expect([status, location], url).toEqual(pagesOfSnapshots.includes(url) ? [307, "/"] : [200, null]);
     }
   });
 

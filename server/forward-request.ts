@@ -1,7 +1,7 @@
 import http, { type Agent, type ClientRequest, type IncomingMessage, type ServerResponse } from "node:http";
 import https from "node:https";
 import { loadSecureContext } from "#core/kernel/network/trust.ts";
-import { tunnelAddressSuffixes } from "#core/runtime/index.ts";
+import { tunnelAddressSuffix } from "#core/runtime/index.ts";
 import { forwardedHeader, type InstanceSigner } from "./forwarded.ts";
 import { endAfterDrainingRequest } from "./problem.ts";
 import { createTunnelAgent } from "./tunnel.ts";
@@ -27,16 +27,11 @@ const hopByHopHeaders = [
 /** Another instance and the open connections to it. */
 export type PeerInstance = { address: URL; agent: Agent };
 
-/**
- * @param address from the database, so that an attacker on the network can't turn off a required tunnel
- * @param onPlain called if a preferred tunnel is refused
- */
-export function createPeer(address: string, sign: InstanceSigner, onPlain: () => void): PeerInstance {
+/** @param address from the database, so that an attacker on the network can't turn off its tunnel. */
+export function createPeer(address: string, sign: InstanceSigner): PeerInstance {
   const url = new URL(address);
-  if (url.hash === tunnelAddressSuffixes.required)
+  if (url.hash.startsWith(tunnelAddressSuffix))
     return { address: url, agent: createTunnelAgent(sign, connectMs) };
-  if (url.hash === tunnelAddressSuffixes.preferred)
-    return { address: url, agent: createTunnelAgent(sign, connectMs, onPlain) };
   if (url.protocol !== "https:") return { address: url, agent: new http.Agent({ keepAlive: true }) };
   return { address: url, agent: new https.Agent({ keepAlive: true, secureContext: loadSecureContext() }) };
 }

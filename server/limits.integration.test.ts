@@ -32,6 +32,12 @@ afterAll(async () => {
   await snapkeep?.remove();
 });
 
+const requiredQueries: Record<string, string> = {
+  "/snapshots/upload": "fileName=a.snap",
+  "/snapshots/{id}/keys/export": "path=app&reason=test",
+  "/audit/export": "format=csv",
+};
+
 type Connection = [method: string, path: string, load: LimitedResource, by: "cookie" | "token"];
 /** Each type of long connection: with a ticket from browsers, and with a token from programs. */
 const connections: Connection[] = [
@@ -44,8 +50,12 @@ const connections: Connection[] = [
   ...endpoints
     .filter(({ bytes, method }) => bytes !== undefined && method !== "HEAD")
     .map(({ method, path }): Connection => {
-      const query = "fileName=a.snap&format=csv&path=app&reason=test";
-      return [method, `/api/v1${path.replace("{id}", "s-1")}?${query}`, "transfer", "token"];
+      return [
+        method,
+        `/api/v1${path.replace("{id}", "s-1")}?${requiredQueries[path] ?? ""}`,
+        "transfer",
+        "token",
+      ];
     }),
 ];
 

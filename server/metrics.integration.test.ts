@@ -41,7 +41,7 @@ it("the metrics match the database, and need a token", async () => {
   expect((await ask({ authorization: "Bearer wrong" })).status).toBe(401);
   const { status, type, text } = await ask({ authorization: `Bearer ${token}` });
   expect([status, type]).toEqual([200, expect.stringMatching(/^text\/plain; version=0\.0\.4/)]);
-  const { lastGood } = (await snapkeep.execute("snapshots.summary", {})).datacenters[0] ?? {};
+  const [lastGood] = await snapkeep.listRows();
   const taken = Date.parse(lastGood?.takenAt ?? "") / 1_000;
   expect(figureOf(text, "snapkeep_snapshot_last_success_timestamp_seconds")).toBe(taken);
   expect(figureOf(text, "snapkeep_snapshot_size_bytes")).toBe(lastGood?.archiveBytes);

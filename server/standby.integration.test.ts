@@ -11,7 +11,7 @@ import { type AddressInfo, connect, createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { createLogger } from "#core/kernel/logger.ts";
-import { tunnelAddressSuffixes } from "#core/runtime/index.ts";
+import { tunnelAddressSuffix } from "#core/runtime/index.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive, writeKey } from "#testing/consul-http.ts";
 import { seedBytes } from "#testing/data/seed-bytes.ts";
@@ -73,7 +73,7 @@ beforeEach(async () => {
   standby = createStandby({ ...proxies, signature: () => sign, log });
   server = createConfiguredServer(standby.listener);
   origin = await listen(server);
-  standby.updateActiveInstance({ active: `${active}${tunnelAddressSuffixes.preferred}`, fault: null });
+  standby.updateActiveInstance({ active: `${active}${tunnelAddressSuffix}`, fault: null });
 });
 afterEach(() => {
   server.closeAllConnections();
@@ -160,9 +160,9 @@ it.each([
 });
 
 it.each([
-  ["is encrypted", tunnelAddressSuffixes.required, false],
-  ["is encrypted without the setting, too", tunnelAddressSuffixes.preferred, false],
-  ["is plain HTTP for an earlier version, which has no tunnel", "", true],
+  ["is encrypted", tunnelAddressSuffix, false],
+  ["is encrypted for an active instance of 1.10, too", "#tunnel-or-plain", false],
+  ["is plain HTTP if the active instance has turned encryption off", "", true],
 ])("what is passed on %s", async (_, mark, isReadable) => {
   let seen = "";
   const tap = createServer((from) => {
@@ -191,7 +191,7 @@ it.each([
   const other = createConfiguredServer((_req, res) => void res.end(String(++requests)));
   prepare(other);
   standby.updateActiveInstance({
-    active: `${await listen(other)}${tunnelAddressSuffixes.required}`,
+    active: `${await listen(other)}${tunnelAddressSuffix}`,
     fault: null,
   });
   expect([(await ask(`${origin}/page`))[0], (await ask(`${origin}/readyz`))[0], requests]).toEqual([
@@ -203,37 +203,19 @@ it.each([
 it.each([
   ["refuses CONNECT", "HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n"],
   ["closes the connection at CONNECT", ""],
-])("behind a proxy that %s, requests are passed on in plain HTTP, with one warning", async (_, refusal) => {
-  const mesh = createConfiguredServer((req, res) => {
-    const { method, url, headers } = req;
-    req.pipe(request(`${active}${url}`, { method, headers, agent: false }, (answer) => answer.pipe(res)));
-  });
-  mesh.on("connect", (_req, socket) => socket.end(refusal));
-  standby.updateActiveInstance({
-    active: `${await listen(mesh)}${tunnelAddressSuffixes.preferred}`,
-    fault: null,
-  });
-  expect(await Promise.all([ask(`${origin}/page`), ask(`${origin}/readyz`)])).toEqual([
-    [200, "/page for 127.0.0.9"],
-    [200, "standing by\n"],
-  ]);
-  expect(logged).toEqual([expect.stringContaining("aren't encrypted")]);
-  standby.updateActiveInstance({ active: null, fault: null });
-  mesh.close();
-});
-
-it("never changes to plain HTTP after a tunnel has worked", async () => {
-  const other = createConfiguredServer((_req, res) => void res.setHeader("Connection", "close").end());
-  acceptTunnels(other, () => sign);
-  standby.updateActiveInstance({
-    active: `${await listen(other)}${tunnelAddressSuffixes.preferred}`,
-    fault: null,
-  });
-  expect((await ask(`${origin}/page`))[0]).toBe(200);
-  other.removeAllListeners("connect");
-  expect((await ask(`${origin}/page`))[0]).toBe(503);
-  other.close();
-});
+])(
+  "behind a proxy that %s, nothing is passed on in plain HTTP, and the log names the setting",
+  async (_, refusal) => {
+    let requests = 0;
+    const mesh = createConfiguredServer((_req, res) => void res.end(String(++requests)));
+    mesh.on("connect", (_req, socket) => socket.end(refusal));
+    standby.updateActiveInstance({ active: `${await listen(mesh)}${tunnelAddressSuffix}`, fault: null });
+    expect([(await ask(`${origin}/page`))[0], requests]).toEqual([503, 0]);
+    expect(logged).toEqual([expect.stringContaining("SNAPKEEP_INSTANCE_ENCRYPTION=false")]);
+    standby.updateActiveInstance({ active: null, fault: null });
+    mesh.close();
+  },
+);
 
 it("names the database's fault while it waits, and while it is active without its database", async () => {
   let fault: string | null = "Can't use the database: the server is read-only.";

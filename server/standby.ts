@@ -64,19 +64,8 @@ export function createStandby({ signature: getSigner, log, ...proxies }: Standby
 
   function getOrCreateActivePeer(): PeerInstance | null {
     const sign = getSigner();
-    if (activeStatus.active !== null && sign !== null)
-      peer ??= createPeer(activeStatus.active, sign, warnAboutPlainHttp);
+    if (activeStatus.active !== null && sign !== null) peer ??= createPeer(activeStatus.active, sign);
     return peer;
-  }
-
-  let peerWarnedAsPlain: PeerInstance | null = null;
-  function warnAboutPlainHttp(): void {
-    if (peerWarnedAsPlain === peer) return;
-    peerWarnedAsPlain = peer;
-    log.warn(
-      { address: peer?.address.origin },
-      "requests to the active instance aren't encrypted, because CONNECT is refused on the way. With a proxy or a service mesh between instances, set SNAPKEEP_INSTANCE_ENCRYPTION=false. Otherwise, set it to true",
-    );
   }
 
   let peerWarnedAsUnreachable: PeerInstance | null = null;

@@ -48,13 +48,13 @@ it("reports an unknown setting, and keeps noise and the setup token out of a sto
   const dataFolder = makeTempFolder("snapkeep-start-");
   const { ports, release } = await reservePorts(1);
   const env = { SNAPKEEP_DATA: dataFolder, SNAPKEEP_PORT: String(ports[0]), SNAPKEEP_HOST: "::1" };
-  const server = start({ ...env, SNAPKEEP_POTR: "80", SNAPKEEP_SETUP_TOKEN: "file" });
+  const server = start({ ...env, SNAPKEEP_IMAGE: "80", SNAPKEEP_SETUP_TOKEN: "file" });
   await waitFor("its line about the start", async () => server.said().includes('"msg":"started"') || null);
   const file = path.join(dataFolder, "setup-token");
   const token = noteSecret(readFileSync(file, "utf8").trim());
   expect(statSync(file).mode & 0o777).toBe(0o600);
   const lines = server.said();
-  expect(lines).toMatch(/"name":"SNAPKEEP_POTR".*check the spelling/);
+  expect(lines).toMatch(/"name":"SNAPKEEP_IMAGE".*check the spelling/);
   expect(lines).toContain(`http://[::1]:${ports[0]}`);
   expect(lines).toContain(file);
   expect(lines).not.toContain(token);

@@ -1,7 +1,7 @@
 // Instances talk to each other in TLS, inside a CONNECT request to their usual port. Both sides prove that they have the
 // instance key, so there are no certificates.
 import { Agent, request, type Server } from "node:http";
-import { connect as connectPlain, type Socket } from "node:net";
+import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { type ConnectionOptions, connect, createServer } from "node:tls";
 import type { InstanceSigner } from "./forwarded.ts";
@@ -41,23 +41,13 @@ export function acceptTunnels(server: Server, getSigner: () => InstanceSigner | 
 type Target = { host: string; port: number };
 type Done = (error: Error | null, socket?: Duplex) => void;
 
-/** CONNECT was refused. Only a proxy does that, because an instance always accepts it. */
-class ConnectRefusedError extends Error {}
-
 /**
- * An agent whose connections are tunnels. A request gets one only after the other side has proven the key.
- *
- * @param onPlain allows plain HTTP while CONNECT is refused and has never worked, and is called for each such connection
+ * An agent whose connections are tunnels. A request gets one only after the other side has proven the key. There is no
+ * fallback, because an attacker on the network could force it.
  */
-export function createTunnelAgent(sign: InstanceSigner, connectMs: number, onPlain?: () => void): Agent {
-  let hasWorked = false;
+export function createTunnelAgent(sign: InstanceSigner, connectMs: number): Agent {
   function createConnection({ host, port }: Target, done: Done): undefined {
-    openTunnel({ host, port }, { sign, connectMs }, (error, secure) => {
-      if (error === null) hasWorked = true;
-      if (onPlain === undefined || hasWorked || !(error instanceof ConnectRefusedError))
-        return done(error, secure);
-      done(null, connectPlain({ host, port, noDelay: true }, onPlain));
-    });
+    openTunnel({ host, port }, { sign, connectMs }, done);
   }
   return Object.assign(new Agent({ keepAlive: true }), { createConnection });
 }
@@ -79,12 +69,11 @@ function openTunnel(
   }
   const timer = setTimeout(settle, connectMs, new Error("no connection in time"));
   opening.on("error", (error: NodeJS.ErrnoException) =>
-    settle(error.code === "ECONNRESET" ? new ConnectRefusedError("there was no response to CONNECT") : error),
+    settle(error.code === "ECONNRESET" ? new Error("there was no response to CONNECT") : error),
   );
   opening.once("connect", ({ statusCode }, opened) => {
     socket = opened.on("error", settle);
-    if (statusCode !== 200)
-      return settle(new ConnectRefusedError(`the response to CONNECT was ${statusCode}`));
+    if (statusCode !== 200) return settle(new Error(`the response to CONNECT was ${statusCode}`));
     const options: ConnectionOptions = {
       ...onlyWithKey,
       socket,

@@ -148,12 +148,17 @@ describe("the client's address", () => {
 
   it("is the proxy's for all users if it isn't trusted, which administrators see with the setting to change", async () => {
     const { snapkeep } = await openNew();
-    const told = (caller = administrator) => snapkeep.execute("snapshots.summary", {}, caller);
-    expect((await told()).proxyFault).toBeNull();
+    const findNotice = async (caller = administrator) => {
+      await snapkeep.runtime.watch();
+      return (await snapkeep.execute("alerts.list", {}, caller)).alarms.find(
+        ({ condition }) => condition === "proxy",
+      )?.detail;
+    };
+    expect(await findNotice()).toBeUndefined();
     await ask("GET", "/", { "X-Forwarded-For": "10.44.2.9" });
-    await expect.poll(async () => (await told()).proxyFault).toContain("Set SNAPKEEP_TRUSTED_PROXIES");
-    expect((await told(userWith("viewer"))).proxyFault).toBeNull();
     expect(snapkeep.logLines.filter((line) => line.includes("SNAPKEEP_TRUSTED_PROXIES"))).toHaveLength(1);
+    await expect.poll(findNotice).toContain("Set SNAPKEEP_TRUSTED_PROXIES");
+    expect(await findNotice(userWith("viewer"))).toBeUndefined();
   });
 
   it("is the one seen by trusted proxies, not one added by the client", async () => {

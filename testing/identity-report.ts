@@ -13,6 +13,7 @@ export const identityReport = (more: Partial<IdentityReport> = {}): IdentityRepo
   lost: 0,
   replicated: 0,
   unexplained: 0,
+  fromElsewhere: 0,
   byConsul: [],
   kinds: [],
   examples: [],

@@ -15,6 +15,7 @@ const longest = [
   "core/restore/full/preflight",
   "core/restore/partial/acl/acls",
   "core/inspect/changes/losses/losses",
+  "core/inspect/changes/search/returned-values",
   "core/restore/full/killed-after",
   "core/restore/drills/drills",
   "core/restore/full/checked-servers",

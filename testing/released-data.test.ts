@@ -28,6 +28,7 @@ import { summarizeRemovedRecords } from "#core/restore/full/run/removed.ts";
 import { parsePlanItem } from "#core/restore/partial/plan-files/plan-item.ts";
 import { storedResult } from "#core/restore/partial/plan-files/results.ts";
 import { parseSelections, parseStoredPlanFacts, toFactsJson } from "#core/restore/partial/rows.ts";
+import { columnConverters, convertJsonText } from "#core/runtime/database/old-shapes.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 
 const filesIn = (folder: string, ending: string): string[] =>
@@ -68,7 +69,9 @@ function textsIn(folder: string, source: string): string[] {
 function released(source: string): string[] {
   const texts = folders.flatMap((folder) => textsIn(folder, source)).filter(Boolean);
   expect(texts).not.toEqual([]);
-  return texts;
+  const [table = "", column = ""] = source.split(".");
+  const convert = columnConverters[table]?.[column];
+  return convert === undefined ? texts : texts.map((text) => convertJsonText(text, convert) ?? "null");
 }
 
 it.each<[string, (text: string) => unknown]>([
@@ -77,17 +80,7 @@ it.each<[string, (text: string) => unknown]>([
   ["Setting.schedules.objectiveHistory", storedRpoHistory.read],
   ["Setting.losses.earlierSnapshots", storedEarlierSnapshots.read],
   ["Alarm.actionJson", storedAlertAction.read],
-  [
-    "Alarm.toldJson",
-    (toldJson) =>
-      Object.fromEntries(
-        Object.entries(parseLatestMessages({ toldJson })).map(([id, message]) => [
-          id,
-          // Versions before 1.2 stored only the time.
-          typeof JSON.parse(toldJson)[id] === "string" ? message.at : message,
-        ]),
-      ),
-  ],
+  ["Alarm.toldJson", (toldJson) => parseLatestMessages({ toldJson })],
   ["Channel.onlyJson", parseChosenAlerts],
   ["Delivery.messageJson", (messageJson) => parseStoredMessage({ messageJson })],
   ["Cluster.addressesJson", parseClusterTextList],
@@ -97,14 +90,7 @@ it.each<[string, (text: string) => unknown]>([
   ["SnapshotChange.mostlyInJson", parsePathChanges],
   ["SnapshotChange.removedFromJson", parsePathChanges],
   ["SnapshotChange.countsJson", storedCounts.read],
-  [
-    "SnapshotAges.agesJson",
-    (text) => {
-      const lesson = storedLesson.read(text);
-      // 1.2.0 stored only the ages, at the top level.
-      return { ...lesson.ages, ...lesson };
-    },
-  ],
+  ["SnapshotAges.agesJson", storedLesson.read],
   [
     "SnapshotAges.restoredJson",
     (text) => {

@@ -1,13 +1,10 @@
 import "server-only";
 import { AppError } from "#core/kernel/errors.ts";
 import { buildHttpProblem } from "#core/kernel/operations/http-problem.ts";
+import { refuseUnknownFields } from "#core/kernel/operations/unknown-fields.ts";
 import { resolveApiCaller } from "./caller.ts";
-import {
-  createJsonResponse,
-  readJsonObjectBody,
-  runWithProblemResponse,
-  toProblemResponse,
-} from "./route.ts";
+import { readJsonObjectBody } from "./read-body.ts";
+import { createJsonResponse, runWithProblemResponse, toProblemResponse } from "./route.ts";
 import { getRuntime } from "./runtime.ts";
 import { recordSessionActivity } from "./session.ts";
 
@@ -34,7 +31,13 @@ export function serveEndpoint(request: Request): Promise<Response> {
     if (match.endpoint.bytes !== undefined) return createNoEndpointResponse([], context.requestId);
     const { endpoint } = match;
     const hasBody = endpoint.method === "POST" || endpoint.method === "PUT";
-    const input = hasBody ? await readJsonObjectBody(request) : Object.fromEntries(searchParams);
+    const body = await readJsonObjectBody(request);
+    const query = Object.fromEntries(searchParams);
+    refuseUnknownFields(
+      Object.keys(hasBody ? query : body),
+      `The fields of a ${endpoint.method} request belong in its ${hasBody ? "JSON body" : "query"}.`,
+    );
+    const input = hasBody ? body : query;
     const output = await runtime.execute(endpoint.operation, caller, { ...input, ...match.params }, context);
     return createJsonResponse(output, endpoint.status, context);
   });

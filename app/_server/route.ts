@@ -2,10 +2,21 @@ import "server-only";
 import { timeHeader } from "#app/_client/requests/server-clock.ts";
 import { type HttpProblem, toHttpProblem } from "#core/kernel/operations/http-problem.ts";
 import type { RequestContext } from "#core/kernel/operations/operation.ts";
+import { refuseUnknownFields } from "#core/kernel/operations/unknown-fields.ts";
+import { readJsonObjectBody } from "./read-body.ts";
 import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
 
-export { readJsonObjectBody } from "./read-body.ts";
+/** For the routes of a session, which have no operation. @throws AppError `invalid_input` for any other field. */
+export async function readKnownFields(
+  request: Request,
+  names: readonly string[],
+): Promise<Record<string, unknown>> {
+  const body = await readJsonObjectBody(request);
+  const otherNames = Object.keys(body).filter((name) => !names.includes(name));
+  refuseUnknownFields([...otherNames, ...new URL(request.url).searchParams.keys()]);
+  return body;
+}
 
 /** Converts errors to responses for the whole JSON API. */
 export async function runWithProblemResponse(

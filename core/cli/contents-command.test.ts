@@ -88,6 +88,34 @@ describe("snapkeep diff", slow, () => {
     expect(open.out).toContain('SecretID: "secret-one-of-a-token" → "secret-two-of-a-token"');
   });
 
+  it("masks a secret inside a value or a tag, and still shows that it has changed", async () => {
+    for (const at of [1, 2]) {
+      const Service = { ID: "shop", Service: "shop", Tags: [`X-Api-Key=hunter${at}`], ModifyIndex: at };
+      const file = `port: 80\npassword: hunter${at}\napi_key: hunter0\n`;
+      const records = [{ type: 0, value: { Node: "web-1", Service } }, kv("app/file", file, at)];
+      await fixture.write(`inside-${at}.snap`, writeArchive({ records }));
+    }
+    const diff = async (...more: string[]) =>
+      (await fixture.runHere(["diff", "inside-1.snap", "inside-2.snap", "--values", ...more])).out;
+    const [text, json] = [await diff(), await diff("--format", "json")];
+    expect(text).toMatch(
+      / {5}port: 80\n {4}-password: \[redacted (\w+)\]\n {4}\+password: \[redacted (?!\1)\w+\]\n {5}api_key/,
+    );
+    expect(json).toMatch(/"state": ?"masked",\s*"form": ?"text",\s*"maskedText"/);
+    const records = await fixture.runHere([
+      "browse",
+      "inside-1.snap",
+      "--records",
+      "service",
+      "--format",
+      "json",
+    ]);
+    expect([records.code, text + json + records.out]).toEqual([0, expect.not.stringContaining("hunter")]);
+    expect(await diff("--reveal")).toMatch(
+      /X-Api-Key=hunter2.*\+password: hunter2|\+password: hunter2.*X-Api-Key=hunter2/s,
+    );
+  });
+
   it("gives one JSON document, or a line for each difference and one for the end", async () => {
     const args = ["diff", "a.snap", "b.snap", "--values", "--format"];
     const document = JSON.parse((await fixture.runHere([...args, "json"])).out);

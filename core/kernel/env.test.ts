@@ -136,6 +136,22 @@ describe("Snapkeep's variables", () => {
     expect(listUnknownVariables(source)).toEqual(["SNAPKEEP_POTR", "snapkeep_host"]);
   });
 
+  it.each([
+    ["SNAPKEEP_POTR", "SNAPKEEP_PORT"],
+    ["snapkeep_host", "SNAPKEEP_HOST"],
+    ["SNAPKEEP_RESTORE_APROVALS", "SNAPKEEP_RESTORE_APPROVAL"],
+    ["SNAPKEEP_ARCHIVE", "SNAPKEEP_ARCHIVES"],
+  ])("%s stops the start, because it resembles %s", (name, setting) => {
+    expect(() => readEnv({ [name]: "1" })).toThrow(`${name}: looks like a misspelling of ${setting}`);
+  });
+
+  it.each(["SNAPKEEP_VERSION", "SNAPKEEP_IMAGE", "SNAPKEEP_HOME", "SNAPKEEP_URL", "SNAPKEEP_TAG"])(
+    "%s of a deployment doesn't stop the start",
+    (name) => {
+      expect(readEnv({ [name]: "1" }).SNAPKEEP_PORT).toBe(8680);
+    },
+  );
+
   it("the variables that Kubernetes sets for a service called snapkeep are ignored", () => {
     const source = {
       SNAPKEEP_PORT: "tcp://10.43.57.32:80",

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { closest, distance } from "fastest-levenshtein";
 import { z } from "zod";
 import { AppError } from "./errors.ts";
 import { readSecretFile } from "./files/secret-file.ts";
@@ -179,7 +180,7 @@ const schema = z.object({
   SNAPKEEP_BASE_URL: origin,
   /** Where other instances on the same database reach this one. Default: its own address. */
   SNAPKEEP_INSTANCE_URL: origin,
-  /** Whether other instances encrypt what they pass on to this one. Default: unless a proxy between them refuses that. */
+  /** Whether other instances encrypt what they pass on to this one. Default: true. */
   SNAPKEEP_INSTANCE_ENCRYPTION: goBool,
   /** Whether browsers must use HTTPS for the base URL's host, on every port. */
   SNAPKEEP_HSTS: goBool.transform((value) => value ?? true),
@@ -329,6 +330,31 @@ export function listUnknownVariables(source: Variables = process.env): string[] 
   );
 }
 
+const sortLetters = (name: string): string => [...name].sort().join("");
+
+/** Two edits turn one short word into another, such as HOST into HOME, unless they only swap letters. */
+function isMisspelling(name: string, setting: string): boolean {
+  const isShort = setting.length <= "SNAPKEEP_HOST".length + 1;
+  return distance(name, setting) <= (isShort && sortLetters(name) !== sortLetters(setting) ? 1 : 2);
+}
+
+/**
+ * Without its setting, Snapkeep would use a default, such as another data folder or no approvals. Other unknown
+ * variables, such as SNAPKEEP_VERSION of a deployment, are harmless.
+ * @throws AppError `invalid_input` with each misspelt variable and the setting that it resembles.
+ */
+function assertNoMisspeltVariables(source: Variables): void {
+  const settings = Object.keys(schema.shape);
+  const lines = listUnknownVariables(source)
+    .map((name) => ({ name, setting: closest(name.toUpperCase(), settings) }))
+    .filter(({ name, setting }) => isMisspelling(name.toUpperCase(), setting))
+    .map(({ name, setting }) => `${name}: looks like a misspelling of ${setting}, so correct or remove it`);
+  if (lines.length > 0) throw createInvalidEnvError(lines);
+}
+
+const createInvalidEnvError = (lines: string[]): AppError =>
+  new AppError({ code: "invalid_input", userMessage: `Invalid environment variables: ${lines.join("; ")}.` });
+
 const hasRehearsalMarkerFile = (source: Variables): boolean =>
   existsSync(
     path.join(schema.shape.SNAPKEEP_DATA.parse(normalizeVariables(source).SNAPKEEP_DATA), rehearsalFileName),
@@ -347,11 +373,7 @@ export function readEnv(
   const source = isRehearsal
     ? Object.fromEntries(Object.entries(variables).filter(([name]) => !ignoredInRehearsal.test(name)))
     : variables;
-  const createInvalidEnvError = (lines: string[]) =>
-    new AppError({
-      code: "invalid_input",
-      userMessage: `Invalid environment variables: ${lines.join("; ")}.`,
-    });
+  assertNoMisspeltVariables(variables);
   // Snapkeep would create these folders. Other paths fail where they are read.
   const oddPaths = listOddPaths(source).filter(
     ([name, value]) => /_(?:DATA|ARCHIVES)$/.test(name) && !existsSync(value.trim()),

@@ -66,7 +66,8 @@ export const errorTable: Record<ErrorCode, Row> = {
 };
 
 /** For code that treats one cause of an error code differently. It must never look for that in the message. */
-export type ErrorReason = "other_servers" | "misrouted" | "not_bootstrapped" | "no_response";
+export type ErrorReason =
+  "other_servers" | "misrouted" | "not_bootstrapped" | "no_response" | "response_too_large";
 
 export type AppErrorInit = {
   code: ErrorCode;

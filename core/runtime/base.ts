@@ -61,7 +61,7 @@ export type CommonBase = Omit<
  */
 export async function openDatabaseAndBaseServices(options: RuntimeOptions, opened: (() => unknown)[]) {
   const { env, log, migrationsFolder, lease = null, clock: wallClock = systemClock } = options;
-  checkSettings(env);
+  await checkSettings(env);
   installGlobalFetchDispatcher(env, env.SNAPKEEP_OIDC_ISSUER);
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   prepareDataFolder(dataFolder);

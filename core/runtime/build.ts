@@ -1,6 +1,5 @@
 import { recordExistingCopies } from "#core/backup/destinations/index.ts";
 import { toDamageErrorIfCorrupt } from "#core/engine/db/index.ts";
-import { upgradeLosses } from "#core/inspect/changes/index.ts";
 import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
 import { createApprovalService } from "#core/platform/approvals/index.ts";
@@ -21,11 +20,12 @@ import { openDatabaseAndBaseServices, type RuntimeOptions } from "./base.ts";
 import { createCommandCaller } from "./callers/command-caller.ts";
 import { createCallerIdentifier } from "./callers/identify-caller.ts";
 import { createSessions } from "./callers/sessions.ts";
+import { migrateStoredData } from "./database/data-migrations.ts";
 import { detectOldDatabaseAndCountStart } from "./database/database-origin.ts";
 import { createDiskReserve } from "./database/disk-reserve.ts";
 import { resolveSqlitePath } from "./database/open-server-database.ts";
 import { executeAllOrNone } from "./execution/all-or-none.ts";
-import { createExecute } from "./execution/execute.ts";
+import { createExecute, prependStep } from "./execution/execute.ts";
 import { createFailureLog } from "./execution/failure-log.ts";
 import { createRefusalSummarizer } from "./execution/refusal-summarizer.ts";
 import { restrictForRehearsal } from "./execution/rehearsal.ts";
@@ -59,6 +59,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const { comparisons, contents, drivers, health, oldDatabase, proxy } = services;
   const { readSettings, snapshots, supervisor, tickets } = services;
   const { alertStore, approvalStore, copyStore, lossStore } = services;
+  await migrateStoredData({ db, box, clusters, clock, store: lossStore });
   const approvals = createApprovalService({
     clusters,
     box,
@@ -67,7 +68,8 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     findPlan: services.partialRestores.findRequestedPlan,
     listUsers: () => access.users.list(null),
     getRequiredPermission: (name) => operations[name as keyof Operations]?.permission ?? "cluster.manage",
-    perform: (name, caller, input, request) => execute(name as keyof Operations, caller, input, request),
+    perform: (name, caller, input, request, claim): Promise<unknown> =>
+      run(prependStep(operations[name as keyof Operations], claim), caller, input, request),
   });
   const guard = createApprovalGuard({ readSettings, clusters, clock, approvals });
   const unguarded = createOperations({
@@ -99,22 +101,23 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   });
   await clusters.syncEnvironment(env);
   if (base.mayBeNew) await recordExistingCopies({ drivers, snapshots, log, clock, store: copyStore });
-  await upgradeLosses({ clusters, clock, store: lossStore });
   await cleanUpOrResumeInterruptedWork(services, openIntents);
   if (options.lease !== undefined) await cleanUpArchivesDeletedElsewhere({ deletion, env, log });
   const scheduler = createScheduler(services, execute, options);
+  const settingsFileCaller = { kind: "system", name: "settings file" } as const;
   await applySettingsFile(env.SNAPKEEP_SETTINGS ?? null, {
     clusters,
     managed,
     box,
     db,
     log,
-    savedConfigs: () => readSavedConfigs({ drivers, copyStore, alertStore, box }),
+    health,
+    destinationService: services.destinationService,
+    execute: (name, input) => execute(name, settingsFileCaller, input, createSystemRequest()),
+    readConfigs: () => readSavedConfigs({ drivers, copyStore, alertStore, box }),
     together: (work) =>
       executeAllOrNone(executing, (run) =>
-        work((name, input) =>
-          run(operations[name], { kind: "system", name: "settings file" }, input, createSystemRequest()),
-        ),
+        work((name, input) => run(operations[name], settingsFileCaller, input, createSystemRequest())),
       ),
   });
   await resetTwoFactorTrustOnNewIssuer({ access, db, env, log }, execute);

@@ -1,4 +1,7 @@
 import type { TableName } from "#core/engine/db/index.ts";
+import type { TicketOwner } from "#core/kernel/operations/operation.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
+import { evaluateAccess } from "#core/platform/access/contract.ts";
 
 /** The topics of changes, which are the first part of the browser's query keys. */
 export type ChangeTopic =
@@ -68,6 +71,33 @@ const topicsByTable: Record<TableName | "AuditAppend", readonly ChangeTopic[]> =
   User: ["account", "people"],
   Verification: [],
 };
+
+/** Even the time of a change says something, such as when the audit log was written. null: every user's own account. */
+const permissionsByTopic: Record<ChangeTopic, Permission | null> = {
+  account: null,
+  alerts: "snapshot.read",
+  approvals: "snapshot.read",
+  audit: "audit.read",
+  clusters: "cluster.read",
+  copies: "snapshot.read",
+  datacenters: "cluster.read",
+  drills: "snapshot.read",
+  people: "access.manage",
+  preflights: "restore.read",
+  recoveries: "restore.read",
+  restores: "restore.read",
+  retention: "snapshot.read",
+  schedules: "snapshot.read",
+  snapshots: "snapshot.read",
+  tokens: "token.make",
+  verdicts: "snapshot.read",
+};
+
+export const filterVisibleTopics = (topics: readonly ChangeTopic[], caller: TicketOwner): ChangeTopic[] =>
+  topics.filter((topic) => {
+    const permission = permissionsByTopic[topic];
+    return permission === null ? caller.kind === "person" : evaluateAccess(caller, permission, null).allowed;
+  });
 
 /** Verdicts, facts and timelines depend on these topics. */
 const verdictTopics: readonly ChangeTopic[] = [

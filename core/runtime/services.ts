@@ -20,13 +20,20 @@ export function createServices(base: Base, options: TestIntervals) {
   const lowerLayers = { ...withBackup, ...databaseBackups, ...notifications, ...inspection };
   const withRestores = { ...lowerLayers, ...wireRestores(lowerLayers) };
   const monitoring = wireMonitoring(withRestores);
-  const { comparisons, contents, outages, snapshots } = withRestores;
+  const { clock, comparisons, contents, outages, ownWrites, snapshots } = withRestores;
   const { findSummarizedChange } = monitoring.datacenters;
   return {
     ...withRestores,
     ...monitoring,
     // It comes last, because an undo shows its change as the timeline does.
-    differences: createDifferenceService({ comparisons, contents, snapshots, outages, findSummarizedChange }),
+    differences: createDifferenceService({
+      comparisons,
+      contents,
+      snapshots,
+      outages,
+      findSummarizedChange,
+      listOwnWrites: (dc, since) => ownWrites.listWrites(dc, since, new Date(clock.nowMs())),
+    }),
     tickets: base.access.tickets,
   };
 }

@@ -26,7 +26,7 @@ async function addBucket(name: string, endpoint: string): Promise<void> {
   const { accessKeyId, secretAccessKey } = s3;
   await s3.createBucket(name);
   const config = { kind: "s3", bucket: name, endpoint, accessKeyId, secretAccessKey } as const;
-  await snapkeep.execute("copies.saveDestination", { name, config });
+  await snapkeep.execute("copies.saveDestination", { encryption: "none", name, config });
 }
 
 it("a destination gets copies and the database while a repair and a backup wait for a silent one", async () => {

@@ -24,7 +24,7 @@ consulCa:
   secretName: ""
   key: ca.crt
 
-# Clusters, schedules, retention, destinations and channels: the content of a settings file (deploy/settings.json)
+# Clusters, schedules, retention, drills, destinations and channels: the content of a settings file (deploy/settings.json)
 settingsFile: {}
 
 # Also sets SNAPKEEP_BASE_URL and SNAPKEEP_TRUSTED_PROXIES. Pods that reach Snapkeep directly can then choose their address in the

@@ -11,7 +11,11 @@ import type { Snapkeep } from "./snapkeep.ts";
  */
 export async function makeRemoteOnly(page: Page, snapkeep: Snapkeep, snapshotId: string): Promise<void> {
   const config = { kind: "folder", path: makeTempFolder("snapkeep-shelf-") };
-  const { id } = await send<{ id: string }>(page, "put", "/destinations", { name: "shelf", config });
+  const { id } = await send<{ id: string }>(page, "put", "/destinations", {
+    encryption: "none",
+    name: "shelf",
+    config,
+  });
   await send(page, "post", `/destinations/${id}/copy-older`, {});
   const database = new Database(path.join(snapkeep.dataFolder, "snapkeep.db"));
   const copyState = database.prepare('SELECT "state" FROM "Copy" WHERE "snapshotId" = ?').pluck();

@@ -12,6 +12,8 @@ export const copyOf = (takenAt: number, change: Partial<RetainedCopy> = {}): Ret
   hasSource: true,
   isStale: false,
   isScripted: false,
+  isAfterRestore: false,
+  completeness: "whole",
   isUpload: false,
   isProven: false,
   isNeeded: false,

@@ -1,4 +1,3 @@
-import { Readable } from "node:stream";
 import type { ConditionContext } from "#core/monitoring/alerts/conditions/condition.ts";
 
 /** For tests that only need facts: all other sources are empty. */
@@ -41,7 +40,6 @@ export const nobodyAsked: ConditionContext["ask"] = {
       hasClosedOffer: false,
     }),
   },
-  ownWrites: { readRestoredItems: () => Readable.from([]) },
   restoreStore: {
     find: async () => null,
     listBusyDatacenters: async () => [],
@@ -51,7 +49,11 @@ export const nobodyAsked: ConditionContext["ask"] = {
   },
   backups: async () => [],
   databaseUses: async () => [],
-  managed: { getSettingsFileWarning: () => null },
+  managed: {
+    getDeviations: () => ({ keptFields: [], refusedMoves: [] }),
+    getManagedReason: () => null,
+    getSettingsFileWarning: () => null,
+  },
   supervisor: { listWorkerStates: () => [] },
   proxyFault: async () => null,
   isChecked: () => true,

@@ -28,3 +28,19 @@ export function sideOf(
       tokenExpiresMs < beforeMs ? [toKindAndIdentityKey("acl-token", "accessor")] : [],
   };
 }
+
+const register = (node: string, fields: object): TestRecord => ({
+  type: 0,
+  value: { Node: node, Address: "10.0.0.9", ...fields },
+});
+const writtenAt = (index: number) => ({ CreateIndex: 1, ModifyIndex: index });
+
+export const service = (node: string, index: number): TestRecord =>
+  register(node, { Service: { ID: "web", Service: "web", ...writtenAt(index) } });
+/** A node that stays until a user removes it. */
+export const externalNode = (node: string, index: number): TestRecord => register(node, writtenAt(index));
+/** A node that the leader reaps if its agent is absent. */
+export const agentNode = (node: string, index: number): TestRecord[] => [
+  externalNode(node, index),
+  register(node, { Check: { Node: node, CheckID: "serfHealth", Status: "passing", ...writtenAt(index) } }),
+];

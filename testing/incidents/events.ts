@@ -8,7 +8,7 @@ import { folders, toValue, typeOf } from "./records.ts";
 import { dc1, type Scene } from "./scene.ts";
 import type { EventName } from "./story.ts";
 import { pass, passDays, passToRun } from "./time.ts";
-import { followMainButton } from "./user.ts";
+import { followMainButton, pressMainButtonOnce } from "./user.ts";
 
 /** The factor spreads ten choices over a long list. */
 const pick = <Item>(items: readonly Item[], choice: number): Item | undefined =>
@@ -99,12 +99,12 @@ export const events: Record<EventName, (scene: Scene, choice: number) => Promise
       .filter(({ name }) => typeOf(name) !== "token" && !scene.model.isDeleted(name));
     return intend(scene, "write", pick(broken, choice)?.name);
   },
-  /** An application finds no settings, and writes its defaults. */
-  async defaults(scene) {
+  /** An application finds no settings, and writes its defaults for three keys or for all. */
+  async defaults(scene, choice) {
     const keys = missingNames(scene).filter((name) => typeOf(name) === "key");
-    for (const key of keys.slice(0, 3)) {
+    for (const key of choice < 5 ? keys.slice(0, 3) : keys) {
       await scene.consul.set(key, toValue(key, "default"));
-      scene.wasDefaultEarly.set(key, scene.checkedNames.has(key));
+      scene.wasDefaultEarly.set(key, scene.recentNames.has(key));
     }
   },
   /** The team runs `consul snapshot restore`. */
@@ -112,11 +112,9 @@ export const events: Record<EventName, (scene: Scene, choice: number) => Promise
     if (scene.damage().length > 0)
       await scene.consul.restore(choice < 6 ? bestArchive(scene) : scene.nightFiles.at(-1));
   },
-  /** The team writes the missing records again from its repository. That ends the loss, even if defaults remain. */
+  /** The team writes the missing records again from its repository. */
   async fixByImport(scene) {
     for (const name of missingNames(scene)) await scene.consul.set(name, scene.model.lastWrite(name)?.value);
-    for (const { name, kind } of scene.damage())
-      if (kind === "default") scene.excuses.set(name, "endedByNames");
   },
 
   async follow(scene) {
@@ -126,6 +124,16 @@ export const events: Record<EventName, (scene: Scene, choice: number) => Promise
   async followLate(scene) {
     await passDays(scene, 1);
     await followMainButton(scene);
+  },
+  /** The user presses the main button once, and undoes the restore as soon as the page shows its result. */
+  async followAndUndo(scene, choice) {
+    await pass(scene, 15_000);
+    scene.undos = [];
+    await pressMainButtonOnce(scene);
+    // The snapshot that follows a restore may or may not come first.
+    await (choice < 5 ? scene.snapkeep.runtime.checkLive() : pass(scene, 15_000));
+    scene.model.accidents += 1;
+    await scene.change("undo", () => events.undo(scene, choice));
   },
   async undo({ undos, log, readSnapshots }) {
     await undos

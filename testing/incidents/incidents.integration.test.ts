@@ -31,6 +31,10 @@ it.each<[string, string, Limit[]]>([
     "rebuild hotfix:9 fixByImport oldFile",
     [],
   ],
+  ["an application's defaults don't end a loss", "drop defaults:5", []],
+  ["an immediate undo reopens the loss", "drop followAndUndo", []],
+  ["an undo brings the defaults back into their loss", "drop defaults:5 followAndUndo:5", []],
+  ["Snapkeep's own restore is no hotfix", "oldFile hour wipe", []],
 ])("%s: %s", async (_, story, limits) => {
   const { trace, ...ending } = await playStory(consul, parseStory(story));
   expect(ending, trace).toEqual({ faults: [], limits });

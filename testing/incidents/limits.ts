@@ -2,17 +2,14 @@
 export const limits = {
   untilNextSnapshot: ["lost-writes", "After the next snapshot, Snapkeep raises an alert"],
   thirdTime: ["alerts", "the third and later times in 30 days only raise a notice"],
-  restoredDuringOffer: ["lost-writes", "The restored keys appear under *Written again*"],
-  defaultDuringOffer: ["lost-writes", "replaced a missing key with its default value"],
   deletedDuringAccident: ["lost-writes", "deleted keys on purpose, either during an accident"],
   deletedBeforeAccident: ["lost-writes", "or between the last snapshot and the accident"],
   revokedAfterSnapshot: ["after-a-restore", "**ACL tokens deleted after the snapshot** are valid again"],
   writtenAfterGoingBack: ["lost-writes", "The datacenter had already lost its later writes"],
   ignoredOffer: ["lost-writes", "when you dismiss it, or after three days"],
   ignoredWarning: ["changes", "The status reports the loss for three days"],
-  fewKeysLeft: ["changes", "If only a few records are still missing, the loss becomes less severe"],
-  earlyDefault: ["changes", "rewrites with its default before Snapkeep sees the deletion"],
-  endedByNames: ["alerts", "an application that writes its defaults, their values may be wrong"],
+  fewKeysLeft: ["changes", "If only a few records aren't back, the loss becomes less severe"],
+  earlyDefault: ["changes", "rewrites with its default within those two minutes"],
   rolledBack: ["restores", "discards all writes since the restore"],
 } as const;
 

@@ -52,10 +52,12 @@ async function applyPlan(scene: Scene, button: string, id: string): Promise<void
   const texts = [...warnings.map(({ title }) => title), ...notes].join(" ");
   scene.log(`    plan: ${counts.create} new, ${counts.update} changed, ${counts.delete} deleted. ${texts}`);
   if (!canApply) return;
-  const run = (step: "apply" | "undo") =>
-    scene.snapkeep.execute(`recoveries.${step}`, { id, reason }).then(() => readPlan(scene, id));
-  await press(scene, button, warnings, () => run("apply"));
-  scene.undos = [() => run("undo")];
+  const accepted = warnings.map(({ name }) => name);
+  const read = () => readPlan(scene, id);
+  await press(scene, button, warnings, () =>
+    scene.snapkeep.execute("recoveries.apply", { id, reason, accepted }).then(read),
+  );
+  scene.undos = [() => scene.snapkeep.execute("recoveries.undo", { id, reason }).then(read)];
 }
 
 /** "Compare with now", and its list of differences. */

@@ -4,8 +4,8 @@ import fc from "fast-check";
 // The numbers are weights.
 const ordinaryLife = { write: 12, configure: 5, tidy: 4, revoke: 5, hour: 16, day: 3, restart: 3, upload: 2 };
 const accidents = { drop: 10, dropEntry: 3, wipe: 6, oldFile: 4, outage: 3, oldDisk: 3, rebuild: 4 };
-const reactions = { revoke: 18, hotfix: 20, defaults: 7, fixByFile: 18, fixByImport: 4 };
-const visits = { follow: 22, followLate: 5 };
+const reactions = { revoke: 18, hotfix: 20, defaults: 14, fixByFile: 18, fixByImport: 4 };
+const visits = { follow: 22, followLate: 5, followAndUndo: 8 };
 const regrets = { undo: 3 };
 const allEvents = { ...ordinaryLife, ...accidents, ...reactions, ...visits, ...regrets };
 
@@ -54,7 +54,7 @@ export function generateStory(seed: number): StoryEvent[] {
     };
     const lots = Object.entries(weights).flatMap(([name, weight]) => Array<string>(weight).fill(name));
     const name = lots.filter(isEventName)[lot % lots.length] ?? "hour";
-    isAccidentOpen = canHarm(name) || (isAccidentOpen && !isVisit(name));
+    isAccidentOpen = canHarm(name) || (isAccidentOpen && (!isVisit(name) || name === "followAndUndo"));
     hasVisited ||= isVisit(name);
     return { name, choice, isHasty: haste === 0 };
   });

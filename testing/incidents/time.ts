@@ -26,6 +26,7 @@ export async function setUpPlan(scene: Scene): Promise<void> {
 
 export async function pass(scene: Scene, ms: number): Promise<void> {
   const { runtime, execute, logLines } = scene.snapkeep;
+  const snapshotCount = scene.model.snapshots.size;
   scene.clock.skip(ms);
   await runtime.runSchedules();
   await waitFor("the scheduled run", async () => {
@@ -38,7 +39,9 @@ export async function pass(scene: Scene, ms: number): Promise<void> {
   await scene.readSnapshots();
   await runtime.summarize();
   await runtime.watch();
+  const isBrief = ms < 2 * minuteMs && scene.model.snapshots.size === snapshotCount;
   scene.checkedNames = new Set(scene.live.keys());
+  scene.recentNames = new Set([...(isBrief ? scene.recentNames : []), ...scene.checkedNames]);
   readChannel(scene);
   logLines.length = 0;
 }

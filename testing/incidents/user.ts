@@ -23,14 +23,8 @@ async function reviewLostWrites(scene: Scene, snapshotId: string): Promise<void>
     );
     if (action === "delete" && items.length - lost.length >= 10)
       scene.faults.add("The list of lost writes offers to delete a good folder");
-    if (fate !== "rewritten") return isPreselected ? items : lost;
-    for (const name of lost.map(nameIn)) {
-      const writer = scene.lastWriters.get(name);
-      if (writer === "a partial restore" || writer === "a review")
-        scene.excuses.set(name, "restoredDuringOffer");
-      if (writer === "defaults") scene.excuses.set(name, "defaultDuringOffer");
-    }
-    return [];
+    if (fate === "rewritten") return [];
+    return isPreselected ? items : lost;
   });
   await restore("a review", selected);
   for (const token of [...returnedTokens, ...(accident?.tokens ?? [])]
@@ -40,6 +34,21 @@ async function reviewLostWrites(scene: Scene, snapshotId: string): Promise<void>
   await scene.snapkeep.execute("datacenters.dismissOffer", { ...dc1, snapshotId });
   // An undo after the dismissal would be the user's own decision.
   scene.undos = [];
+}
+
+/** The user selects the keys whose old values are the right ones. Any others are hotfixes, which she marks as intended. */
+async function reviewDifferences(
+  scene: Scene,
+  snapshotId: string,
+  lossId: string | undefined,
+): Promise<unknown> {
+  const { groups, helps, restore } = await openDifferences(scene, snapshotId);
+  if (groups.some(({ isPreselected }) => isPreselected)) scene.faults.add("The differences are preselected");
+  const selected = groups.flatMap(({ action, kind, items }) =>
+    action === "restore" && kind === "kv" ? items.filter(helps) : [],
+  );
+  if (selected.length > 0) return restore("a partial restore", selected);
+  return scene.snapkeep.execute("losses.markIntended", { id: lossId ?? "", reason: "These are hotfixes." });
 }
 
 function snapshotOf(action: DatacenterAction | undefined): string | undefined {
@@ -58,17 +67,28 @@ function pressMainButton(scene: Scene, [main, ...others]: DatacenterAction[]): P
     scene.faults.add(`The main button "${main?.label}" doesn't help`);
     return passToRun(scene);
   }
-  const isReview = main?.kind === "link" && main.href.includes("view=lost");
-  return isReview ? reviewLostWrites(scene, snapshotId) : restoreEverything(scene, snapshotId);
+  if (main?.kind !== "link" || !main.href.startsWith("/comparisons"))
+    return restoreEverything(scene, snapshotId);
+  return main.href.includes("view=lost")
+    ? reviewLostWrites(scene, snapshotId)
+    : reviewDifferences(scene, snapshotId, intended?.id);
 }
 
-/** Below a green status, the timeline can still say that a few keys are missing. */
+export async function pressMainButtonOnce(scene: Scene): Promise<void> {
+  const { verdict } = await scene.snapkeep.execute("datacenters.check", dc1);
+  scene.log(`  page: ${verdict.headline}. [${verdict.actions[0]?.label}]`);
+  if (verdict.kind !== "protected") await pressMainButton(scene, verdict.actions);
+}
+
+/** Below a green status, the timeline can still say that a few keys are missing or have other values. */
 function excuseNotice(scene: Scene, title: string): void {
   const keys = scene
     .damage()
     .filter(({ name, kind }) => typeOf(name) === "key" && (kind === "missing" || kind === "default"));
-  const missingCount = keys.filter(({ name, kind }) => kind === "missing" && firstKeys.includes(name)).length;
-  if (missingCount > 0 && missingCount < 10 && /keys? (is|are) missing/.test(title))
+  const oldKeyCount = keys.filter(
+    ({ name }) => firstKeys.includes(name) && !scene.wasDefaultEarly.get(name),
+  ).length;
+  if (oldKeyCount < 10 && /keys? (is missing|are missing|exists? again)/.test(title))
     for (const { name } of keys) scene.excuses.set(name, "fewKeysLeft");
 }
 

@@ -139,7 +139,7 @@ export async function protect(world: World): Promise<World> {
   const { execute } = world.snapkeep();
   await world.writeKeys("good");
   const config = { kind: "folder", path: world.copiesFolder } as const;
-  await execute("copies.saveDestination", { name: "copies", config, outliveDays: 0 });
+  await execute("copies.saveDestination", { encryption: "none", name: "copies", config, outliveDays: 0 });
   await execute("retention.save", {
     clusterId,
     last: 2,

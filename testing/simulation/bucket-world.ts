@@ -92,6 +92,7 @@ export async function startBucketWorld(
   const { accessKeyId, secretAccessKey } = s3;
   const config = { kind: "s3" as const, bucket, endpoint: proxy.address, accessKeyId, secretAccessKey };
   await snapkeep.execute("copies.saveDestination", {
+    encryption: "none",
     name: "bucket",
     config,
     giveUpDays: keeps === "as suggested" ? null : 1,

@@ -43,11 +43,12 @@ const addDestination = (what: NewDestination): Step =>
     if (what.hasArchives) copyArchives(world, folder);
     const saved = await unlessRefused(
       world.snapkeep.execute("copies.saveDestination", {
+        encryption: "none",
         name: `d${world.passedHours}-${what.disk}-${what.folder}`,
         clusterId: what.isForCluster ? model.clusterId : null,
         adopts: what.adopts,
         giveUpDays: what.givesUp ? 0 : null,
-        rules: what.hasRules ? { last: 1 } : null,
+        rules: what.hasRules ? { last: 1, leastDays: 0 } : null,
         config: { kind: "folder", path: folder },
       }),
     );

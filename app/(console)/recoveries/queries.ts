@@ -2,7 +2,6 @@ import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/req
 import { choosePollInterval } from "#app/_client/requests/change-stream.ts";
 import { neverRefetch } from "#app/_client/requests/never-refetch.ts";
 import type {
-  LatestSnapshotCheck,
   PartialRestoreDetail,
   PartialRestoreItemsPage,
   PartialRestoreListInput,
@@ -26,10 +25,6 @@ export const partialRestoreQuery = (id: string) =>
     every: (row) =>
       row === undefined || isPartialRestoreInProgress(row) ? busyMs : choosePollInterval(quietMs),
   });
-
-/** Asked again when a snapshot is taken. */
-export const latestSnapshotCheckQuery = (id: string) =>
-  apiQuery<LatestSnapshotCheck>("snapshots", apiPath`/recoveries/${id}/latest-snapshot`, { every: quietMs });
 
 /** @param show the action or result to list; empty for all. */
 export const partialRestoreItemsQuery = (id: string, show: string) =>

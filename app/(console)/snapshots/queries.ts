@@ -2,9 +2,9 @@ import { apiListQuery, apiPath, apiQuery } from "#app/_client/requests/api-query
 import { copiesQuery } from "#app/_client/shared-data/copy-queries.ts";
 import type { WhyKept } from "#core/backup/retention/contract.ts";
 import type { ChartsInput, Measure, SnapshotTrends } from "#core/backup/snapshots/contract.ts";
+import type { Origin } from "#core/inspect/origin/contract.ts";
 import type { NeededSnapshots } from "#core/monitoring/datacenters/contract.ts";
 import type { Activity } from "#core/platform/audit/contract.ts";
-import type { Origin } from "#core/restore/origin/contract.ts";
 
 /** Events of a snapshot from the audit log. */
 export const activityQuery = (id: string) =>

@@ -1,6 +1,6 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
-import type { Origin } from "#core/restore/origin/contract.ts";
-import { describeOriginSource } from "#core/restore/origin/names.ts";
+import type { Origin } from "#core/inspect/origin/contract.ts";
+import { describeOriginSource } from "#core/inspect/origin/names.ts";
 
 /** Where the data of a restore is from, such as `production/dc1`. null if that is the target, or wasn't recorded. */
 export const describeForeignSource = (origin: Origin | null | undefined): string | null =>

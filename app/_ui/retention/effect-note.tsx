@@ -24,18 +24,24 @@ export function RetentionEffectNote(props: Props) {
 }
 
 export function describeRetentionEffect({
-  effect: { deleted, freedBytes, kept },
+  effect: { deleted, freedBytes, kept, held },
   expiring = 0,
   isChanged,
   words,
 }: Props): { tone: "good" | "idle" | "warn"; title: string; text: string } {
   const soon =
     expiring === 0 ? "" : ` for now, and ${formatNumber(expiring)} of them will expire within a day`;
+  const onHold =
+    held === 0
+      ? ""
+      : ` ${formatNumber(held)} of them will be deleted once ${held === 1 ? "its hold ends" : "their holds end"}.`;
   if (deleted === 0) {
     return {
-      tone: expiring === 0 ? "good" : "idle",
-      title: isChanged ? "Saving won't delete anything." : "Nothing is due for deletion.",
-      text: `${formatCountWithNoun(kept, ...words)} will be kept${soon}.`,
+      tone: held > 0 ? "warn" : expiring === 0 ? "good" : "idle",
+      title: isChanged
+        ? `Saving won't delete anything${held === 0 ? "" : " yet"}.`
+        : "Nothing is due for deletion.",
+      text: `${formatCountWithNoun(kept, ...words)} will be kept${soon}.${onHold}`,
     };
   }
   const deletedText = `${formatCountWithNoun(deleted, ...words)} (${formatBytes(freedBytes)})`;
@@ -44,6 +50,6 @@ export function describeRetentionEffect({
     title: isChanged
       ? `Retention will delete ${deletedText} one hour after you save.`
       : `Retention will soon delete ${deletedText}.`,
-    text: `${formatNumber(kept)} will be kept${soon}.${isChanged ? " You can change the rules until then." : ""}`,
+    text: `${formatNumber(kept)} will be kept${soon}.${onHold}${isChanged ? " You can change the rules during that hour." : ""}`,
   };
 }

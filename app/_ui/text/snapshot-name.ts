@@ -1,6 +1,11 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
-import { isTakenByLossCheck, lossCheckLabel, type SnapshotSource } from "#core/backup/snapshots/names.ts";
+import {
+  isTakenAfterRestore,
+  isTakenByLossCheck,
+  lossCheckLabel,
+  type SnapshotSource,
+} from "#core/backup/snapshots/names.ts";
 import type { Times } from "./times.ts";
 
 type Origin = Pick<SnapshotRow, "clusterName" | "datacenter"> & { clusterId?: string | null };
@@ -34,5 +39,6 @@ export const snapshotSourceLabels: Record<SnapshotSource, string> = {
 
 export function describeSnapshotSource(row: Pick<SnapshotRow, "source" | "byName" | "isFoundCopy">): string {
   if (row.isFoundCopy) return "Found copy";
+  if (isTakenAfterRestore(row)) return "After a restore";
   return isTakenByLossCheck(row) ? lossCheckLabel : snapshotSourceLabels[row.source];
 }

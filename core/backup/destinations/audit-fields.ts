@@ -20,14 +20,18 @@ export const destinationAuditFields = [
   "adopts",
   "rulesJson",
   "enabled",
+  "encryption",
 ];
 
 /** A destination for the audit log, with its location unless the key of its settings is lost. */
 export function toAuditedDestination(drivers: Drivers, record: DestinationRecord) {
   const config = drivers.tryDecryptConfig(record);
-  if (config === null) return record;
+  const encryption =
+    drivers.decryptKeys(record)?.used[0]?.recovery ?? (record.encryptionChoice === "none" ? "none" : null);
+  if (config === null) return { ...record, encryption };
   return {
     ...record,
+    encryption,
     location: formatDestinationLocation(config),
     config: toConfigFormFields(config),
     secrets: extractConfigSecrets(config),

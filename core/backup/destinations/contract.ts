@@ -1,11 +1,13 @@
 import { z } from "zod";
 import { keepRules, rulesInUrl } from "#core/backup/retention/contract.ts";
-import { destinationKinds, driverConfig } from "#core/engine/storage/contract.ts";
+import { destinationKinds, driverConfig, driverConfigEdit } from "#core/engine/storage/contract.ts";
 import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
+import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import {
   coverageStates,
   databaseUses,
   destinationHoldReasons,
+  encryptionStates,
   listedCopyStates,
   restoreNeeds,
   sharedLossKinds,
@@ -36,6 +38,17 @@ export const saveDestinationInput = z.object({
    */
   rules: keepRules.nullable().optional(),
   enabled: z.boolean().default(true),
+  /**
+   * An age public key, whose private key takes the recovery kit's place, or `none`. A new destination needs this or a
+   * recovery kit before it is enabled. null withdraws `none`. Nothing ends encryption.
+   */
+  encryption: z
+    .string()
+    .trim()
+    .max(200)
+    .regex(/^(?:none|age1[a-z0-9]{58})$/, 'Enter "none" or an age public key, which starts with age1')
+    .nullable()
+    .optional(),
   /** Write-only. If unset, a saved destination keeps its settings. */
   config: driverConfig.optional(),
   /** The changed fields of a saved destination, instead of `config`. All others stay, including secrets. */
@@ -45,7 +58,12 @@ export const saveDestinationInput = z.object({
     .meta({ maxProperties: 100 })
     .optional(),
 });
-export type SaveDestinationInput = z.input<typeof saveDestinationInput>;
+export const editDestinationInput = z.object({
+  ...toEditShape(saveDestinationInput.shape),
+  rules: z.object(toEditShape(keepRules.shape)).nullable().optional(),
+  config: driverConfigEdit.optional(),
+});
+export type SaveDestinationInput = z.input<typeof editDestinationInput>;
 export const tryDestinationInput = z.object({ name: saveDestinationInput.shape.name, config: driverConfig });
 export const destinationRef = z.object({ id: z.string().min(1).max(60) });
 export const copyOlderInput = destinationRef.extend({
@@ -92,6 +110,7 @@ export const destinationView = z.object({
   enabled: z.boolean(),
   /** Whether copies are encrypted there. */
   isSealed: z.boolean(),
+  encryptionState: z.enum(encryptionStates),
   /** Set if the destination is managed in the settings file and can't be changed here. */
   fixed: z.string().nullable(),
   byName: z.string(),

@@ -23,7 +23,10 @@ export function createDestinationView(deps: {
     | "countUnacceptedSnapshots"
     | "readUnencryptedFiles"
   >;
-  drivers: Pick<Drivers, "isEncrypted" | "decryptKeys" | "tryDecryptConfig" | "describeUnresponsive">;
+  drivers: Pick<
+    Drivers,
+    "isEncrypted" | "getEncryptionState" | "decryptKeys" | "tryDecryptConfig" | "describeUnresponsive"
+  >;
   listingTimes: Pick<ListingTimes, "getSkippedFolders">;
   managed: ManagedSettings;
   /** For Snapkeep's database. */
@@ -39,6 +42,7 @@ export function createDestinationView(deps: {
       sealedConfig: _,
       sealedKeys: _keys,
       databaseChoice: _choice,
+      encryptionChoice: _encryptionChoice,
       since: __,
       createdAt: ___,
       updatedAt: ____,
@@ -70,6 +74,7 @@ export function createDestinationView(deps: {
       placeFields: config === null ? {} : toConfigFormFields(config),
       fixed: managed.getManagedReason(record.id),
       isSealed: drivers.isEncrypted(record),
+      encryptionState: drivers.getEncryptionState(record),
       rules: parseDestinationRules(record),
       lostWith: sharedLoss,
       fileSystem: mount?.type ?? null,

@@ -10,15 +10,18 @@ import {
 } from "#core/engine/storage/index.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
 import { type SecretBox, tryDecryptSecret } from "#core/kernel/encryption/secret-box.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
 import {
+  areKeysInUse,
   type DestinationKeys,
   lostKeys,
   parseDestinationKeys,
   toDriverKeysOrThrowIfLost,
 } from "./encryption/keys.ts";
+import { awaitsEncryption, type EncryptionState } from "./names.ts";
 import type { DestinationRecord } from "./store.ts";
 
 export type Drivers = ReturnType<typeof createDrivers>;
@@ -59,14 +62,14 @@ export function createDrivers({
       ? createReadOnlyDriver(writableDriver, () => createRehearsalError("destinations"))
       : writableDriver;
   }
+  /** Whether copies are encrypted there. */
+  const isEncrypted = (destination: DestinationRecord): boolean => areKeysInUse(decryptKeys(destination));
   return {
     decryptConfig,
     decryptKeys,
-    /** Whether copies are encrypted there. */
-    isEncrypted(destination: DestinationRecord): boolean {
-      const keys = decryptKeys(destination);
-      return keys !== null && (keys.areLost || keys.used.length > 0);
-    },
+    isEncrypted,
+    getEncryptionState: (destination: DestinationRecord): EncryptionState =>
+      isEncrypted(destination) ? "encrypted" : (destination.encryptionChoice ?? "undecided"),
     /** Identifies the current recovery kit. null: there is none. */
     computeRecoveryKitId(destination: DestinationRecord): string | null {
       const recipient = decryptKeys(destination)?.used[0]?.recovery;
@@ -100,7 +103,12 @@ export function createDrivers({
     /** @param signal aborts all its operations. */
     async open(destination: DestinationRecord, signal: AbortSignal): Promise<Driver> {
       const config = managed.applyRenewedCredentials(destination.id, decryptConfig(destination));
-      const driver = await openDriverReadOnlyInRehearsal(config, signal);
+      const openedDriver = await openDriverReadOnlyInRehearsal(config, signal);
+      const driver = awaitsEncryption(destination)
+        ? createReadOnlyDriver(openedDriver, () =>
+            createConflictError("Snapkeep writes nothing there until you decide on encryption."),
+          )
+        : openedDriver;
       const keys = decryptKeys(destination);
       const driverKeys = keys === null ? null : await toDriverKeysOrThrowIfLost(keys);
       return deletion.withoutDeleteMethods(

@@ -42,6 +42,28 @@ export const isDatabaseRecipient = (
 export const databaseUses = ["automatic", "chosen", "inherited", "left", "none"] as const;
 export type DatabaseUse = (typeof databaseUses)[number];
 
+/**
+ * `none`: someone has decided against encryption. Without a decision, a new destination gets nothing (`awaited`), and one
+ * that already got copies still does (`undecided`).
+ */
+export const encryptionStates = ["encrypted", "none", "awaited", "undecided"] as const;
+export type EncryptionState = (typeof encryptionStates)[number];
+
+export const awaitsEncryption = ({ encryptionChoice }: { encryptionChoice: string | null }): boolean =>
+  encryptionChoice === "awaited";
+
+/** What a missing decision means, and how to make it. */
+export function describeEncryptionQuestion(state: EncryptionState, isManaged: boolean): string | null {
+  if (state === "encrypted" || state === "none") return null;
+  const effect =
+    state === "awaited"
+      ? "Snapkeep writes nothing there until you decide on encryption."
+      : "Anyone who can read its copies can read Consul's tokens and secrets.";
+  return isManaged
+    ? `${effect} In the settings file, add "encryption": "age1…" with your age public key, or "encryption": "none".`
+    : `${effect} Encrypt it, or choose to leave it unencrypted.`;
+}
+
 /** Why a destination is on hold. `outdated`: another instance uses it. */
 export const destinationHoldReasons = ["missing", "foreign", "shared", "outdated", "unreachable"] as const;
 export type DestinationHoldReason = (typeof destinationHoldReasons)[number];

@@ -18,8 +18,8 @@ import {
   copyRulesPreviewInput,
   destinationList,
   destinationRef,
+  editDestinationInput,
   recoveryKit,
-  saveDestinationInput,
   snapshotFromCopy,
   tryDestinationInput,
 } from "./contract.ts";
@@ -60,7 +60,7 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     "copies.saveDestination": defineOperation({
       api: ["PUT /destinations", "Add or update a destination"],
       ...manageDefaults,
-      input: saveDestinationInput,
+      input: editDestinationInput,
       output: savedRef,
       whileWaiting: toWaitingResponse,
       audit: "change",
@@ -68,11 +68,19 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       auditAction: "destination.set",
       auditFields: destinationAuditFields,
       target: (_, { id, name }) =>
-        id === undefined ? { ...destinationsTarget, label: name } : loadAuditTarget(id),
+        id === undefined
+          ? { ...destinationsTarget, label: name ?? destinationsTarget.label }
+          : loadAuditTarget(id),
       before: (input, caller) =>
         destinationService.assertLocationAllowed(input, { isSystem: caller?.kind === "system" }),
       run: async (context, input) => {
-        const { before, after } = await destinationService.save(input, context.caller.name, context.tx);
+        const { caller, request, tx } = context;
+        const mayAwaitEncryption = caller.kind === "system" || request.cause?.kind === "approval";
+        const { before, after } = await destinationService.save(
+          input,
+          { byName: caller.name, mayAwaitEncryption },
+          tx,
+        );
         context.changed(before && destinationService.toAudited(before), destinationService.toAudited(after));
         return { id: after.id };
       },

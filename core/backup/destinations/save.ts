@@ -1,25 +1,38 @@
 import type { z } from "zod";
+import { newRulesDefaults } from "#core/backup/retention/contract.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import {
   applyConfigChanges,
   type DriverConfig,
+  driverConfigEdit,
   formatDestinationLocation,
   keepSavedAddressingStyle,
 } from "#core/engine/storage/contract.ts";
-import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newDestinationId } from "#core/kernel/ids.ts";
+import {
+  completeEdit,
+  keepDatacenterInSameCluster,
+  omitUndefined,
+} from "#core/kernel/operations/edit-input.ts";
+import { listUnknownFields, refuseUnknownFields } from "#core/kernel/operations/unknown-fields.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { saveDestinationInput } from "./contract.ts";
+import { type editDestinationInput, saveDestinationInput } from "./contract.ts";
 import type { Drivers } from "./drivers.ts";
-import type { createDestinationRules } from "./expiry/destination-rules.ts";
+import { applyEncryptionField, createEncryptionError } from "./encryption/choice.ts";
+import type { DestinationKeys } from "./encryption/keys.ts";
+import { type createDestinationRules, parseDestinationRules } from "./expiry/destination-rules.ts";
 import { isDatabaseRecipient } from "./names.ts";
-import { assertNothingLeftBehind } from "./ownership/move.ts";
+import { assertNothingLeftBehind, listSnapshotsLeftBehind } from "./ownership/move.ts";
 import { assertNoOverlap } from "./ownership/no-overlap.ts";
 import type { CopyStore, DestinationRecord } from "./store.ts";
 
 type SaveInput = z.output<typeof saveDestinationInput>;
+type Edit = z.output<typeof editDestinationInput>;
+/** `mayAwaitEncryption`: nobody is there to answer a refusal. The destination is enabled, but only read. */
+type Saver = { byName: string; mayAwaitEncryption: boolean };
 
 /** Saves the form of a destination, and decides what a changed location keeps of the old one. */
 export function createDestinationSaver(deps: {
@@ -32,8 +45,25 @@ export function createDestinationSaver(deps: {
   managed: ManagedSettings;
   clock: SeenClock;
   requireDestination: (id: string) => Promise<DestinationRecord>;
+  replaceCopiesForNewKeys: (id: string, oldKeys: DestinationKeys | null, tx: Tx) => Promise<void>;
 }) {
   const { store, drivers, own, clusters, managed, clock, requireDestination } = deps;
+
+  function completeDestinationEdit(edit: Edit, before: DestinationRecord | null): SaveInput {
+    const savedConfig = before && drivers.tryDecryptConfig(before);
+    if (before !== null)
+      refuseUnknownFields(
+        listUnknownFields(driverConfigEdit, { ...edit.placeChanges, kind: before.kind }, ["placeChanges"]),
+      );
+    const config =
+      edit.config !== undefined && edit.config.kind === savedConfig?.kind
+        ? applyConfigChanges(savedConfig, omitUndefined(edit.config))
+        : edit.config;
+    const savedRules = (before && parseDestinationRules(before)) ?? newRulesDefaults;
+    const rules = edit.rules && { ...savedRules, ...omitUndefined(edit.rules) };
+    const saved = before && keepDatacenterInSameCluster(before, edit);
+    return completeEdit(saveDestinationInput, saved, { ...edit, config, rules });
+  }
 
   /** The entered location, if any, and whether it differs from the saved one. */
   function resolveLocation(
@@ -55,12 +85,12 @@ export function createDestinationSaver(deps: {
   return {
     /**
      * Call it before `save`, outside of the transaction, which must not wait for a destination.
-     * @param isSystem the settings file must not keep Snapkeep from starting. There, a wrong location ends in an alert.
+     * @param isSystem the settings file must not keep Snapkeep from starting. It asks `listSnapshotsLeftByMove` first.
      * @throws AppError if a new location overlaps with the archive folder, or lacks needed archives.
      */
-    async assertLocationAllowed(input: SaveInput, { isSystem }: { isSystem: boolean }): Promise<void> {
-      const before = input.id === undefined ? null : await requireDestination(input.id);
-      const { savedConfig, config, isMoved } = resolveLocation(input, before);
+    async assertLocationAllowed(edit: Edit, { isSystem }: { isSystem: boolean }): Promise<void> {
+      const before = edit.id === undefined ? null : await requireDestination(edit.id);
+      const { savedConfig, config, isMoved } = resolveLocation(completeDestinationEdit(edit, before), before);
       if (config === undefined || (savedConfig !== null && !isMoved)) return;
       await assertNoOverlap(config, deps.archivesFolder, { isSystem });
       if (before === null || !isMoved || isSystem) return;
@@ -70,12 +100,35 @@ export function createDestinationSaver(deps: {
       });
     },
 
-    async save(input: SaveInput, byName: string, tx: Tx) {
-      const before = input.id === undefined ? null : await store.findDestination(input.id, tx);
-      if (input.id !== undefined && before === null) throw createNotFoundError("destination");
+    /**
+     * The snapshots whose only archive an edit's new location lacks. null: the edit is no move.
+     * @param movedIds destinations that move in the same step, so that their copies don't count.
+     */
+    async listSnapshotsLeftByMove(edit: Edit, movedIds: readonly string[]): Promise<string[] | null> {
+      const before = await requireDestination(edit.id ?? "");
+      let config: DriverConfig | undefined;
+      try {
+        const location = resolveLocation(completeDestinationEdit(edit, before), before);
+        // After a lost key, the old location is unknown, and the entry has to be saved again.
+        if (location.isMoved) config = location.config;
+      } catch (error) {
+        // Saving refuses it, too.
+        if (!isAppError(error)) throw error;
+      }
+      if (config === undefined) return null;
+      const after = { ...before, sealedConfig: drivers.encryptConfig(before.id, config) };
+      return listSnapshotsLeftBehind(deps, before, after, movedIds);
+    },
+
+    async save(edit: Edit, { byName, mayAwaitEncryption }: Saver, tx: Tx) {
+      const before = edit.id === undefined ? null : await store.findDestination(edit.id, tx);
+      if (edit.id !== undefined && before === null) throw createNotFoundError("destination");
+      const input = completeDestinationEdit(edit, before);
       if (before !== null) managed.assertNotManaged(before.id);
-      if (input.clusterId !== null) await clusters.get(input.clusterId);
-      const { config: _config, placeChanges: _changes, rules: _rules, ...rest } = input;
+      // An entry outlives its cluster, and can still be edited then.
+      if (input.clusterId !== null && input.clusterId !== before?.clusterId)
+        await clusters.get(input.clusterId);
+      const { config: _config, placeChanges: _changes, rules: _rules, encryption, ...rest } = input;
       const { savedConfig, config, isMoved } = resolveLocation(input, before);
       const id = before?.id ?? newDestinationId();
       const sealedConfig = config === undefined ? before?.sealedConfig : drivers.encryptConfig(id, config);
@@ -85,13 +138,23 @@ export function createDestinationSaver(deps: {
           field: "config",
           userMessage: "Enter the location of the destination.",
         });
+      const savedKeys = before && drivers.decryptKeys(before);
+      const { choice, newKeys } = await applyEncryptionField(
+        encryption,
+        before && { choice: before.encryptionChoice, keys: savedKeys },
+      );
+      if (choice === "awaited" && input.enabled && !before?.enabled && !mayAwaitEncryption)
+        throw createEncryptionError(
+          'Copies contain Consul\'s tokens and secrets. Set "encryption" to an age public key or "none", or encrypt the destination with a recovery kit before you enable it.',
+        );
       const now = new Date(clock.nowMs());
       const after: DestinationRecord = {
         ...rest,
         id,
         kind: config?.kind ?? before?.kind ?? "folder",
         sealedConfig,
-        sealedKeys: before?.sealedKeys ?? null,
+        sealedKeys: newKeys === null ? (before?.sealedKeys ?? null) : drivers.encryptKeys(id, newKeys),
+        encryptionChoice: choice,
         databaseChoice: before !== null && isSameScope(before, input) ? before.databaseChoice : null,
         searchedAt: before?.adopts && !isMoved ? before.searchedAt : null,
         searchText: null,
@@ -103,7 +166,7 @@ export function createDestinationSaver(deps: {
           : pickOwnershipFields(before)),
         // After a change of the key or address, the time limit for alerts starts again.
         failingSince: null,
-        placedAt: before === null || isMoved ? now : before.placedAt,
+        placedAt: before === null || isMoved || newKeys !== null ? now : before.placedAt,
         byName,
         createdAt: before?.createdAt ?? now,
         updatedAt: now,
@@ -111,6 +174,7 @@ export function createDestinationSaver(deps: {
       };
       if (drivers.usesRuleBasedLocks(after)) await own.assertHasRulesForLocks(after);
       await store.putDestination(after, tx);
+      if (newKeys !== null) await deps.replaceCopiesForNewKeys(id, savedKeys, tx);
       // Turning this off asks for all archives, also for those from before a restore of Snapkeep.
       if (before?.giveUpDays != null && after.giveUpDays === null) await store.forgetArchivesLost(tx);
       if (isMoved) await store.markAllUnverified(id, { isMoved }, tx);

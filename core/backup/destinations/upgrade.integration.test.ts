@@ -22,7 +22,7 @@ it("a destination from before the markers that isn't mounted at the upgrade resu
   mkdirSync(disk);
   const former = await startRuntime(options);
   const config = { kind: "folder", path: disk } as const;
-  await former.execute("copies.saveDestination", { name: "disk", config });
+  await former.execute("copies.saveDestination", { encryption: "none", name: "disk", config });
   await former.take();
   await former.runtime.copy();
   await former.stop();

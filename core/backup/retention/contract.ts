@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { guardNames, leastDaysMax, ruleMax, ruleNames } from "./names.ts";
 
 export * from "./names.ts";
@@ -31,7 +32,9 @@ export const keepRules = z.object(rules);
 export type KeepRules = z.output<typeof keepRules>;
 
 export const saveRetentionInput = z.object({ ...scopeFields, ...rules, enabled: z.boolean().default(true) });
-export type SaveRetentionInput = z.input<typeof saveRetentionInput>;
+export const editRetentionInput = z.object({ ...toEditShape(saveRetentionInput.shape), ...scopeFields });
+/** What new rules have where they omit a field, besides counts of 0. An accident has a day to be noticed. */
+export const newRulesDefaults = { leastDays: 1 };
 
 export const retention = saveRetentionInput.extend({
   id: z.string(),
@@ -99,7 +102,13 @@ export const retentionPreviewInput = z.object({
 });
 export type RetentionPreviewInput = z.input<typeof retentionPreviewInput>;
 /** How the rules would affect existing snapshots. */
-export const retentionEffect = z.object({ kept: z.number(), deleted: z.number(), freedBytes: z.number() });
+export const retentionEffect = z.object({
+  kept: z.number(),
+  /** How many of the kept ones only stay until a hold ends, for example until they have a copy. */
+  held: z.number(),
+  deleted: z.number(),
+  freedBytes: z.number(),
+});
 export type RetentionEffect = z.infer<typeof retentionEffect>;
 export const retentionPreview = z.object({
   /** A year of this schedule in which every run succeeds. null: the cron expression is invalid. */

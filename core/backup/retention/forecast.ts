@@ -1,4 +1,5 @@
 import { dayMs } from "#core/kernel/time/durations.ts";
+import { sourceKeptMs } from "./names.ts";
 import { planRetention, type RetentionCandidate, type RetentionRules } from "./plan.ts";
 
 /** When a snapshot loses its last reason to stay, in ms since 1970. */
@@ -31,11 +32,21 @@ export function forecastDeletions(
     ({ takenAt, receivedAt, nowByItsClock }) =>
       now + Math.max(takenAt, receivedAt) + rules.leastDays * dayMs - nowByItsClock,
   );
-  const moments = [now, ...runs, ...ageEnds].filter((time) => time >= now && time <= until);
+  const sourceEnds = candidates.map(({ restoredAt, nowByItsClock }) =>
+    restoredAt == null ? now : now + restoredAt + sourceKeptMs - nowByItsClock,
+  );
+  const moments = [now, ...runs, ...ageEnds, ...sourceEnds].filter((time) => time >= now && time <= until);
   const times = [...new Set(moments)].sort((a, b) => a - b);
 
   const existingSnapshots = candidates.map((candidate) => ({ ...candidate }));
-  const futureSnapshots = runs.map(toCandidate);
+  // What Consul leaves out or can't load again is the same in the coming snapshots.
+  const { completeness } = candidates
+    .filter(({ state }) => state === "verified")
+    .reduce<Partial<RetentionCandidate>>(
+      (latest, other) => (other.takenAt > (latest.takenAt ?? 0) ? other : latest),
+      {},
+    );
+  const futureSnapshots = runs.map((run) => ({ ...toCandidate(run), completeness }));
   // While nothing is lost, the next run takes over as the latest snapshot without a loss.
   const latestWithoutLoss = existingSnapshots.find(({ lacksNone }) => lacksNone);
   const isReplaced =

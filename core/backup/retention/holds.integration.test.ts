@@ -42,8 +42,8 @@ beforeEach(async () => {
     }),
   });
   const config = { kind: "folder", path: folder } as const;
-  await snapkeep.execute("copies.saveDestination", { name: "second disk", config });
-  await snapkeep.execute("retention.save", { clusterId, last: 2 });
+  await snapkeep.execute("copies.saveDestination", { encryption: "none", name: "second disk", config });
+  await snapkeep.execute("retention.save", { clusterId, last: 2, leastDays: 0 });
   ids = [];
   // The destination is unavailable, so nothing is copied.
   renameSync(folder, `${folder}.away`);
@@ -60,6 +60,19 @@ afterEach(async () => {
 afterAll(async () => {
   await proxy?.stop();
   await consul?.stop();
+});
+
+it("the preview and a snapshot's page don't announce the deletion of snapshots on hold", async () => {
+  const preview = async () =>
+    (await snapkeep.execute("retention.preview", { clusterId, last: 2, cron: "none" })).now;
+  expect(await preview()).toEqual({ kept: 6, held: 4, deleted: 0, freedBytes: 0 });
+  expect((await snapkeep.execute("retention.why", { id: ids[0] ?? "" })).text).toContain(
+    "until they have a copy",
+  );
+  renameSync(`${folder}.away`, folder);
+  passedMs += hourMs;
+  await snapkeep.runtime.copy();
+  expect(await preview()).toMatchObject({ kept: 2, held: 0, deleted: 4 });
 });
 
 it("snapshots without a first copy stay for two weeks, or until they have one", async () => {

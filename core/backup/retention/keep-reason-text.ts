@@ -10,6 +10,8 @@ const guardTexts: Record<Exclude<GuardName, "age">, string> = {
   alone: "it is newer than the latest good snapshot",
   ahead: "its timestamp is in the future",
   damaged: "its archive is damaged or missing",
+  whole: "the later snapshots lack auth methods, or Consul may not load them",
+  source: "it was restored within the last day",
 };
 
 const ruleLabels: Record<RuleName | "age", string> = {

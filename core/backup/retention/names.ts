@@ -17,14 +17,30 @@ export const describeKeepRules = (rules: Record<RuleName, number>): string[] =>
  * one of its datacenter, and the latest that a drill or a restore has proven. `full`: the latest one with the usual
  * number of records, also for some time after they were removed intentionally. `alone`: newer than every good one.
  * `ahead`: its time is in the future, so its age is unknown. `damaged`: a user should check it.
+ * `source`: it was restored within a day, so more may be needed from it. `whole`: Consul may not load the later
+ * ones, or they lack auth methods.
  */
-export const guardNames = ["pinned", "age", "newest", "proven", "full", "alone", "ahead", "damaged"] as const;
+export const guardNames = [
+  "pinned",
+  "age",
+  "newest",
+  "proven",
+  "full",
+  "alone",
+  "ahead",
+  "damaged",
+  "source",
+  "whole",
+] as const;
 export type GuardName = (typeof guardNames)[number];
 
 export const ruleMax = 9_999;
 export const leastDaysMax = 3_650;
 /** Nothing is deleted for this time after a change, so that it can be reverted. */
 export const graceMs = 3_600_000;
+
+/** A snapshot stays for this time after it was restored. */
+export const sourceKeptMs = 24 * 3_600_000;
 
 export const noRules = {
   last: 0,

@@ -9,6 +9,7 @@ import { everywhere } from "#core/kernel/operations/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
+  editRetentionInput,
   outlookInput,
   retentionList,
   retentionOutlookView,
@@ -16,7 +17,6 @@ import {
   retentionPreviewInput,
   retentionRef,
   ruleNames,
-  saveRetentionInput,
   whyKept,
 } from "./contract.ts";
 import type { OldDatabase } from "./old-database.ts";
@@ -55,7 +55,6 @@ export const createOutlookOperations = (deps: {
     run: async ({ reach }) => ({ datacenters: await deps.outlook.listStoredTotals(reach) }),
   }),
   "retention.release": defineOperation({
-    api: ["POST /retention/release", "Apply the rules to the snapshots that an outdated database keeps"],
     output: z.object({}),
     permission: "destination.manage",
     audit: "change",
@@ -111,7 +110,7 @@ export function createRetentionOperations(deps: {
     }),
     "retention.save": defineOperation({
       api: ["PUT /retention", "Set the retention rules of a cluster or datacenter"],
-      input: saveRetentionInput,
+      input: editRetentionInput,
       output: savedRef,
       whileWaiting: toWaitingResponse,
       permission: "schedule.manage",

@@ -23,6 +23,9 @@ const ago = (ms: number, change: Partial<RetentionCandidate> = {}): Given => ({
 const days = (count: number, change: Partial<RetentionCandidate> = {}) => ago(count * dayMs, change);
 const stale = { state: "stale" } as const;
 const scripted = { isScripted: true } as const;
+const whole = { completeness: "whole" } as const;
+const incomplete = { completeness: "incomplete" } as const;
+const unloadable = { completeness: "unloadable" } as const;
 const corrupt = { state: "corrupt" } as const;
 
 function reasonsOf(given: Given[], rules: Partial<RetentionRules>) {
@@ -42,6 +45,33 @@ it.each<[string, Given[], string]>([
     "the one with the higher ID of two at the same time",
     [days(1), days(1), days(1, { id: "" })],
     "- newest -",
+  ],
+  ["no second whole one", [days(1, whole), days(2, whole)], "newest -"],
+  [
+    "the last whole one before incomplete ones",
+    [
+      days(1, incomplete),
+      days(2, incomplete),
+      days(3, { ...whole, ...stale }),
+      days(4, whole),
+      days(5, whole),
+    ],
+    "newest - - whole -",
+  ],
+  [
+    "the last loadable one, even if it is incomplete",
+    [days(1, unloadable), days(2, unloadable), days(3, incomplete), days(4, incomplete), days(5, whole)],
+    "newest - whole - whole",
+  ],
+  [
+    "one that was restored within a day",
+    [days(1), days(2, { restoredAt: now - dayMs + 1 }), days(3, { restoredAt: now - dayMs })],
+    "newest source -",
+  ],
+  [
+    "the one before the snapshot that followed a restore",
+    [days(1, { isAfterRestore: true }), days(2), days(3)],
+    "newest newest -",
   ],
   ["pinned ones", [days(1), days(2, { pinned: true })], "newest pinned"],
   [

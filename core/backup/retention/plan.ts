@@ -1,6 +1,7 @@
+import type { Completeness } from "#core/backup/snapshots/names.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { createTimeZoneConverter, type TimeZoneConverter } from "#core/kernel/time/time-zone.ts";
-import { type GuardName, type RuleName, ruleNames } from "./names.ts";
+import { type GuardName, type RuleName, ruleNames, sourceKeptMs } from "./names.ts";
 
 /** When a month begins. Months are counted from January of the year 0. */
 const toMonthStartMs = (month: number): number => Date.UTC(Math.floor(month / 12), month % 12);
@@ -31,6 +32,12 @@ export type RetentionCandidate = {
   isScripted?: boolean;
   /** Whether it is a file that Snapkeep didn't take. Only its label says that it is from this datacenter. */
   isUpload?: boolean;
+  /** Whether Snapkeep took it after a partial restore or an undo. */
+  isAfterRestore?: boolean;
+  /** Unknown for the copy of a deleted snapshot. */
+  completeness?: Completeness | null | undefined;
+  /** When it was last restored, in full or in part. */
+  restoredAt?: number | null;
   /** Whether it has the usual number of records. The latest of these stays. */
   isFull?: boolean;
   /** Whether it is the latest snapshot without any loss of records, not even a small one. It always stays. */
@@ -94,7 +101,8 @@ const countClockSetBacks = ({ clockSetBacks = 0 }: RetentionCandidate): number =
  * a snapshot's page and the deletion all use this function. Rules only count periods with a snapshot, so a pause
  * deletes nothing.
  *
- * An upload never displaces a snapshot that Snapkeep took: whatever would stay without the uploads stays with them, too.
+ * Uploads, and the snapshots that follow restores, displace no other snapshot: whatever would stay without them stays
+ * with them, too.
  */
 export function planRetention(
   candidates: readonly RetentionCandidate[],
@@ -102,13 +110,16 @@ export function planRetention(
   now: number,
 ): Map<string, readonly KeepReason[]> {
   const reasons = collectKeepReasons(candidates, rules, now);
-  if (!candidates.some(({ isUpload }) => isUpload)) return reasons;
-  const takenSnapshots = candidates.filter(({ isUpload }) => !isUpload);
-  for (const [id, ownReasons] of collectKeepReasons(takenSnapshots, rules, now)) {
-    const otherReasons =
-      reasons.get(id)?.filter(({ by }) => !ownReasons.some((reason) => reason.by === by)) ?? [];
-    reasons.set(id, [...ownReasons, ...otherReasons]);
-  }
+  const subsets = [candidates];
+  for (const flag of ["isUpload", "isAfterRestore"] as const)
+    if (candidates.some((candidate) => candidate[flag]))
+      subsets.push(...subsets.map((subset) => subset.filter((candidate) => !candidate[flag])));
+  for (const subset of subsets.slice(1))
+    for (const [id, ownReasons] of collectKeepReasons(subset, rules, now)) {
+      const otherReasons =
+        reasons.get(id)?.filter(({ by }) => !ownReasons.some((reason) => reason.by === by)) ?? [];
+      reasons.set(id, [...ownReasons, ...otherReasons]);
+    }
   return reasons;
 }
 
@@ -130,6 +141,8 @@ function collectKeepReasons(
     if (snapshot.pinned) addKeepReason(snapshot, "pinned");
     const minimumAgeEnd = Math.max(snapshot.takenAt, snapshot.receivedAt) + rules.leastDays * dayMs;
     if (minimumAgeEnd > nowByItsClock) addKeepReason(snapshot, "age", minimumAgeEnd, true);
+    const sourceEnd = (snapshot.restoredAt ?? Number.NEGATIVE_INFINITY) + sourceKeptMs;
+    if (sourceEnd > nowByItsClock) addKeepReason(snapshot, "source", sourceEnd, true);
     if (snapshot.takenAt > nowByItsClock) addKeepReason(snapshot, "ahead");
     else if (snapshot.state === "corrupt") addKeepReason(snapshot, "damaged");
     else counted.push(snapshot);
@@ -166,13 +179,23 @@ export function findGuaranteedKeepTime(reasons: readonly KeepReason[]): number |
   return times.length === 0 ? null : Math.max(...times);
 }
 
-/** Always keeps the latest good, proven and full snapshots, and all that are newer than any good one. */
+/** Always keeps the latest good, whole, proven and full snapshots, and all that are newer than any good one. */
 function keepProtectedSnapshots(counted: readonly RetentionCandidate[], keep: Keep): void {
   const latestGoodIndex = counted.findIndex(({ state }) => state === "verified");
   for (const snapshot of latestGoodIndex === -1 ? counted : counted.slice(0, latestGoodIndex))
     keep(snapshot, "alone");
   const latestGood = counted[latestGoodIndex];
   if (latestGood !== undefined) keep(latestGood, "newest");
+  if (latestGood?.completeness != null && latestGood.completeness !== "whole") {
+    const verified = counted.filter(({ state }) => state === "verified");
+    const latestWhole = verified.find(({ completeness }) => completeness === "whole");
+    // On an old Consul, all snapshots can lack auth methods.
+    const latestLoadable = verified.find(
+      ({ completeness }) => completeness === "whole" || completeness === "incomplete",
+    );
+    for (const snapshot of new Set([latestWhole, latestLoadable]))
+      if (snapshot !== undefined && snapshot !== latestGood) keep(snapshot, "whole");
+  }
   const latestProven = counted.find(({ isProven }) => isProven);
   if (latestProven !== undefined) keep(latestProven, "proven");
   const latestFull = counted.find(({ isFull }) => isFull);

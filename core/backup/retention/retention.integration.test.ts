@@ -54,7 +54,7 @@ const lastRun = async () => (await snapkeep.execute("retention.list", {})).place
 it("nothing is deleted before a user turns it on, and then only an hour later", async () => {
   await snapkeep.runtime.sweep();
   expect(await left()).toEqual(ids);
-  await snapkeep.execute("retention.save", { ...dc, last: 2 });
+  await snapkeep.execute("retention.save", { ...dc, last: 2, leastDays: 0 });
   await snapkeep.runtime.sweep();
   expect(await left()).toEqual(ids);
   pass(hourMs);
@@ -82,7 +82,7 @@ it("a snapshot shows the rules that keep it; pinned and proven ones always stay"
     snapkeep.dataFolder,
     `UPDATE "Snapshot" SET "drillState" = 'passed' WHERE "id" = '${proven}'`,
   );
-  await snapkeep.execute("retention.save", { clusterId, daily: 4 });
+  await snapkeep.execute("retention.save", { clusterId, daily: 4, leastDays: 0 });
   const why = (id: string) => snapkeep.execute("retention.why", { id });
   expect(await why(third)).toEqual({
     isOn: true,
@@ -97,7 +97,7 @@ it("a snapshot shows the rules that keep it; pinned and proven ones always stay"
 });
 
 it("a month of failed snapshots deletes nothing, and shows the reason", async () => {
-  await snapkeep.execute("retention.save", { ...dc, last: 1 });
+  await snapkeep.execute("retention.save", { ...dc, last: 1, leastDays: 0 });
   await proxy.use(
     { kind: "answer-at-once", status: 500, text: "No cluster leader" },
     { path: "/v1/snapshot" },
@@ -187,7 +187,7 @@ it("the preview of an unsaved form shows what it would keep in a year, and delet
 
 it("shows what it deletes next and why, and what stops it", async () => {
   await snapkeep.execute("schedules.save", { ...dc, cron: "0 18 * * *" });
-  await snapkeep.execute("retention.save", { ...dc, last: 6 });
+  await snapkeep.execute("retention.save", { ...dc, last: 6, leastDays: 0 });
   pass(hourMs);
   const next = () => snapkeep.execute("retention.outlook", {});
   const [oldest] = ids;
@@ -221,7 +221,7 @@ it("a schedule and the rules of its scope are saved and removed as one change, o
     return [schedules.map(({ cron }) => cron), retentions.map(({ daily }) => daily)];
   };
   const save = (daily: number) =>
-    snapkeep.execute("schedules.save", { ...dc, cron: "0 18 * * *", retention: { daily } });
+    snapkeep.execute("schedules.save", { ...dc, cron: "0 18 * * *", retention: { daily, leastDays: 0 } });
   await expect(save(0)).rejects.toThrow("At least one rule");
   expect(await both()).toEqual([[], []]);
   const { id } = await save(7);

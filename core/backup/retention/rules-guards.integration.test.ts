@@ -63,6 +63,15 @@ describe("saving rules", () => {
     );
   });
 
+  it.each<[string, Change, Date]>([
+    ["one of its datacenters", dc1, ago(-hourMs)],
+    ["another cluster's datacenter", { ...dc1, clusterId: "b" }, new Date(daysAgo(400).getTime() + hourMs)],
+  ])("sets the grace period of a cluster's rules when %s loses its own", async (_, scope, begin) => {
+    const { retention, db } = await fixtureWith({ id: "h", ...scope });
+    await retention.remove("h", db.prisma);
+    expect(retention.computeGracePeriodEnd(await retention.requireRetention("g"))).toEqual(begin);
+  });
+
   it("changes no rules of another cluster or datacenter", async () => {
     const fixture = await fixtureWith({ id: "a", clusterId: "b" }, { id: "b", ...dc1 });
     await save(fixture, { last: 1 });

@@ -4,6 +4,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newRetentionId } from "#core/kernel/ids.ts";
 import { isAlreadySaved } from "#core/kernel/operations/already-saved.ts";
+import { completeEdit } from "#core/kernel/operations/edit-input.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
@@ -19,16 +20,18 @@ import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import { assertKeepsSomething } from "./assert-rules.ts";
-import type {
-  Retention,
-  RetentionList,
-  RetentionPreview,
-  retentionPreviewInput,
+import {
+  type editRetentionInput,
+  newRulesDefaults,
+  type Retention,
+  type RetentionList,
+  type RetentionPreview,
+  type retentionPreviewInput,
   saveRetentionInput,
-  WhyKept,
+  type WhyKept,
 } from "./contract.ts";
 import { forecastDeletions } from "./forecast.ts";
-import type { SharedHoldDeps } from "./holds.ts";
+import { describeRetentionHolds, type HoldDeps, loadSnapshotHolds, type RetentionHold } from "./holds.ts";
 import { explainWhyKept } from "./keep-reason-text.ts";
 import { graceMs } from "./names.ts";
 import { type KeepReason, planRetention, type RetentionRules } from "./plan.ts";
@@ -36,10 +39,10 @@ import { simulateInThread } from "./simulate-in-thread.ts";
 import { projectClockToNow, withSnapshotClocks } from "./snapshot-clocks.ts";
 import type { RetentionRecord, RetentionRunRecord, RetentionStore } from "./store.ts";
 
-export type RetentionServiceDeps = {
+export type RetentionServiceDeps = HoldDeps & {
   store: RetentionStore;
   clusters: ClusterService;
-  snapshots: Pick<SnapshotService, "get" | "listKeptSnapshots" | "listDatacenters">;
+  snapshots: Pick<SnapshotService, "get" | "listKeptSnapshots" | "listDatacenters" | "findLatestAttempt">;
   /**
    * For each of some datacenters, the latest snapshot with the usual number of records, and the latest one that
    * doesn't even lack a few. A slow drain is restored from them.
@@ -47,9 +50,7 @@ export type RetentionServiceDeps = {
   loadFullSnapshotFinder: (
     listDatacenters: readonly Datacenter[],
   ) => Promise<(dc: Datacenter) => FullSnapshotIds>;
-  loadLossHoldFinder: SharedHoldDeps["loadLossHoldFinder"];
   managed: ManagedSettings;
-  clock: SeenClock;
 };
 export type FullSnapshotIds = { latest: string | null; withoutLoss: string | null };
 export type RetentionService = ReturnType<typeof createRetentionService>;
@@ -61,6 +62,10 @@ export type RetentionDatacenter = {
   datacenter: string;
   retention: RetentionRecord | null;
 };
+
+/** That a snapshot was restored only keeps it for a day, so its other reasons come first. */
+const moveSourceLast = (reasons: WhyKept["reasons"]): WhyKept["reasons"] =>
+  reasons.toSorted((a, b) => Number(a.by === "source") - Number(b.by === "source"));
 
 /** Decides which snapshots stay, and why. `sweep.ts` deletes the others. */
 export function createRetentionService(deps: RetentionServiceDeps) {
@@ -107,13 +112,15 @@ export function createRetentionService(deps: RetentionServiceDeps) {
     return rows.map((row) => ({ row, reasons: reasons.get(row.id) ?? [] }));
   }
 
-  /** Like `loadKeepReasons`, and also says whether a loss keeps each snapshot. */
-  async function loadKeepReasonsAndLossHolds(dc: Datacenter, rules: RetentionRules) {
-    const findLossHold = await deps.loadLossHoldFinder(dc);
-    return (await loadKeepReasons(dc, rules)).map((judgement) => ({
-      ...judgement,
-      hold: findLossHold(dc, judgement.row),
-    }));
+  /** Like `loadKeepReasons`, and also says what holds each snapshot. */
+  async function loadKeepReasonsAndHolds(dc: Datacenter, rules: RetentionRules) {
+    const judgements = await loadKeepReasons(dc, rules);
+    const rows = judgements.map(({ row }) => row);
+    const holds = await loadSnapshotHolds(dc, rows, await snapshots.findLatestAttempt(dc), {
+      ...deps,
+      listAwaitingFirstCopy: () => deps.listAwaitingFirstCopy(null),
+    });
+    return judgements.map((judgement) => ({ ...judgement, holds: holds.get(judgement.row.id) ?? [] }));
   }
 
   /** Until when a change can be reverted, by the current clock. */
@@ -180,12 +187,13 @@ export function createRetentionService(deps: RetentionServiceDeps) {
       return retention;
     },
 
-    async save(input: z.output<typeof saveRetentionInput>, byName: string, tx: Tx) {
+    async save(edit: z.output<typeof editRetentionInput>, byName: string, tx: Tx) {
+      const before = await store.findByScope(edit.clusterId, edit.datacenter, tx);
+      const input = completeEdit(saveRetentionInput, before ?? newRulesDefaults, edit);
       assertTimeZone(input.timeZone);
       if (input.enabled) assertKeepsSomething(input);
       await clusters.get(input.clusterId);
       const now = new Date(clock.nowMs());
-      const before = await store.findByScope(input.clusterId, input.datacenter, tx);
       if (before !== null) managed.assertNotManaged(before.id);
       assertUnambiguousZone(input.timeZone, before?.timeZone);
       const after: RetentionRecord = {
@@ -204,7 +212,11 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
     async remove(id: string, tx: Tx) {
       managed.assertNotManaged(id);
-      return store.remove(id, tx);
+      const removed = await store.remove(id, tx);
+      // The cluster's rules are new to that datacenter, so their grace period starts again.
+      const inherited = await store.findByScope(removed.clusterId, null, tx);
+      if (inherited !== null) await store.put({ ...inherited, seenAt: new Date(clock.seenMs()) }, tx);
+      return removed;
     },
 
     /** Previews unsaved rules. */
@@ -224,7 +236,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
             : dc.datacenter === datacenter),
       );
       const byDatacenter = await Promise.all(
-        affectedDatacenters.map((dc) => loadKeepReasonsAndLossHolds(dc, rules)),
+        affectedDatacenters.map((dc) => loadKeepReasonsAndHolds(dc, rules)),
       );
       const judged = byDatacenter.flat();
       const timetable = isValidCronSchedule({ cron, timeZone }, now) ? { cron, timeZone } : null;
@@ -242,7 +254,7 @@ export function createRetentionService(deps: RetentionServiceDeps) {
         ),
       );
       const expiredSnapshots = judged
-        .filter(({ reasons, hold }) => reasons.length === 0 && hold === null)
+        .filter(({ reasons, holds }) => reasons.length === 0 && holds.length === 0)
         .map(({ row }) => row);
       const newest = judged.map(({ row }) => row).sort((a, b) => b.takenAt - a.takenAt);
       return {
@@ -250,10 +262,12 @@ export function createRetentionService(deps: RetentionServiceDeps) {
         now: {
           kept: judged.length - expiredSnapshots.length,
           deleted: expiredSnapshots.length,
+          held: judged.filter(({ reasons, holds }) => reasons.length === 0 && holds.length > 0).length,
           freedBytes: sumKeptBytes(expiredSnapshots),
         },
         expiring: judged.filter(
-          ({ row, reasons, hold }) => reasons.length > 0 && hold === null && expiredIds.has(row.id),
+          ({ row, reasons, holds }) =>
+            reasons.length > 0 && !holds.some(isLastingHold) && expiredIds.has(row.id),
         ).length,
         archiveBytes: newest[0]?.archiveBytes ?? 0,
       };
@@ -265,27 +279,36 @@ export function createRetentionService(deps: RetentionServiceDeps) {
         (dc) => dc.clusterId === clusterId && dc.datacenter === datacenter,
       );
       if (!ownDatacenter?.retention?.enabled) return { isOn: false, text: "", reasons: [] };
-      const judgement = (await loadKeepReasonsAndLossHolds(ownDatacenter, ownDatacenter.retention)).find(
+      const judgement = (await loadKeepReasonsAndHolds(ownDatacenter, ownDatacenter.retention)).find(
         ({ row }) => row.id === id,
       );
       const reasons = judgement?.reasons ?? [];
-      if (judgement?.hold) {
+      const lossHold = judgement?.holds.find((hold) => hold !== "old database" && isLastingHold(hold));
+      if (lossHold !== undefined) {
         const others = reasons.filter(({ by }) => by !== "full").map(toView);
         const text =
-          judgement.hold === "outage"
+          lossHold === "outage"
             ? "This snapshot is kept because it has writes that the datacenter may have lost."
             : "This snapshot is kept because it contains records that were later deleted from Consul.";
-        return { isOn: true, text, reasons: [...others, { by: "full", until: null }] };
+        return { isOn: true, text, reasons: moveSourceLast([...others, { by: "full", until: null }]) };
       }
       // Retention never deletes a history entry without an archive.
-      const text = judgement === undefined ? "" : explainWhyKept(reasons);
-      return { isOn: true, text, reasons: reasons.map(toView) };
+      if (judgement === undefined) return { isOn: true, text: "", reasons: [] };
+      const holdText =
+        reasons.length > 0
+          ? null
+          : describeRetentionHolds(judgement.holds, await snapshots.findLatestAttempt(ownDatacenter));
+      const text = holdText ?? explainWhyKept(reasons);
+      return { isOn: true, text, reasons: moveSourceLast(reasons.map(toView)) };
     },
   };
 }
 
 export const sumKeptBytes = (rows: readonly KeptSnapshot[]): number =>
   rows.reduce((sum, { archiveBytes }) => sum + archiveBytes, 0);
+
+/** The other holds usually end within minutes. */
+const isLastingHold = (hold: RetentionHold): boolean => hold !== "copy" && hold !== "failure";
 
 const readClocks = (clock: SeenClock) => ({ wallMs: clock.nowMs(), seenMs: clock.seenMs() });
 

@@ -1,6 +1,7 @@
 import { z } from "zod";
-import { saveRetentionInput } from "#core/backup/retention/contract.ts";
+import { editRetentionInput } from "#core/backup/retention/contract.ts";
 import { maxStaleMsDefault } from "#core/backup/snapshots/names.ts";
+import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { runStates, spreadSecondsMax } from "./names.ts";
 
@@ -49,9 +50,14 @@ export const saveScheduleInput = z.object({
 });
 export type SaveScheduleInput = z.input<typeof saveScheduleInput>;
 
+export const editScheduleInput = z.object({
+  ...toEditShape(saveScheduleInput.shape),
+  ...saveScheduleInput.pick({ clusterId: true, datacenter: true }).shape,
+});
+
 /** Changes the retention rules of the same scope in one step. If unset, they stay the same. */
-export const saveScheduleWithRulesInput = saveScheduleInput.extend({
-  retention: saveRetentionInput.omit({ clusterId: true, datacenter: true }).optional(),
+export const saveScheduleWithRulesInput = editScheduleInput.extend({
+  retention: editRetentionInput.omit({ clusterId: true, datacenter: true }).optional(),
 });
 
 export const schedule = saveScheduleInput.extend({

@@ -4,6 +4,7 @@ import { memoizeByKey } from "#core/kernel/collections/once-per-key.ts";
 import { createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newScheduleId } from "#core/kernel/ids.ts";
 import { isAlreadySaved } from "#core/kernel/operations/already-saved.ts";
+import { completeEdit } from "#core/kernel/operations/edit-input.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
@@ -21,6 +22,7 @@ import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import {
+  type editScheduleInput,
   type RecentRuns,
   type runListInput,
   type Schedule,
@@ -29,7 +31,7 @@ import {
   type SchedulePreview,
   type ScheduleRun,
   type ScheduleRunPage,
-  type saveScheduleInput,
+  saveScheduleInput,
   scheduleRun,
 } from "./contract.ts";
 import { badRunStates } from "./names.ts";
@@ -188,10 +190,11 @@ export function createScheduleService({ store, clusters, health, managed, clock 
       return schedule;
     },
 
-    async save(input: z.output<typeof saveScheduleInput>, byName: string, tx: Tx) {
+    async save(edit: z.output<typeof editScheduleInput>, byName: string, tx: Tx) {
+      const before = await store.findByScope(edit.clusterId, edit.datacenter, tx);
+      const input = completeEdit(saveScheduleInput, before, edit);
       assertCronSchedule(input, getNow());
       await clusters.get(input.clusterId);
-      const before = await store.findByScope(input.clusterId, input.datacenter, tx);
       assertUnambiguousZone(input.timeZone, before?.timeZone);
       if (before !== null) managed.assertNotManaged(before.id);
       const after: SnapshotScheduleRecord = {

@@ -30,7 +30,7 @@ export type SeriesChoice = {
   env: Env;
   /** The keys from the recovery kit, for encrypted backups. */
   identities: readonly string[];
-  /** An installation, or one of its instances. Default: the one in the marker. */
+  /** An installation, or one of its instances. Required if several installations have backups there. */
   installation?: string | undefined;
   /** The latest backup up to this time is restored. */
   until?: Date | undefined;
@@ -58,6 +58,7 @@ export async function prepareSeriesRestore(
   const driver = createEncryptingDriver(opened, { recipients: [], identities });
   const byFileTime = groupIntoSeries(listed);
   const allSeries = await sortSeriesForRestore(byFileTime, driver);
+  if (installation === undefined) assertOneInstallation(allSeries, where);
   const marker = await readMarker(opened);
   const secret = env.SNAPKEEP_KEY_LOST === true ? undefined : env.SNAPKEEP_SECRET;
   const key = secret === undefined ? null : createSecretBox(secret);
@@ -149,6 +150,17 @@ export async function prepareSeriesRestore(
       throw createNoUsableBackupError();
     },
   };
+}
+
+/** The last one to write can be a new, empty installation, so only the user knows which one is meant. */
+function assertOneInstallation(allSeries: readonly BackupSeries[], where: string): void {
+  const installations = new Set(
+    allSeries.map(({ owner }) => owner?.installation).filter((id) => id !== undefined),
+  );
+  if (installations.size > 1)
+    throw createInvalidInputError(
+      [`Several installations have written to ${where}.`, ...describeOtherOwners(allSeries, null)].join(" "),
+    );
 }
 
 const wasHiddenText =

@@ -170,7 +170,12 @@ it("after each kind of operation, no destination has a value, token or key that 
       const { id } = await execute("copies.saveDestination", input);
       if (use.endsWith("encrypted")) await encrypt(one, id);
       else later.push(() => encrypt(one, id));
-      await execute("copies.saveDestination", { ...input, id, enabled: true });
+      await execute("copies.saveDestination", {
+        ...input,
+        id,
+        enabled: true,
+        encryption: use.endsWith("encrypted") ? undefined : "none",
+      });
       watched.push(one);
     }
   }

@@ -127,7 +127,11 @@ describe("the host is lost, and all that is left is a destination", () => {
     const env = hasSecret ? secret : {};
     const lost = newDataFolder();
     const snapkeep = await start(lost, env);
-    const { id } = await snapkeep.execute("copies.saveDestination", { name, config: destination.config });
+    const { id } = await snapkeep.execute("copies.saveDestination", {
+      encryption: "none",
+      name,
+      config: destination.config,
+    });
     const kit = path.join(fixture, `${name}-kit`);
     if (isEncrypted) await encrypt(snapkeep, id, kit);
     const ids = [await liveOn(snapkeep, "1"), await liveOn(snapkeep, "2")];
@@ -175,6 +179,7 @@ it.each(["untouched", "emptied"])(
     const destination = await destinations.bucket(state, 7);
     const snapkeep = await start(newDataFolder());
     const { id } = await snapkeep.execute("copies.saveDestination", {
+      encryption: "none",
       name: state,
       config: destination.config,
     });
@@ -217,7 +222,7 @@ it.runIf(process.getuid?.() === 0)(
     const { config, address, env } = await destinations.bucket("killed");
     const options = { consulAddress: consul.server.httpAddress, env: secret };
     const lost = await startKillableServer(options);
-    await lost.execute("copies.saveDestination", { name: "bucket", config });
+    await lost.execute("copies.saveDestination", { encryption: "none", name: "bucket", config });
     const { id } = await lost.take();
     await waitFor(
       "the snapshot and a backup in the bucket",
@@ -266,7 +271,11 @@ describe("backups in a destination", () => {
   beforeAll(async () => {
     destination = await destinations.folder("parts");
     snapkeep = await start(newDataFolder(), secret);
-    await snapkeep.execute("copies.saveDestination", { name: "parts", config: destination.config });
+    await snapkeep.execute("copies.saveDestination", {
+      encryption: "none",
+      name: "parts",
+      config: destination.config,
+    });
     for (const value of ["1", "2", "3"]) await liveOn(snapkeep, value);
   });
   afterAll(() => snapkeep?.remove());
@@ -305,7 +314,11 @@ describe("backups in a destination", () => {
       SNAPKEEP_AUDIT_ANCHOR_FILE: anchors,
     });
     const own = await destinations.folder("anchored");
-    await lived.execute("copies.saveDestination", { name: "anchored", config: own.config });
+    await lived.execute("copies.saveDestination", {
+      encryption: "none",
+      name: "anchored",
+      config: own.config,
+    });
     const id = await liveOn(lived, "1");
     await lived.execute("snapshots.note", { id, note: "lost" });
     await lived.stop();
@@ -325,7 +338,7 @@ describe("backups in a destination", () => {
   it("raise an alert when they are old, also if none has failed", async () => {
     const copy = await destinations.folder("old");
     const lost = await start(newDataFolder(), secret);
-    await lost.execute("copies.saveDestination", { name: "old", config: copy.config });
+    await lost.execute("copies.saveDestination", { encryption: "none", name: "old", config: copy.config });
     await liveOn(lost, "1");
     await liveOn(lost, "2");
     await lost.remove();

@@ -25,7 +25,11 @@ async function passTenMinutes(): Promise<void> {
 beforeEach(async () => {
   disk = makeTempFolder("snapkeep-idle-");
   snapkeep = await startRuntime({ consulAddress: "", clock });
-  await snapkeep.execute("copies.saveDestination", { name: "nas", config: { kind: "folder", path: disk } });
+  await snapkeep.execute("copies.saveDestination", {
+    encryption: "none",
+    name: "nas",
+    config: { kind: "folder", path: disk },
+  });
   await snapkeep.runtime.copy();
   // The notice about the instance key is a real change.
   await snapkeep.runtime.watch();

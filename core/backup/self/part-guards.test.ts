@@ -301,8 +301,14 @@ it.each<[string, number, boolean, Dated[]]>([
   ["only two installations disagree", 1, false, [dated([1], 21), stranger(dated([3], 20))]],
   ["another installation's files were copied first", 6, true, [...copied, stranger(dated([0], 19))]],
 ])("if %s, a restore takes the backup of hour %i", async (_, hours, isOtherNamed, backups) => {
-  const { at, lines } = await restoreAmong(backups);
+  const { at, lines } = await restoreAmong(backups, { installation: "11111111" });
   expect([at, lines.join().includes("passed over")]).toEqual([hour(hours).toISOString(), isOtherNamed]);
+});
+
+it("a restore stops and names the installations if several have written, and none is chosen", async () => {
+  expect(await refusal(restoreAmong([dated([1], 1), stranger(dated([3], 3))]))).toMatch(
+    /Several installations .* --installation 33333333-.* --installation 11111111-/,
+  );
 });
 
 it("a restore from a copy lists the times inside the backups, and offers the one that it passed over", async () => {

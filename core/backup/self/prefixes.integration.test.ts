@@ -65,7 +65,11 @@ async function loseHost(
   try {
     const ids: string[] = [];
     for (const { service, prefix } of destinations) {
-      const input = { name: `destination ${++count}`, config: { ...service.config, prefix } };
+      const input = {
+        encryption: "none",
+        name: `destination ${++count}`,
+        config: { ...service.config, prefix },
+      };
       ids.push((await snapkeep.execute("copies.saveDestination", input)).id);
     }
     await snapkeep.runtime.copy();

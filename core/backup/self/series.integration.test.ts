@@ -53,7 +53,7 @@ function openFixture() {
     pass,
     now: () => new Date(clock.nowMs()),
     add: async (snapkeep: TestRuntime, name: string, more = {}) =>
-      (await snapkeep.execute("copies.saveDestination", { name, config, ...more })).id,
+      (await snapkeep.execute("copies.saveDestination", { encryption: "none", name, config, ...more })).id,
     series: () =>
       readdirSync(backups)
         .filter((id) => id !== "files" && readdirSync(path.join(backups, id)).length > 0)
@@ -138,11 +138,10 @@ describe("a series", () => {
     expect(world.series()).toHaveLength(1 + 3 + 3);
 
     const { name, told } = await world.restore();
-    expect(name).toBe("empty");
-    const others = [...told.matchAll(/Another installation .* --installation ([\w-]+)/g)].map(
-      ([, its]) => its,
-    );
+    expect(name).toBeNull();
+    const [latest, ...others] = [...told.matchAll(/--installation ([\w-]+)/g)].map(([, its]) => its);
     expect(others).toEqual([expect.any(String), original[0]?.slice(-17)]);
+    expect((await world.restore({ installation: latest })).name).toBe("empty");
     expect(await world.restore({ installation: others[1] })).toEqual({
       name: "lost",
       told: expect.stringContaining("Another instance of this installation"),

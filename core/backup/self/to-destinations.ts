@@ -1,7 +1,11 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import type { CopyStore, createDrivers, DestinationRecord } from "#core/backup/destinations/index.ts";
-import { destinationPatienceMs, isDatabaseRecipient } from "#core/backup/destinations/names.ts";
+import {
+  awaitsEncryption,
+  destinationPatienceMs,
+  isDatabaseRecipient,
+} from "#core/backup/destinations/names.ts";
 import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
@@ -59,7 +63,7 @@ export function createDestinationBackups(deps: Deps) {
 
   async function isDue(destination: DestinationRecord): Promise<boolean> {
     const { id, enabled, heldFor, databaseChoice } = destination;
-    if (!enabled || heldFor !== null) return false;
+    if (!enabled || heldFor !== null || awaitsEncryption(destination)) return false;
     const mustClear = databaseChoice === "refused" && (await states.readDatabaseUse(destination)) === "left";
     if (!isDatabaseRecipient(destination) && !mustClear) return false;
     const last = lastTries.get(id);
@@ -150,7 +154,10 @@ export function createDestinationBackups(deps: Deps) {
     async listBackupStates() {
       const activeDestinations = (await store.listDestinations()).filter(
         (destination) =>
-          destination.enabled && destination.heldFor === null && isDatabaseRecipient(destination),
+          destination.enabled &&
+          destination.heldFor === null &&
+          !awaitsEncryption(destination) &&
+          isDatabaseRecipient(destination),
       );
       return Promise.all(
         activeDestinations.map(async (destination) => ({

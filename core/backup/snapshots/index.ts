@@ -5,7 +5,11 @@ export { isFoundCopy, isFoundCopySql, isUploadSql } from "./found-copy.ts";
 export { parseRaftServerIds } from "./history/rows.ts";
 export { createSnapshotOperations } from "./operations.ts";
 export type { KeptSnapshot } from "./queries/retention-store.ts";
-export { buildNotReplacedByRestoreSql } from "./queries/row-filters.ts";
+export {
+  buildCompletenessSql,
+  buildNotReplacedByRestoreSql,
+  isTakenAfterRestoreSql,
+} from "./queries/row-filters.ts";
 export { createRestoreAuditTargetLoader } from "./restore-target.ts";
 export { createSnapshotService, type SnapshotService } from "./service.ts";
 export { listSnapshotDatacenters } from "./store.ts";

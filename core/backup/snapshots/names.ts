@@ -45,6 +45,17 @@ export const lossCheckLabel = "Loss detection";
 export const isTakenByLossCheck = ({ source, byName }: { source: string; byName: string }): boolean =>
   source === "schedule" && byName === lossCheckName;
 
+/** The caller of the snapshots that follow a partial restore or an undo. It is stored, too. */
+export const afterRestoreName = "restore follow-up";
+export const isTakenAfterRestore = ({ source, byName }: { source: string; byName: string }): boolean =>
+  source === "schedule" && byName === afterRestoreName;
+
+/** What a restore gets from a verified archive. `incomplete`: it lacks auth methods. `unloadable`: Consul may not load it. */
+export type Completeness = "whole" | "incomplete" | "unloadable";
+
+export const missingAuthMethodsAdvice =
+  "This Consul version saves only the first auth method in a snapshot. Upgrade the servers to Consul 1.7.14, 1.8.10, 1.9.5 or later.";
+
 export const snapshotModes = ["consistent", "stale", "file"] as const;
 export type SnapshotMode = (typeof snapshotModes)[number];
 

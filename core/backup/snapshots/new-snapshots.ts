@@ -30,6 +30,7 @@ import {
 import type { EarlyCounts } from "./taking/early-counts.ts";
 import { runSnapshotJob, type TakeDeps } from "./taking/take.ts";
 import { type TemporaryOptions, type TemporaryToKeep, takeTemporary } from "./taking/temporary.ts";
+import type { LabelCheckDeps } from "./uploading/label-check.ts";
 import { runUpload, type UploadContext } from "./uploading/upload.ts";
 
 type TakeRequest = z.output<typeof takeInput>;
@@ -51,6 +52,7 @@ export function createNewSnapshots(deps: {
   fingerprintKey: string;
   takesAtOnce: number;
   assertOwnServers: TakeDeps["assertOwnServers"];
+  findOtherWriter: LabelCheckDeps["findOtherWriter"];
   isUnreachable: TakeDeps["isUnreachable"];
   earlyCounts: EarlyCounts;
 }) {
@@ -216,6 +218,7 @@ export function createNewSnapshots(deps: {
       const uploadDeps = {
         archives,
         deletion: deps.deletion,
+        findOtherWriter: deps.findOtherWriter,
         store,
         outcomes,
         clock,

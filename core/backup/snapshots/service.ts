@@ -30,6 +30,7 @@ import { createEarlyCounts } from "./taking/early-counts.ts";
 import type { FetchDeps } from "./taking/fetch.ts";
 import type { TurnDeps } from "./taking/take-turn.ts";
 import { createFoundArchiveImporter } from "./uploading/adopt.ts";
+import type { LabelCheckDeps } from "./uploading/label-check.ts";
 
 export type SnapshotServiceDeps = {
   db: Database;
@@ -53,6 +54,7 @@ export type SnapshotServiceDeps = {
   /** How many snapshots run at once. Others wait. */
   takesAtOnce: number;
   assertOwnServers: FetchDeps["assertOwnServers"];
+  findOtherWriter: LabelCheckDeps["findOtherWriter"];
   isUnreachable: TurnDeps["isUnreachable"];
   /** A known problem of the database, or null. */
   getDatabaseFault: () => string | null;

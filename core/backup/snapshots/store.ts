@@ -119,7 +119,7 @@ export function createSnapshotStore(db: Database) {
       tx.snapshot.findFirst({
         where: { clusterId, datacenter, ...withArchiveFilter, takenAt: { lt: takenAt } },
         orderBy: newestSnapshotsFirst,
-        select: { archiveBytes: true, leaderName: true },
+        select: { archiveBytes: true, leaderName: true, missingAuthMethods: true },
       }),
 
     /** The datacenters in which Snapkeep has taken a snapshot with one of these servers. */

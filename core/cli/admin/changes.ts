@@ -1,5 +1,10 @@
-import type { DatacenterLosses, Loss, MissingPath, SnapshotChange } from "#core/inspect/changes/contract.ts";
-import { formatLossCounts, formatRecordNames } from "#core/inspect/changes/names.ts";
+import type {
+  DatacenterLosses,
+  ListedLoss,
+  MissingPath,
+  SnapshotChange,
+} from "#core/inspect/changes/contract.ts";
+import { describeExistingKeys, formatLossCounts, formatRecordNames } from "#core/inspect/changes/names.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
@@ -111,21 +116,21 @@ function toMissingCells({ keys, of, last, text }: MissingPath, label: string) {
 
 const lossColumns = ["Datacenter", "Missing", "First seen, UTC", "Last in", "Folder, key or names"];
 
-function toLossRows({ parts, firstSeenAt, snapshot }: Loss, label: string): string[][] {
+function toLossRows({ parts, firstSeenAt, snapshot }: ListedLoss, label: string): string[][] {
   return parts.map((part) => {
     const location =
       part.place === null ? formatRecordNames(part).slice(0, 3).join(", ") : part.place.text || "all keys";
     return [
       escapeForTerminal(label),
-      formatLossCounts([part]),
+      describeExistingKeys([part]) || formatLossCounts([part]),
       formatMinute(firstSeenAt),
-      snapshot.snapshotId,
+      snapshot?.snapshotId ?? "",
       escapeForTerminal(location),
     ];
   });
 }
 
-function describeIncompleteCheck({ check }: DatacenterLosses, label: string): string[] {
+function describeIncompleteCheck({ check }: Pick<DatacenterLosses, "check">, label: string): string[] {
   return check.problem === null
     ? []
     : [

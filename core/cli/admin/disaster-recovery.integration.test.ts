@@ -55,6 +55,8 @@ beforeAll(async () => {
     ].join("\n"),
   );
   left = await livedOnce();
+  // The bucket is a folder here. Like the real command, this copies the contents of a prefix without its name.
+  writeShim("aws", `mkdir -p "$4" && cp -R "${left.copies}/\${3#s3://acme-consul/snapkeep/}." "$4"`);
 });
 afterAll(async () => {
   for (const folder of folders) removeTempFolder(folder);
@@ -92,7 +94,7 @@ async function livedOnce(): Promise<Left> {
   const copies = newFolder();
   const recipients = [await identityToRecipient(recoveryKey)];
   for (const row of rows.toReversed()) {
-    const file = path.join(copies, `${buildCopyObjectName(row)}.age`);
+    const file = path.join(copies, `${buildCopyObjectName({ ...row, clusterName: "prod" })}.age`);
     mkdirSync(path.dirname(file), { recursive: true });
     await writeFile(file, encrypt(piecesOf(readFileSync(snapkeep.archivePath(row.id))), recipients));
     utimesSync(file, new Date(row.takenAt), new Date(row.takenAt));
@@ -177,7 +179,7 @@ describe.each(["2. Restore", "With Consul alone"])("docs/rebuild.md, %s", (way) 
     if (!code.startsWith("export ")) return code;
     return withOwnValues(block, {
       CONSUL_HTTP_ADDR: fresh.servers[0]?.httpAddress ?? "",
-      ARCHIVES: left.copies,
+      ARCHIVES: path.join(folder, "mnt/copies"),
       KIT: "kit.txt",
       OLD_TOKEN_FILE: "old-token",
       // Any agent shows that the command and its token work.
@@ -219,7 +221,7 @@ describe.each(["2. Restore", "With Consul alone"])("docs/rebuild.md, %s", (way) 
     ];
     const all = ["rebuild.md", "own-backups.md"].flatMap(readCommands);
     const blocks = sections.flatMap((name) => all.filter(({ section }) => section === name));
-    expect(blocks.map(({ section }) => section)).toEqual(sections);
+    expect(blocks.map(({ section }) => section)).toEqual([sections[0], ...sections]);
     for (const block of blocks) {
       const code = await prepare(block);
       // A new cluster doesn't respond for a moment.

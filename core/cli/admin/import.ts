@@ -192,6 +192,10 @@ async function importSnapshotAgentConfig(file: string, options: Options, io: Com
     const summary = `cluster ${cluster} at ${addresses.join(", ")}, ${cron === undefined ? "no schedule" : `schedule ${cron}`}`;
     if (format === "text")
       await io.out.write(`${isDry ? "Would set" : "Set"}: ${escapeForTerminal(summary)}.\n`);
+    if (format === "text" && settings.destinations.length > 0)
+      await io.out.write(
+        "A new destination gets no copies until you decide on its encryption, on the Destinations page.\n",
+      );
     if (leftOut.length === 0) return exitCodes.fine;
     await printToStderr(
       io,

@@ -1,6 +1,11 @@
 import type { RecordKind } from "#core/engine/archive/contract.ts";
-import { createArchiveVerifier, toPlainJson, type VerifyReport } from "#core/engine/archive/index.ts";
-import { redactRecord } from "#core/engine/archive/redaction/index.ts";
+import {
+  createArchiveVerifier,
+  type RecordFields,
+  toPlainJson,
+  type VerifyReport,
+} from "#core/engine/archive/index.ts";
+import { redactRecord, redactTextsWithSecrets } from "#core/engine/archive/redaction/index.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { openStoredIndex } from "../contents/contents-index.ts";
 import { createRunFingerprinter } from "../contents/fingerprinter.ts";
@@ -32,9 +37,11 @@ export async function printRecords(
   try {
     io.progress.hide();
     const printer = createRecordPrinter(options, io.out.write);
+    const fingerprint = createRunFingerprinter();
+    const redact = (fields: RecordFields) => redactTextsWithSecrets(fields, fingerprint);
     let after: string | undefined;
     do {
-      const page = await index.records(options.kind, { limit: 1000, budgetMs: 60_000, after });
+      const page = await index.records(options.kind, { limit: 1000, budgetMs: 60_000, after, redact });
       for (const record of page.items) await printer.add(record);
       after = page.next ?? undefined;
     } while (after !== undefined);
@@ -75,8 +82,13 @@ async function readRecords(
   const verifier = createArchiveVerifier({
     visitor: {
       other: (record) => {
-        if (record.kind === kind)
-          pendingRecords.push(reveal ? record : { ...record, ...redactRecord(record, fingerprint) });
+        if (record.kind !== kind) return;
+        const { identity, fields } = reveal ? record : redactRecord(record, fingerprint);
+        pendingRecords.push({
+          ...record,
+          identity,
+          fields: reveal ? fields : redactTextsWithSecrets(fields, fingerprint),
+        });
       },
     },
   });

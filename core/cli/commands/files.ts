@@ -162,8 +162,8 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
     ),
     dc: defineValueFlag("NAME", "same as --datacenter; -dc works too"),
     confirm: defineValueFlag("NAME", "confirm with the datacenter name instead of typing it"),
-    strict: defineToggleFlag("send nothing if there is a warning that --accept doesn't name"),
-    accept: defineValueFlag("NAMES", "with --strict: the accepted warnings, such as age,sessions"),
+    accept: defineValueFlag("NAMES", "the warnings that don't stop the restore, such as vault,workloads"),
+    strict: defineToggleFlag("also stop for routine warnings that --accept doesn't name, such as age"),
     "safety-out": defineValueFlag(
       "FILE",
       "where to save the safety snapshot; default ./before-restore-DC-TIME.snap",
@@ -196,6 +196,6 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
     "snapkeep restore --token-after old-token -dc dc1 --confirm dc1 backup.snap",
   ],
   notes: `Exit codes: 0 restored and verified. 1 no data was replaced: invalid file, no leader, rejected by Consul, no safety
-snapshot, or a warning with --strict. 2 usage error, nothing was sent. 3 data was sent, but the datacenter doesn't
+snapshot, or an unaccepted warning. 2 usage error, nothing was sent. 3 data was sent, but the datacenter doesn't
 provably match FILE, or --repair-nodes failed: check it before you do anything else. 130 and 143 after Ctrl-C and SIGTERM.`,
 } as const satisfies CommandDefinition;

@@ -100,7 +100,7 @@ prefix is used as typed.`,
     "addressing-style": defineChoiceFlag(addressingStyles, "the bucket's addressing style (default auto)"),
     installation: defineValueFlag(
       "NAME",
-      "the installation to restore, as listed by this command (default: the last to use the destination)",
+      "the installation to restore, as listed by this command (required if there are several)",
     ),
     at: defineValueFlag(
       "TIME",

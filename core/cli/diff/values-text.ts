@@ -71,16 +71,18 @@ function formatFieldValue(
   return text.length <= fieldCharsMax ? text : `${text.slice(0, fieldCharsMax)}… (${text.length} characters)`;
 }
 
+const hasBytes = (value: DiffValue | null): value is Extract<DiffValue, { bytes: Buffer }> =>
+  value?.state === "open" || value?.state === "masked";
+
 function toValueLines(before: DiffValue | null, after: DiffValue | null): string[] {
   const isText = (side: DiffValue | null) =>
-    side === null || (side.state === "open" && classifyValueBytes(side.bytes) !== "binary");
+    side === null || (hasBytes(side) && classifyValueBytes(side.bytes) !== "binary");
   const valueSummary = [before, after]
     .filter((side) => side !== null)
     .map(summarizeValue)
     .join(" → ");
   if (!isText(before) || !isText(after)) return [`value: ${valueSummary}`];
-  const decodeOpenValue = (side: DiffValue | null) =>
-    side?.state === "open" ? side.bytes.toString("utf8") : "";
+  const decodeOpenValue = (side: DiffValue | null) => (hasBytes(side) ? side.bytes.toString("utf8") : "");
   const diff = diffTexts(decodeOpenValue(before), decodeOpenValue(after), { pretty: true });
   if (diff.kind === "lines" && diff.hunks.length > 0) return toDiffLines(diff);
   if (diff.kind !== "lines") return [`value: ${valueSummary}, too large for a line-by-line diff`];
@@ -107,8 +109,9 @@ function summarizeValue(value: DiffValue): string {
     return `redacted by rule ${escapeForTerminal(value.rule)} (${formatBinaryBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
   }
   const { bytes } = value;
-  const digest = createHash("sha256").update(bytes).digest("hex");
   const kind = classifyValueBytes(bytes) === "binary" ? "binary" : "text";
+  if (value.state === "masked") return `${kind} with redacted secrets`;
+  const digest = createHash("sha256").update(bytes).digest("hex");
   return `${kind}, ${formatBinaryBytes(bytes.length)}, SHA-256 ${digest.slice(0, 16)}…`;
 }
 
@@ -128,9 +131,12 @@ export function toJsonValues(values: DifferenceValues): object {
 }
 
 function toJsonValue(value: DiffValue | null): object | null {
-  if (value?.state !== "open") return value;
-  const form = classifyValueBytes(value.bytes);
-  const content =
-    form === "binary" ? { base64: value.bytes.toString("base64") } : { text: value.bytes.toString("utf8") };
-  return { state: "open", form, bytes: value.bytes.length, ...content };
+  if (!hasBytes(value)) return value;
+  const { state, bytes } = value;
+  const form = classifyValueBytes(bytes);
+  const content = bytes.toString(form === "binary" ? "base64" : "utf8");
+  // Other field names, so that no script takes a masked value for the real one.
+  if (state === "masked")
+    return { state, form, [form === "binary" ? "maskedBase64" : "maskedText"]: content };
+  return { state, form, bytes: bytes.length, [form === "binary" ? "base64" : "text"]: content };
 }

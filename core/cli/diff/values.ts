@@ -7,6 +7,8 @@ import {
   type Fingerprinter,
   findCredentialRule,
   redactFields,
+  redactTextsWithSecrets,
+  splitValueAtSecrets,
 } from "#core/engine/archive/redaction/index.ts";
 import type { ArchiveFile } from "../sources/archive-file.ts";
 import type { DiffCommandOptions } from "./options.ts";
@@ -15,6 +17,8 @@ import { createRecordReader, type RecordAtOffset, type RecordReader } from "./re
 /** The value of a key, or only its length and fingerprint if its name requires redaction. */
 export type DiffValue =
   | { readonly state: "open"; readonly bytes: Buffer }
+  /** `bytes` has a fingerprint in place of each secret, so that a changed secret still changes its line. */
+  | { readonly state: "masked"; readonly bytes: Buffer }
   | { readonly state: "closed"; readonly rule: string; readonly bytes: number; readonly fingerprint: string }
   /** Too large to decode. */
   | { readonly state: "too-large"; readonly bytes: number };
@@ -75,28 +79,35 @@ function toValues(
   fingerprint: Fingerprinter,
 ): DifferenceValues {
   if (difference.kind === "kv") {
-    const rule = reveal ? null : findCredentialRule(Buffer.from(difference.key).toString("utf8"));
-    const toShownSide = (record: RecordAtOffset | null) => record && toShownValue(record, rule, fingerprint);
+    const name = Buffer.from(difference.key).toString("utf8");
+    const toShownSide = (record: RecordAtOffset | null): DiffValue | null => {
+      if (record?.of !== "key") return null;
+      if (record.value === null) return { state: "too-large", bytes: record.valueBytes };
+      return reveal
+        ? { state: "open", bytes: record.value }
+        : redactKeyValue(name, record.value, fingerprint);
+    };
     return { of: "key", before: toShownSide(before), after: toShownSide(after) };
   }
   const { kind, identity } = difference;
   const toShownFields = (record: RecordAtOffset | null) => {
     const recordFields = record?.of === "record" ? record.fields : {};
-    return reveal ? recordFields : redactFields(kind, recordFields, fingerprint);
+    return reveal
+      ? recordFields
+      : redactTextsWithSecrets(redactFields(kind, recordFields, fingerprint), fingerprint);
   };
   const differingFields = diffRecordFields(toShownFields(before), toShownFields(after), { kind, identity });
   return { of: "record", fields: differingFields.filter(({ churn }) => includeChurn || !churn) };
 }
 
-function toShownValue(
-  record: RecordAtOffset,
-  rule: string | null,
-  fingerprint: Fingerprinter,
-): DiffValue | null {
-  if (record.of !== "key") return null;
-  const { value, valueBytes: bytes } = record;
-  if (value === null) return { state: "too-large", bytes };
-  return rule === null
-    ? { state: "open", bytes: value }
-    : { state: "closed", rule, bytes, fingerprint: fingerprint(value) };
+function redactKeyValue(name: string, value: Buffer, fingerprint: Fingerprinter): DiffValue {
+  const rule = findCredentialRule(name);
+  if (rule !== null) return { state: "closed", rule, bytes: value.length, fingerprint: fingerprint(value) };
+  const secrets = splitValueAtSecrets(value);
+  if (secrets === null) return { state: "open", bytes: value };
+  const pieces = [...secrets.parts].flatMap(({ readable, secret }) => [
+    readable,
+    Buffer.from(`[redacted ${fingerprint(secret)}]`, secrets.encoding),
+  ]);
+  return { state: "masked", bytes: Buffer.concat([...pieces, secrets.readRest()]) };
 }

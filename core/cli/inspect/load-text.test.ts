@@ -20,19 +20,22 @@ const files = {
 const run = (args: string[]) => runHere(folderWith(files), args);
 
 describe("a file that its own Consul can't load again", { timeout: 60_000 }, () => {
-  it.each(["verify", "inspect"])(
-    "is reported by %s, with the records and a solution, and stays valid",
-    async (command) => {
-      const { code, out } = await run([command, "old.snap"]);
-      expect(code).toBe(0);
-      expect(out).toContain("Warning: Consul 1.8.7 can't load this snapshot again.");
-      expect(out).toContain("node Abc-0 / abc-0");
-      expect(out).toContain("PUT /v1/catalog/deregister");
-    },
-  );
+  it.each([
+    ["verify", 1],
+    ["inspect", 0],
+  ])("is reported by %s, with the records and a solution, and exits with %i", async (command, exitCode) => {
+    const { code, out } = await run([command, "old.snap"]);
+    expect(code).toBe(exitCode);
+    expect(out).toContain("Warning: Consul 1.8.7 can't load this snapshot again.");
+    expect(out).toContain("node Abc-0 / abc-0");
+    expect(out).toContain("PUT /v1/catalog/deregister");
+  });
 
   it("isn't reported if its Consul version can load it", async () => {
-    expect((await run(["verify", "new.snap"])).out).not.toContain("Warning");
+    expect(await run(["verify", "new.snap"])).toMatchObject({
+      code: 0,
+      out: expect.not.stringContaining("Warning"),
+    });
     const { out } = await run(["verify", "--format", "json", "old.snap", "new.snap"]);
     const told = out
       .trim()

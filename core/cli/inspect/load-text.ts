@@ -6,7 +6,6 @@ import { escapeForTerminal } from "../terminal/escape.ts";
 export const describeLoadProblem = (inspection: Inspection) =>
   describeSameVersionLoadProblem(inspection.loadFaults, findSnapshotVersion(inspection));
 
-/** Only a warning without an exit code, because the archive verifies. */
 export async function writeLoadProblem(
   write: (text: string) => Promise<void> | undefined,
   inspection: Inspection,

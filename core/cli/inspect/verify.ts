@@ -30,7 +30,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
         : writeReport(io, archive.name, inspected));
       // Flush after each file, because the next one can be large.
       await io.out.flush();
-      if (!report.ok && exitCode === exitCodes.fine) exitCode = exitCodes.found;
+      const isUsable = report.ok && !describeLoadProblem(inspected.inspection)?.isCertain;
+      if (!isUsable && exitCode === exitCodes.fine) exitCode = exitCodes.found;
     } catch (error) {
       const problem = toUnreadableFileError(name, error);
       if (!(problem instanceof UsageError || problem instanceof RequestFailed) || files.length === 1)

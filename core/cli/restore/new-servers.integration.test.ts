@@ -33,7 +33,14 @@ function restore({ server, datacenter }: SingleServer, ...flags: string[]) {
   const env = { CONSUL_HTTP_ADDR: server.httpAddress, CONSUL_HTTP_TOKEN: acl.managementToken };
   const sending = flags.includes("--repair-only")
     ? []
-    : ["--confirm", datacenter, "--without-safety", "it is new"];
+    : [
+        "--confirm",
+        datacenter,
+        "--without-safety",
+        "it is new",
+        "--accept",
+        "impact,same_cluster,datacenter_name",
+      ];
   return fixture.run(["restore", "old.snap", ...sending, ...flags], { env });
 }
 
@@ -97,7 +104,10 @@ it("restores over TLS with Consul's variables, names the clients to join, and ke
     CONSUL_CLIENT_CERT: certificates.client.certPath,
     CONSUL_CLIENT_KEY: certificates.client.keyPath,
   };
-  const { out, errors } = await fixture.run(["restore", "clients.snap", "--confirm", "dc1"], { env });
+  const { out, errors } = await fixture.run(
+    ["restore", "clients.snap", "--confirm", "dc1", "--accept", "token"],
+    { env },
+  );
   // The comparison had only the token of the new server's configuration.
   expect(out, errors).toMatch(/^dc1: restored$/m);
   expect(out).toContain(`consul join ${oldAddress}`);

@@ -15,7 +15,7 @@ it.each([
   [["--dc", "dc1", "--datacenter", "dc2"], "not both"],
   [["--without-safety", " "], "requires a reason"],
   [["--without-safety", "a test", "--safety-out", "b.snap"], "not both"],
-  [["--accept", "age"], "requires --strict"],
+  [["--accept", "ages"], "Unknown warning"],
 ])("the flags %j restore nothing: %s", (flags, words) => {
   expect(() => read(flags)).toThrow(words);
 });

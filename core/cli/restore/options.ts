@@ -22,7 +22,7 @@ export type RestoreCommandOptions = {
   /** Whether nodes with old addresses are repaired: after the restore, or without one. */
   readonly repair: "no" | "afterwards" | "only";
   readonly endSessions: boolean;
-  /** Whether a warning that isn't among `accepted` stops the restore. */
+  /** Whether `accepted` must also name the routine warnings. */
   readonly isStrict: boolean;
   readonly accepted: readonly string[];
   readonly format: "pretty" | "json";
@@ -69,20 +69,13 @@ export function readRestoreOptions(args: readonly string[]): RestoreCommandOptio
     repair,
     endSessions,
     isStrict: values.strict === true,
-    accepted: parseAcceptedWarnings(values),
+    accepted: parseAcceptedWarnings(values.accept),
     format,
   };
 }
 
-function parseAcceptedWarnings({
-  accept = "",
-  strict,
-}: {
-  accept?: string | undefined;
-  strict?: boolean | undefined;
-}): string[] {
+function parseAcceptedWarnings(accept = ""): string[] {
   const accepted = accept.split(/[\s,]+/).filter((name) => name !== "");
-  if (accepted.length > 0 && strict !== true) throw new UsageError("--accept requires --strict.");
   const unknownName = accepted.find((name) => !preflightNames.some((checkName) => checkName === name));
   if (unknownName !== undefined)
     throw new UsageError(

@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { compareRestoredArchive } from "#core/engine/archive/identity/index.ts";
+import { preflightNames } from "#core/restore/full/names.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
@@ -50,6 +51,7 @@ const env = (more: Record<string, string> = {}): Record<string, string> => ({
   SNAPKEEP_RESTORE_SETTLE_MS: "300",
   ...more,
 });
+const acceptAll = ["--accept", preflightNames.join()];
 let restores = 0;
 /**
  * Gives each safety snapshot its own name, because the default names only differ by the second.
@@ -59,7 +61,8 @@ function restore(args: string[], more: Record<string, string> = {}, run = fixtur
   restores += 1;
   const hasSafetyFlag = args.some((arg) => arg.includes("safety"));
   const safety = hasSafetyFlag ? [] : ["--safety-out", `safety-${restores}.snap`];
-  return run(["restore", "a.snap", "--confirm", "dc1", ...safety, ...args], { env: env(more) });
+  const accepted = args.includes("--accept") ? [] : acceptAll;
+  return run(["restore", "a.snap", "--confirm", "dc1", ...safety, ...accepted, ...args], { env: env(more) });
 }
 const resultOf = (out: string): RestoreCommandResult => JSON.parse(out) as RestoreCommandResult;
 const putRequests = () => proxy.requests.filter(isWrite);
@@ -82,9 +85,9 @@ function onTerminal(args: string[], line: string): Promise<{ code: number | null
   registerChild(child);
   let out = "";
   child.stdout.setEncoding("utf8").on("data", (text: string) => {
-    const isAsked = out.includes("to continue: ");
+    const isAsked = out.includes(" continue: ");
     out += text;
-    if (!isAsked && out.includes("to continue: ")) child.stdin.write(`${line}\n`);
+    if (!isAsked && out.includes(" continue: ")) child.stdin.write(`${line}\n`);
   });
   return new Promise((resolve, reject) => {
     child.once("error", reject);
@@ -123,7 +126,7 @@ describe("snapkeep restore", () => {
   });
 
   it("names the safety snapshot by datacenter and time by default, and prints everything as JSON", async () => {
-    const args = ["restore", "a.snap", "--confirm", "dc1", "--json", "-dc", "dc1"];
+    const args = ["restore", "a.snap", "--confirm", "dc1", ...acceptAll, "--json", "-dc", "dc1"];
     const { code, out } = await fixture.run(args, { env: env() });
     const result = resultOf(out);
     expect(code).toBe(0);
@@ -197,7 +200,7 @@ describe("nothing is sent", () => {
   it("if another name is typed in the terminal; the right one continues", { tags: "linux" }, async () => {
     const type = async (name: string) => {
       const { code, out } = await onTerminal(["restore", "a.snap", "--without-safety", "a test"], name);
-      expect(out).toContain("This replaces all data in dc1. Type dc1 to continue: ");
+      expect(out).toMatch(/This replaces all data in dc1\. Type dc1 to accept .*\[vault\].* and continue: /);
       return { code, out };
     };
     const wrong = await type("dc2");
@@ -208,6 +211,14 @@ describe("nothing is sent", () => {
     expect(right.code).toBe(0);
     expect(right.out).toContain("dc1: restored");
     expect(putRequests()).toHaveLength(1);
+  });
+
+  it("if a warning isn't accepted in the terminal, despite --confirm", { tags: "linux" }, async () => {
+    const args = ["restore", "a.snap", "--confirm", "dc1", "--safety-out", "asked.snap"];
+    const refused = await onTerminal(args, "no");
+    expect([refused.code, putRequests()]).toEqual([1, []]);
+    expect(refused.out).toMatch(/Type yes to accept .*\[vault\]/);
+    expect((await onTerminal(args, "yes")).code).toBe(0);
   });
 
   it("for the name of another datacenter, or without one in a script", async () => {
@@ -268,7 +279,15 @@ describe("nothing is sent", () => {
       if (leftOvers().includes("contested.snap.partial")) await fixture.write(name, other);
     };
     await proxy.use({ kind: "at-response-byte", atByte: 0, run }, { method: "GET", path: "/v1/snapshot" });
-    const args = ["restore", "changing.snap", "--confirm", "dc1", "--safety-out", "contested.snap"];
+    const args = [
+      "restore",
+      "changing.snap",
+      "--confirm",
+      "dc1",
+      ...acceptAll,
+      "--safety-out",
+      "contested.snap",
+    ];
     expect((await fixture.run(args, { env: env() })).errors).toContain(words);
     expect(putRequests()).toEqual([]);
     expect(readFileSync(path.join(fixture.folder, name))).toEqual(other);
@@ -383,7 +402,16 @@ describe("after the first byte, only the comparison says how it ended", () => {
     expect(large.length).toBeLessThan(1_000_000);
     await fixture.write("large.snap", large);
     await proxy.use({ kind: "cut-request", when: { afterBytes: 1_000 } }, put);
-    const args = ["restore", "large.snap", "--confirm", "dc1", "--safety-out", "before-large.snap", "--json"];
+    const args = [
+      "restore",
+      "large.snap",
+      "--confirm",
+      "dc1",
+      ...acceptAll,
+      "--safety-out",
+      "before-large.snap",
+      "--json",
+    ];
     const { code, out, errors } = await fixture.run(args, { env: env() });
     expect({ code, result: resultOf(out) }).toMatchObject({
       code: 1,
@@ -441,7 +469,7 @@ describe("a fresh cluster whose bootstrap token is not in the snapshot", () => {
   it("is compared with --token-after, and is unproven without", async () => {
     // As PowerShell writes it.
     await fixture.write("old-token", Buffer.from(`\ufeff"${server.managementToken}"\r\n`, "utf16le"));
-    const args = ["restore", "a.snap", "--confirm", "dc1", "--json"];
+    const args = ["restore", "a.snap", "--confirm", "dc1", ...acceptAll, "--json"];
     const bootstrap = fresh.managementToken ?? "";
     const without = await fixture.run(args, { env: freshEnv() });
     expect({ code: without.code, result: resultOf(without.out) }).toMatchObject({
@@ -470,7 +498,15 @@ it.each([
 ] as const)("%s while Consul has the archive explains the consequences", async (signal, expected) => {
   await proxy.hold("answer", put);
   restores += 1;
-  const args = ["restore", "a.snap", "--confirm", "dc1", "--safety-out", `safety-${signal}-${restores}.snap`];
+  const args = [
+    "restore",
+    "a.snap",
+    "--confirm",
+    "dc1",
+    ...acceptAll,
+    "--safety-out",
+    `safety-${signal}-${restores}.snap`,
+  ];
   const running = fixture.start(args, { env: env() });
   let stderr = "";
   running.child.stderr.on("data", (chunk: Buffer) => {
@@ -490,9 +526,12 @@ it("restores many keys completely", async () => {
   await seedKeys({ client: server.target(), count: 2_000 });
   await fixture.write("many.snap", await fetchArchive(server.target()));
   await restore([]);
-  const { code, out } = await fixture.run(["restore", "many.snap", "--confirm", "dc1", "--json"], {
-    env: env(),
-  });
+  const { code, out } = await fixture.run(
+    ["restore", "many.snap", "--confirm", "dc1", ...acceptAll, "--json"],
+    {
+      env: env(),
+    },
+  );
   expect({ code, result: resultOf(out) }).toMatchObject({ code: 0, result: { outcome: "restored" } });
   const { report } = resultOf(out);
   expect(report?.kinds.find(({ kind }) => kind === "kv")?.equal).toBeGreaterThan(2_000);

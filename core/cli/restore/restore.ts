@@ -15,11 +15,11 @@ import {
   toUnreadableFileError,
 } from "../sources/archive-file.ts";
 import { openArchiveArgument } from "../sources/find-archive.ts";
-import { askOnTerminal } from "../terminal/ask.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { printArchiveFindings } from "../terminal/findings-text.ts";
 import { formatBinaryBytes } from "../terminal/numbers.ts";
 import { verifyRestoreWithNewSnapshot } from "./check.ts";
+import { confirmRestore } from "./confirm.ts";
 import { checkAndOptionallyRepairNodes, type NodesBefore, readNodesBefore } from "./nodes.ts";
 import { type RestoreCommandOptions, readRestoreOptions } from "./options.ts";
 import {
@@ -40,7 +40,7 @@ import { runRepairOnly } from "./repair-only.ts";
 import { type SafetyFile, takeSafetyFile, toSafetySnapshotPath } from "./safety.ts";
 import { assertTargetServersUnchanged, readTargetServerIds } from "./same-servers.ts";
 import { connectAndCheckRestoreTarget, type RestoreTarget } from "./target.ts";
-import { assertAccepted, formatRestoreWarning, selectPreflightWarnings } from "./warnings.ts";
+import { formatRestoreWarning, selectPreflightWarnings } from "./warnings.ts";
 import { writeRestoreResult } from "./write-restore-result.ts";
 
 const sigtermExitCode = 143;
@@ -50,7 +50,10 @@ type StepPrinter = (text: string) => Promise<void>;
 /** `snapkeep restore FILE`. Needs only a file and Consul's own variables, but no server or database. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const options = readRestoreOptions(args);
-  const forRestore = options.repair === "only" ? undefined : { isStrict: options.isStrict };
+  const refusals: UsageError[] = [];
+  const refuseUnlessEmpty = (error: UsageError): void => void refusals.push(error);
+  const forRestore =
+    options.repair === "only" ? undefined : { isStrict: options.isStrict, refuseUnlessEmpty };
   const archive = await openArchiveArgument(options.name, options.source, io, forRestore);
   if (!archive.canReopen)
     throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");
@@ -80,14 +83,14 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     );
     const checkedIds = await readTargetServerIds(target);
     const preflight = await runCommandPreflight({ archive, facts, target, options });
+    if (refusals[0] !== undefined && !preflight.isTargetEmpty) throw refusals[0];
     before = { ...preflight, nodes: await readNodesBefore(archive, { ...target, token: undefined }) };
     const warnings = selectPreflightWarnings(preflight.lines);
     for (const warning of warnings)
       await printStep(`Warning: ${escapeForTerminal(formatRestoreWarning(warning))} [${warning.name}]`);
     const twoVoters = preflight.lines.find(({ reason }) => reason === twoVotersReason);
     if (twoVoters !== undefined) await printStep(`Note: ${twoVoters.title}.`);
-    assertAccepted(warnings, options);
-    await confirmDatacenter(options, target, io);
+    await confirmRestore(options, target.datacenter, preflight, io);
     safety = await saveSafetySnapshot(options, target, printStep);
     await assertArchiveUnchanged(toArchiveUpload(archive, facts), new AbortController().signal);
     await assertTargetServersUnchanged(target, checkedIds, safety?.serverIds);
@@ -128,21 +131,6 @@ function describeVerifiedArchive({ report, datacenter, versions }: ArchiveRestor
 
 function formatRaftIndexSuffix({ appliedIndex }: RestoreTarget): string {
   return appliedIndex === null ? "" : `, raft index ${formatCount(appliedIndex)}`;
-}
-
-/** @throws UsageError unless the name of the datacenter was given or is typed now */
-async function confirmDatacenter(
-  options: RestoreCommandOptions,
-  target: RestoreTarget,
-  io: CommandIo,
-): Promise<void> {
-  const name = target.datacenter;
-  const question = `This replaces all data in ${name}. Type ${name} to continue: `;
-  const enteredName = options.confirm ?? (await askOnTerminal(io, question));
-  if (enteredName !== name)
-    throw new UsageError(
-      `'${escapeForTerminal(enteredName)}' doesn't match ${name}. Nothing was sent to Consul.`,
-    );
 }
 
 async function saveSafetySnapshot(

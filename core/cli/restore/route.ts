@@ -1,14 +1,21 @@
 import type { ArchiveRestoreFacts } from "#core/engine/archive/identity/index.ts";
-import { extractServerIds } from "#core/kernel/consul/consul-servers.ts";
+import { readClusterId } from "#core/engine/consul/index.ts";
+import { determineSnapshotOrigin, type OriginContext } from "#core/inspect/origin/index.ts";
+import { extractServerIds, type RaftServers, toServerIds } from "#core/kernel/consul/consul-servers.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
-import { determineSnapshotOrigin, type OriginContext } from "#core/restore/origin/index.ts";
 import type { RestoreTarget } from "./target.ts";
 
-/** Where a file is from. The command knows no labels, and no cluster but its target. */
+/**
+ * Where a file is from. The command knows no labels, and no cluster but its target. A file is the target's own if they
+ * share a server, or else the cluster ID, which stays when all servers are replaced.
+ * @param readLiveServers from a snapshot of the live data, for a token that can't list the servers
+ */
 export async function fetchSnapshotOriginContext(
-  facts: ArchiveRestoreFacts,
+  facts: ArchiveRestoreFacts & { clusterId: string | null },
   { client, datacenter }: RestoreTarget,
+  readLiveServers: () => Promise<RaftServers>,
 ): Promise<OriginContext> {
   const noCluster = { clusterId: null, clusterName: "" };
   const label = { ...noCluster, datacenter: facts.datacenter };
@@ -16,13 +23,16 @@ export async function fetchSnapshotOriginContext(
     serverIds: extractServerIds(facts.report.meta),
     datacenters: facts.datacenter === null ? [] : [facts.datacenter],
   };
-  const target = {
-    ...noCluster,
-    datacenter,
-    servers: await readAnsweringServers({ client, datacenter }),
-  };
+  const listedServers = await readAnsweringServers({ client, datacenter });
+  const servers = toServerIds(listedServers).length > 0 ? listedServers : await readLiveServers();
+  const target = { ...noCluster, datacenter, servers };
+  const byServers = determineSnapshotOrigin({ label, file }, target, [target]);
+  const hasSameClusterId =
+    byServers.kind === "unknown" &&
+    facts.clusterId !== null &&
+    facts.clusterId === (await readClusterId(client, datacenter).catch(nullIfExpected));
   return {
-    origin: determineSnapshotOrigin({ label, file }, target, [target]),
+    origin: hasSameClusterId ? { kind: "same", source: null } : byServers,
     label,
     target,
     formatLabel: createDatacenterLabeler([]),

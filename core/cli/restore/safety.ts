@@ -2,6 +2,7 @@ import { rm } from "node:fs/promises";
 import path from "node:path";
 import { extractServerIds, type RaftServerIds } from "#core/kernel/consul/consul-servers.ts";
 import { renameWithoutOverwrite } from "../sources/new-file.ts";
+import { markAsSafetyFile, safetyFilePrefix } from "../sources/safety-mark.ts";
 import { fetchSnapshotToFile } from "./fetch-snapshot.ts";
 import type { RestoreTarget } from "./target.ts";
 
@@ -18,7 +19,7 @@ export function toSafetySnapshotPath(datacenter: string, nowMs: number): string 
     .toISOString()
     .replace(/\.\d+Z$/, "Z")
     .replace(/[-:]/g, "");
-  return path.resolve(`before-restore-${datacenter.replace(/[^A-Za-z0-9._-]/g, "_")}-${stamp}.snap`);
+  return path.resolve(`${safetyFilePrefix}${datacenter.replace(/[^A-Za-z0-9._-]/g, "_")}-${stamp}.snap`);
 }
 
 /**
@@ -32,6 +33,8 @@ export async function takeSafetyFile(target: RestoreTarget, file: string): Promi
   await rm(partial, { force: true });
   const report = await fetchSnapshotToFile(target, partial, undefined, new AbortController().signal);
   await renameWithoutOverwrite(partial, file).finally(() => rm(partial, { force: true }));
+  // Afterwards, so that no mark is left on a file that another program has put there.
+  await markAsSafetyFile(file);
   return {
     file,
     bytes: report.archiveBytes,

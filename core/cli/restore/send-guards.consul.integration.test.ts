@@ -1,8 +1,11 @@
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeAll, expect, it, vi } from "vitest";
-import { fetchArchive } from "#testing/consul-http.ts";
+import { preflightNames } from "#core/restore/full/names.ts";
+import { waitForServerVersions } from "#testing/consul-cluster.ts";
+import { askConsul, fetchArchive } from "#testing/consul-http.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
+import type { FaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { Fault, FaultScope } from "#testing/faults/fault-types.ts";
 import { isWrite } from "#testing/faults/is-write.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
@@ -15,9 +18,13 @@ type Situation = {
   files?: Record<string, string | Buffer>;
   confirm?: string;
   flags?: string[];
+  /** Default: all warnings. */
+  accepted?: string[];
   rules?: string;
   fault?: [Fault, FaultScope];
   responses?: [route: RegExp, body: object][];
+  /** Autopilot reports a newer version until the safety snapshot. After that, only this snapshot has the real one. */
+  isUpgradeUndone?: boolean;
   /** Another program writes this file while the command takes the safety snapshot. */
   writtenMeanwhile?: string;
 };
@@ -46,6 +53,24 @@ const cantOpen = respond(
   "failed to open snapshot: open meta.json: no such file or directory",
 );
 
+async function undoUpgradeDuringSafetySnapshot(proxy: FaultProxy, safetyFile: string): Promise<void> {
+  await waitForServerVersions(consul.target());
+  const { text } = await askConsul(consul.target(), "GET", "/v1/operator/autopilot/health");
+  const health = text.replace(/"Version": ?"[^"]+"/, '"Version":"9.0.0"');
+  let isUndone = false;
+  const run = () => {
+    isUndone ||= existsSync(`${safetyFile}.partial`);
+  };
+  await proxy.use({ kind: "at-response-byte", atByte: 100, run }, ofSnapshots);
+  await proxy.use(...respond({ path: /autopilot\/health/, headers: () => !isUndone }, 200, health));
+  const lists = /autopilot\/health|agent\/members|catalog\/service/;
+  await proxy.use(...respond({ path: lists, headers: () => isUndone }, 403, "Permission denied"));
+  // The safety snapshot is the last one, and the shared server survives a missing guard.
+  const isBeforeSending = () => isUndone && !proxy.requests.some(isWrite);
+  await proxy.use(...respond({ ...ofSnapshots, headers: isBeforeSending }, 500, "no space left"));
+  await proxy.use(...respond({ method: "PUT", path: "/v1/snapshot", headers: () => isUndone }, 500, "sent"));
+}
+
 async function restore(situation: Situation) {
   const { name = "a.snap", files, confirm = "dc1", flags = [], rules, fault, writtenMeanwhile } = situation;
   const folder = folderWith({ "a.snap": archive, ...files });
@@ -63,8 +88,18 @@ async function restore(situation: Situation) {
     };
     await proxy.use({ kind: "at-response-byte", atByte: 100, run }, ofSnapshots);
   }
+  if (situation.isUpgradeUndone) await undoUpgradeDuringSafetySnapshot(proxy, safetyFile);
   const safetyFlags = flags.includes("--without-safety") ? [] : ["--safety-out", safetyFile];
-  const result = await runHere(folder, ["restore", name, "--confirm", confirm, ...safetyFlags, ...flags]);
+  const accepted = ["--accept", (situation.accepted ?? preflightNames).join()];
+  const result = await runHere(folder, [
+    "restore",
+    name,
+    "--confirm",
+    confirm,
+    ...accepted,
+    ...safetyFlags,
+    ...flags,
+  ]);
   return { ...result, safetyFile, isSent: proxy.requests.some(isWrite) };
 }
 
@@ -89,15 +124,15 @@ it.each<[string, Situation, string]>([
     "snapkeep: Permission denied.",
   ],
   [
-    "--strict meets a warning",
+    "a warning isn't accepted",
     {
-      flags: ["--strict"],
+      accepted: ["age"],
       fault: [
         { kind: "flip-response-bit", atByte: 100 },
         { ...ofSnapshots, times: 1 },
       ],
     },
-    "must name all warnings",
+    "use --accept age,impact in",
   ],
   [
     "the agent refuses writes",
@@ -119,6 +154,14 @@ it.each<[string, Situation, string]>([
     "another file has the name of the safety snapshot",
     { files: { "safety.snap": "other data" } },
     "won't be overwritten",
+  ],
+  [
+    "the servers have an older version after the confirmation",
+    {
+      files: { "a.snap": writeArchive({ records: [{ type: 50, value: { Name: "new" } }] }) },
+      isUpgradeUndone: true,
+    },
+    "can't load this snapshot",
   ],
   ["another file gets that name in the meantime", { writtenMeanwhile: "safety.snap" }, "already exists"],
   ["the archive changes in the meantime", { writtenMeanwhile: "a.snap" }, "no longer matches its checksum"],
@@ -163,7 +206,7 @@ it.each<[number, string, Situation, object]>([
 });
 
 it.each([
-  ["the agent", true],
+  ["gossip", true],
   ["Autopilot", false],
 ])(
   "restore refuses an archive that would crash Consul, even if only %s reports the version",

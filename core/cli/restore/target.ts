@@ -31,8 +31,6 @@ export type RestoreTarget = {
   readonly leader: string;
   /** The version of the connected agent. */
   readonly version: string;
-  /** Whether that agent is a server of this datacenter. */
-  readonly isServer: boolean;
   /** The datacenter that replicates ACLs and config entries to it. */
   readonly primary: ReportedPrimary;
   /** The raft index of that agent, if it is a server of this datacenter. */
@@ -71,7 +69,6 @@ export async function connectAndCheckRestoreTarget(
     hasToken,
     leader,
     version: agent.version,
-    isServer,
     primary: await tryReadPrimaryIfSecondary(client, datacenter),
     appliedIndex: isServer ? agent.appliedIndex : null,
     timeouts: {

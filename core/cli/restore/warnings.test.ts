@@ -1,12 +1,18 @@
 import { expect, it } from "vitest";
 import { checkReplicatedRecords, checkServerHealth } from "#core/restore/full/preflight/index.ts";
-import { assertAccepted, formatRestoreWarning, selectPreflightWarnings } from "./warnings.ts";
+import {
+  createUnacceptedWarningsError,
+  findWarningsToAccept,
+  formatRestoreWarning,
+  selectPreflightWarnings,
+} from "./warnings.ts";
 
 const primary = { datacenter: "dc1", acls: "tokens", isReplicating: true } as const;
-const warnings = selectPreflightWarnings([
+const lines = [
   checkServerHealth({ serversHealthy: 3, serversTotal: 3 }),
   checkReplicatedRecords("dc2", primary, 2),
-]);
+];
+const warnings = selectPreflightWarnings(lines);
 
 it("names the datacenter that the ACLs belong to, and leaves out the checks that pass", () => {
   expect(warnings.map(formatRestoreWarning)).toEqual([
@@ -16,8 +22,17 @@ it("names the datacenter that the ACLs belong to, and leaves out the checks that
   ]);
 });
 
-it("stops only a strict caller that hasn't accepted the warning", () => {
-  expect(() => assertAccepted(warnings, { isStrict: true, accepted: ["age"] })).toThrow('Missing: "primary"');
-  expect(() => assertAccepted(warnings, { isStrict: true, accepted: ["primary"] })).not.toThrow();
-  expect(() => assertAccepted(warnings, { isStrict: false, accepted: [] })).not.toThrow();
+it.each([
+  ["it isn't accepted", false, { isStrict: false, accepted: ["age"] }, 1],
+  ["it is accepted", false, { isStrict: false, accepted: ["primary"] }, 0],
+  ["the restore is a rollback", true, { isStrict: false, accepted: [] }, 0],
+  ["that rollback is strict", true, { isStrict: true, accepted: [] }, 1],
+])("decides whether a warning stops the command if %s", (_, isRollback, options, count) => {
+  const facts = { lines, isTargetEmpty: false, hasTokenAfter: false, isRollback };
+  expect(findWarningsToAccept(facts, options)).toHaveLength(count);
+});
+
+it("a refusal has the whole flag, with the names that were already given", () => {
+  const { userMessage } = createUnacceptedWarningsError(lines.slice(1), { accepted: ["age"] });
+  expect(userMessage).toContain("use --accept age,primary in");
 });

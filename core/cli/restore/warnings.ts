@@ -1,11 +1,26 @@
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { PreflightCheckName, PreflightCheckView } from "#core/restore/full/contract.ts";
-import { formatWarningWithName, type PreflightCheckResult } from "#core/restore/full/preflight/index.ts";
+import {
+  findStoppingWarnings,
+  formatWarningWithName,
+  type PreflightCheckResult,
+} from "#core/restore/full/preflight/index.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import type { RestoreCommandOptions } from "./options.ts";
 
 export type RestoreWarning = Pick<PreflightCheckView, "name" | "title" | "detail" | "todo">;
+
+/** What decides which warnings need a name. */
+export type WarningFacts = {
+  /** The results of the checks. */
+  lines: PreflightCheckResult[];
+  isTargetEmpty: boolean;
+  /** The archive contains the token of --token-after. */
+  hasTokenAfter: boolean;
+  /** The archive is a safety snapshot that the command has taken of this datacenter within the last day. */
+  isRollback: boolean;
+};
 
 /** Advice for the command line. It replaces a check's own advice where that refers to the web console. */
 const todos: Partial<Record<PreflightCheckName, string>> = {
@@ -13,6 +28,7 @@ const todos: Partial<Record<PreflightCheckName, string>> = {
   auth_methods:
     'Save each auth method with "consul acl auth-method read" first, and create it again after the restore.',
   age: 'To see what changes, use "snapkeep diff" to compare FILE with a new snapshot.',
+  origin: "Check the file and CONSUL_HTTP_ADDR. This is expected after rebuilding a cluster.",
   impact: "Snapkeep can't tell which records and workloads the restore removes.",
   node_ids: "This is expected after rebuilding a cluster. Add --repair-nodes to repair the nodes.",
 };
@@ -41,14 +57,24 @@ export function assertNoBlockers(lines: readonly PreflightCheckResult[]): void {
     });
 }
 
-/** Warnings only stop callers that have asked for it, because a script must not fail at a new one in an emergency. */
-export function assertAccepted(
-  warnings: readonly RestoreWarning[],
+/** The warnings that the user still has to accept. A rollback restores what the datacenter had, and is urgent. */
+export function findWarningsToAccept(
+  { lines, isTargetEmpty, hasTokenAfter, isRollback }: WarningFacts,
   { isStrict, accepted }: Pick<RestoreCommandOptions, "isStrict" | "accepted">,
-): void {
-  const unaccepted = warnings.filter(({ name }) => !accepted.includes(name));
-  if (isStrict && unaccepted.length > 0)
-    throw createConflictError(
-      `With --strict, --accept must name all warnings. Missing: ${unaccepted.map(formatWarningWithName).join("; ")}.`,
-    );
+): PreflightCheckResult[] {
+  if (isRollback && !isStrict) return [];
+  return findStoppingWarnings(lines, { accepted, isStrict, isTargetEmpty, hasTokenAfter });
+}
+
+/** Names the whole flag, so that it can replace the one that the user has given. */
+export function createUnacceptedWarningsError(
+  missing: readonly PreflightCheckResult[],
+  { accepted }: Pick<RestoreCommandOptions, "accepted">,
+): AppError {
+  const names = new Set([...accepted, ...missing.map(({ name }) => name)]);
+  return createConflictError(
+    escapeForTerminal(
+      `Accept the warnings first. Missing: ${missing.map(formatWarningWithName).join("; ")}. To restore anyway, use --accept ${[...names].join(",")} in the same command.`,
+    ),
+  );
 }

@@ -1,6 +1,8 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { startConsulServer } from "#testing/consul-cluster.ts";
+import { writeKey } from "#testing/consul-http.ts";
 import { writeArchive } from "#testing/data/archive-writer.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import type { Fault } from "#testing/faults/fault-types.ts";
@@ -228,10 +230,50 @@ it.each<[string, string[], boolean, RegExp]>([
   // The command ends at this address, after it has chosen and verified its archive.
   vi.stubEnv("CONSUL_HTTP_ADDR", "ftp://no address");
   await serveDatacenters(true);
+  await serve(/\/losses/, { datacenters: [] });
   await serve(/\/dc1$/, { toRestore: { ...wiped, pick, latest: { ...offered, id } } });
   const { errors } = await run(folderWith({}), "restore", "latest", "--confirm", "dc1", ...flags);
   expect(errors).toMatch(words);
   expect(errors.includes(`Verifying ${id}`)).toBe(goesOn);
+});
+
+const loss = {
+  count: 30,
+  folder: "payments/",
+  snapshot: { snapshotId: "s-before", takenAt: "2025-12-31T00:00:00Z" },
+  isRestorable: true,
+  severity: "warning",
+  leads: true,
+  isLarge: false,
+};
+
+it.each<[string, boolean, object, boolean]>([
+  ["lacks the records of a loss", true, {}, false],
+  ["lacks them, and the servers are empty", false, {}, true],
+  ["lacks those of a large loss, and the servers are empty", true, { isLarge: true }, true],
+  [
+    "is from before the loss",
+    false,
+    { snapshot: { snapshotId: "s-before", takenAt: offered.takenAt } },
+    false,
+  ],
+  ["only lacks those of a notice", false, { severity: "notice" }, false],
+  ["lacks those of a loss that the status no longer names", false, { leads: false }, false],
+])("if the latest snapshot %s, restore latest stops: %s", async (_, isStopped, change, isEmpty) => {
+  const target = await startConsulServer({ dev: true });
+  onTestFinished(target.stop);
+  if (!isEmpty) await writeKey(target.target(), "newer", "value");
+  vi.stubEnv("CONSUL_HTTP_ADDR", target.server.httpAddress);
+  await serveDatacenters(true);
+  await serve(/\/losses/, { datacenters: [{ losses: [{ ...loss, ...change }] }] });
+  await serve(/\/dc1$/, { toRestore: { ...wiped, pick: "latest", latest: { ...offered, id } } });
+  // The wrong name ends a command that would have gone on.
+  const flags = ["--datacenter", "dc1", "--confirm", "dc2"];
+  const { code, errors } = await run(folderWith({}), "restore", "latest", ...flags);
+  expect(code).toBe(2);
+  expect(errors).toMatch(
+    isStopped ? new RegExp(`latest: +${id}\n +before the loss: s-before`) : /doesn't match dc1/,
+  );
 });
 
 it.each<[number, string, { isReached?: boolean; state?: string; status?: number }]>([

@@ -1,7 +1,9 @@
 import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import type { ListedLoss } from "#core/inspect/changes/contract.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { OutputFailed, UsageError } from "../exit.ts";
@@ -43,6 +45,15 @@ export async function findOnServer(id: string, flags: ServerFlags, io: CommandIo
 export const describeDamagedDownload = ({ id }: SnapshotDetail): string =>
   `The download of ${escapeForTerminal(id)} doesn't match its checksum. It was damaged on the server or in transit.`;
 
+/** Given if the archive will replace a datacenter, which makes `latest` more careful. */
+export type ForRestore = {
+  isStrict: boolean;
+  /** Gets a reason to stop that doesn't apply to empty servers, which have nothing to lose. */
+  refuseUnlessEmpty: (error: UsageError) => void;
+};
+
+type LossWithSnapshot = ListedLoss & { snapshot: NonNullable<ListedLoss["snapshot"]> };
+
 const chooseIdAdvice = "Choose an ID with snapkeep list.";
 
 /** Asks the running server for the latest good snapshot, and tells the user which one that is. */
@@ -66,13 +77,13 @@ export async function findAndAnnounceLatestId(
 
 /**
  * Like `findLatestId`, but for a restore.
- * @throws UsageError if the latest snapshot may be from after an accident.
+ * @throws UsageError if the latest snapshot may be from after an accident, or is from after a large loss.
  */
 export async function findIdToRestore(
-  flags: ServerFlags & DatacenterFlags & { isStrict: boolean },
+  flags: ServerFlags & DatacenterFlags & ForRestore,
   io: CommandIo,
 ): Promise<string> {
-  const { name, lastGood, toRestore, newerStale } = await readDatacenter(flags);
+  const { name, toRestore, newerStale, readLosses } = await readDatacenter(flags);
   if (newerStale) {
     const { id, takenAt, isComplete } = newerStale;
     const advice = isComplete
@@ -90,8 +101,30 @@ export async function findIdToRestore(
       io,
       `Warning: ${formatSnapshotChoice(toRestore, "To restore the complete snapshot instead, use its ID:")}`,
     );
-  // A server before version 1.2 only knows the latest good snapshot.
-  return printAndRequireLatestId(name, toRestore?.latest ?? lastGood, io);
+  const latest = toRestore?.latest ?? null;
+  const id = await printAndRequireLatestId(name, latest, io);
+  // A loss names the last snapshot that has all of its records. If only counts show it, `toRestore` has judged it.
+  const lackedLosses = (await readLosses())
+    .filter((loss): loss is LossWithSnapshot => loss.snapshot !== null)
+    .filter(({ leads, severity }) => leads && severity !== "notice")
+    .filter(({ snapshot }) => snapshot.takenAt < (latest?.takenAt ?? ""));
+  const largeLoss = lackedLosses.find(({ isLarge }) => isLarge);
+  if (largeLoss !== undefined) throw createLackedLossError(id, largeLoss);
+  if (lackedLosses[0] !== undefined) flags.refuseUnlessEmpty(createLackedLossError(id, lackedLosses[0]));
+  return id;
+}
+
+function createLackedLossError(
+  latestId: string,
+  { count, folder, snapshot, isRestorable }: LossWithSnapshot,
+): UsageError {
+  const where = folder === null ? "" : ` from ${folder}`;
+  const lines = [
+    `The latest snapshot was taken after the loss of ${formatCountWithNoun(count, "key or record", "keys and records")}${where}, so restoring it wouldn't bring everything back. Use an ID instead of latest:`,
+    `  latest:          ${latestId}`,
+    `  before the loss: ${snapshot.snapshotId} (${formatUtcMinuteForTerminal(snapshot.takenAt)}${isRestorable ? "" : ", deleted or damaged"})`,
+  ];
+  return new UsageError(lines.map((line) => escapeForTerminal(line)).join("\n"));
 }
 
 async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
@@ -107,7 +140,12 @@ async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
     `/clusters/${encodeURIComponent(clusterId)}/datacenters/${encodeURIComponent(datacenter)}`,
   );
   const formatDatacenter = createDatacenterLabeler([...list.datacenters, ...list.unreached]);
-  return { ...page, name: escapeForTerminal(formatDatacenter(chosen)) };
+  async function readLosses(): Promise<ListedLoss[]> {
+    const query = new URLSearchParams({ clusterId, datacenter });
+    const { datacenters } = await api<{ datacenters: { losses: ListedLoss[] }[] }>(`/losses?${query}`);
+    return datacenters.flatMap(({ losses }) => losses);
+  }
+  return { ...page, readLosses, name: escapeForTerminal(formatDatacenter(chosen)) };
 }
 
 async function printAndRequireLatestId(

@@ -1,5 +1,6 @@
 import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
+import { isSafetyMark } from "./safety-mark.ts";
 
 /** `name`: the path below the folder that the user has named. */
 export type FolderFile = { name: string; file: string; bytes: number; changedMs: number };
@@ -39,7 +40,8 @@ export async function listFilesOldestFirst(root: string): Promise<FolderFile[]> 
   return files.sort((a, b) => a.changedMs - b.changedMs || (a.name < b.name ? -1 : 1));
 }
 
-/** Snapkeep's own files in an archive folder: its marker, and the contents index next to each archive. */
+/** Snapkeep's own files in an archive folder: its marker, the contents index next to each archive, and safety marks. */
 const isStoreMetadata = (name: string, siblings: ReadonlySet<string>): boolean =>
   name === ".snapkeep-archives" ||
+  isSafetyMark(name) ||
   (name.endsWith(".contents") && siblings.has(name.replace(/\.contents$/, ".snap")));

@@ -2,6 +2,7 @@ import path from "node:path";
 import type { sourceFlags } from "../commands/sources.ts";
 import { UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
+import type { ForRestore } from "../server/find-on-server.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import {
   type ArchiveFile,
@@ -13,9 +14,6 @@ import {
 import { readRecoveryKeys, wrapWithDecryption } from "./recovery-key.ts";
 
 export type SourceFlags = { readonly [Name in keyof typeof sourceFlags]?: string | undefined };
-
-/** Given if the archive will replace a datacenter, which makes `latest` more careful. */
-type ForRestore = { isStrict: boolean };
 
 /** The format of IDs. Anything else is a path. */
 const idPattern = /^[a-z0-9][a-z0-9-]{0,79}$/;

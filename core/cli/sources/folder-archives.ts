@@ -1,6 +1,7 @@
 import path from "node:path";
-import { parseCopyName } from "#core/backup/destinations/index.ts";
+import { parseCopyName, toSafeFolderName } from "#core/backup/destinations/index.ts";
 import { detectFileKind, inspectArchive } from "#core/engine/archive/index.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
@@ -12,33 +13,77 @@ import {
 } from "./archive-file.ts";
 import { type FolderFile, listFilesOldestFirst } from "./files-in-folder.ts";
 import { describeMissingRecoveryKey, isEncrypted, wrapWithDecryption } from "./recovery-key.ts";
+import { isSafetyFile } from "./safety-mark.ts";
 
 /** What the name or the start of a file says about its snapshot. */
 export type FolderArchive = {
   file: string;
   takenMs: number;
-  /** Only the copies of a destination name their cluster. */
+  /** Only the folders of a destination name their cluster. */
   cluster: string | null;
   datacenter: string | null;
   /** Archives that share one of these are from the same datacenter: the folder of a copy, or else the IDs of the servers. */
   origins: string[];
+  /** `latest` never picks a marked archive. */
+  mark: "safety" | "stale" | null;
 };
 
-/** Backups of the database, unfinished files, the safety snapshots of `snapkeep restore`, and the additions of macOS. */
-const neverChosen = /(?:^|\/)snapkeep-database\/|partial$|(?:^|\/)(?:before-restore-|\._)[^/]*$/;
+/** Backups of the database, unfinished files, and the additions of macOS. */
+const neverChosen = /(?:^|\/)snapkeep-database\/|partial$|(?:^|\/)\._[^/]*$/;
 /** meta.json and the first nodes are at the start. */
 const frontBytes = 32 * 1024;
 
-/** Lists the archives in a folder and its subfolders, newest first. It opens no copies, and only the start of other files. */
+/** Lists the archives in a folder and its subfolders, newest first. It only reads the start of a file. */
 export async function listArchives(folder: string, keys: readonly string[], io: CommandIo) {
   const archives: FolderArchive[] = [];
+  const copies: FolderArchive[] = [];
   for (const folderFile of await listFilesOldestFirst(folder)) {
     if (neverChosen.test(folderFile.name.replaceAll(path.sep, "/"))) continue;
-    const archive = parseArchiveName(folderFile) ?? (await readArchiveFacts(folderFile, keys, io));
+    const { file, changedMs } = folderFile;
+    if (await isSafetyFile(file)) {
+      archives.push({
+        file,
+        takenMs: changedMs,
+        cluster: null,
+        datacenter: null,
+        origins: [],
+        mark: "safety",
+      });
+      continue;
+    }
+    const copy = parseArchiveName(folderFile);
+    if (copy !== null) copies.push(copy);
+    const archive = copy ?? (await readArchiveFacts(folderFile, keys, io));
     if (archive !== null) archives.push(archive);
   }
+  for (const copiesInFolder of groupBy(copies, ({ file }) => path.dirname(file)).values())
+    await correctDatacenters(copiesInFolder, keys, io);
   // Names only have seconds. Within one, the file that was written last comes first.
   return archives.reverse().sort((a, b) => b.takenMs - a.takenMs);
+}
+
+/**
+ * Copies can be downloaded into a folder with any name, so the archives say which datacenter they are from. If the latest
+ * one confirms its folder's name, the others aren't opened, because there can be thousands.
+ */
+async function correctDatacenters(copies: readonly FolderArchive[], keys: readonly string[], io: CommandIo) {
+  const newestFirst = copies.toSorted((a, b) => b.takenMs - a.takenMs);
+  const namesByCopy = new Map<FolderArchive, string>();
+  for (const copy of newestFirst) {
+    // A copy can be damaged, or need another recovery kit. That is reported if it is chosen.
+    const names = await openInFolder(copy.file, keys, io)
+      .then(async (archive) => (await inspectArchive(readArchiveStart(archive))).inspection.datacenters.names)
+      .catch(() => []);
+    if (namesByCopy.size === 0 && names.some((name) => toSafeFolderName(name) === copy.datacenter)) return;
+    if (names[0] !== undefined) namesByCopy.set(copy, toSafeFolderName(names[0]));
+  }
+  const [latestName] = namesByCopy.values();
+  if (latestName === undefined) return;
+  for (const copy of copies) {
+    copy.cluster = null;
+    copy.datacenter = namesByCopy.get(copy) ?? latestName;
+    copy.origins = [path.join(path.dirname(copy.file), copy.datacenter)];
+  }
 }
 
 /** @throws UsageError if it can't be opened. It may be the latest good archive, so no older one must replace it. */
@@ -52,10 +97,10 @@ const readFileStart = (file: string): Promise<Buffer> =>
   readLocalFileStart(file).catch((error: unknown) => Promise.reject(toUnreadableFileError(file, error)));
 
 function parseArchiveName({ file }: FolderFile): FolderArchive | null {
-  const copy = parseCopyName(file.split(path.sep).slice(-3).join("/"));
+  const copy = parseCopyName(file.split(path.sep).slice(-3).map(toSafeFolderName).join("/"));
   if (copy === null) return null;
-  const { cluster, datacenter, takenAt } = copy;
-  return { file, takenMs: takenAt.getTime(), cluster, datacenter, origins: [path.dirname(file)] };
+  const { cluster, datacenter, takenAt, mark } = copy;
+  return { file, takenMs: takenAt.getTime(), cluster, datacenter, origins: [path.dirname(file)], mark };
 }
 
 async function readArchiveFacts({ file, changedMs }: FolderFile, keys: readonly string[], io: CommandIo) {
@@ -73,6 +118,7 @@ async function readArchiveFacts({ file, changedMs }: FolderFile, keys: readonly 
     cluster: null,
     datacenter: inspection.datacenters.names[0] ?? null,
     origins: report.meta.servers.map(({ id }) => id),
+    mark: null,
   };
 }
 

@@ -70,6 +70,18 @@ it.each<[string, Files, string[], string]>([
     copy(1, "prod_eu/dc1"),
   ],
   [
+    "among downloaded copies, by the datacenter in the archive",
+    { [copy(1, "mnt/copies")]: first, [copy(2, "mnt/copies")]: ofDc2 },
+    ["--datacenter", "dc1"],
+    copy(1, "mnt/copies"),
+  ],
+  [
+    "among downloaded copies from before and after a rebuild",
+    { [copy(1, "my copies")]: ofDay(1, { servers: ["old"] }), [`${copy(2, "my copies")}.age`]: secret },
+    [...withKit, "--datacenter", "dc1"],
+    `${copy(2, "my copies")}.age`,
+  ],
+  [
     "across replaced servers",
     { a: first, b: ofDay(2, { servers: ["a", "b"] }), c: ofDay(3, { servers: ["b"] }) },
     [],
@@ -78,7 +90,6 @@ it.each<[string, Files, string[], string]>([
   ["with half of the keys", { a: withKeys(1, 40), b: withKeys(2, 20) }, [], "b"],
   ["after an earlier cleanup", { a: withKeys(1, 40), b: withKeys(2, 12), c: withKeys(3, 12) }, [], "c"],
   ["without the key of an earlier copy", { [`${copy(1)}.age`]: secret, [copy(2)]: second }, [], copy(2)],
-  ["without safety snapshots", { a: first, "before-restore-dc1.snap": second }, [], "a"],
   ["without unfinished files", { a: first, "b.partial": second }, [], "a"],
   ["without backups of the database", { a: first, "snapkeep-database/1.age": secret }, [], "a"],
 ])("latest is chosen %s", async (_, files, flags, chosen) => {
@@ -96,6 +107,21 @@ it.each<[string, Uint8Array]>([
   const { out, errors } = await runWith({ a: first, "b.snap": bad }, [...latest, ...withKit]);
   expect(JSON.parse(out).file).toMatch(/\/a$/);
   expect(errors).toMatch(/Skipped .*b\.snap\. \w/);
+});
+
+it.each<[string, string, Files]>([
+  ["the command's safety snapshot", "before-restore-dc1.snap", {}],
+  ["one with another name", "attempt-1.snap", { "attempt-1.snap.is-safety": "" }],
+  ["the copy of a safety snapshot", copy(2).replace("Z-", "Z-safety-"), {}],
+  ["the copy of a stale snapshot", copy(2).replace("Z-", "Z-stale-"), {}],
+])("%s is never the latest, but is named", async (_, name, more) => {
+  const { out, errors } = await runWith({ [copy(1)]: first, [name]: second, ...more }, latest);
+  expect(JSON.parse(out).file).toContain(copy(1));
+  expect(errors.match(/Skipped .*/g)).toEqual([expect.stringContaining(`${name}. It is a `)]);
+  expect(await runWith({ [name]: second, ...more }, latest)).toMatchObject({
+    code: 2,
+    errors: expect.stringContaining(name),
+  });
 });
 
 it.each<[string, Files, string[], string]>([
@@ -118,6 +144,18 @@ it.each<[string, Files, string[], string]>([
     { [copy(1)]: first, [`${copy(2)}.age`]: secret, kit: otherKey },
     withKit,
     "no matching key",
+  ],
+  [
+    "downloaded copies and no key",
+    { [`${copy(2, "mnt/copies")}.age`]: secret },
+    ["--datacenter", "dc1"],
+    "Add --recovery-key",
+  ],
+  [
+    "another datacenter's copy in the folder dc1",
+    { [copy(2)]: ofDc2 },
+    ["--datacenter", "dc1"],
+    "no archive of this datacenter",
   ],
   ["a mistyped key", { a: secret, kit: key.slice(0, -1) }, withKit, "mistyped or incomplete"],
   ["a key instead of its file", { a: secret }, ["--recovery-key", key], "takes the name of a file"],

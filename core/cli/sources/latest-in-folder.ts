@@ -43,9 +43,13 @@ export async function findLatestInFolder(
 ): Promise<ArchiveFile> {
   if (folder.trim() === "" || folder.includes("://"))
     throw new UsageError("--in needs a folder on this host. Download the copies of a bucket first.");
-  const archives = await listArchives(folder, search.keys, io);
-  const candidates = selectOneDatacenter(folder, archives, search);
+  const listed = await listArchives(folder, search.keys, io);
+  const archives = listed.filter(({ mark }) => mark === null);
   const open = (file: string) => openInFolder(file, search.keys, io);
+  // Without its key, a copy's datacenter is unknown, and the missing key is the error to report.
+  if (archives[0] !== undefined && !archives.some((archive) => matchesSearch(archive, search)))
+    await open(archives[0].file);
+  const candidates = selectOneDatacenter(folder, archives, search);
   for (const [at, candidate] of candidates.entries()) {
     const { file, takenMs } = candidate;
     const time = formatUtcMinuteForTerminal(takenMs);
@@ -58,6 +62,7 @@ export async function findLatestInFolder(
     const problem = describeLoadProblem(inspection);
     if (report.ok && problem?.isCertain !== true) {
       const earlier = candidates.slice(at + 1);
+      await printMarkedArchives(listed.slice(0, listed.indexOf(candidate)), candidate, io);
       if (search.isForRestore)
         assertLatestIsRecommended(await findLatestAndCompleteSnapshots(candidate, earlier, open));
       await assertNotEmptied({ ...candidate, inspection }, earlier, open);
@@ -75,7 +80,31 @@ export async function findLatestInFolder(
       ),
     );
   }
+  await printMarkedArchives(listed, null, io);
   throw new UsageError(`No good archive found in ${escapeForTerminal(folder)}.`);
+}
+
+const markTexts = {
+  safety: "It is a safety snapshot, with the data that a restore replaced.",
+  stale: "It is a stale snapshot, from a server that may have been behind.",
+};
+
+/** Names the latest one of each kind, unless it is known to be from another datacenter than the chosen archive. */
+async function printMarkedArchives(
+  newestFirst: readonly FolderArchive[],
+  chosen: FolderArchive | null,
+  io: CommandIo,
+): Promise<void> {
+  const mayBeRelated = ({ origins }: FolderArchive): boolean =>
+    chosen === null || origins.length === 0 || origins.some((origin) => chosen.origins.includes(origin));
+  for (const [mark, text] of Object.entries(markTexts)) {
+    const archive = newestFirst.find((other) => other.mark === mark && mayBeRelated(other));
+    if (archive !== undefined)
+      await printToStderr(
+        io,
+        escapeForTerminal(`Skipped ${archive.file}. ${text} To use it, pass its file name.`),
+      );
+  }
 }
 
 /** A folder doesn't record whether a loss of data was intended, so even an old loss stops the restore. */
@@ -84,17 +113,18 @@ function assertLatestIsRecommended(choice: SnapshotChoice): void {
     throw new UsageError(formatSnapshotChoice(choice, "Use a file name instead of latest:"));
 }
 
+function matchesSearch({ cluster, datacenter }: FolderArchive, search: FolderSearch): boolean {
+  const matchesFlag = (name: string | null, flagValue: string | undefined) =>
+    flagValue === undefined || name === toSafeFolderName(flagValue.trim());
+  return matchesFlag(cluster, search.cluster) && matchesFlag(datacenter, search.datacenter);
+}
+
 function selectOneDatacenter(
   folder: string,
   archives: readonly FolderArchive[],
   search: FolderSearch,
 ): FolderArchive[] {
-  const matchesFlag = (name: string | null, flagValue: string | undefined) =>
-    flagValue === undefined || name === toSafeFolderName(flagValue.trim());
-  const matches = archives.filter(
-    ({ cluster, datacenter }) =>
-      matchesFlag(cluster, search.cluster) && matchesFlag(datacenter, search.datacenter),
-  );
+  const matches = archives.filter((archive) => matchesSearch(archive, search));
   if (archives.length === 0 || selectLatestPerDatacenter(matches).length === 1) return matches;
   const fault =
     matches.length === 0

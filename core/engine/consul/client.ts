@@ -22,8 +22,8 @@ import {
   bodyBufferBytes,
   createRefusalReader,
   openDecompressedBody,
+  readChangeBody,
   readJsonBody,
-  readTextBodyUpToLimit,
 } from "./responses/response-bodies.ts";
 import {
   createAddressOrder,
@@ -254,7 +254,7 @@ export function createConsulClient(
           });
           const { statusCode: status } = response;
           if (status < 500) addressOrder.recordResponder(datacenter, address.text);
-          const text = await readTextBodyUpToLimit(response.body, request.bytesMax ?? jsonBytesMax);
+          const text = await readChangeBody(response, request.bytesMax ?? jsonBytesMax);
           return { status, text: status === 200 ? text : sender.redactCredentials(text, request.token) };
         };
         try {

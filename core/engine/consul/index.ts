@@ -48,7 +48,12 @@ export {
 } from "./cluster/lists.ts";
 export { type GossipMember, readGossipMembers } from "./cluster/members.ts";
 export { readServerBuild } from "./cluster/server-build.ts";
-export { readServerStatus, type ServerStatus, statusTimeoutMs } from "./cluster/server-status.ts";
+export {
+  formatMemberRaftAddress,
+  readServerStatus,
+  type ServerStatus,
+  statusTimeoutMs,
+} from "./cluster/server-status.ts";
 export { type ListRequest, openStaleList } from "./cluster/stale-list.ts";
 export { parseConsulAddress } from "./connection/address.ts";
 export { assertEnteredAddressAllowed, type ConsulConnection } from "./connection/connection.ts";
@@ -70,11 +75,13 @@ export {
   toConsulConnectionError,
   toConsulResponseError,
   tooLargeHelp,
+  unexpectedResponseText,
 } from "./errors/errors.ts";
 export type { HeaderPair } from "./responses/headers.ts";
 export { splitJsonItems } from "./responses/json-items.ts";
 export { readJsonStrings } from "./responses/json-strings.ts";
 export { redactConsulResponse } from "./responses/redact-response.ts";
+export { parseJsonBody } from "./responses/response-bodies.ts";
 export {
   mayDifferByAddress,
   parseDatacenterParameter,

@@ -1,7 +1,12 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, expectTypeOf, it } from "vitest";
-import type { CopyState, DatabaseChoice, DestinationHoldState } from "#core/backup/destinations/names.ts";
+import type {
+  CopyState,
+  DatabaseChoice,
+  DestinationHoldState,
+  EncryptionState,
+} from "#core/backup/destinations/names.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
 import type { SnapshotMode, SnapshotSource, SnapshotState, TakePhase } from "#core/backup/snapshots/names.ts";
 import type { DestinationKind } from "#core/engine/storage/names.ts";
@@ -65,6 +70,7 @@ it("the schema and the features have the same lists", () => {
     kind: DestinationKind;
     heldFor: DestinationHoldState;
     databaseChoice: DatabaseChoice;
+    encryptionChoice: Exclude<EncryptionState, "encrypted" | "undecided">;
   }>();
   expectTypeOf<ColumnTypes["Drill"]["state"]>().toEqualTypeOf<DrillState>();
   expectTypeOf<ColumnTypes["Drill"]["phase"]>().toEqualTypeOf<DrillPhase>();

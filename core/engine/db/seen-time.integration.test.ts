@@ -54,7 +54,10 @@ it("continues after a restart, regardless of the clocks", async () => {
   await second.stop();
 });
 
-it("doesn't go back behind the last snapshot after a crash, but ignores the times of old versions", async () => {
+it.each([
+  ["a later run", begin],
+  ["the first run", begin + 50_000],
+])("doesn't go back behind the last snapshot of %s, but ignores old versions' times", async (_, lastMs) => {
   await (await start()).stop();
   const row = (id: string, seenMs: number, startedMs: number) =>
     ({
@@ -68,7 +71,7 @@ it("doesn't go back behind the last snapshot after a crash, but ignores the time
     }) as const;
   const wrong = begin + 900 * hourMs;
   await db.prisma.snapshot.createMany({
-    data: [row("last", begin + 50_000, begin), row("old", wrong, wrong)],
+    data: [row("last", begin + 50_000, lastMs), row("old", wrong, wrong)],
   });
   const time = await start();
   expect(time.nowMs()).toBe(begin + 50_000);

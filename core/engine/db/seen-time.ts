@@ -22,7 +22,9 @@ export async function createObservedTimeClock({
   log: Logger;
 }) {
   const stored = Number((await readSetting(db.prisma, key)) ?? Number.NaN);
-  const beganMs = Number.isFinite(stored) ? Math.max(stored, await readLastArrivalMs(db)) : clock.nowMs();
+  const beganMs = Number.isFinite(stored)
+    ? Math.max(stored, await readLastArrivalMs(db), await readLastUnsavedArrivalMs(db, stored))
+    : clock.nowMs();
   const startedMs = clock.monotonicMs();
   const nowMs = (): number => Math.floor(beganMs + clock.monotonicMs() - startedMs);
   const save = (): Promise<void> => writeBookkeeping(db, key, String(nowMs()));
@@ -59,4 +61,14 @@ async function readLastArrivalMs({ prisma }: Database): Promise<number> {
   const [row] = await prisma.$queryRaw<{ at: string | Date | null }[]>`
     SELECT "seenAt" AS "at" FROM "Snapshot" WHERE "seenAt" <> "startedAt" ORDER BY "seenAt" DESC LIMIT 1`;
   return row?.at ? new Date(row.at).getTime() : 0;
+}
+
+/** Until the first restart, this time equals the wall clock's, so new rows look like old ones. Those just after a save count. */
+async function readLastUnsavedArrivalMs({ prisma }: Database, savedMs: number): Promise<number> {
+  const row = await prisma.snapshot.findFirst({
+    where: { seenAt: { lte: new Date(savedMs + 2 * saveEveryMs) } },
+    orderBy: { seenAt: "desc" },
+    select: { seenAt: true },
+  });
+  return row?.seenAt?.getTime() ?? 0;
 }

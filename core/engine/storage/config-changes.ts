@@ -35,7 +35,7 @@ export function extractConfigSecrets(config: DriverConfig): Record<string, unkno
  *
  * @throws AppError `invalid_input` with the field.
  */
-export function applyConfigChanges(saved: DriverConfig, changes: DestinationFormFields): DriverConfig {
+export function applyConfigChanges(saved: DriverConfig, changes: Record<string, unknown>): DriverConfig {
   const secret = secretFields[saved.kind];
   // A destination that now uses the host's credentials keeps no secret.
   const dropped = {

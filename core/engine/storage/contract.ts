@@ -10,10 +10,12 @@ export {
 export {
   type DriverConfig,
   driverConfig,
+  driverConfigEdit,
   formatDestinationLocation,
   parseStoredDriverConfig,
 } from "./driver-config.ts";
 export * from "./names.ts";
+export { inferLegacyAddressingStyle } from "./s3/address.ts";
 
 /** Bytes `start` to `end`, both counted in, as in an HTTP range. */
 export type ArchiveByteRange = { start: number; end: number };

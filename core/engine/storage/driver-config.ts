@@ -1,10 +1,11 @@
 import path from "node:path";
 import { z } from "zod";
 import { caFileSetting } from "#core/kernel/network/ca-file.ts";
+import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { parseAzureAccess } from "./azure/access.ts";
 import { addressingStyles, defaultPrefix } from "./names.ts";
-import { formatS3ServiceHost, inferLegacyAddressingStyle } from "./s3/address.ts";
+import { formatS3ServiceHost } from "./s3/address.ts";
 
 const defineRequiredText = (name: string) =>
   z
@@ -99,23 +100,17 @@ export const driverConfig = z.discriminatedUnion("kind", [
 ]);
 export type DriverConfig = z.output<typeof driverConfig>;
 
-const s3WithoutStyle = z.looseObject({
-  kind: z.literal("s3"),
-  bucket: z.string(),
-  endpoint: z.string().default(""),
-  addressingStyle: z.undefined().optional(),
-});
+const toConfigEdit = <Shape extends { kind: z.ZodLiteral }>({ shape }: z.ZodObject<Shape>) =>
+  z.object(toEditShape(shape)).extend({ kind: shape.kind as Shape["kind"] });
+const [folderConfig, s3Config, azureConfig] = driverConfig.options;
+/** The settings of an edit, which can omit all but their kind. */
+export const driverConfigEdit = z.discriminatedUnion("kind", [
+  toConfigEdit(folderConfig),
+  toConfigEdit(s3Config),
+  toConfigEdit(azureConfig),
+]);
 
-function withAddressingStyle(stored: unknown): unknown {
-  const { data } = s3WithoutStyle.safeParse(stored);
-  return data === undefined ? stored : { ...data, addressingStyle: inferLegacyAddressingStyle(data) };
-}
-
-/** Parses stored settings, also from versions without addressing styles. */
-export const parseStoredDriverConfig = defineStoredJson(
-  "the location of a destination",
-  z.preprocess(withAddressingStyle, driverConfig),
-).read;
+export const parseStoredDriverConfig = defineStoredJson("the location of a destination", driverConfig).read;
 
 /** The location of a destination, without secrets. */
 export function formatDestinationLocation(config: DriverConfig): string {

@@ -77,7 +77,7 @@ beforeAll(async () => {
   const { findLatestFullSnapshots } = createUsualCounts({
     store: createCountStore(fixture.db),
     lossStore: createLossStore(fixture.db),
-    contents: { openForSinglePass: unused },
+    contents: { openForSinglePass: unused, openWithoutCreating: unused },
     snapshots: { getEarlyCounts: () => null },
     ownWrites: async ({ datacenter }) => ({
       restored: restored.snapshotId.startsWith(datacenter) ? restored : null,

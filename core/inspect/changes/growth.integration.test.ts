@@ -27,7 +27,7 @@ beforeAll(async () => {
     consulAddress: consul.server.httpAddress,
     clock: { nowMs: () => begin + passedMs, monotonicMs: () => performance.now() + passedMs },
   });
-  await snapkeep.execute("retention.save", { clusterId, last: 2 });
+  await snapkeep.execute("retention.save", { clusterId, last: 2, leastDays: 0 });
   for (const [folder, count] of Object.entries({
     "vault/logical/": 30,
     "tiny/": 5,

@@ -46,6 +46,35 @@ export function formatLossCounts(parts: readonly { kind: LossKind; count: number
   return formatAndList(phrases);
 }
 
+/** What is known about lost keys whose names exist again. */
+export const existingKeyStates = ["rewritten", "uncompared"] as const;
+export type ExistingKeyState = (typeof existingKeyStates)[number];
+type LossPart = { kind: LossKind; count: number; existsAgain?: ExistingKeyState | undefined };
+
+/** The parts of a loss that don't exist, so that restoring them overwrites nothing. */
+export const selectAbsentParts = <Part extends LossPart>(parts: readonly Part[]): Part[] =>
+  parts.filter(({ existsAgain }) => existsAgain === undefined);
+
+export const countExistingKeys = (parts: readonly LossPart[], state: ExistingKeyState): number =>
+  parts.reduce((sum, { existsAgain, count }) => sum + (existsAgain === state ? count : 0), 0);
+
+/** `20 keys exist again with other values`, without names. Empty if no key of a loss does. */
+export function describeExistingKeys(parts: readonly LossPart[]): string {
+  const rewritten = countExistingKeys(parts, "rewritten");
+  const uncompared = countExistingKeys(parts, "uncompared");
+  const count = rewritten + uncompared;
+  if (count === 0) return "";
+  const start = `${formatLossCounts([{ kind: "kv", count }])} ${count === 1 ? "exists" : "exist"} again`;
+  if (uncompared === 0) return `${start} with ${count === 1 ? "another value" : "other values"}`;
+  return rewritten === 0
+    ? `${start}, but ${count === 1 ? "hasn't" : "haven't"} been compared yet`
+    : `${start}, at least ${rewritten.toLocaleString("en-US")} of them with another value`;
+}
+
+export const uncheckedTokensText = "Snapkeep couldn't check whether ACL tokens were deleted, too.";
+export const runningTokenCheckText =
+  "Snapkeep is taking a snapshot to check whether ACL tokens were deleted, too.";
+
 type NamedRecords = { names: readonly string[]; descriptions?: readonly string[] | undefined };
 
 /** The names of missing records as users read them: a token has its description. */

@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { isMislabelled } from "#core/inspect/origin/index.ts";
 import type { HealthMonitor } from "#core/platform/clusters/index.ts";
-import { isMislabelled } from "#core/restore/origin/index.ts";
 import type { ChangeStore, UncomparedSnapshot } from "./store.ts";
 
 type Deps = {

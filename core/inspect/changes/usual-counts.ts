@@ -41,17 +41,20 @@ export type UsualCounts = ReturnType<typeof createUsualCounts>;
 export function createUsualCounts(deps: {
   store: CountStore;
   lossStore: Pick<LossStore, "listLargeSince" | "listLossesExplainingLowCounts">;
-  contents: Pick<ContentsService, "openForSinglePass">;
+  contents: Pick<ContentsService, "openForSinglePass" | "openWithoutCreating">;
   snapshots: Pick<SnapshotService, "getEarlyCounts">;
   ownWrites: (dc: Datacenter, since: Date, until: Date) => Promise<OwnWrites>;
 }) {
   const { store, contents } = deps;
 
   /** Also works for an uploaded archive without a datacenter. Returns null if it can't be read any more. */
-  async function readRecordCounts(snapshotId: string): Promise<LastingRecordCounts | null> {
+  async function readRecordCounts(
+    snapshotId: string,
+    openIndex = (id: string) => contents.openForSinglePass(id, null),
+  ): Promise<LastingRecordCounts | null> {
     const counts = (await store.readRecordCounts(snapshotId)) ?? deps.snapshots.getEarlyCounts(snapshotId);
     if (counts !== null) return counts;
-    const index = await contents.openForSinglePass(snapshotId, null).catch(() => null);
+    const index = await openIndex(snapshotId).catch(() => null);
     return index === null ? null : countLastingRecords(index);
   }
 
@@ -139,7 +142,9 @@ export function createUsualCounts(deps: {
   }
 
   return {
-    readRecordCounts,
+    readRecordCounts: (snapshotId: string) => readRecordCounts(snapshotId),
+    /** For pages, which get null instead of waiting while an index is created. */
+    readReadyRecordCounts: (snapshotId: string) => readRecordCounts(snapshotId, contents.openWithoutCreating),
     readCountHistory,
     findLastCompleteSnapshot,
     findLatestFullSnapshots,

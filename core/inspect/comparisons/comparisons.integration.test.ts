@@ -3,7 +3,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { callConsul } from "#testing/consul-http.ts";
 import { clusterId, listArchiveFiles, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import type { Comparison, StartComparisonInput } from "./contract.ts";
+import type { Comparison, StartComparisonInput, ValueDifference } from "./contract.ts";
 
 let consul: SingleServer;
 let snapkeep: TestRuntime;
@@ -49,6 +49,9 @@ async function compare(input: StartComparisonInput): Promise<Comparison> {
 }
 const both = () => compare({ a: { snapshotId: before }, b: { snapshotId: after } });
 
+const decodeValue = (side: ValueDifference["before"]): string | null =>
+  side?.value.state === "open" ? Buffer.from(side.value.base64, "base64").toString() : null;
+
 describe("a comparison of two snapshots", () => {
   it("lists exactly the added, changed and removed keys", async () => {
     const { id, summary } = await both();
@@ -86,16 +89,15 @@ describe("a comparison of two snapshots", () => {
     expect(await labels({ limit: 3, cursor: first.nextCursor })).toEqual(["app/removed"]);
   });
 
-  it("shows the words that changed in a value", async () => {
+  it("returns both values of a changed key", async () => {
     const { id } = await both();
-    const value = await snapkeep.execute("comparisons.value", { id, keyId: keyId("app/changed") });
-    const marked = value.text?.hunks.flatMap(({ lines }) =>
-      lines.flatMap(({ kind, parts }) => parts.filter((part) => part.marked).map(({ text }) => [kind, text])),
-    );
-    expect(value.text?.form).toBe("json");
-    expect(marked).toEqual([
-      ["removed", "v1"],
-      ["added", "v2"],
+    const { before, after } = await snapkeep.execute("comparisons.value", {
+      id,
+      keyId: keyId("app/changed"),
+    });
+    expect([before, after].map(decodeValue)).toEqual([
+      expect.stringContaining("v1"),
+      expect.stringContaining("v2"),
     ]);
   });
 
@@ -103,10 +105,10 @@ describe("a comparison of two snapshots", () => {
     const { id } = await both();
     const input = { id, keyId: keyId("app/db_password") };
     const closed = await snapkeep.execute("comparisons.value", input);
-    expect(closed.text).toBeNull();
+    expect([closed.before, closed.after].map(decodeValue)).toEqual([null, null]);
     expect(JSON.stringify(closed)).not.toContain("hunter2");
     const revealed = await snapkeep.execute("comparisons.reveal", { ...input, reason: "INC-2" });
-    expect(JSON.stringify(revealed.text)).toContain("hunter2");
+    expect([revealed.before, revealed.after].map(decodeValue).join()).toContain("hunter2");
     const rows = (await snapkeep.auditRows()).filter(({ action }) => action === "secret.reveal");
     expect(rows.map(({ outcome, reason }) => [outcome, reason])).toEqual([
       ["intent", "INC-2"],

@@ -5,6 +5,7 @@ import { formatNamespace } from "#core/inspect/contents/contract.ts";
 import {
   type ContentsService,
   type Disclosure,
+  type HiddenTexts,
   requireIndexedRecord,
   toFieldDifference,
 } from "#core/inspect/contents/index.ts";
@@ -16,7 +17,7 @@ export type RecordQuery = {
   kind: RecordKind;
   identity: string;
   identityNow?: string | undefined;
-  masked: boolean;
+  hiddenTexts: HiddenTexts;
 };
 type Archives = readonly [StoredArchive, StoredArchive];
 
@@ -50,14 +51,14 @@ export function createValueComparer(contents: ContentsService) {
 
     async compareRecord(
       [a, b]: Archives,
-      { kind, identity, identityNow = identity, masked }: RecordQuery,
+      { kind, identity, identityNow = identity, hiddenTexts }: RecordQuery,
     ): Promise<ComparedRecord> {
       const readRecordFields = async (
         archive: StoredArchive,
         recordIdentity: string,
       ): Promise<RecordFields | null> =>
         requireIndexedRecord(await contents.loadIndex(archive), kind, recordIdentity).then(
-          ({ fields }) => (masked ? contents.redactTexts(fields) : fields),
+          ({ fields }) => contents.redactTexts(fields, hiddenTexts),
           (error: unknown) => {
             if (toAppError(error).code === "not_found") return null;
             throw error;

@@ -15,7 +15,11 @@ export function chooseSecretDisclosure(caller: Caller, masked: boolean): Disclos
   return findSessionPolicyError(caller, "recent") === null ? "exact" : "unconfirmed";
 }
 
-/** Whether the caller may read the secrets inside a record's tags, metadata and other texts. */
-export function canReadValues(caller: Caller, scopes: readonly Scope[]): boolean {
-  return caller.kind === "system" || evaluateAccess(caller, "snapshot.values", scopes).allowed;
+/** Which texts of a record are redacted besides its secret fields: none, those with a recognized secret, or all free text. */
+export type HiddenTexts = "none" | "secrets" | "free-text";
+
+export function chooseHiddenTexts(caller: Caller, scopes: readonly Scope[], masked: boolean): HiddenTexts {
+  if (caller.kind !== "system" && !evaluateAccess(caller, "snapshot.values", scopes).allowed)
+    return "free-text";
+  return masked ? "secrets" : "none";
 }

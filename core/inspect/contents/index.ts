@@ -1,5 +1,10 @@
 export { readArchivedKeys, readArchivedValue } from "./archive-contents.ts";
-export { canReadValues, chooseSecretDisclosure, type Disclosure } from "./disclosure.ts";
+export {
+  chooseHiddenTexts,
+  chooseSecretDisclosure,
+  type Disclosure,
+  type HiddenTexts,
+} from "./disclosure.ts";
 export { toFieldDifference } from "./field-difference.ts";
 export { comparedSnapshotsMax, missingWithinMs } from "./key-history.ts";
 export { createContentsOperations, toAuditOutcomeIfDisclosed } from "./operations.ts";

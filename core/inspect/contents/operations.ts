@@ -23,7 +23,7 @@ import {
   summaryInput,
   valueInput,
 } from "./contract.ts";
-import { canReadValues, chooseSecretDisclosure } from "./disclosure.ts";
+import { chooseHiddenTexts, chooseSecretDisclosure } from "./disclosure.ts";
 import { formatFolderLabel, formatKeyLabel, resolveKeyId } from "./rows.ts";
 import type { ContentsService } from "./service.ts";
 
@@ -110,8 +110,8 @@ export function createContentsOperations(deps: {
       permission: "snapshot.read",
       ...reading,
       run: async ({ caller }, input) => {
-        const masked = input.masked || !canReadValues(caller, [await snapshots.readScope(input.id)]);
-        return contents.listRecords({ ...input, masked });
+        const scopes = [await snapshots.readScope(input.id)];
+        return contents.listRecords(input, chooseHiddenTexts(caller, scopes, input.masked));
       },
     }),
     "contents.value": defineOperation({

@@ -82,20 +82,20 @@ it("a wiped snapshot is neither suggested nor green while it has no index, and p
   const { toRestore, now } = await snapkeep.execute("datacenters.get", dc);
   expect(now).toMatchObject({ tone: "neutral", title: "Not checked yet" });
   expect(toRestore).toMatchObject({ pick: "complete", latest: { id }, complete: { id: first } });
-  const { datacenters } = await snapkeep.execute("datacenters.list", {});
-  expect(datacenters).toMatchObject([{ suggestedAt: toRestore?.complete?.takenAt }]);
   expect(hasIndex(id)).toBe(false);
 });
 
-it("the list doesn't suggest a wiped snapshot after a restart either", async () => {
+it("the page doesn't suggest a wiped snapshot after a restart either", async () => {
   await remove("");
   await takeAsUser();
   await startAgain();
-  const { datacenters } = await snapkeep.execute("datacenters.list", {});
-  expect(datacenters).toMatchObject([{ suggestedAt: (await snapkeep.snapshotRow(first))?.takenAt }]);
+  expect((await snapkeep.execute("datacenters.get", dc)).toRestore).toMatchObject({
+    pick: "complete",
+    complete: { id: first },
+  });
 });
 
-it("the list doesn't suggest a wiped snapshot between its summary and the search for losses", async () => {
+it("the page doesn't suggest a wiped snapshot between its summary and the search for losses", async () => {
   await remove("");
   const id = await takeAsUser();
   await askRecords(
@@ -105,8 +105,10 @@ it("the list doesn't suggest a wiped snapshot between its summary and the search
     id,
   );
   expect((await stored()).losses).toEqual([]);
-  const { datacenters } = await snapkeep.execute("datacenters.list", {});
-  expect(datacenters).toMatchObject([{ suggestedAt: (await snapkeep.snapshotRow(first))?.takenAt }]);
+  expect((await snapkeep.execute("datacenters.get", dc)).toRestore).toMatchObject({
+    pick: "complete",
+    complete: { id: first },
+  });
 });
 
 it("quick snapshots hide no deletion, even if Snapkeep stops while it creates their indexes", async () => {
@@ -132,7 +134,12 @@ it("quick snapshots hide no deletion, even if Snapkeep stops while it creates th
 it("a local archive gets its index before only its copy is left", async () => {
   mayRead.open();
   const config = { kind: "folder", path: folderWith({}) } as const;
-  await snapkeep.execute("copies.saveDestination", { name: "nas", config, giveUpDays: 0 });
+  await snapkeep.execute("copies.saveDestination", {
+    encryption: "none",
+    name: "nas",
+    config,
+    giveUpDays: 0,
+  });
   const id = await takeAsUser();
   await takeAsUser();
   await snapkeep.runtime.copy();

@@ -24,18 +24,23 @@ type Target = PartialRestoreFixture["target"];
 async function writeSecrets(target: Target, secret: string): Promise<void> {
   await writeKey(target, "app/data", file(secret));
   await writeKey(target, "app/plain", secret.slice(-1));
-  const Config = { sink: `https://logs.invalid/?token=${secret}` };
+  const Config = { sink: `https://logs.invalid/?token=${secret}`, mode: "opaque" };
   await callConsul(target, "PUT", "/v1/config", { Kind: "proxy-defaults", Name: "global", Config });
   await callConsul(target, "PUT", "/v1/catalog/register", {
     Node: "web-1",
     Address: "192.0.2.10",
-    NodeMeta: { bmc: `password=${secret}` },
+    NodeMeta: { bmc: `password=${secret}`, place: "rack 7" },
     Service: {
       Service: "shop",
       Tags: ["public", `X-Api-Key=${secret}`],
-      Meta: { db: `db?password=${secret}` },
+      Meta: { db: `db?password=${secret}`, other: "an unnamed value" },
     },
-    Check: { CheckID: "up", Name: "up", Definition: { HTTP: `http://web.invalid/up?token=${secret}` } },
+    Check: {
+      CheckID: "up",
+      Name: "up",
+      Output: "redis-cli -a unnamed",
+      Definition: { HTTP: `http://web.invalid/up?token=${secret}` },
+    },
   });
 }
 
@@ -142,13 +147,27 @@ describe.each([
   );
 });
 
-it("a viewer still sees and finds a harmless tag", async () => {
-  const input = { id: snapshotId, kind: "service" as const, text: "public" };
-  const { rows } = await fixture.snapkeep().execute("contents.records", input, viewer);
-  expect(rows).toMatchObject([
-    { hasSecrets: true, fields: { Service: { Tags: ["public", { redacted: true }] } } },
-  ]);
-});
+it.each([
+  ["service", "public"],
+  ["service", "an unnamed value"],
+  ["node", "rack 7"],
+  ["check", "redis-cli -a"],
+  ["config-entry", "opaque"],
+] as const)(
+  "only a role that can read values sees or finds the free text of a %s: %s",
+  async (kind, text) => {
+    const list = async (caller: typeof viewer | undefined, filter: string) =>
+      (
+        await fixture
+          .snapkeep()
+          .execute("contents.records", { id: snapshotId, kind, text: filter, masked: true }, caller)
+      ).rows;
+    expect(JSON.stringify(await list(undefined, text))).toContain(text);
+    expect(await list(viewer, text)).toEqual([]);
+    const rows = await list(viewer, "");
+    expect([rows.length > 0, JSON.stringify(rows).includes(text)]).toEqual([true, false]);
+  },
+);
 
 it("a plan redacts a field for a page, and restores the true values", async () => {
   const readFields = async (masked: boolean) =>

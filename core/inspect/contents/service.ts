@@ -20,7 +20,7 @@ import {
   type RecordKind,
   toPlainFields,
 } from "#core/engine/archive/index.ts";
-import { redactTextsWithSecrets } from "#core/engine/archive/redaction/index.ts";
+import { redactFreeTexts, redactTextsWithSecrets } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import { AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -45,7 +45,7 @@ import type {
   SearchPage,
   searchInput,
 } from "./contract.ts";
-import type { Disclosure } from "./disclosure.ts";
+import type { Disclosure, HiddenTexts } from "./disclosure.ts";
 import { createDueIndexBuilder } from "./due-indexes.ts";
 import { createFolderExport } from "./folder-export.ts";
 import { historySnapshotsMax, readKeyHistory } from "./key-history.ts";
@@ -75,8 +75,11 @@ export function createContentsService(deps: {
   log: Logger;
 }) {
   const { snapshots, fingerprintKey, clock, log } = deps;
-  const redactTexts = (fields: RecordFields): RecordFields =>
-    redactTextsWithSecrets(fields, createFingerprinter(fingerprintKey));
+  function redactTexts(fields: RecordFields, hiddenTexts: HiddenTexts): RecordFields {
+    if (hiddenTexts === "none") return fields;
+    const redact = hiddenTexts === "secrets" ? redactTextsWithSecrets : redactFreeTexts;
+    return redact(fields, createFingerprinter(fingerprintKey));
+  }
   const indexes = createOpenIndexCache(openOrCreate);
   const dueIndexes = createDueIndexBuilder({ snapshots, clock, log, create: openOrCreate });
 
@@ -196,7 +199,10 @@ export function createContentsService(deps: {
       return { rows: page.items.map(toKeyEntry), nextCursor, ended, scanned };
     },
 
-    async listRecords(input: z.output<typeof recordsInput>): Promise<ContentsRecordsPage> {
+    async listRecords(
+      input: z.output<typeof recordsInput>,
+      hiddenTexts: HiddenTexts,
+    ): Promise<ContentsRecordsPage> {
       const { index } = await open(input.id);
       const { kind, limit, cursor: after, text: filter } = input;
       const page = await translateQueryErrors(() =>
@@ -204,7 +210,7 @@ export function createContentsService(deps: {
           limit,
           after,
           filter: filter === "" ? undefined : filter,
-          redact: input.masked ? redactTexts : undefined,
+          redact: (fields) => redactTexts(fields, hiddenTexts),
           budgetMs: searchBudgetMs,
         }),
       );
@@ -250,6 +256,11 @@ export function createContentsService(deps: {
           ? null
           : openOrCreateContentsIndex(archive, fingerprintKey, { signal: creationSignal }))
       );
+    },
+    /** Also for a single pass. null if the index is missing or damaged, even if it is due. */
+    async openWithoutCreating(id: string): Promise<ContentsIndex | null> {
+      const archive = await snapshots.findStoredArchiveUnchecked(id);
+      return openStoredContentsIndex(archive, 0).catch(ignoreDamagedIndex);
     },
     openExisting,
     /** Also for archives outside of the history. */

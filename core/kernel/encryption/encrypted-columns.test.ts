@@ -34,6 +34,7 @@ it("a rotation knows everything that encrypts, whatever its column is called", (
     "core/platform/clusters/credentials.ts": 1,
     "core/backup/destinations/drivers.ts": 2,
     "core/monitoring/alerts/service.ts": 2,
+    "core/runtime/database/old-shapes.ts": 1,
     "core/restore/full/auth-methods/saved-auth-methods.ts": 1,
     // `reencryptTwoFactorAndEndSessions` encrypts them again.
     "core/platform/access/credentials/second-factor.ts": 1,

@@ -66,6 +66,12 @@ export function tryParseInput<Schema extends z.ZodType>(
   return { fault: { path: issue?.path.map(String) ?? [], words: issue?.message ?? "is invalid" } };
 }
 
+/** All faults of an input, where a second attempt costs more than a form's. */
+export function listInputFaults(schema: z.ZodType, raw: unknown): InputFault[] {
+  const issues = schema.safeParse(raw, { error: describeIssue }).error?.issues ?? [];
+  return issues.map(({ path, message }) => ({ path: path.map(String), words: message }));
+}
+
 export function describeInputFault({ path, words }: InputFault): string {
   const subject = path.length === 0 ? "The input" : `"${path.join(".")}"`;
   return /^(?:is|must|has|can't) /.test(words) ? `${subject} ${words}.` : words;

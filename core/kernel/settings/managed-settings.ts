@@ -3,6 +3,8 @@ import type { FollowedFiles } from "./follow-files.ts";
 
 /** The credentials of a cluster, destination or channel that come from files, by field. */
 export type FileCredentials = FollowedFiles<Readonly<Record<string, string>>>;
+/** Where saved settings differ from the file: fields that it omits, and new locations that weren't applied. */
+type Deviations = { keptFields: readonly string[]; refusedMoves: readonly string[] };
 export type ManagedSettings = ReturnType<typeof createManagedSettings>;
 
 /** Blocks changes to objects of the settings file: the next start would revert them. */
@@ -11,6 +13,7 @@ export function createManagedSettings() {
   let credentialsById: ReadonlyMap<string, FileCredentials> = new Map();
   let managedReason = "";
   let doubt: string | null = null;
+  let deviations: Deviations = { keptFields: [], refusedMoves: [] };
   const getManagedReason = (id: string): string | null => (managedIds.has(id) ? managedReason : null);
   return {
     /** @param warnings describe settings in the file that have no effect. */
@@ -31,6 +34,10 @@ export function createManagedSettings() {
     /** Why the object's renewed files aren't used, or null. */
     getRenewalProblem: (id: string): string | null => credentialsById.get(id)?.getProblem() ?? null,
     getSettingsFileWarning: (): string | null => doubt,
+    setDeviations(currentDeviations: Deviations): void {
+      deviations = currentDeviations;
+    },
+    getDeviations: (): Deviations => deviations,
     /** Returns the reason why the object can't be changed, or null. */
     getManagedReason,
     /** @throws AppError `conflict` */

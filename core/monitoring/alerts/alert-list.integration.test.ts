@@ -180,6 +180,7 @@ describe("of restores and drills", () => {
     });
     const folder = makeTempFolder("snapkeep-on-hold-");
     await snapkeep.execute("copies.saveDestination", {
+      encryption: "none",
       name: "disk",
       config: { kind: "folder", path: folder },
     });

@@ -1,5 +1,6 @@
 import { z } from "zod";
-import { channelConfig, channelKinds } from "#core/monitoring/channels/contract.ts";
+import { toEditShape } from "#core/kernel/operations/edit-input.ts";
+import { channelConfig, channelConfigEdit, channelKinds } from "#core/monitoring/channels/contract.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames } from "./conditions/find-conditions.ts";
 import { silenceOfAlert } from "./silences/silence-contract.ts";
@@ -81,7 +82,11 @@ export const saveChannelInput = z.object({
   /** Write-only. If unset, a saved channel keeps its settings. */
   config: channelConfig.optional(),
 });
-export type SaveChannelInput = z.input<typeof saveChannelInput>;
+export const editChannelInput = z.object({
+  ...toEditShape(saveChannelInput.shape),
+  config: channelConfigEdit.optional(),
+});
+export type SaveChannelInput = z.input<typeof editChannelInput>;
 /** The unsaved channel of a form. */
 export const tryChannelInput = z.object({
   name: z.string().trim().max(60).default(""),

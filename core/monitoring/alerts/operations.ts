@@ -8,7 +8,7 @@ import {
   channelRef,
   deliveryListInput,
   deliveryPage,
-  saveChannelInput,
+  editChannelInput,
   tryChannelInput,
 } from "./contract.ts";
 import { type AlertService, assertSmtpHost } from "./service.ts";
@@ -46,7 +46,7 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
     }),
     "alerts.saveChannel": defineOperation({
       api: ["PUT /alerts/channels", "Add or update a notification channel"],
-      input: saveChannelInput,
+      input: editChannelInput,
       output: savedRef,
       whileWaiting: toWaitingResponse,
       permission: "alert.manage",
@@ -54,8 +54,9 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       auditAction: "channel.set",
       auditFields: channelAuditFields,
       target: (_, { id, name }) =>
-        id === undefined ? { ...channelsTarget, label: name } : loadChannelTarget(id),
-      run: async (context, input) => {
+        id === undefined ? { ...channelsTarget, label: name ?? channelsTarget.label } : loadChannelTarget(id),
+      run: async (context, edit) => {
+        const input = await alerts.completeChannelEdit(edit);
         // The settings file must not keep Snapkeep from starting. There, each delivery names the cause.
         if (context.caller.kind !== "system") assertSmtpHost(input.config);
         const { before, after } = await alerts.saveChannel(input, context.caller.name, context.tx);

@@ -5,10 +5,12 @@ import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { completeEdit, keepDatacenterInSameCluster } from "#core/kernel/operations/edit-input.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { ChannelConfig } from "#core/monitoring/channels/contract.ts";
 import {
+  applyChannelConfigEdit,
   type ChannelMessage,
   describeSmtpHostFault,
   sendToChannel,
@@ -17,13 +19,14 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type AlertListDeps, createAlertList } from "./alert-list.ts";
 import { toAuditedChannel } from "./audited.ts";
 import { conditionNames, getConditionKind } from "./conditions/find-conditions.ts";
-import type {
-  ChannelList,
-  ChannelView,
-  DeliveryPage,
-  deliveryListInput,
+import {
+  type ChannelList,
+  type ChannelView,
+  type DeliveryPage,
+  type deliveryListInput,
+  type editChannelInput,
   saveChannelInput,
-  tryChannelInput,
+  type tryChannelInput,
 } from "./contract.ts";
 import { type Heartbeats, isHeartbeatKind } from "./heartbeats/heartbeats.ts";
 import {
@@ -31,6 +34,7 @@ import {
   getChannelConfigContext,
   tryDecryptChannelConfig,
 } from "./notifications/deliveries.ts";
+import { parseChosenAlerts } from "./notifications/pending-messages.ts";
 import type { ChannelRecord } from "./store.ts";
 import { toChannelView, toDeliveryView, toLastDeliveryView, toLatestAlertView } from "./views.ts";
 
@@ -126,11 +130,22 @@ export function createAlertService(deps: Deps) {
     requireChannel,
     toAudited: (record: ChannelRecord) => toAuditedChannel(record, tryDecryptChannelConfig(box, record)),
 
+    async completeChannelEdit(edit: z.output<typeof editChannelInput>) {
+      const before = edit.id === undefined ? null : await requireChannel(edit.id);
+      const saved =
+        before && keepDatacenterInSameCluster({ ...before, only: parseChosenAlerts(before.onlyJson) }, edit);
+      const config =
+        edit.config && applyChannelConfigEdit(before && tryDecryptChannelConfig(box, before), edit.config);
+      return completeEdit(saveChannelInput, saved, { ...edit, config });
+    },
+
     async saveChannel(input: z.output<typeof saveChannelInput>, byName: string, tx: Tx) {
       const before = input.id === undefined ? null : await store.findChannel(input.id, tx);
       if (input.id !== undefined && before === null) throw createNotFoundError("channel");
       if (before !== null) managed.assertNotManaged(before.id);
-      if (input.clusterId !== null) await clusters.get(input.clusterId);
+      // An entry outlives its cluster, and can still be edited then.
+      if (input.clusterId !== null && input.clusterId !== before?.clusterId)
+        await clusters.get(input.clusterId);
       assertAgentAddress(input.config, deps.targets);
       const id = before?.id ?? newChannelId();
       const { config, only, ...rest } = input;

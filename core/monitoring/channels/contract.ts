@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { caFileSetting } from "#core/kernel/network/ca-file.ts";
+import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { pagerdutyUrl } from "./names.ts";
 
 export * from "./names.ts";
@@ -78,3 +79,13 @@ export const channelConfig = z.discriminatedUnion("kind", [
   }),
 ]);
 export type ChannelConfig = z.output<typeof channelConfig>;
+
+/** The settings of an edit, of which each can be omitted, or null to remove it. */
+export const channelConfigEdit = z.discriminatedUnion(
+  "kind",
+  channelConfig.options.map(({ shape: { kind, ...fields } }) => {
+    const editFields = Object.entries(toEditShape(fields)).map(([name, field]) => [name, field.nullable()]);
+    return z.object({ kind, ...Object.fromEntries(editFields) });
+  }) as [z.ZodObject],
+) as z.ZodType as z.ZodType<ChannelConfigEdit, ChannelConfigEdit>;
+type ChannelConfigEdit = { kind: ChannelConfig["kind"] } & Record<string, unknown>;

@@ -54,3 +54,5 @@ function sendByHttp(
       return config satisfies never;
   }
 }
+
+export { applyChannelConfigEdit } from "./config-edit.ts";

@@ -45,6 +45,12 @@ export const channelFields = {
   consul: ["service", "address", "token", "caFile"],
 } as const satisfies Record<ChannelKind, readonly string[]>;
 
+/** Turns complete settings into an edit that also removes the saved ones that they lack. */
+export const replaceChannelSettings = <Config extends { kind: ChannelKind }>(config: Config): Config => ({
+  ...Object.fromEntries(channelFields[config.kind].map((name) => [name, null])),
+  ...config,
+});
+
 /** Settings that are encrypted and never shown again. The URL of an incoming webhook or topic is enough to use it. */
 export const channelSecretFields = {
   email: ["password"],

@@ -21,8 +21,6 @@ const fleetRow = datacenterRef.extend({
   facts: z.array(safeguard.pick({ name: true, state: true, title: true, short: true, at: true })),
   /** When a snapshot last succeeded, as in the list of alerts and the metrics. That can be a safety snapshot. */
   lastGoodAt: z.string().nullable(),
-  /** The time of the snapshot that Snapkeep suggests for a restore. */
-  suggestedAt: z.string().nullable(),
 });
 export type FleetRow = z.infer<typeof fleetRow>;
 

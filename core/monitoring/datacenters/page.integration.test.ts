@@ -121,9 +121,6 @@ describe("the page of a datacenter", () => {
       "Snapshot",
     ]);
     expect(await titles({ only: "losses" })).toEqual(["payments/routes/ was deleted"]);
-    expect((await pick(fixture.snapshotId)).reverted).toMatchObject([
-      { count: 1, names: ["k1"], isPreselected: false, selections: [{ prefix: "checkout/flags/" }] },
-    ]);
   });
 
   it("restores only the loss with the status's action, and is green at once", async () => {
@@ -138,21 +135,13 @@ describe("the page of a datacenter", () => {
       "Snapshot",
     ]);
     expect((await pick(fixture.snapshotId)).comesBack).toEqual([]);
-    await writeKey(fixture.target, "newer", "1");
-    await look();
-    expect((await pick(fixture.snapshotId)).everythingText).toMatch(/ and removes 1 newer key\.$/);
-    await remove("newer");
-    await look();
   });
 
-  it("has the history of one key, offers its old value, and suggests names for a part of one", async () => {
+  it("has the history of one key, and suggests names for a part of one", async () => {
     const key = "checkout/flags/k1";
     expect(await titles({ key })).toEqual([
       expect.stringMatching(/^Changed between/),
       "Present in the oldest snapshot",
-    ]);
-    expect((await pick(fixture.snapshotId, key)).reverted).toMatchObject([
-      { isPreselected: true, selections: [{ keyId: Buffer.from(key).toString("base64url") }] },
     ]);
     await remove("search/synonyms/k1");
     await look();

@@ -65,7 +65,11 @@ beforeAll(async () => {
   await writeKey(consul.target(), "k", "1");
   snapkeep = await start();
   const cluster = { name: "prod", addresses: [consul.target().httpAddress] };
-  const { id } = await snapkeep.execute("clusters.create", { ...cluster, restoreApproval: "second-person" });
+  const { id } = await snapkeep.execute("clusters.create", {
+    ...cluster,
+    restoreApproval: "second-person",
+    objectiveMinutes: 1_440,
+  });
   dc = { clusterId: id, datacenter: "dc1" };
   const { id: snapshotId } = await snapkeep.take(dc);
   await snapkeep.runtime.summarize();

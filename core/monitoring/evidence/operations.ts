@@ -12,12 +12,11 @@ import { renderEvidencePage } from "./page/page.ts";
 const isLimited = ({ clusterName, datacenter }: EvidenceReport["scope"]): boolean =>
   clusterName !== null || datacenter !== null;
 
-/** Programs rely on the name of a JSON file, so that only says what it is limited to in its field `scope`. */
 function formatFileName(
   { clusterName, datacenter }: EvidenceReport["scope"],
   { from, to, format }: Record<"from" | "to" | "format", string>,
 ): string {
-  const limits = format === "json" ? [] : [clusterName, datacenter].filter((name) => name !== null);
+  const limits = [clusterName, datacenter].filter((name) => name !== null);
   return `${["backup-evidence", ...limits.map(toSafeFolderName), from, "to", to].join("-")}.${format}`;
 }
 

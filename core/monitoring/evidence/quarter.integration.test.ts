@@ -45,7 +45,13 @@ async function addCluster(name: string) {
   await s3.createBucket(`bucket-${name}`);
   const { endpoint, accessKeyId, secretAccessKey } = s3;
   const config = { kind: "s3", bucket: `bucket-${name}`, endpoint, accessKeyId, secretAccessKey } as const;
-  const destination = { name: `far-${name}`, clusterId: dc.clusterId, config, outliveDays: 1 };
+  const destination = {
+    encryption: "none",
+    name: `far-${name}`,
+    clusterId: dc.clusterId,
+    config,
+    outliveDays: 1,
+  };
   const { id } = await snapkeep.execute("copies.saveDestination", destination);
   return { dc, consul, destination: { ...destination, id } };
 }

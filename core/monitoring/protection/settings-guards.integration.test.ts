@@ -66,7 +66,7 @@ it.each([
   ["copy fewer snapshots", {}, { datacenter: "dc1" }],
   ["remove local archives older than 1 day that", { giveUpDays: 9 }, { giveUpDays: 1 }],
 ])("a destination needs approval for: %s", async (text, before, after) => {
-  const common = { name: "vault", clusterId, config: bucket };
+  const common = { name: "vault", encryption: "none", clusterId, config: bucket };
   const request = await requestFor("copies.saveDestination", common, before, after);
   for (const { id } of (await snapkeep.execute("copies.destinations", {})).destinations)
     await run("copies.removeDestination", { id }, systemCaller);

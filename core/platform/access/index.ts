@@ -13,4 +13,4 @@ export {
   type TicketService,
   type TicketUse,
 } from "./tickets.ts";
-export { createUserOperations } from "./users/user-operations.ts";
+export { createUserOperations, createUserStateOperations } from "./users/user-operations.ts";

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import type { Tx } from "#core/engine/db/index.ts";
 import type { Caller, RequestContext } from "#core/kernel/operations/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
@@ -45,11 +46,17 @@ let state: string;
 let made: { by: string; operation: string; input: object }[];
 
 /** An operation that asks for approval before it changes anything. @returns the ID of its request. */
-function change(caller: Caller, more: Partial<ApprovalChangeRequest> = {}, cause?: RequestContext["cause"]) {
+function change(
+  caller: Caller,
+  more: Partial<ApprovalChangeRequest> = {},
+  cause?: RequestContext["cause"],
+  claim?: (tx: Tx) => Promise<void>,
+) {
   const wanted = { ...asked, state, ...more };
   return fixture.act(
     caller,
     async (context) => {
+      await claim?.(context.tx);
       const id = await approvals.requestApprovalIfRequired(context, wanted);
       expect(context.subject.action).toBe(id === null ? "change" : "change.request");
       if (id === null) made.push({ by: caller.name, operation: wanted.operation, input: wanted.input });
@@ -67,7 +74,8 @@ beforeAll(async () => {
     listUsers: async () => accounts,
     getRequiredPermission: (operation) =>
       operation === "snapshots.get" ? "snapshot.read" : "cluster.manage",
-    perform: (operation, caller, input, { cause }) => change(caller, { operation, input }, cause),
+    perform: (operation, caller, input, { cause }, claim) =>
+      change(caller, { operation, input }, cause, claim),
   });
 });
 beforeEach(() => {
@@ -128,7 +136,7 @@ describe("a change", () => {
   ])("that waits %s", async (_, ageMs, isKept) => {
     const old = await change(ada);
     fixture.setTime(ageMs);
-    await change(ada);
+    await change(bob);
     expect((await waiting()).includes(old)).toBe(isKept);
   });
 });
@@ -156,9 +164,19 @@ describe("a request", () => {
 
   it.each<[string, (id: string) => unknown, RegExp, number]>([
     ["is still approved after a week", () => fixture.setTime(weekMs), /^ok/, 0],
-    ["expires after that", () => fixture.setTime(weekMs + 1), /^not_found/, 1],
-    ["isn't approved after it was declined", (id) => approvals.decline(id, bob), /^not_found/, 0],
-    ["isn't approved twice", (id) => approve(id, bob).then(() => made.pop()), /^not_found/, 0],
+    ["expires after that", () => fixture.setTime(weekMs + 1), /^conflict: This request is no longer/, 1],
+    [
+      "isn't approved after it was declined",
+      (id) => approvals.decline(id, bob),
+      /^conflict: This request is no longer/,
+      0,
+    ],
+    [
+      "isn't approved twice",
+      (id) => approve(id, bob).then(() => made.pop()),
+      /^conflict: This request is no longer/,
+      0,
+    ],
     ["stays if the settings have changed", () => (state = "2"), /^conflict: The settings/, 1],
     [
       "of an old version, without a state, stays",
@@ -171,6 +189,52 @@ describe("a request", () => {
     await meanwhile(id);
     expect(await approve(id, bob)).toMatch(outcome);
     expect([made.length, (await waiting()).length]).toEqual([outcome.test("ok") ? 1 : 0, left]);
+  });
+
+  it.each<[string, (id: string) => Promise<string>]>([
+    ["a decline", (id) => refusal(approvals.decline(id, user("kim")))],
+    ["a withdrawal", (id) => refusal(approvals.decline(id, ada))],
+    ["another approval", (id) => approve(id, user("kim"))],
+  ])("is decided once if an approval meets %s", async (name, decide) => {
+    for (const isApprovalFirst of [true, false]) {
+      made = [];
+      const id = await change(ada);
+      const rival = isApprovalFirst ? null : decide(id);
+      const outcomes = await Promise.all([approve(id, bob), rival ?? decide(id)]);
+      expect(outcomes.toSorted()).toEqual([
+        "conflict: This request is no longer waiting for approval.",
+        "ok",
+      ]);
+      const isMade = outcomes[0] === "ok" || name === "another approval";
+      expect([made.length, await waiting()]).toEqual([isMade ? 1 : 0, []]);
+    }
+  });
+
+  it.each<[string, () => Promise<string>, number]>([
+    ["is returned if it is repeated", () => change(ada), 1],
+    [
+      "is returned if only its reason differs",
+      () => change(ada, { input: { on: false, reason: "again" } }),
+      1,
+    ],
+    ["isn't returned for another input", () => change(ada, { input: { on: true } }), 2],
+    ["isn't returned for other settings", () => change(ada, { state: "2" }), 2],
+    ["isn't returned for another operation", () => change(ada, copies), 2],
+    ["isn't returned to another user", () => change(bob), 2],
+    ["isn't returned to its user's token", () => change(tokenOf("ada")), 2],
+  ])("%s", async (_, repeat, count) => {
+    const ids = new Set([await change(ada), await repeat()]);
+    expect([ids.size, (await waiting()).length]).toEqual([count, count]);
+  });
+
+  it("for a plan is the only one, and its decline ends the twins that an earlier version has stored", async () => {
+    const plan = { operation: "recoveries.apply", state: "v-1" };
+    const [id, other] = [await change(ada, plan), await change(ada, { ...plan, state: "v-2" })];
+    expect(await refusal(change(bob, plan))).toMatch(/^conflict: This plan already waits .* by ada/);
+    const record = await fixture.prisma.approval.findUniqueOrThrow({ where: { id } });
+    await fixture.prisma.approval.create({ data: { ...record, id: "twin" } });
+    await approvals.decline(id, bob);
+    expect(await waiting()).toEqual([other]);
   });
 
   it("is refused for changed settings even if it would no longer need approval", async () => {

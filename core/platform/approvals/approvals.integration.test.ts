@@ -27,6 +27,7 @@ beforeAll(async () => {
     env: { SNAPKEEP_RESTORE_APPROVAL: "second-person" },
     clock: { nowMs: () => nowMs, monotonicMs: () => performance.now() },
   });
+  await snapkeep.execute("clusters.update", { id: clusterId, objectiveFollows: false }, systemCaller);
 });
 afterAll(async () => {
   await snapkeep?.remove();
@@ -68,7 +69,7 @@ describe("if a cluster requires approvals", () => {
 
   it("turning on retention needs an approval, and the requester can cancel the request", async () => {
     const save = (change: object, caller: UserCaller) =>
-      snapkeep.execute("retention.save", { clusterId, daily: 30, ...change }, caller);
+      snapkeep.execute("retention.save", { clusterId, daily: 30, leastDays: 0, ...change }, caller);
     const { id } = await save({}, ada);
     await snapkeep.execute("approvals.decline", { id }, ada);
     expect((await snapkeep.execute("retention.list", {})).retentions).toEqual([]);
@@ -140,7 +141,7 @@ describe("approvals themselves", () => {
 
   it("from before an update, without data to compare with, can't be approved", async () => {
     const save = { clusterId, cron: "0 5 * * *" };
-    await snapkeep.execute("schedules.save", { ...save, cron: "*/5 * * * *" }, systemCaller);
+    await snapkeep.execute("schedules.save", { ...save, cron: "*/5 * * * *", enabled: true }, systemCaller);
     const { id } = await snapkeep.execute("schedules.save", save, ada);
     await askRecords(snapkeep.dataFolder, `UPDATE "Approval" SET "state" = '' WHERE "id" = ?`, id);
     expect(await refusal(snapkeep.execute("approvals.agree", { id }, bob))).toMatch(
@@ -173,10 +174,18 @@ describe("every change that reduces backups waits for an approval, through any i
   let ownRetentionId: string;
   beforeAll(async () => {
     const system = { kind: "system", name: "test" } as const;
-    await snapkeep.execute("schedules.save", { clusterId, cron: "*/15 * * * *" }, system);
-    await snapkeep.execute("retention.save", { clusterId, daily: 7 }, system);
-    ({ id: ownRetentionId } = await snapkeep.execute("retention.save", { ...dc1, daily: 90 }, system));
-    ({ id: destinationId } = await snapkeep.execute("copies.saveDestination", { ...far, config }, system));
+    await snapkeep.execute("schedules.save", { clusterId, cron: "*/15 * * * *", enabled: true }, system);
+    await snapkeep.execute("retention.save", { clusterId, daily: 7, leastDays: 0 }, system);
+    ({ id: ownRetentionId } = await snapkeep.execute(
+      "retention.save",
+      { ...dc1, daily: 90, leastDays: 0 },
+      system,
+    ));
+    ({ id: destinationId } = await snapkeep.execute(
+      "copies.saveDestination",
+      { encryption: "none", ...far, config },
+      system,
+    ));
   });
   const settings = async () => [
     (await schedules()).map(({ id, cron, enabled }) => [id, cron, enabled]),
@@ -231,11 +240,10 @@ describe("every change that reduces backups waits for an approval, through any i
 
   it("and is made if it was requested before an upgrade", async () => {
     const { id } = await snapkeep.execute("schedules.save", { clusterId, cron: "0 */2 * * *" }, ada);
-    // As the last release stored it: the plain input, and the versions of the cluster's schedules.
-    const state = (await schedules()).map((one) => `${one.id}@${one.updatedAt}`).join(" ");
+    // Earlier versions stored the input without encryption.
     const older = JSON.stringify({ clusterId, cron: "0 */2 * * *" });
-    const sql = `UPDATE "Approval" SET "sealedInput" = NULL, "inputJson" = ?, "state" = ? WHERE "id" = ?`;
-    await askRecords(snapkeep.dataFolder, sql, older, state, id);
+    const sql = `UPDATE "Approval" SET "sealedInput" = NULL, "inputJson" = ? WHERE "id" = ?`;
+    await askRecords(snapkeep.dataFolder, sql, older, id);
     await snapkeep.execute("approvals.agree", { id }, bob);
     expect(await schedules()).toMatchObject([{ cron: "0 */2 * * *", enabled: true }]);
     expect((await waiting(bob)).map((one) => one.id)).not.toContain(id);

@@ -1,4 +1,6 @@
+import type { OperationTarget } from "#core/kernel/operations/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
+import type { ApprovalRecord } from "./store.ts";
 
 /** Destinations and channels belong to no cluster, whichever ones they serve. */
 const globalOperationTexts: Partial<Record<string, string>> = {
@@ -19,3 +21,10 @@ export const getApprovalScopes = ({
 /** The text for users who can't approve a request, and for alerts: without a name, location or recipient. */
 export const describeRequestPublicly = ({ operation, text }: { operation: string; text: string }): string =>
   describeGlobalOperation(operation) ?? text;
+
+export const toRequestTarget = ({ id, text, clusterId, datacenter }: ApprovalRecord): OperationTarget => ({
+  kind: "request",
+  id,
+  label: text,
+  scopes: [{ clusterId, datacenter }],
+});

@@ -1,8 +1,17 @@
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
+import { createNotFoundError } from "#core/kernel/errors.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
+import { toRequestTarget } from "./audience.ts";
 import { approvalList, approvalRef, declineApprovalInput } from "./contract.ts";
-import type { ApprovalService } from "./service.ts";
+import { type ApprovalService, createDecidedError } from "./service.ts";
 
-export function createApprovalOperations({ approvals }: { approvals: ApprovalService }) {
+export function createApprovalOperations({
+  approvals,
+  audit,
+}: {
+  approvals: ApprovalService;
+  audit: Pick<AuditService, "approvals">;
+}) {
   const decisionDefaults = {
     input: approvalRef,
     output: approvalRef,
@@ -11,8 +20,9 @@ export function createApprovalOperations({ approvals }: { approvals: ApprovalSer
     audit: "act",
     seenWith: "snapshot.read",
     target: async (_: OperationRunContext, { id }: { id: string }) => {
-      const { text, clusterId, datacenter } = await approvals.requirePendingRequest(id);
-      return { kind: "request", id, label: text, scopes: [{ clusterId, datacenter }] };
+      const record = await approvals.findPendingRequest(id);
+      if (record !== null) return toRequestTarget(record);
+      throw (await audit.approvals.hasDecision(id)) ? createDecidedError() : createNotFoundError("request");
     },
   } as const;
   return {

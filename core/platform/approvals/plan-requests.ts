@@ -1,13 +1,16 @@
 import { z } from "zod";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import type { ApprovalRecord } from "./store.ts";
 
 /** The plan of a partial restore that hasn't been applied. Users need access to all of its scopes to read it. */
 export type RequestedPlan = { scopes: readonly Scope[]; expiresAt: Date };
 
 /** The stored request to apply a plan. */
-export type PlanApprovalRequest = Pick<ApprovalRecord, "id" | "byUserId" | "byName" | "at"> & {
+export type PlanApprovalRequest = {
+  id: string;
+  byUserId: string | null;
+  byName: string;
+  at: Date;
   planId: string;
   reason: string;
   accepted: string[];
@@ -20,8 +23,5 @@ export const shownInput = defineStoredJson(
 );
 
 /** @returns null if the request isn't for a partial restore. */
-export const findPlanId = ({
-  operation,
-  state,
-}: Pick<ApprovalRecord, "operation" | "state">): string | null =>
+export const findPlanId = ({ operation, state }: { operation: string; state: string }): string | null =>
   operation === "recoveries.apply" ? state : null;

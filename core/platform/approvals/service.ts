@@ -1,10 +1,16 @@
+import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
-import type { OperationRunContext } from "#core/engine/db/index.ts";
+import type { OperationRunContext, Tx } from "#core/engine/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
-import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
-import { type Caller, findCallerUserId, type RequestContext } from "#core/kernel/operations/operation.ts";
+import {
+  type Caller,
+  findCallerUserId,
+  type OperationTarget,
+  type RequestContext,
+} from "#core/kernel/operations/operation.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { createDatacenterLabeler, insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
@@ -16,7 +22,7 @@ import {
   type UserView,
 } from "#core/platform/access/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { describeRequestPublicly, getApprovalScopes } from "./audience.ts";
+import { describeRequestPublicly, getApprovalScopes, toRequestTarget } from "./audience.ts";
 import type { ApprovalList } from "./contract.ts";
 import { findPlanId, type PlanApprovalRequest, type RequestedPlan, shownInput } from "./plan-requests.ts";
 import type { ApprovalRecord, ApprovalStore } from "./store.ts";
@@ -50,6 +56,8 @@ export const createSettingsChangedError = (): AppError =>
   createConflictError(
     "The settings have changed since this was requested. Decline it and make the change again.",
   );
+export const createDecidedError = (): AppError =>
+  createConflictError("This request is no longer waiting for approval.");
 type RequestTarget = Pick<ApprovalChangeRequest, "operation" | "clusterId" | "datacenter">;
 export type ApprovalService = ReturnType<typeof createApprovalService>;
 
@@ -64,17 +72,32 @@ export function createApprovalService(deps: {
   getRequiredPermission: (operation: string) => Permission;
   /** @returns null if the plan of a partial restore is gone or was used. */
   findPlan: (id: string) => Promise<RequestedPlan | null>;
-  /** Runs an operation as the given caller. */
-  perform: (operation: string, caller: Caller, input: object, request: RequestContext) => Promise<unknown>;
+  /** Runs an operation as the given caller, with `claim` as the first step of its transaction. */
+  perform: (
+    operation: string,
+    caller: Caller,
+    input: object,
+    request: RequestContext,
+    claim: (tx: Tx) => Promise<void>,
+  ) => Promise<unknown>;
 }) {
   const { store, clusters, box, clock } = deps;
   const getExpiryCutoff = () => new Date(clock.nowMs() - validMs);
 
+  async function findPendingRequest(id: string): Promise<ApprovalRecord | null> {
+    const record = await store.find(id);
+    return record === null || record.at < getExpiryCutoff() ? null : record;
+  }
+
   async function requirePendingRequest(id: string): Promise<ApprovalRecord> {
-    const pendingRequest = await store.find(id);
-    if (pendingRequest === null || pendingRequest.at < getExpiryCutoff())
-      throw createNotFoundError("request");
-    return pendingRequest;
+    const record = await findPendingRequest(id);
+    if (record === null) throw createDecidedError();
+    return record;
+  }
+
+  /** Of two decisions, only one can remove the request. An approval whose change fails puts it back with its rollback. */
+  async function claimRequest(record: ApprovalRecord, tx?: Tx): Promise<void> {
+    if (!(await store.remove(record, tx))) throw createDecidedError();
   }
 
   const getRequiredAccess = (change: RequestTarget) => ({
@@ -105,7 +128,41 @@ export function createApprovalService(deps: {
     );
   }
 
-  /** Stores a request. Its input is encrypted, because it can contain a token or a key. @returns its ID. */
+  /** A second attempt can have another reason, such as the address of another CI job. */
+  function hasSameInput(record: ApprovalRecord, input: object): boolean {
+    const [stored, repeated] = [decryptInput(record), JSON.stringify(input)].map((json) => ({
+      ...storedInput.read(json),
+      reason: null,
+    }));
+    return isDeepStrictEqual(stored, repeated);
+  }
+
+  /**
+   * @returns the waiting request that this one repeats.
+   * @throws AppError `conflict` if its plan has another request, which would outlive the decline of this one.
+   */
+  async function findRepeatedRequest(change: ApprovalChangeRequest, caller: Caller) {
+    const similarRequests = (await store.list(getExpiryCutoff())).filter(
+      ({ operation, state }) => operation === change.operation && state === change.state,
+    );
+    const repeatedRequest = similarRequests.find(
+      (record) =>
+        record.byUserId === findCallerUserId(caller) &&
+        record.byName === caller.name &&
+        hasSameInput(record, change.input),
+    );
+    const [otherRequest] = similarRequests;
+    if (repeatedRequest === undefined && otherRequest !== undefined && findPlanId(change) !== null)
+      throw createConflictError(
+        `This plan already waits for approval, with a request by ${otherRequest.byName}. To change the request, withdraw or decline it first.`,
+      );
+    return repeatedRequest ?? null;
+  }
+
+  /**
+   * Stores a request, unless the same one waits. Its input is encrypted, because it can contain a token or a key.
+   * @returns its ID.
+   */
   async function createApprovalRequest(
     { caller, subject, tx }: OperationRunContext,
     change: ApprovalChangeRequest,
@@ -114,9 +171,11 @@ export function createApprovalService(deps: {
     const { name } = await clusters.get(clusterId);
     // The log must not say that the change was made.
     subject.action = `${subject.action}.request`;
-    const id = newApprovalId();
+    const repeatedRequest = await findRepeatedRequest(change, caller);
+    const id = repeatedRequest?.id ?? newApprovalId();
     // The approval's entry has this ID as its target, which links the two in the audit log.
     subject.correlationId = id;
+    if (repeatedRequest !== null) return id;
     const by = { byUserId: findCallerUserId(caller), byName: caller.name, at: new Date(clock.nowMs()) };
     const text = `${change.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
     const input = {
@@ -153,7 +212,7 @@ export function createApprovalService(deps: {
   }
 
   return {
-    requirePendingRequest,
+    findPendingRequest,
     mustWaitForApprover,
     createApprovalRequest,
 
@@ -241,18 +300,23 @@ export function createApprovalService(deps: {
           userMessage: "You can't approve your own request.",
         });
       const input = storedInput.read(decryptInput(record));
-      await deps.perform(operation, caller, input, {
-        ...context.request,
-        cause: { kind: "approval", state },
-      });
-      await store.remove(id);
+      const request: RequestContext = { ...context.request, cause: { kind: "approval", state } };
+      await deps.perform(operation, caller, input, request, (tx) => claimRequest(record, tx));
     },
 
     /** @throws AppError `forbidden` for users who don't have the permission for the change either. */
     async decline(id: string, caller: Caller): Promise<void> {
-      const reason = findRefusalReason(caller, await requirePendingRequest(id));
+      const record = await requirePendingRequest(id);
+      const reason = findRefusalReason(caller, record);
       if (reason !== null) throw new AppError({ code: "forbidden", userMessage: `${reason}.` });
-      await store.remove(id);
+      await claimRequest(record);
+    },
+
+    /** Includes the requests of the user's API tokens. @returns their targets for the audit log. */
+    async declineRequestsOfUser(userId: string, tx: Tx): Promise<OperationTarget[]> {
+      const records = (await store.list(getExpiryCutoff())).filter(({ byUserId }) => byUserId === userId);
+      for (const record of records) await store.remove(record, tx);
+      return records.map(toRequestTarget);
     },
   };
 }

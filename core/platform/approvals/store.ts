@@ -1,5 +1,6 @@
 import type { Approval } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
+import { findPlanId } from "./plan-requests.ts";
 
 export type ApprovalRecord = Approval;
 export type ApprovalStore = ReturnType<typeof createApprovalStore>;
@@ -11,6 +12,15 @@ export function createApprovalStore({ prisma }: Database) {
     find: (id: string) => prisma.approval.findUnique({ where: { id } }),
     create: (data: ApprovalRecord, tx: Tx) => tx.approval.create({ data }),
     removeBefore: (time: Date, tx: Tx) => tx.approval.deleteMany({ where: { at: { lt: time } } }),
-    remove: (id: string) => prisma.approval.deleteMany({ where: { id } }),
+    /**
+     * Up to 1.10, a plan could get several requests, which one decision ends together.
+     * @returns false if it was already gone.
+     */
+    async remove({ id, operation, state }: ApprovalRecord, tx: Tx = prisma): Promise<boolean> {
+      const { count } = await tx.approval.deleteMany({ where: { id } });
+      if (count > 0 && findPlanId({ operation, state }) !== null)
+        await tx.approval.deleteMany({ where: { operation, state } });
+      return count > 0;
+    },
   };
 }

@@ -22,7 +22,7 @@ it("a cluster that is added again under its name continues with its history, sch
   const destination = path.join(folder, "copies");
   mkdirSync(destination);
   const config = { kind: "folder", path: destination } as const;
-  await snapkeep.execute("copies.saveDestination", { name: "disk", clusterId, config });
+  await snapkeep.execute("copies.saveDestination", { encryption: "none", name: "disk", clusterId, config });
   expect((await snapkeep.auditRows()).at(-1)).toMatchObject({ action: "destination.set", clusterId: null });
   const before = await snapkeep.take({ clusterId });
   await snapkeep.execute("clusters.remove", { id: clusterId });
@@ -43,7 +43,7 @@ it("a destination for all clusters gets the snapshots of one that is added later
   const snapkeep = await startRuntime({ consulAddress: "" });
   const config = { kind: "folder", path: path.join(folder, "all") } as const;
   mkdirSync(config.path);
-  await snapkeep.execute("copies.saveDestination", { name: "disk", config });
+  await snapkeep.execute("copies.saveDestination", { encryption: "none", name: "disk", config });
   const added = await snapkeep.execute("clusters.create", {
     name: "prod",
     addresses: [consul.server.httpAddress],

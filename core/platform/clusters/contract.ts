@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { consulToken } from "#core/kernel/consul/consul-token.ts";
+import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { hasTokenParameter, repairPastedPem, tidyAddress } from "#core/kernel/text/pasted-text.ts";
 import { clusterDefaults, healthStates, restoreApprovals, watchedFoldersMax } from "./names.ts";
 
@@ -61,7 +62,7 @@ export const clusterInput = z.object({
     .default(clusterDefaults.objectiveMinutes),
   /**
    * Whether the RPO of a datacenter with an enabled schedule is that schedule's longest interval plus an hour. undefined
-   * keeps the value, unless `objectiveMinutes` changes; initially false.
+   * keeps the value, unless `objectiveMinutes` changes. Initially true, unless `objectiveMinutes` is given.
    */
   objectiveFollows: z.boolean().optional(),
   /** Whether restores into this cluster require approval. undefined keeps the value; initially `none`. */
@@ -80,6 +81,11 @@ export const clusterInput = z.object({
   liveCheck: z.boolean().optional(),
 });
 export type ClusterInput = z.input<typeof clusterInput>;
+export const newClusterInput = z.object({
+  ...toEditShape(clusterInput.shape),
+  ...clusterInput.pick({ name: true, addresses: true }).shape,
+});
+export const editClusterInput = z.object({ ...toEditShape(clusterInput.shape), id: z.string().max(200) });
 
 /** Addresses of a cluster that lead to other servers than its other ones. */
 const addressSide = z.object({

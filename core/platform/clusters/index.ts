@@ -1,10 +1,11 @@
 export { createHealthMonitor, type HealthMonitor } from "./health.ts";
+export { assertValidClusterInput } from "./input-checks.ts";
 export { createClusterOperations } from "./operations.ts";
 export { areAllAddressesNew, hasNewAddress } from "./other-addresses.ts";
 export { readHealth } from "./read-health.ts";
 export { createSavedDatacenters } from "./saved-datacenters.ts";
 export { readServerStatuses } from "./server-answers.ts";
-export { readAnsweringServers } from "./servers/answering.ts";
+export { readAnsweringServers, readPeers } from "./servers/answering.ts";
 export { haveServersChangedSinceCheck, OtherServersError } from "./servers/checked.ts";
 export { withAddressCheck } from "./servers/checked-client.ts";
 export { assertRoutedToDatacenter } from "./servers/misrouting.ts";

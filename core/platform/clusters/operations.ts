@@ -9,12 +9,13 @@ import { clusterAuditFields, toAuditedCluster } from "./audit-fields.ts";
 import {
   agentAnswer,
   agentQuestion,
-  clusterInput,
   clusterList,
   clusterRef,
   clusterView,
   connectionReport,
   datacenterRef,
+  editClusterInput,
+  newClusterInput,
   serverAnswers,
   testConnectionInput,
 } from "./contract.ts";
@@ -107,7 +108,7 @@ export function createClusterOperations(deps: {
     }),
     "clusters.create": defineOperation({
       api: ["POST /clusters", "Add a cluster"],
-      input: clusterInput,
+      input: newClusterInput,
       output: clusterView,
       permission: "cluster.manage",
       audit: "change",
@@ -131,7 +132,7 @@ export function createClusterOperations(deps: {
     }),
     "clusters.update": defineOperation({
       api: ["PUT /clusters/{id}", "Update a cluster"],
-      input: clusterInput.extend({ id: z.string().max(200) }),
+      input: editClusterInput,
       output: clusterView.extend({ waiting }),
       whileWaiting: async (_, { id }) => ({ ...(await clusters.get(id)), waiting: true }),
       permission: "cluster.manage",

@@ -26,15 +26,9 @@ const seenDatacenter = datacenterHealth
     unhealthySince: true,
   })
   .extend({
-    raftServers: raftServerList.optional(),
+    raftServers: raftServerList.default([]),
     trail: serverTrail.optional(),
-    /** Up to 1.4, only the IDs were stored. */
-    serverIds: z.array(z.string()).default([]),
-  })
-  .transform(({ serverIds, raftServers, ...facts }) => ({
-    ...facts,
-    raftServers: raftServers ?? serverIds.map((id) => ({ id, address: "" })),
-  }));
+  });
 const seenList = z.array(seenDatacenter);
 const storedSeen = defineStoredJson("the last known state of datacenters", seenList);
 const storedRemoved = defineStoredJson("the list of removed datacenters", z.array(z.string()));

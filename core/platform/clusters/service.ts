@@ -6,11 +6,12 @@ import { newClusterId } from "#core/kernel/ids.ts";
 import type { Proxies } from "#core/kernel/network/proxies.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { createChangeGuards } from "#core/kernel/operations/change-guards.ts";
+import { completeEdit } from "#core/kernel/operations/edit-input.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { createClients } from "./clients.ts";
 import { createConnectionTester } from "./connection-tester.ts";
-import type { ClusterView, clusterInput } from "./contract.ts";
+import { type ClusterView, clusterInput, type editClusterInput, type newClusterInput } from "./contract.ts";
 import { createCredentials } from "./credentials.ts";
 import { createEnvironmentCluster } from "./environment-cluster.ts";
 import {
@@ -146,7 +147,12 @@ export function createClusterService(deps: {
     /** Only to find out whether an edit has changed them. */
     readSecrets: async (id: string) => decryptSecrets(await requireRow(id)),
 
-    async create(input: Input, tx: Tx): Promise<ClusterView> {
+    async create(edit: z.output<typeof newClusterInput>, tx: Tx): Promise<ClusterView> {
+      const input = completeEdit(
+        clusterInput,
+        { objectiveFollows: edit.objectiveMinutes === undefined },
+        edit,
+      );
       assertValidClusterInput(input, targets);
       await assertNameFree(input.name, null);
       const id = (await store.findRemovedClusterId(input.name)) ?? newClusterId();
@@ -163,12 +169,19 @@ export function createClusterService(deps: {
       return toClusterView(created);
     },
 
-    async update(id: string, submittedInput: Input, tx: Tx): Promise<ClusterView> {
+    async update(
+      id: string,
+      edit: Omit<z.output<typeof editClusterInput>, "id">,
+      tx: Tx,
+    ): Promise<ClusterView> {
       const before = await requireRow(id);
-      // A program that only knows the number expects a new one to apply.
-      const stillFollows =
-        before.objectiveFollows && submittedInput.objectiveMinutes === before.objectiveMinutes;
-      const input = { ...submittedInput, objectiveFollows: submittedInput.objectiveFollows ?? stillFollows };
+      const { name, tlsServerName, tlsVerify, objectiveMinutes } = before;
+      // A program that sends a new number expects it to apply.
+      const objectiveFollows =
+        before.objectiveFollows && (edit.objectiveMinutes ?? objectiveMinutes) === objectiveMinutes;
+      const addresses = parseClusterTextList(before.addressesJson);
+      const saved = { name, addresses, tlsServerName, tlsVerify, objectiveMinutes, objectiveFollows };
+      const input = completeEdit(clusterInput, saved, edit);
       managed.assertNotManaged(id);
       if (before.source === "environment") return updateWithoutConnection(before, input, tx);
       assertValidClusterInput(input, targets);

@@ -251,14 +251,6 @@ it("leaves out keys that have become locks since the comparison", async () => {
   });
 });
 
-it("offers changed config entries for the picked snapshot", async () => {
-  await fixture.snapkeep().take();
-  const { reverted } = await fixture
-    .snapkeep()
-    .execute("datacenters.pick", { ...dc, snapshotId: fixture.snapshotId });
-  expect(reverted.at(-1)?.selections).toEqual([{ kind: "config-entry", identity: "service-defaults/shop" }]);
-});
-
 it("a comparison with another cluster deletes nothing, and a plan needs the permission for both", async () => {
   const { execute } = fixture.snapkeep();
   const { httpAddress, token } = fixture.target;

@@ -98,7 +98,7 @@ async function playStory(snapkeep: TestRuntime, story: Story) {
   );
   await snapkeep.runtime.checkLive();
   for (const { id, snapshot } of (await snapkeep.execute("losses.list", dc)).datacenters[0]?.losses ?? [])
-    if (snapshot.snapshotId === good.id)
+    if (snapshot?.snapshotId === good.id)
       await snapkeep.execute("losses.markIntended", { id, reason: "no longer used" });
   const earlier = await read();
   await write(story.accident, (name) => !intended.includes(name));

@@ -179,3 +179,27 @@ it("a file from before the index fell brings back old values, and only later wri
     "rewritten",
   ]);
 });
+
+it.each([
+  ["nothing", [], "rewritten"],
+  ["this version", [0], "unsure"],
+  ["an earlier version", [-1], "rewritten"],
+  ["a version whose index is unknown", [null], "unsure"],
+])("knows whether a later write is a hotfix if Snapkeep has restored %s", async (_, offsets, fate) => {
+  const snapshot = replay([key("a", 1), key("a", 2)]);
+  const live = replay([key("a", 1), idle, key("a", null), key("a", 1)]);
+  const { line } = differencesOf(snapshot, live)[0] ?? expect.unreachable();
+  const ownWrites = offsets.map((offset) => ({
+    kind: "kv" as const,
+    id: line.id,
+    index: offset === null ? 0 : (line.after?.modifyIndex ?? 0) + offset,
+  }));
+  const rules = await buildLostWriteRules(
+    await toHistory(snapshot),
+    await toHistory(live),
+    null,
+    null,
+    ownWrites,
+  );
+  expect(rules.classifyDifference(line)).toBe(fate);
+});

@@ -11,7 +11,7 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { restorableKinds } from "#core/restore/partial/contract.ts";
-import { toKindAndIdentity } from "#core/restore/partial/index.ts";
+import { toKindAndIdentity, type WrittenItem } from "#core/restore/partial/index.ts";
 import type { DifferenceFate } from "./contract.ts";
 import type { DifferenceFocusRules } from "./focus.ts";
 import { toRestorableKind } from "./left-out.ts";
@@ -20,12 +20,14 @@ import { toRestorableKind } from "./left-out.ts";
  * @param survivorIndex the highest raft index of the servers that came back from an outage, if all are known
  * @param earlierHistory what the datacenter had before its index fell, if that was before the snapshot. A file from that time
  *   brings back old values with higher indexes than the snapshot's, and those are no hotfixes.
+ * @param ownWrites what partial restores and undos have written since the snapshot. They give old values new indexes, too.
  */
 export async function buildLostWriteRules(
   snapshot: SnapshotHistory,
   live: SnapshotHistory,
   survivorIndex: number | null,
   earlierHistory: SnapshotHistory | null = null,
+  ownWrites: readonly Pick<WrittenItem, "kind" | "id" | "index">[] = [],
 ): Promise<DifferenceFocusRules> {
   const { highestFork } = await compareHistories(snapshot, live);
   // A survivor that is ahead of the snapshot has later writes, which must stay.
@@ -37,6 +39,12 @@ export async function buildLostWriteRules(
     earlierHistory ? (await compareHistories(earlierHistory, live)).highestFork : 0,
   );
   const wasCreatedLater = await buildCreatedAfterTest(high, [snapshot, live]);
+  const ownIndexes = new Set(
+    ownWrites.map(({ kind, id, index }) => `${index} ${toKindAndIdentity(kind, id)}`),
+  );
+  // If the index of Snapkeep's write is unknown, any write may be that one.
+  const isOwnWrite = ({ kind, id, after }: DifferenceLine): boolean =>
+    [after?.modifyIndex, 0].some((index) => ownIndexes.has(`${index} ${toKindAndIdentity(kind, id)}`));
 
   /** `newer`: the snapshot has nothing that the datacenter has missed. */
   function classifyDifference(line: DifferenceLine): DifferenceFate | "newer" {
@@ -55,7 +63,7 @@ export async function buildLostWriteRules(
     }
     if (after.modifyIndex <= low) return after.modifyIndex < before.modifyIndex ? "lost" : "unsure";
     if (before.modifyIndex <= low) return "newer";
-    return after.modifyIndex > highestOld ? "rewritten" : "unsure";
+    return after.modifyIndex > highestOld && !isOwnWrite(line) ? "rewritten" : "unsure";
   }
   // Without a fork, nothing is preselected: a manual restore is usually deliberate.
   const isMeant = (line: DifferenceLine): boolean =>

@@ -198,11 +198,12 @@ it("an undo doesn't fall back to an upload of another cluster's archive", async 
   const staging = await startConsulServer({ dev: true });
   onTestFinished(() => staging.stop());
   const address = staging.server.httpAddress;
-  const { id } = await snapkeep.execute("clusters.create", { name: "staging", addresses: [address] });
-  await snapkeep.take({ clusterId: id, datacenter: "dc1" });
   const earlier = await beatAndTake();
   const archive = Buffer.from(await (await fetch(`${address}/v1/snapshot`)).arrayBuffer());
+  // The wrong label is only accepted while Snapkeep doesn't know the other cluster.
   await uploadArchive(snapkeep, archive, dc);
+  const { id } = await snapkeep.execute("clusters.create", { name: "staging", addresses: [address] });
+  await snapkeep.take({ clusterId: id, datacenter: "dc1" });
   const before = await beatAndTake();
   await write(inApp("url"), "bad");
   const after = await beatAndTake();

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
+import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { drillPhases, drillStates } from "./names.ts";
 
 export * from "./names.ts";
@@ -114,6 +115,8 @@ export const drillSchedule = z.object({
   timeZone: z.string(),
   words: z.string(),
   enabled: z.boolean(),
+  /** Set if the schedule is managed in the settings file and can't be changed here. */
+  fixed: z.string().nullable(),
   byName: z.string(),
   updatedAt: z.string(),
   /** null while it is disabled. */
@@ -131,4 +134,7 @@ export const saveDrillScheduleInput = z.object({
   timeZone: z.string().trim().max(100).default("UTC"),
   enabled: z.boolean().default(true),
 });
-export type SaveDrillScheduleInput = z.input<typeof saveDrillScheduleInput>;
+export const editDrillScheduleInput = z.object({
+  ...toEditShape(saveDrillScheduleInput.shape),
+  ...saveDrillScheduleInput.pick({ clusterId: true, datacenter: true }).shape,
+});

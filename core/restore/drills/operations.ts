@@ -15,7 +15,7 @@ import {
   drillRef,
   drillRow,
   drillScheduleList,
-  saveDrillScheduleInput,
+  editDrillScheduleInput,
   startDrillInput,
 } from "./contract.ts";
 import type { DrillService } from "./service.ts";
@@ -113,7 +113,7 @@ function createScheduleOperations({ drills, clusters }: { drills: DrillService; 
     }),
     "drills.saveSchedule": defineOperation({
       api: ["PUT /drill-schedules", "Set the drill schedule of a datacenter"],
-      input: saveDrillScheduleInput,
+      input: editDrillScheduleInput,
       output: savedRef,
       whileWaiting: toWaitingResponse,
       permission: "drill.run",

@@ -208,7 +208,11 @@ describe("a schedule", () => {
     });
     expect((await schedule())?.nextAt).toBeNull();
     nowMs = beginMs + dayMs;
-    const second = await snapkeep.execute("drills.saveSchedule", { ...dc, cron: "30 5 * * *" });
+    const second = await snapkeep.execute("drills.saveSchedule", {
+      ...dc,
+      cron: "30 5 * * *",
+      enabled: true,
+    });
     expect(second).toEqual(first);
     for (const [cron, words] of [
       ["0 25 * * *", "0 25 * * * isn't a valid cron expression: Invalid value for hour: 25."],

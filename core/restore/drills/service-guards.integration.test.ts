@@ -1,6 +1,7 @@
 import { rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { beforeEach, expect, it } from "vitest";
+import { createManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { writeArchive } from "#testing/data/archive-writer.ts";
@@ -51,6 +52,7 @@ beforeEach(async () => {
     ...fixture.services,
     store: createDrillStore(fixture.db),
     folder: path.join(fixture.folder, "drills"),
+    managed: createManagedSettings(),
     where,
     timeLimitMs: 60_000,
   });

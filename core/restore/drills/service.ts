@@ -2,8 +2,10 @@ import type { z } from "zod";
 import type { OperationRunContext, Tx } from "#core/engine/db/index.ts";
 import { createConflictError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newDrillId, newDrillScheduleId } from "#core/kernel/ids.ts";
+import { completeEdit } from "#core/kernel/operations/edit-input.ts";
 import type { OperationCause } from "#core/kernel/operations/operation.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import {
   assertCronSchedule,
   assertUnambiguousZone,
@@ -24,12 +26,13 @@ import {
   locateConsul,
   removeDrillLeftovers,
 } from "#core/restore/temp-consul/index.ts";
-import type {
-  DrillAbility,
-  DrillPage,
-  DrillRow,
-  DrillSchedule,
-  drillListInput,
+import {
+  type DrillAbility,
+  type DrillPage,
+  type DrillRow,
+  type DrillSchedule,
+  type drillListInput,
+  type editDrillScheduleInput,
   saveDrillScheduleInput,
 } from "./contract.ts";
 import { toDrillRow } from "./rows.ts";
@@ -49,8 +52,8 @@ type Slot = Extract<OperationCause, { kind: "slot" }>;
  * Restores archives into temporary Consul servers, one at a time, because each needs as much memory and disk as a real
  * server.
  */
-export function createDrillService(deps: DrillDeps) {
-  const { store, snapshots, clusters, clock, log, db, audit } = deps;
+export function createDrillService(deps: DrillDeps & { managed: ManagedSettings }) {
+  const { store, snapshots, clusters, clock, log, db, audit, managed } = deps;
   const jobs = createJobs<DrillJobProgress>({ audit, db, log, noun: "drill" });
 
   const toView = (row: DrillRecord): DrillRow => toDrillRow(row, jobs.get(row.id)?.progress.phase ?? null);
@@ -87,6 +90,7 @@ export function createDrillService(deps: DrillDeps) {
       timeZone,
       words: describeCron(cron),
       enabled,
+      fixed: managed.getManagedReason(id),
       byName,
       updatedAt: record.updatedAt.toISOString(),
       nextAt: next?.toISOString() ?? null,
@@ -182,15 +186,28 @@ export function createDrillService(deps: DrillDeps) {
     listSchedules: async (reach: Reach): Promise<DrillSchedule[]> =>
       Promise.all((await store.listSchedules(reach)).map(loadScheduleView)),
     getSchedule: (id: string) => loadDrillSchedule(store, id),
-    async saveSchedule(input: z.output<typeof saveDrillScheduleInput>, byName: string, tx: Tx) {
-      assertCronSchedule(input, new Date(clock.nowMs()));
-      const { before, after } = await buildScheduleChange(store, input, { byName, nowMs: clock.nowMs(), tx });
+    async saveSchedule(edit: z.output<typeof editDrillScheduleInput>, byName: string, tx: Tx) {
+      const before = await store.findScheduleByDatacenter(edit.clusterId, edit.datacenter, tx);
+      if (before !== null) managed.assertNotManaged(before.id);
+      const input = completeEdit(saveDrillScheduleInput, before, edit);
+      const now = new Date(clock.nowMs());
+      assertCronSchedule(input, now);
       assertUnambiguousZone(input.timeZone, before?.timeZone);
+      const after: DrillScheduleRecord = {
+        ...input,
+        id: before?.id ?? newDrillScheduleId(),
+        byName,
+        createdAt: before?.createdAt ?? now,
+        updatedAt: now,
+        lastSlotAt: null,
+        lastSeenAt: null,
+      };
       await store.putSchedule(after, tx);
       return { before, after };
     },
     async removeSchedule(id: string, tx: Tx): Promise<DrillScheduleRecord> {
       const schedule = await loadDrillSchedule(store, id);
+      managed.assertNotManaged(id);
       await store.removeSchedule(id, tx);
       return schedule;
     },
@@ -210,30 +227,6 @@ export function createDrillService(deps: DrillDeps) {
     /** Ends the running drill and waits until its files are removed. */
     stop: () => jobs.stop(),
   };
-}
-
-/** Builds the datacenter's new or changed schedule. It first runs at the next scheduled time after now. */
-async function buildScheduleChange(
-  store: DrillStore,
-  input: Pick<DrillScheduleRecord, "clusterId" | "datacenter" | "cron" | "timeZone" | "enabled">,
-  { byName, nowMs, tx }: { byName: string; nowMs: number; tx: Tx },
-): Promise<{ before: DrillScheduleRecord | null; after: DrillScheduleRecord }> {
-  const before = await store.findScheduleByDatacenter(input.clusterId, input.datacenter, tx);
-  const now = new Date(nowMs);
-  const after: DrillScheduleRecord = {
-    id: before?.id ?? newDrillScheduleId(),
-    clusterId: input.clusterId,
-    datacenter: input.datacenter,
-    cron: input.cron,
-    timeZone: input.timeZone,
-    enabled: input.enabled,
-    byName,
-    createdAt: before?.createdAt ?? now,
-    updatedAt: now,
-    lastSlotAt: null,
-    lastSeenAt: null,
-  };
-  return { before, after };
 }
 
 async function loadDrillSchedule(store: DrillStore, id: string): Promise<DrillScheduleRecord> {

@@ -76,6 +76,49 @@ const ended = (id: string) =>
 const isUntouched = async () => (await readKey(consul.target(), "later")) === "after the snapshot";
 
 describe("if a cluster's restores need an approval", () => {
+  it("a repeated request returns the one that waits, unless it has another token", async () => {
+    const repeatedInput = await input();
+    const ask = async (more: Partial<StartRestoreInput> = {}) =>
+      (await snapkeep.execute("restores.request", { ...repeatedInput, ...more }, ada)).id;
+    const ids = [await ask(), await ask({ reason: "second try" }), await ask({ token: randomUUID() })];
+    expect(ids.map((id) => id === ids[0])).toEqual([true, true, false]);
+    for (const id of new Set(ids))
+      await snapkeep.execute("restores.decline", { id, reason: "wrong snapshot" }, bob);
+    expect(ids).not.toContain(
+      await ask().then(async (id) => (await snapkeep.execute("restores.cancel", { id }, ada)).id),
+    );
+  });
+
+  it.each(["disable", "remove"] as const)(
+    "people.%s declines the requests of the user and their tokens",
+    async (act) => {
+      const grants = [{ role: "administrator", clusterId: null, datacenter: null } as const];
+      await snapkeep.execute("people.create", { name: `stays-${act}`, grants });
+      const { id: userId, name } = await snapkeep.execute("people.create", { name: `leaves-${act}`, grants });
+      const silence = { clusterId, datacenter: null, minutes: 60, reason: "maintenance" };
+      const restoreIds = [
+        await request({ ...ada, userId, name }),
+        await request(token(userId)),
+        await request(bob),
+      ];
+      const silenceIds: string[] = [];
+      for (const caller of [{ ...administrator, userId, name }, administrator])
+        silenceIds.push((await snapkeep.execute("silences.create", silence, caller)).id);
+      await snapkeep.execute(`people.${act}`, { id: userId });
+      const states = await Promise.all(restoreIds.map(async (id) => (await read(id)).state));
+      expect(states).toEqual(["declined", "declined", "waiting"]);
+      expect((await snapkeep.execute("approvals.list", {})).waiting).toMatchObject([{ id: silenceIds[1] }]);
+      expect(await refusal(snapkeep.execute("approvals.agree", { id: String(silenceIds[0]) }))).toBe(
+        "conflict: This request is no longer waiting for approval.",
+      );
+      const entries = (await snapkeep.auditRows()).filter(({ reason }) => reason === `${name} was ${act}d`);
+      expect(entries.map(({ targetId }) => targetId).sort()).toEqual(
+        [silenceIds[0], ...restoreIds.slice(0, 2)].sort(),
+      );
+      await snapkeep.execute("restores.cancel", { id: String(restoreIds[2]) }, bob);
+    },
+  );
+
   it("nobody starts one alone: the request waits, and starts when another user approves it", async () => {
     expect(await refusal(snapkeep.execute("restores.start", await input(), ada))).toBe(
       "conflict: Restores in this cluster require approval. Request approval instead.",

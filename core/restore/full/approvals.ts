@@ -1,16 +1,18 @@
+import { isDeepStrictEqual } from "node:util";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import { AppError, createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
-import type { PreparedJob } from "#core/platform/jobs/index.ts";
+import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
 import { findApprovalRefusal } from "./approver.ts";
 import { approvalValidMs } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import type { RestoreState } from "./names.ts";
-import type { createRestoreRowWriter, NewRestoreRowDeps } from "./new-row.ts";
+import type { createRestoreRowWriter, NewRestoreRow, NewRestoreRowDeps } from "./new-row.ts";
+import type { RestoreSecrets } from "./run/deps.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
-import { createRestoreSubject } from "./system-subject.ts";
+import { createRestoreSubject, toRestoreAuditTarget } from "./system-subject.ts";
 
 /** If the clock was set back further than this, the age of a request is unknown. */
 const clockSlackMs = 60_000;
@@ -22,6 +24,14 @@ type Deps = Pick<NewRestoreRowDeps, "snapshots" | "preflights" | "clock" | "runn
   jobs: RestoreJobs;
   newRows: ReturnType<typeof createRestoreRowWriter>;
 };
+
+/** What a requester has entered besides the row. */
+const toChoices = ({ token, tokenAfter, repairFor, saveTokenFor }: RestoreSecrets) => ({
+  token,
+  tokenAfter,
+  repairs: repairFor !== undefined,
+  savesToken: saveTokenFor !== undefined,
+});
 
 /** Restores that wait for approval. Each is bound to its exact request and expires. */
 export function createRestoreApprovals(deps: Deps) {
@@ -81,6 +91,12 @@ export function createRestoreApprovals(deps: Deps) {
     return true;
   }
 
+  async function decline(id: string, approver: Caller, reason: string, tx: Tx): Promise<void> {
+    const text = `${approver.name} declined the request: ${reason}. Nothing was sent to Consul.`;
+    if (!(await endWaitingRequest(id, "declined", text, tx)))
+      throw createConflictError("This restore is no longer waiting for approval.");
+  }
+
   return {
     readRequestSource,
 
@@ -111,10 +127,26 @@ export function createRestoreApprovals(deps: Deps) {
       return { id: request.id, start: jobs.createStarter({ ...request, ...data }, secrets) };
     },
 
-    async decline(id: string, approver: Caller, reason: string, tx: Tx): Promise<void> {
-      const text = `${approver.name} declined the request: ${reason}. Nothing was sent to Consul.`;
-      if (!(await endWaitingRequest(id, "declined", text, tx)))
-        throw createConflictError("This restore is no longer waiting for approval.");
+    decline,
+
+    /** Includes the requests of the user's API tokens. @returns their targets for the audit log. */
+    async declineRequestsOfUser(userId: string, decliner: Caller, reason: string, tx: Tx) {
+      const requests = (await store.listWaiting()).filter(({ byUserId }) => byUserId === userId);
+      for (const { id } of requests) await decline(id, decliner, reason, tx);
+      return requests.map(toRestoreAuditTarget);
+    },
+
+    /** @returns the waiting request that this one repeats. A restart makes a request with a typed token a new one. */
+    async findRepeatedRequest(newRow: NewRestoreRow, by: StartedBy, secrets: RestoreSecrets) {
+      const isRepeated = (request: RestoreRecord): boolean =>
+        request.preflightId === newRow.preflightId &&
+        request.byUserId === by.userId &&
+        request.byName === by.name &&
+        request.withoutSafetyReason === (newRow.withoutSafetyReason ?? null) &&
+        !isExpired(request) &&
+        isDeepStrictEqual(toChoices(jobs.typedSecrets.get(request.id) ?? secrets), toChoices(secrets)) &&
+        (request.runner === null ? !newRow.hasTypedToken : jobs.typedSecrets.has(request.id));
+      return (await store.listWaiting()).find(isRepeated) ?? null;
     },
 
     async cancel(id: string, byName: string): Promise<void> {

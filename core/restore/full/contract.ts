@@ -1,11 +1,10 @@
 import { z } from "zod";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
+import { origin } from "#core/inspect/origin/contract.ts";
 import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
-import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
-  type PreflightCheckName,
   preflightNames,
   restorePhases,
   restoreReasonCharsMax,
@@ -35,15 +34,6 @@ const withoutSafetyReason = z
   .max(restoreReasonCharsMax)
   .optional();
 
-/**
- * The checks whose warnings every caller has to accept. Never add one: a script lists what it accepts, and would fail in
- * an emergency. All other warnings only stop callers that set `strict`.
- */
-export const alwaysRequiredWarnings: readonly PreflightCheckName[] = preflightNames.slice(
-  0,
-  preflightNames.indexOf("auth_methods") + 1,
-);
-
 export const startRestoreInput = z
   .object({
     ...snapshotAndTarget,
@@ -51,7 +41,7 @@ export const startRestoreInput = z
     preflightId: z.string().min(1).max(60),
     /** The names of the warnings that the user has accepted. */
     accepted: z.array(z.enum(preflightNames)).max(preflightNames.length).default([]),
-    /** Whether `accepted` must also contain the warnings of newer checks. Otherwise, the restore only records them. */
+    /** Whether `accepted` must also contain the routine warnings. Otherwise, the restore only records them. */
     strict: z.boolean().default(false),
     /** The typed name of the datacenter, with the name of its cluster in front if the page asks for it. */
     confirmDatacenter: z.string().trim().max(1_000),
@@ -296,7 +286,7 @@ export const restoreDetail = restoreRow.extend({
   folded: z.array(z.enum(preflightNames)),
   /** Only for a copy that waits for approval, and that removes the target's token. */
   tokenPlan: tokenPlan.nullable(),
-  /** Warnings of the preflight that a caller without `strict` didn't have to accept. */
+  /** The routine warnings of the preflight, which a caller without `strict` didn't have to accept. */
   unaccepted: z.array(z.object({ name: z.enum(preflightNames), title: z.string() })),
   /** The `source` of a repair as the preflight found it. null: it found no node with a new ID. */
   nodeSource: nodeRepairPlan.shape.source.nullable(),

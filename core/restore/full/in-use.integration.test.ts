@@ -13,7 +13,7 @@ import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.t
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
-import { alwaysRequiredWarnings, type RestoreDetail } from "./contract.ts";
+import type { RestoreDetail } from "./contract.ts";
 import { createCachedHealthCheckCounter } from "./run/check-counter.ts";
 
 // Restores through a client agent, into a datacenter whose workloads come and go.
@@ -100,13 +100,13 @@ it("a restore indexes its snapshots only afterwards, also without an allowance f
   expect([hasIndex(safety?.id), hasIndex(kept?.id)]).toEqual([true, true]);
 });
 
-it("a deleted token is named before and after a restore, and stops only strict callers", async () => {
+it("a deleted token is named before and after a restore, and has to be accepted", async () => {
   const create = (Description: string) => acls.token(["global-management"], [], { Description });
   const [contractor, late] = [await create("contractor"), await create("revoked after the preflight")];
   const snapshotId = (await snapkeep.take(dc)).id;
   await acls.remove(`token/${contractor.AccessorID}`);
-  const input = await words.input({ ...dc, snapshotId, accepted: [...alwaysRequiredWarnings] });
-  await expect(words.begin({ ...input, strict: true })).rejects.toThrow(
+  const input = await words.input({ ...dc, snapshotId });
+  await expect(words.begin({ ...input, accepted: [] })).rejects.toThrow(
     '"deleted_tokens" (1 deleted ACL token becomes valid again)',
   );
   await acls.remove(`token/${late.AccessorID}`);
@@ -136,7 +136,7 @@ describe("workloads", () => {
     expect(await warning()).toBeUndefined();
   });
 
-  it("are named before a restore, after it and after its rollback, and stop only strict callers", async () => {
+  it("are named before a restore, after it and after its rollback, and have to be accepted", async () => {
     await acls.remove(`token/${tokens.oldPod?.AccessorID}`);
     await startPod("new");
     expect(await warning()).toMatchObject({
@@ -144,8 +144,8 @@ describe("workloads", () => {
       detail: expect.stringMatching(/: web\. .* 1 token and 1 registration\. 1 stopped service instance/),
       todo: expect.stringContaining("partial restore"),
     });
-    const input = await words.input({ ...dc, accepted: [...alwaysRequiredWarnings] });
-    await expect(words.begin({ ...input, strict: true })).rejects.toThrow('Missing: "workloads"');
+    const input = await words.input(dc);
+    await expect(words.begin({ ...input, accepted: [] })).rejects.toThrow('"workloads"');
     await startPod("after-the-preflight");
     const row = await words.restore(input);
     expect(titlesOf(row)).toEqual([

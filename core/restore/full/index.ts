@@ -5,5 +5,5 @@ export { createPreflightChecks } from "./preflight/preflight.ts";
 export { createPreflightService } from "./preflights.ts";
 export { parseOpenRepairs } from "./repairs/service.ts";
 export type { RestoreAnnouncement } from "./run/deps.ts";
-export { createRestoreService } from "./service.ts";
+export { createRestoreService, type RestoreService } from "./service.ts";
 export { createRestoreStore, type RestoreRecord, type RestoreStore } from "./store.ts";

@@ -40,6 +40,8 @@ export const restoreReasonCharsMax = 500;
 export const withoutSafetyReasonCharsMin = 10;
 /** An older preflight must run again before a restore. */
 export const preflightValidMs = 30 * 60_000;
+/** How long a restore can be rolled back directly. After that, a preflight must show the changes first. */
+export const rollbackForMs = 24 * 3_600_000;
 /** How long a request waits for approval. */
 export const approvalValidMs = 60 * 60_000;
 

@@ -1,12 +1,12 @@
 import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
+import type { Origin } from "#core/inspect/origin/contract.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { newRestoreId } from "#core/kernel/ids.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
-import type { Origin } from "#core/restore/origin/contract.ts";
 import type { startRestoreInput } from "./contract.ts";
 import type { PreflightBinding } from "./preflight-binding.ts";
 import type { PreflightService } from "./preflights.ts";

@@ -96,7 +96,9 @@ describe("a restore onto new servers with the old names", () => {
     await expect(words.begin({ ...input, strict: true })).rejects.toThrow(
       'Missing: "node_ids" (4 nodes have',
     );
-    await expect(words.begin({ ...input, accepted: [] })).rejects.toThrow(/"token" \(The current token/);
+    await expect(words.begin({ ...input, accepted: [], strict: true })).rejects.toThrow(
+      /"token" \(The current token/,
+    );
     id = await words.begin(input);
   });
 

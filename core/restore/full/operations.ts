@@ -1,10 +1,10 @@
 import type { z } from "zod";
 import { createRestoreAuditTargetLoader } from "#core/backup/snapshots/index.ts";
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
+import type { OriginDeps } from "#core/inspect/origin/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
-import type { OriginDeps } from "#core/restore/origin/index.ts";
 import {
   authMethodsCheck,
   checkAgainInput,

@@ -1,19 +1,20 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
+import type { Origin } from "#core/inspect/origin/contract.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import type { Origin } from "#core/restore/origin/contract.ts";
 import {
-  alwaysRequiredWarnings,
   type PreflightCheckName,
   type PreflightCheckView,
   preflightValidMs,
   type WithoutSafety,
 } from "./contract.ts";
+import { findStoppingWarnings } from "./preflight/acceptance.ts";
 import type { PreflightCheckResult } from "./preflight/check-result.ts";
 import { formatWarningWithName, parsePreflightChecks, wasAccepted } from "./preflight/check-result.ts";
-import type { PreflightTarget } from "./preflight/deps.ts";
+import type { PreflightContext, PreflightTarget } from "./preflight/deps.ts";
+import { parsePreflightImpact } from "./preflight/impact.ts";
 import { findOriginInChecks } from "./preflight/origin-check.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import type { PreflightRecord, RestoreStore } from "./store.ts";
@@ -85,6 +86,8 @@ export function createPreflightBinding(deps: {
         datacenter: string;
         accepted: readonly PreflightCheckName[];
         strict: boolean;
+        /** `assertNewTokenInSnapshot` refuses one that the snapshot lacks. */
+        tokenAfter?: string | undefined;
       },
       archiveSha256: string,
     ): Promise<PreflightBinding> {
@@ -111,15 +114,17 @@ export function createPreflightBinding(deps: {
           `Blockers can't be overridden: ${blockers.map(({ title }) => title).join("; ")}.`,
         );
       const warnings = lines.filter(({ result }) => result === "warning");
-      const unacceptedWarnings = warnings.filter(
-        ({ name }) =>
-          !request.accepted.includes(name) && (request.strict || alwaysRequiredWarnings.includes(name)),
-      );
-      if (unacceptedWarnings.length > 0)
+      const missing = findStoppingWarnings(lines, {
+        accepted: request.accepted,
+        isStrict: request.strict,
+        isTargetEmpty: parsePreflightImpact(preflight)?.isTargetEmpty === true,
+        hasTokenAfter: Boolean(request.tokenAfter),
+      });
+      if (missing.length > 0)
         throw new AppError({
           code: "invalid_input",
           field: "accepted",
-          userMessage: `Accept all warnings first. Missing: ${unacceptedWarnings.map(formatWarningWithName).join("; ")}.`,
+          userMessage: `Accept the warnings first. Missing: ${missing.map(formatWarningWithName).join("; ")}. Add these names to "accepted".`,
         });
       const accepted = warnings.map(({ name }) => name).filter((name) => request.accepted.includes(name));
       const withoutSafety = await checkMaySkipSafety(deps, preflight, lines);
@@ -139,8 +144,8 @@ export function createPreflightBinding(deps: {
     recheckLoadable: async (
       target: PreflightTarget,
       preflightId: string | null,
-      token: string | undefined,
+      context: Pick<PreflightContext, "token" | "signal">,
       safetyOutline: ArchiveOutline | undefined,
-    ) => selectNewProblems(await checks.checkLoadable(target, token, safetyOutline), preflightId),
+    ) => selectNewProblems(await checks.checkLoadable(target, context, safetyOutline), preflightId),
   };
 }

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
+import { origin } from "#core/inspect/origin/contract.ts";
 import { consulToken } from "#core/kernel/consul/consul-token.ts";
 import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
 import { datacenterHealth } from "#core/platform/clusters/contract.ts";
-import { origin } from "#core/restore/origin/contract.ts";
 import { impactChanges, impactGroups, preflightNames } from "./names.ts";
 
 export const preflightCheckView = z.object({
@@ -18,7 +18,7 @@ export const preflightCheckView = z.object({
   todo: z.string(),
   /** For a warning: what the user confirms, in the first person ("I can still sign in to Consul with a token …"). */
   accept: z.string(),
-  /** The warning follows from any restore onto empty servers, so the console doesn't ask. `accepted` still needs it. */
+  /** The warning follows from any restore onto empty servers, so only a caller with `strict` has to accept it. */
   isExpected: z.boolean().optional(),
   isFolded: z
     .boolean()

@@ -1,10 +1,10 @@
 import { snapshotRef } from "#core/backup/snapshots/contract.ts";
 import { createRestoreAuditTargetLoader, loadSnapshotAuditTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
+import { origin } from "#core/inspect/origin/contract.ts";
+import { findOrigin, type OriginDeps, redactHiddenOrigin } from "#core/inspect/origin/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
-import { origin } from "#core/restore/origin/contract.ts";
-import { findOrigin, type OriginDeps, redactHiddenOrigin } from "#core/restore/origin/index.ts";
 import { checkTokenInput, preflight, restoreRef, startPreflightInput, tokenCheck } from "./contract.ts";
 import { formatRestoreLabel } from "./label.ts";
 import type { PreflightService } from "./preflights.ts";

@@ -45,11 +45,12 @@ const refuseSnapshots = () =>
     { kind: "answer-at-once", status: 500, text: "no space left" },
     { method: "GET", path: /^\/v1\/snapshot/ },
   );
-/** Leaves Snapkeep nothing but the version that it remembers. */
-async function hideVersion(): Promise<void> {
+/** Leaves Snapkeep nothing but a snapshot of the live data. */
+async function hideLists(): Promise<void> {
   await fixture.proxy.clear();
   await denyAutopilot();
-  await refuseSnapshots();
+  const lists = { path: /agent\/members|catalog\/service\/consul/ };
+  await fixture.proxy.use({ kind: "answer-at-once", status: 200, text: "[]" }, lists);
 }
 
 /** Lets Consul's own list of servers say something else. */
@@ -65,62 +66,24 @@ async function changeServers(change: (server: object) => object[]): Promise<void
   await fixture.proxy.use({ kind: "answer-at-once", status: 200, text: JSON.stringify(health) }, autopilot);
 }
 
-describe("a version that Snapkeep only remembers", () => {
-  beforeEach(() => changeServers((server) => [{ ...server, Version: "1.8.7" }]));
-
-  it.each([
-    ["version", unknownType, "Unknown record types"],
-    ["records", twoSpellings, "node Abc-0 / abc-0"],
-  ] as const)("turns the blocker %s into a warning with its cause", async (name, records, fault) => {
-    const snapshotId = await upload([...records]);
-    expect(findLine(await fixture.preflight({ snapshotId }), name)?.result).toBe("block");
-    await hideVersion();
-    const preflight = await fixture.preflight({ snapshotId });
-    expect(preflight.lines.filter(({ result }) => result === "block")).toEqual([]);
-    expect(findLine(preflight, "version")).toMatchObject({
-      result: "warning",
-      title: "Target version unknown",
-      detail: expect.stringMatching(`last known version is 1\\.8\\.7.*${fault}.*lacks operator:read`),
-    });
-  });
-
-  it.each([
-    ["for its records", twoSpellings, "1.8.7 is the last known version"],
-    ["if gossip has a version that fails, too", unknownType, "can't load this snapshot"],
-  ])("still stops the restore right before sending %s", async (_, records, reason) => {
-    const snapshotId = await upload(records);
-    await fixture.preflight({ snapshotId });
-    await hideVersion();
-    const sentBefore = fixture.putRequests().length;
-    const { state, outcomeText } = await fixture.restore({
-      snapshotId,
-      withoutSafetyReason: "the disk of the leader is full",
-    });
-    expect([state, fixture.putRequests().length]).toEqual(["failed", sentBefore]);
-    expect(outcomeText).toContain(reason);
-  });
-
-  it("adds no warning to a check that passes, but is named", async () => {
-    const snapshotId = await upload([register({})]);
-    await fixture.preflight({ snapshotId });
-    await hideVersion();
-    expect(findLine(await fixture.preflight({ snapshotId }), "version")).toMatchObject({
-      result: "pass",
-      detail: expect.stringContaining("1.8.7 is the last known version"),
-    });
-  });
-});
-
-describe("without Autopilot, the servers' own snapshot has their version", () => {
-  async function rememberVersion(version: string): Promise<void> {
+describe("a version that Snapkeep has seen earlier", () => {
+  async function showVersionOnce(version: string): Promise<void> {
     await changeServers((server) => [{ ...server, Version: version }]);
     await fixture.preflight();
-    await fixture.proxy.clear();
-    await denyAutopilot();
+    await hideLists();
   }
 
-  it("which blocks a snapshot that a remembered newer version could load", async () => {
-    await rememberVersion("9.0.0");
+  it.each([
+    ["version", unknownType],
+    ["records", twoSpellings],
+  ] as const)("isn't needed for the blocker %s", async (name, records) => {
+    await changeServers((server) => [{ ...server, Version: "1.8.7" }]);
+    const preflight = await fixture.preflight({ snapshotId: await upload([...records]) });
+    expect(findLine(preflight, name)?.result).toBe("block");
+  });
+
+  it("lets no snapshot pass that the servers can't load", async () => {
+    await showVersionOnce("9.0.0");
     const preflight = await fixture.preflight({ snapshotId: await upload(unknownType) });
     expect(findLine(preflight, "version")).toMatchObject({
       result: "block",
@@ -128,28 +91,45 @@ describe("without Autopilot, the servers' own snapshot has their version", () =>
     });
   });
 
-  it("so a remembered older version stops no restore, and a script can still accept the warning", async () => {
-    await rememberVersion("1.3.0");
+  it("stops no restore that they can load", async () => {
+    await showVersionOnce("1.3.0");
     const { id: preflightId, lines } = await fixture.preflight();
-    expect(lines.find(({ name }) => name === "version")).toMatchObject({
-      result: "pass",
-      detail: expect.not.stringContaining("last known"),
-    });
+    expect(lines.find(({ name }) => name === "version")?.result).toBe("pass");
     expect((await fixture.restore({ preflightId })).state).toBe("succeeded");
   });
 
-  it("and the safety snapshot stops a restore whose preflight had no such snapshot", async () => {
-    await rememberVersion("9.0.0");
-    const snapshotId = await upload(unknownType);
-    await refuseSnapshots();
-    const { id: preflightId, lines } = await fixture.preflight({ snapshotId });
-    expect(lines.filter(({ result }) => result === "block")).toEqual([]);
-    await fixture.proxy.clear();
+  it("doesn't count right before sending, where the safety snapshot has the version", async () => {
+    const members = JSON.stringify(
+      await callConsul(fixture.consul.primary.target(), "GET", "/v1/agent/members"),
+    );
+    const text = members.replace(/"build":"[\d.]+/g, '"build":"9.0.0');
     await denyAutopilot();
+    await fixture.proxy.use({ kind: "answer-at-once", status: 200, text }, { path: /agent\/members/ });
+    const input = await fixture.input({ snapshotId: await upload(unknownType) });
+    await hideLists();
     const sentBefore = fixture.putRequests().length;
-    const { state, outcomeText } = await fixture.restore({ snapshotId, preflightId });
+    const { state, outcomeText } = await fixture.restore(input);
     expect([state, fixture.putRequests().length]).toEqual(["failed", sentBefore]);
     expect(outcomeText).toContain("can't load this snapshot");
+  });
+
+  it("doesn't replace an unknown one, which blocks the preflight and stops a restore before sending", async () => {
+    await denyAutopilot();
+    const input = await fixture.inputWithoutSafety();
+    await hideLists();
+    await refuseSnapshots();
+    const sentBefore = fixture.putRequests().length;
+    const [preflight, { state, outcomeText }] = await Promise.all([
+      fixture.preflight(),
+      fixture.restore(input),
+    ]);
+    expect(findLine(preflight, "version")).toMatchObject({
+      result: "block",
+      title: "Target version unknown",
+    });
+    expect(preflight.target.consulVersion).toBeNull();
+    expect([state, fixture.putRequests().length]).toEqual(["failed", sentBefore]);
+    expect(outcomeText).toMatch(/Target version unknown.*operator:read/);
   });
 });
 
@@ -207,7 +187,10 @@ it("a token that is entered for the restore reads the version that the cluster's
     const snapshotId = await uploadArchive(snapkeep, writeArchive({ records: [register({})] }), dc);
     const { preflight } = restoreWords(() => snapkeep, snapshotId);
     await refuseSnapshots();
-    expect(findLine(await preflight(), "version")?.title).toBe("Target version unknown");
+    expect(findLine(await preflight(), "version")).toMatchObject({
+      result: "block",
+      title: "Target version unknown",
+    });
     await preflight({ token: "a token that Consul doesn't know" });
     expect((await snapkeep.execute("clusters.health", {})).datacenters[0]?.tokenProblem).toBeUndefined();
     const entered = await createLookingToken(management, "operator");

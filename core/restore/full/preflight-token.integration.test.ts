@@ -84,8 +84,8 @@ describe("the token of a restore", () => {
     const found = await fixture.preflight();
     await fixture.proxy.clear();
     expect(line(found, "token")?.result).toBe("block");
-    expect(line(found, "version")).toMatchObject({ result: "warning", title: "Target version unknown" });
-    expect(line(found, "version")?.detail).toContain("Consul rejects the cluster's ACL token");
+    expect(line(found, "version")).toMatchObject({ result: "block", title: "Target version unknown" });
+    expect(line(found, "version")?.todo).toContain("a management token");
   });
 
   it("that can't see a node doesn't count the node as removed", async () => {

@@ -420,8 +420,8 @@ describe("a restore is bound to its preflight", () => {
       /^conflict: This preflight is for another/,
     );
     expect(await refusal(fixture.begin({ ...input, preflightId: "p-nothing" }))).toMatch(/^not_found: /);
-    expect(await refusal(fixture.begin({ ...input, accepted: [] }))).toMatch(
-      /^invalid_input: Accept all warnings first\. Missing: "age" \(The snapshot is .* older than the live data/,
+    expect(await refusal(fixture.begin({ ...input, accepted: [], strict: true }))).toMatch(
+      /^invalid_input: Accept the warnings first\. Missing: "age" \(The snapshot is .* older than the live data/,
     );
   });
 

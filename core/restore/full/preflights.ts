@@ -2,33 +2,31 @@ import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { ComparisonService } from "#core/inspect/comparisons/index.ts";
+import {
+  formatStoredLabel,
+  redactHiddenOrigin,
+  redactHiddenSourceWarnings,
+} from "#core/inspect/origin/index.ts";
+import { isCopyOrigin } from "#core/inspect/origin/names.ts";
 import { createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newPreflightId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import { createJobs, type PreparedJob, type RunningJob, type StartedBy } from "#core/platform/jobs/index.ts";
 import {
-  formatStoredLabel,
-  redactHiddenOrigin,
-  redactHiddenSourceWarnings,
-} from "#core/restore/origin/index.ts";
-import { isCopyOrigin } from "#core/restore/origin/names.ts";
-import {
-  impact as impactSchema,
   type PreflightView,
   preflightCheckView,
   preflightValidMs,
-  type RestoreImpact,
   type startPreflightInput,
   type TokenCheck,
 } from "./contract.ts";
 import { type CopyRole, resolveCopyRole } from "./copy/role.ts";
 import { adaptWarningsForCopy, describeCopyWarning } from "./copy/warnings.ts";
 import { isWithoutAcls, type PreflightCheckResult, parsePreflightChecks } from "./preflight/check-result.ts";
+import { parsePreflightImpact } from "./preflight/impact.ts";
 import { findOriginInChecks } from "./preflight/origin-check.ts";
 import type { createPreflightChecks } from "./preflight/preflight.ts";
 import { createTargetFactsReader } from "./preflight/target-facts.ts";
@@ -224,12 +222,6 @@ export function createPreflightService(deps: PreflightsDeps) {
 
     stop: () => jobs.stop(),
   };
-}
-
-const storedImpact = defineStoredJson("the impact of a restore", impactSchema);
-
-function parsePreflightImpact(row: PreflightRecord): RestoreImpact | null {
-  return row.impactJson === null ? null : storedImpact.read(row.impactJson);
 }
 
 function computePreflightExpiry(finishedAt: Date): string {

@@ -4,6 +4,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
+import type { createRestoreApprovals } from "./approvals.ts";
 import { approvalValidMs, type rollbackInput, type startRestoreInput } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import { type createRestoreRowWriter, toRestoreSecrets } from "./new-row.ts";
@@ -19,6 +20,7 @@ type Deps = Pick<RestoreRunDeps, "store" | "snapshots" | "clusters" | "clock" | 
   newRows: ReturnType<typeof createRestoreRowWriter>;
   loadRecord: (id: string) => Promise<RestoreRecord>;
   findSafetySnapshot: (restore: RestoreRecord) => Promise<SnapshotDetail | null>;
+  findRepeatedRequest: ReturnType<typeof createRestoreApprovals>["findRepeatedRequest"];
 };
 
 type Requester = StartedBy & { subject?: AuditSubject };
@@ -69,7 +71,8 @@ export function createRestoreJobPreparer(deps: Deps) {
     const hasTypedToken = secrets.token !== undefined || secrets.tokenAfter !== undefined;
     const approvalExpiresAt = isRequest ? new Date(clock.nowMs() + approvalValidMs) : null;
     const newRow = { ...input, ...binding, returnOf: null, approvalExpiresAt, hasTypedToken };
-    const created = await newRows.create(newRow, by, tx);
+    const repeatedRequest = isRequest ? await deps.findRepeatedRequest(newRow, by, secrets) : null;
+    const created = repeatedRequest ?? (await newRows.create(newRow, by, tx));
     if (isRequest) jobs.typedSecrets.set(created.id, secrets);
     return { id: created.id, start: jobs.createStarter(created, secrets) };
   }

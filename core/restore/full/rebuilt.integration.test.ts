@@ -97,7 +97,6 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
       { Kind: "service-defaults", Name: "web" },
       () => ["DELETE", "config/service-defaults/web"],
     ],
-    ["a service", "agent/service/register", { Name: "web" }, () => ["PUT", "agent/service/deregister/web"]],
     [
       "an external node",
       "catalog/register",
@@ -113,11 +112,13 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
     expect(impact?.isTargetEmpty).toBe(false);
   });
 
-  it("leaves nothing to decide, although scripts accept the same warnings as before", async () => {
+  it("leaves nothing to decide, except for a strict caller", async () => {
     const { id, impact, lines } = await words.preflight({ ...dc, token: tokens.management });
     expect(impact?.isTargetEmpty).toBe(true);
     expect(lines.filter(({ result, isExpected }) => result !== "pass" && !isExpected)).toEqual([]);
-    await expect(words.begin({ ...dc, preflightId: id, accepted: [] })).rejects.toThrow('"age"');
+    await expect(words.begin({ ...dc, preflightId: id, accepted: [], strict: true })).rejects.toThrow(
+      '"age"',
+    );
   });
 
   it("has the counts and keys of the comparison, which runs when someone opens it", async () => {

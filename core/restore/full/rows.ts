@@ -1,13 +1,13 @@
 import { z } from "zod";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { toJson } from "#core/engine/db/index.ts";
+import { redactHiddenDatacenter, redactHiddenOrigin } from "#core/inspect/origin/index.ts";
+import { isCopyOrigin } from "#core/inspect/origin/names.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
-import { redactHiddenDatacenter, redactHiddenOrigin } from "#core/restore/origin/index.ts";
-import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import { describeSourceRole, findApprovalRefusal, isOwnRequest } from "./approver.ts";
 import {
   type IdentityView,
@@ -20,6 +20,7 @@ import {
   type WithoutSafety,
 } from "./contract.ts";
 import type { CopyRole } from "./copy/role.ts";
+import { rollbackForMs } from "./names.ts";
 import { buildRestoreNextSteps } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
 import { findUnacceptedWarnings, type PreflightCheckResult } from "./preflight/check-result.ts";
@@ -214,9 +215,6 @@ export function findComparisonObstacle(
 export function computeMsSinceSent({ firstByteSentAt }: RestoreRecord, nowMs: number): number {
   return firstByteSentAt === null ? 0 : Math.abs(nowMs - firstByteSentAt.getTime());
 }
-
-/** How long a restore can be rolled back directly. After that, a preflight must show the changes first. */
-const rollbackForMs = 24 * 3_600_000;
 
 /** Why a direct rollback isn't possible, or null. */
 export function findRollbackObstacle(

@@ -54,6 +54,18 @@ beforeEach(async () => {
   await writeKey(staging.target(), "owner", "staging");
 });
 
+// This comes first: after a restore, staging's catalog no longer names its server's version.
+it("the safety snapshot shows other servers that Consul doesn't list", async () => {
+  await hideServers();
+  const input = await words.input();
+  leadTo(production);
+  expect(await words.restore(input)).toMatchObject({
+    state: "failed",
+    bytesSent: 0,
+    hasMetOtherServers: true,
+  });
+});
+
 it("a rollback runs if Consul doesn't list its servers, and marks the restore as rolled back", async () => {
   const { id } = await words.restore();
   await hideServers();
@@ -86,17 +98,6 @@ it("rollbacks and repairs never reach other servers", async () => {
 
   expect(await ownerOf(production)).toBe("production");
   expect(await words.read(id)).toMatchObject({ isRolledBack: false });
-});
-
-it("the safety snapshot shows other servers that Consul doesn't list", async () => {
-  await hideServers();
-  const input = await words.input();
-  leadTo(production);
-  expect(await words.restore(input)).toMatchObject({
-    state: "failed",
-    bytesSent: 0,
-    hasMetOtherServers: true,
-  });
 });
 
 it("an address that changes after the safety snapshot gets no archive", async () => {

@@ -1,5 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ConsulClient } from "#core/engine/consul/index.ts";
+import { readSnapshotServers } from "#core/inspect/origin/index.ts";
 import { type RaftServers, raftServerList } from "#core/kernel/consul/consul-servers.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
@@ -11,7 +12,6 @@ import {
   readAnsweringServers,
   withAddressCheck,
 } from "#core/platform/clusters/index.ts";
-import { readSnapshotServers } from "#core/restore/origin/index.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
 
 export type SameServersDeps = {

@@ -183,6 +183,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       newRows,
       loadRecord,
       findSafetySnapshot,
+      findRepeatedRequest: approvals.findRepeatedRequest,
     }),
 
     async approve(id: string, approver: Caller, tx: Tx): Promise<PreparedJob> {
@@ -190,6 +191,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       return approvals.approveAndPrepareRestore(await loadRecord(id), approver, tx);
     },
     decline: approvals.decline,
+    declineRequestsOfUser: approvals.declineRequestsOfUser,
 
     /** @throws AppError `conflict` after the first byte was sent to Consul. */
     async cancel(id: string, byName: string): Promise<void> {

@@ -141,7 +141,7 @@ describe("a restore that is compared again", () => {
     expect(rows.at(-1)).toMatchObject({
       outcome: "failed",
       detail: expect.stringMatching(
-        /^Compared again: dc1 has data that matches neither snapshot\. The result from .* still applies: nothing was replaced\.$/,
+        /^Compared again: dc1 has data that both snapshots have\. The result from .* still applies: nothing was replaced\.$/,
       ),
     });
     aheadMs = 8 * 24 * hourMs;

@@ -124,14 +124,15 @@ it.each<[string, string | RegExp, Situation]>([
   ["a warning is accepted", ok, { preflight: check("token", "warning"), input: { accepted: ["token"] } }],
   [
     "another warning is accepted",
-    "Accept all",
+    "Accept the warnings",
     { preflight: check("token", "warning"), input: { accepted: ["age"] } },
   ],
-  ["a script doesn't know a newer warning", ok, { preflight: check("fewer", "warning") }],
+  ["no warning is accepted", "Accept the warnings", { preflight: check("fewer", "warning") }],
+  ["its warning is routine", ok, { preflight: check("age", "warning") }],
   [
-    "a strict caller lacks a newer warning",
-    "Accept all",
-    { preflight: check("fewer", "warning"), input: { strict: true } },
+    "a strict caller lacks a routine warning",
+    "Accept the warnings",
+    { preflight: check("age", "warning"), input: { strict: true } },
   ],
   ["the archive is corrupt", "is corrupt", { change: damage }],
   ["Snapkeep is stopping", /^stopping/, { change: () => fixture.services.restores.stop(0) }],
@@ -159,7 +160,7 @@ it.each<[string, boolean, Situation]>([
     { safety: failed, change: () => addRestore({ safetySnapshotId: "s-1" }, "r-2") },
   ],
 ])("if %s, a restore can skip the safety snapshot: %s", async (_, canSkip, situation) => {
-  const input = { withoutSafetyReason: "Consul can't save one", accepted: ["impact"] };
+  const input = { withoutSafetyReason: "Consul can't save one", accepted: ["impact", "fewer"] };
   expect(await start({ ...situation, input })).toMatch(canSkip ? ok : "safety snapshot is required");
 });
 

@@ -1,5 +1,5 @@
+import { type Origin, origin } from "#core/inspect/origin/contract.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { type Origin, origin } from "#core/restore/origin/contract.ts";
 import type { RestoreRecord } from "./store.ts";
 
 const storedOrigin = defineStoredJson("the origin of a restored snapshot", origin);

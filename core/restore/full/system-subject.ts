@@ -17,8 +17,11 @@ export function createRestoreSubject(
   row: SubjectRow & { reason?: string },
   systemAction: SystemAction,
 ): AuditSubject {
-  const { id, clusterId, clusterName, datacenter, snapshotId, correlationId, reason = null } = row;
+  const { correlationId, reason = null } = row;
+  return createSystemSubject({ target: toRestoreAuditTarget(row), reason, correlationId, ...systemAction });
+}
+
+export function toRestoreAuditTarget({ id, clusterId, clusterName, datacenter, snapshotId }: SubjectRow) {
   const label = `${datacenter} in ${clusterName} from ${snapshotId}`;
-  const target = { id, label, scopes: [{ clusterId, datacenter }], snapshotId };
-  return createSystemSubject({ target, reason, correlationId, ...systemAction });
+  return { id, label, scopes: [{ clusterId, datacenter }], snapshotId };
 }

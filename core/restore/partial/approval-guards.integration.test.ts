@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import type { Tx } from "#core/engine/db/index.ts";
 import type { Caller, RequestContext } from "#core/kernel/operations/operation.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import {
@@ -28,12 +29,13 @@ const approvals = () =>
   fixture.createApprovals({
     listUsers: async () => [],
     getRequiredPermission: () => "restore.run",
-    perform: (_name, caller, _input, { cause }) => run("recoveries.apply", caller, cause),
+    perform: (_name, caller, _input, { cause }, claim) => run("recoveries.apply", caller, cause, claim),
   });
 function run(
   name: "recoveries.apply" | "recoveries.request",
   caller: Caller,
   cause?: RequestContext["cause"],
+  claim?: (tx: Tx) => Promise<void>,
 ): Promise<unknown> {
   const operation = createPartialRestoreOperations({
     ...fixture.services,
@@ -42,7 +44,10 @@ function run(
   })[name];
   return fixture.act(
     caller,
-    async (context) => operation.run(context, { ...input, accepted: [], strict: false }),
+    async (context) => {
+      await claim?.(context.tx);
+      return operation.run(context, { ...input, accepted: ["deleted_tokens"], strict: false });
+    },
     cause,
   );
 }

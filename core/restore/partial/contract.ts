@@ -6,8 +6,8 @@ import {
   maskedInput,
   revealReason,
 } from "#core/inspect/contents/contract.ts";
+import { origin } from "#core/inspect/origin/contract.ts";
 import { consulToken } from "#core/kernel/consul/consul-token.ts";
-import { origin } from "#core/restore/origin/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
   exceptionsMax,
@@ -268,19 +268,6 @@ export const partialRestoreListInput = z.object({
 });
 export type PartialRestoreListInput = z.input<typeof partialRestoreListInput>;
 
-export const latestSnapshotCheck = z.object({
-  /** The target's latest good snapshot, if it is known to lack what the restore wrote. Otherwise null. */
-  outdated: z
-    .object({
-      snapshotId: z.string(),
-      takenAt: z.string(),
-      /** Whether it has a value that the restore replaced. Otherwise, it lacks keys that the restore created. */
-      hasReplacedValues: z.boolean(),
-    })
-    .nullable(),
-});
-export type LatestSnapshotCheck = z.infer<typeof latestSnapshotCheck>;
-
 export const partialRestoreRef = z.object({ id: z.string().min(1).max(60) });
 export const partialRestoreItemsInput = partialRestoreRef.extend({
   /** A list with commas of create, update, delete, unchanged, conflict, refused, applied, matched, undone, undo_conflict, unknown. */
@@ -329,7 +316,7 @@ export const requestInput = partialRestoreRef.extend({
   reason,
   /** The names of the plan's warnings. */
   accepted: z.array(z.string().max(40)).max(100).default([]),
-  /** Whether `accepted` must contain all of them. Otherwise, the audit log only records the others. */
+  /** Whether `accepted` must also contain the routine warning `sessions`. Otherwise, the audit log only records it. */
   strict: z.boolean().default(false),
 });
 export const applyInput = requestInput.extend({ token });

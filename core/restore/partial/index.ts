@@ -2,6 +2,7 @@ export { isLock } from "./keys/locks.ts";
 export { type LiveKeyResult, readLiveKeys } from "./keys/read-keys.ts";
 export { createPartialRestoreOperations } from "./operations.ts";
 export { estimateRemovedByUndo } from "./outcome/removed-by-undo.ts";
+export { takeSnapshotsAfterRestores } from "./outcome/snapshot-after.ts";
 export { readDeletedItems } from "./plan-files/deleted-items.ts";
 export { createPartialRestoreFiles, type PartialRestoreFiles } from "./plan-files/files.ts";
 export { readWrittenItems, type WrittenItem } from "./plan-files/written-items.ts";

@@ -12,7 +12,6 @@ import {
   addFoldersInput,
   applyInput,
   countWrites,
-  latestSnapshotCheck,
   type PartialRestoreRow,
   type PlanInput,
   partialRestoreDetail,
@@ -114,18 +113,6 @@ export function createPartialRestoreOperations(deps: {
           withoutValuesText: await findValuesObstacle(context, id),
         };
       },
-    }),
-    "recoveries.latestSnapshot": defineOperation({
-      api: [
-        "GET /recoveries/{id}/latest-snapshot",
-        "Check whether the latest snapshot lacks what a partial restore wrote",
-      ],
-      ...readAccess,
-      uses: "contents",
-      input: partialRestoreRef,
-      output: latestSnapshotCheck,
-      auditAction: "recovery.get",
-      run: (_, { id }) => partialRestores.checkLatestSnapshot(id),
     }),
     "recoveries.items": defineOperation({
       api: ["GET /recoveries/{id}/items", "List the planned change of each key and record"],

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from "vitest";
+import type { Tx } from "#core/engine/db/index.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import type { Caller, RequestContext } from "#core/kernel/operations/operation.ts";
@@ -6,7 +7,7 @@ import type { Scope } from "#core/kernel/operations/scope.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import { createApprovalOperations, createApprovalStore } from "#core/platform/approvals/index.ts";
-import { createExecute } from "#core/runtime/execution/execute.ts";
+import { createExecute, prependStep } from "#core/runtime/execution/execute.ts";
 import { createOpenApprovalLister } from "#core/runtime/services/open-approvals.ts";
 import {
   type ApprovalFixture,
@@ -55,11 +56,11 @@ function createServices() {
   const approvals = fixture.createApprovals({
     listUsers: async () => [],
     getRequiredPermission: () => "restore.run",
-    perform: (_name, caller, input, context): Promise<unknown> =>
-      run("recoveries.apply", caller, input, context),
+    perform: (_name, caller, input, context, claim): Promise<unknown> =>
+      run("recoveries.apply", caller, input, context, claim),
   });
   const operations = {
-    ...createApprovalOperations({ approvals }),
+    ...createApprovalOperations({ approvals, audit: fixture.services.audit }),
     ...createPartialRestoreOperations({
       ...fixture.services,
       approvals,
@@ -77,6 +78,7 @@ function run<Name extends keyof Operations>(
   caller: Caller,
   input: object,
   context?: RequestContext,
+  claim: (tx: Tx) => Promise<void> = async () => undefined,
 ) {
   requestCount += 1;
   const execute = createExecute({
@@ -87,7 +89,7 @@ function run<Name extends keyof Operations>(
   });
   const operations: Operations = createServices().operations;
   return execute(
-    { ...operations[name], name },
+    prependStep({ ...operations[name], name }, claim),
     caller,
     input,
     context ?? { ...request, requestId: `req-${requestCount}` },

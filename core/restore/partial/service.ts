@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { OriginDeps } from "#core/inspect/origin/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
@@ -12,7 +13,6 @@ import type { RequestedPlan } from "#core/platform/approvals/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
-import type { OriginDeps } from "#core/restore/origin/index.ts";
 import { checkWarningsAccepted } from "./accepted.ts";
 import type { SnapshotTimeouts } from "./acl/live-acls.ts";
 import { createApprovalCheck } from "./approval.ts";
@@ -30,7 +30,6 @@ import type {
 } from "./contract.ts";
 import { createPartialRestoreGuard, type FullRestoreQueries } from "./guard.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
-import { checkLatestSnapshotOutdated } from "./outcome/latest-snapshot.ts";
 import { noUnrestoredItems } from "./outcome/missing.ts";
 import { createPartialRestoreFiles } from "./plan-files/files.ts";
 import { readCreatedAcls, readPlanItemsPage } from "./plan-files/items.ts";
@@ -76,7 +75,7 @@ type PlanRequest = Omit<z.output<typeof planInput>, "selections"> & {
 export type PartialRestoreService = ReturnType<typeof createPartialRestoreService>;
 /** Partial restores of snapshots: plan, apply, undo. Only one at a time writes to a datacenter. */
 export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
-  const { store, snapshots, clusters, clock, log, contents, db, health, fingerprintKey } = deps;
+  const { store, snapshots, clusters, clock, log, db, health, fingerprintKey } = deps;
   const files = createPartialRestoreFiles(deps.folder, deps.box);
   const planCleanup = createPlanCleanup({ store, files, clock, log });
   const guard = createPartialRestoreGuard(deps);
@@ -165,8 +164,6 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       readPlanItemsPage(files, input),
     loadRecord,
     explainRequest: approval.explainRequest,
-    checkLatestSnapshot: async (id: string) =>
-      checkLatestSnapshotOutdated({ snapshots, contents, files }, await loadRecord(id)),
     /** @returns null if the plan is gone or was used. */
     async findRequestedPlan(id: string): Promise<RequestedPlan | null> {
       const plan = await store.find(id);
@@ -238,17 +235,18 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       tx: Tx,
     ): Promise<PreparedJob> {
       const { id, reason, token } = input;
-      if (!by.isApproved) await approval.assertNoApprovalNeeded(await loadRecord(id, tx), by.userId);
+      const plan = await loadRecord(id, tx);
+      assertPlanReadable(plan);
+      if (!by.isApproved) await approval.assertNoApprovalNeeded(plan, by.userId);
       const { correlationId, userId: byUserId, name: byName } = by;
       const appliedAt = new Date(clock.nowMs());
       const sendsBefore = await deps.restoreStore.readLastSendNumber(tx);
       const to = { state: "applying" as const, reason, correlationId, byUserId, byName, appliedAt };
       const claimed = await claimForWriting(id, ["planned"], to, tx);
-      assertPlanReadable(claimed);
       const facts = parseStoredPlanFacts(claimed);
       const countsJson = toFactsJson({
         ...facts,
-        unacceptedText: checkWarningsAccepted(facts.warnings, input),
+        unacceptedText: checkWarningsAccepted(facts.warnings, input, by.isApproved),
       });
       await store.update(id, { sendsBefore, countsJson }, tx);
       return {

@@ -41,7 +41,7 @@ export function createPartialRestoreStore(db: Database) {
     listUndone: ({ clusterId, datacenter }: Datacenter, since: Date, until: Date) =>
       prisma.recovery.findMany({
         where: { clusterId, datacenter, undoneAt: { gte: since, lte: until } },
-        select: { undoneAt: true, countsJson: true, selectionJson: true },
+        select: { id: true, appliedAt: true, undoneAt: true, countsJson: true, selectionJson: true },
       }),
     /** The partial restores that were applied in a datacenter in this period, and not undone. */
     listInEffect: ({ clusterId, datacenter }: Datacenter, since: Date, until: Date) =>
@@ -63,6 +63,26 @@ export function createPartialRestoreStore(db: Database) {
         orderBy: { appliedAt: "desc" },
         select: { appliedAt: true },
       }),
+    /** The datacenters that have been written to and still need a snapshot, with the end of the last write. */
+    async listSnapshotsDue(): Promise<{ dc: Datacenter; dueAt: Date }[]> {
+      const groups = await prisma.recovery.groupBy({
+        by: ["clusterId", "datacenter"],
+        where: { snapshotDueAt: { not: null } },
+        _max: { snapshotDueAt: true },
+      });
+      return groups
+        .map(({ clusterId, datacenter, _max: { snapshotDueAt: dueAt } }) =>
+          clusterId === null || dueAt === null ? null : { dc: { clusterId, datacenter }, dueAt },
+        )
+        .filter((due) => due !== null);
+    },
+    /** Changes when the writes up to `until` need their snapshot. null: they need none. */
+    async moveSnapshotsDue(dc: Datacenter, until: Date, snapshotDueAt: Date | null): Promise<void> {
+      await prisma.recovery.updateMany({
+        where: { clusterId: dc.clusterId, datacenter: dc.datacenter, snapshotDueAt: { lte: until } },
+        data: { snapshotDueAt },
+      });
+    },
     /** The number of partial restores that are writing to a datacenter. */
     countWriting: (clusterId: string | null, datacenter: string, tx: Tx = prisma) =>
       tx.recovery.count({ where: { clusterId, datacenter, state: { in: ["applying", "undoing"] } } }),

@@ -7,8 +7,8 @@ export type ConfigInput = {
   readonly datacenter: string;
   readonly folder: string;
   readonly ports: TempConsulPorts;
-  /** The management token of this Consul alone; null: no ACLs. */
-  readonly token: string | null;
+  /** The management token of this Consul alone. Without ACLs, any user of the host could read the restored data. */
+  readonly token: string;
 };
 
 /**
@@ -40,7 +40,7 @@ export function toTempConsulConfig(input: ConfigInput): Record<string, unknown> 
     disable_remote_exec: true,
     enable_script_checks: false,
     leave_on_terminate: false,
-    ...(input.token === null ? {} : { acl: toAcl(version, input.token) }),
+    acl: toAcl(version, input.token),
   };
 }
 

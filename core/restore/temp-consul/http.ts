@@ -11,7 +11,7 @@ export type ApiAnswer = { readonly status: number; readonly text: string };
 const answerBytesMax = 256 * 1024 * 1024;
 
 /** The HTTP API of the temporary Consul. Every call ends with `signal`, and with the connection. */
-export function createTempConsulApi(port: number, token: string | null, signal: AbortSignal) {
+export function createTempConsulApi(port: number, token: string, signal: AbortSignal) {
   function send(
     method: string,
     path: string,
@@ -20,7 +20,7 @@ export function createTempConsulApi(port: number, token: string | null, signal: 
     return new Promise((resolve, reject) => {
       const headers = {
         "accept-encoding": "identity",
-        ...(token === null ? {} : { "x-consul-token": token }),
+        "x-consul-token": token,
       };
       const outgoing = request({ host: "127.0.0.1", port, method, path, headers, agent: false, signal });
       outgoing.on("response", resolve);

@@ -97,7 +97,6 @@ async function restoreAndCompare(
     binary,
     folder,
     datacenter,
-    withAcl: facts.hasAclTokens,
     signal,
   });
   runState.tempConsul = tempConsul;

@@ -19,7 +19,7 @@ it.each([
   ["is missing", 1, { key: "b" }],
 ])("if the second key of a drill %s, %i of two are equal", async (_, equal, change) => {
   const { token, signal } = consul.connection();
-  const api = createTempConsulApi(Number(new URL(consul.address()).port), token, signal);
+  const api = createTempConsulApi(Number(new URL(consul.address()).port), token ?? "", signal);
   expect(await countMatchingSampledKeys(api, [sampled, { ...sampled, ...change }])).toEqual({
     read: 2,
     equal,

@@ -18,7 +18,6 @@ export type TempConsulStartOptions = {
   /** `startTempConsul` creates it, and `consul.remove` removes it. */
   readonly folder: string;
   readonly datacenter: string;
-  readonly withAcl: boolean;
   readonly signal: AbortSignal;
 };
 
@@ -52,10 +51,9 @@ async function launchConsul({
   binary,
   folder,
   datacenter,
-  withAcl,
   signal,
 }: TempConsulStartOptions): Promise<TempConsul> {
-  const token = withAcl ? randomUUID() : null;
+  const token = randomUUID();
   const ports = await findFreePorts();
   try {
     signal.throwIfAborted();

@@ -27,6 +27,7 @@ import {
   runDrillInTempConsul,
   type TempConsulPhase,
 } from "./index.ts";
+import { getTempConsulConfigPath } from "./leftovers.ts";
 import type { TempConsulRunOptions } from "./run.ts";
 
 let binary: ConsulBinary;
@@ -111,6 +112,19 @@ describe("a valid archive", () => {
     expect(report?.kinds.find(({ kind }) => kind === "kv")).toMatchObject({ equal: 1_203 });
     expect(report).toMatchObject({ sampledKeys: 50, sampledEqual: 50 });
     expect(tracesIn(parent)).toEqual(noTraces);
+  });
+
+  it("without ACLs, can't be read by other users of the host during its drill", async () => {
+    let status: Promise<number> | undefined;
+    const onPhase = (phase: string): void => {
+      if (phase !== "comparing") return;
+      const { ports } = JSON.parse(
+        readFileSync(getTempConsulConfigPath(path.join(parent, "l-test")), "utf8"),
+      );
+      status = fetch(`http://127.0.0.1:${ports.http}/v1/snapshot`).then((response) => response.status);
+    };
+    expect((await run(withoutAcl, { onPhase })).outcome).toBe("passed");
+    expect(await status).toBe(403);
   });
 
   it("with names that Consul rejects since 2.0, is proven: unreadable records don't count as different", async () => {

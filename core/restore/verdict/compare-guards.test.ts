@@ -1,12 +1,21 @@
 import { describe, expect, it } from "vitest";
 import type { ConsulPrimary } from "#core/engine/consul/index.ts";
-import type { TestRecord } from "#testing/data/archive-writer.ts";
-import { aclToken, key, session, sideOf } from "#testing/data/verdict-sides.ts";
+import { kvsEntry, type TestRecord } from "#testing/data/archive-writer.ts";
+import {
+  aclToken,
+  agentNode,
+  externalNode,
+  key,
+  service,
+  session,
+  sideOf,
+} from "#testing/data/verdict-sides.ts";
 import {
   compareRestoreSides,
   type RestoreComparisonOptions,
   type RestoreComparisonSides,
 } from "./compare.ts";
+import { describeRestoreProof } from "./proof-text.ts";
 
 const restored = key("a", "restored", 10);
 const previous = key("a", "previous", 15);
@@ -77,26 +86,88 @@ describe("the safety snapshot", () => {
   });
 });
 
+describe("what changes automatically after a restore", () => {
+  const clients = ["a", "b", "c"].flatMap((name) => [...agentNode(name, 5), service(name, 6)]);
+  const agent = agentNode("agent", 5);
+  const locked: TestRecord = {
+    type: 2,
+    value: { ...kvsEntry("lock", Buffer.from(""), 9), Session: "1" },
+  };
+  it.each<[string, TestRecord[], TestRecord[], TestRecord[], string]>([
+    [
+      "reaped nodes don't hide the restore of empty servers",
+      [restored, ...clients],
+      [],
+      [restored],
+      "snapshot",
+    ],
+    [
+      "a service that is registered again doesn't hide the restore",
+      [restored, ...agent],
+      [previous, ...agent, service("agent", 16)],
+      [restored, ...agent, service("agent", 21)],
+      "snapshot",
+    ],
+    [
+      "agents that join don't look like a restore",
+      [...agent, service("agent", 6)],
+      agentNode("server", 3),
+      [...agentNode("server", 3), ...agentNode("agent", 21), service("agent", 22)],
+      "safety",
+    ],
+    [
+      "one service that has arrived is enough",
+      [...clients, service("x", 7)],
+      [],
+      [service("x", 7)],
+      "snapshot",
+    ],
+    ["a key may have ended with its session", [restored, locked], [previous], [restored], "snapshot"],
+    ["other keys need a tombstone", [restored, key("lock", "", 9)], [previous], [restored], "neither"],
+    [
+      "a node without an agent isn't reaped",
+      [restored, externalNode("db", 5)],
+      [restored],
+      [restored],
+      "safety",
+    ],
+  ])("%s", async (_, sent, before, found, verdict) => {
+    const sides = { sent: sideOf(sent), before: sideOf(before), liveIndex: before.length === 0 ? 2 : 20 };
+    expect((await compare(found, sides)).verdict).toBe(verdict);
+  });
+
+  it.each<[string, TestRecord[], TestRecord[], string]>([
+    ["excuses reaped nodes and new services", clients, [service("x", 21)], "snapshot"],
+    ["doesn't excuse a service from before the restore", [], [service("x", 20)], "neither"],
+    ["doesn't excuse a missing node without an agent", [externalNode("db", 5)], [], "neither"],
+  ])("without a response and a safety snapshot %s", async (_, sent, found, verdict) => {
+    const sides = { sent: sideOf([restored, ...sent]), before: null };
+    expect((await compare([restored, ...found], sides)).verdict).toBe(verdict);
+  });
+});
+
 describe("two archives that match equally well", () => {
   it.each<[string, TestRecord[], TestRecord[], TestRecord[], string]>([
-    ["are both there if they have the same data", [restored], [restored], [restored, added(21)], "both"],
-    ["prove nothing if a key differs", [restored], [previous], [key("a", "newer", 21)], "neither"],
+    ["are both there if they have the same data", [restored], [restored], [restored, added(21)], "restored"],
+    ["prove nothing if a key differs", [restored], [previous], [key("a", "newer", 21)], "unproven"],
     [
-      "prove nothing if a session differs",
+      "are both there if only ended sessions differ",
       [restored, session("1")],
       [restored, session("2")],
       [restored],
-      "neither",
+      "restored",
     ],
     [
       "prove nothing if the safety snapshot has a newer value",
       [restored],
       [key("a", "", 21)],
       [key("a", "newer", 22)],
-      "neither",
+      "unproven",
     ],
-  ])("%s", async (_, sent, before, found, verdict) => {
-    expect((await compare(found, { sent: sideOf(sent), before: sideOf(before) })).verdict).toBe(verdict);
+  ])("%s", async (_, sent, before, found, end) => {
+    const comparison = await compare(found, { sent: sideOf(sent), before: sideOf(before) });
+    const attempt = { datacenter: "dc1", consulStatus: null, cutBy: null, hasSafety: true };
+    expect([comparison.verdict, describeRestoreProof(comparison, attempt).end]).toEqual(["both", end]);
   });
 
   it("may differ in what the primary datacenter replicates", async () => {

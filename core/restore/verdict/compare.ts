@@ -1,4 +1,8 @@
-import { compareRestoredArchive, type IdentityReport } from "#core/engine/archive/identity/index.ts";
+import {
+  compareRestoredArchive,
+  type IdentityReport,
+  readRestoreFacts,
+} from "#core/engine/archive/identity/index.ts";
 import type { ConsulPrimary } from "#core/engine/consul/index.ts";
 import { decideRestoreVerdict, type RestoreVerdict } from "./verdict.ts";
 
@@ -32,6 +36,8 @@ export type RestoreComparison = {
   snapshot: IdentityReport;
   /** Null: there is no safety snapshot, or it didn't have to be compared. */
   safety: IdentityReport | null;
+  /** With `both`: the archives differ, but all records in which they do have been written again since. */
+  isInconclusive?: boolean;
   /** A leader that was elected after the safety snapshot didn't have the restored data. */
   isMissingOnNewLeader?: boolean;
 };
@@ -57,33 +63,46 @@ export async function compareRestoreSides(
   { sent, before, liveIndex, sentIndex, isAnswered }: RestoreComparisonSides,
   { endsBeforeMs, primary, signal, inProcess = false }: RestoreComparisonOptions,
 ): Promise<RestoreComparison> {
+  const shared = { primary, inProcess, signal, mayLackLockedKeys: true };
   const compareWithSide = async (
     { open, listExpiringRecords }: RestoreComparisonSide,
     sinceIndex: number | null,
+    catalog: { externalNodes?: readonly string[]; previousIndex?: number | null } = {},
   ) =>
     compareRestoredArchive({
+      ...shared,
+      ...catalog,
       wanted: open,
       found: openTarget,
       sinceIndex,
       endsByItself: await listExpiringRecords(endsBeforeMs),
-      primary,
-      inProcess,
-      signal,
     });
-  const snapshot = await compareWithSide(
-    sent,
-    computeRestoreBoundaryIndex({ liveIndex, sentIndex, isAnswered }),
-  );
+  const boundaryIndex = computeRestoreBoundaryIndex({ liveIndex, sentIndex, isAnswered });
+  /** If nothing else shows whether the archive was applied, the catalog may only differ in what changes automatically. */
+  async function compareWithCatalog(): Promise<IdentityReport> {
+    const question = { open: sent.open, inThread: !inProcess, signal, sampleKeys: 1, endsBeforeMs };
+    const { externalNodes } = await readRestoreFacts(question);
+    return compareWithSide(sent, boundaryIndex, { externalNodes, previousIndex: liveIndex });
+  }
+
+  let snapshot = await (before === null && !isAnswered
+    ? compareWithCatalog()
+    : compareWithSide(sent, boundaryIndex));
   if (before === null || (isAnswered && snapshot.matches))
-    return { verdict: await decideRestoreVerdict(snapshot, null), snapshot, safety: null };
+    return { verdict: decideRestoreVerdict(snapshot, null), snapshot, safety: null };
   const safety = await compareWithSide(before, liveIndex);
-  const areAlike = async () => {
-    const both = { wanted: sent.open, found: before.open, sinceIndex: null, primary, inProcess, signal };
-    const { matches, moved } = await compareRestoredArchive(both);
-    return matches && moved === 0;
-  };
-  const verdict = await decideRestoreVerdict(snapshot, safety, areAlike);
-  const isMissing = verdict === "safety" || verdict === "neither";
+  if (decideRestoreVerdict(snapshot, safety) === "both") snapshot = await compareWithCatalog();
+  const verdict = decideRestoreVerdict(snapshot, safety);
+  if (verdict === "both") {
+    const { matches } = await compareRestoredArchive({
+      ...shared,
+      wanted: sent.open,
+      found: before.open,
+      sinceIndex: null,
+    });
+    return { verdict, snapshot, safety, isInconclusive: !matches };
+  }
+  const isMissing = verdict !== "snapshot";
   return { verdict, snapshot, safety, isMissingOnNewLeader: isMissing && safety.hasOtherLeader === true };
 }
 

@@ -14,6 +14,7 @@ export {
   verdictDataTexts,
 } from "./proof-text.ts";
 export { type FailedRestoreComparison, sleepOrThrowOnAbort } from "./retry-comparison.ts";
+export { isRoutineWarning } from "./routine-warnings.ts";
 export type { RestoreVerdict } from "./verdict.ts";
 export {
   type RestoreVerification,

@@ -77,6 +77,11 @@ export function describeRestoreProof(examination: RestoreComparison, attempt: Re
         text: `${answered}, and a new snapshot confirms that ${datacenter} has the restored data: ${describeMatchCounts(report)}`,
       };
     case "both":
+      if (examination.isInconclusive)
+        return {
+          end: "unproven",
+          text: `${answered}. All records that the restore would change in ${datacenter} have changed again since, so it is unknown whether it was applied. The data would be the same either way.`,
+        };
       return {
         end: "restored",
         text: `${answered}. ${datacenter} matches the snapshot, as it did before the restore: ${describeMatchCounts(report)}`,
@@ -84,6 +89,10 @@ export function describeRestoreProof(examination: RestoreComparison, attempt: Re
     case "safety":
       return toUnprovenResult(`, but ${datacenter} still had its previous data when it was compared.`);
     case "neither": {
+      if (report.matches)
+        return toUnprovenResult(
+          `. ${datacenter} still has records from before the restore, but it doesn't match its previous data.`,
+        );
       const previousDataText = hasSafety
         ? "and it doesn't match its previous data either"
         : "and there is no safety snapshot to compare with";

@@ -3,36 +3,28 @@ import { identityReport } from "#testing/identity-report.ts";
 import { toNextSteps } from "./next-steps.ts";
 import { decideRestoreVerdict } from "./verdict.ts";
 
-const exact = identityReport();
-const near = identityReport({ writtenSince: 5 });
-const far = identityReport({ writtenSince: 400 });
-const moved = (count: number) => identityReport({ moved: count });
-const wrong = (unexplained: number) => identityReport({ matches: false, unexplained });
+const own = identityReport();
+const other = identityReport({ fromElsewhere: 5 });
+const wrong = (fromElsewhere: number) => identityReport({ matches: false, unexplained: 1, fromElsewhere });
+const reaped = identityReport({ moved: 30 });
 
 describe("the verdict", () => {
   it.each([
-    ["the snapshot, if it matches and there is no safety snapshot", far, null, "snapshot"],
-    ["neither, if it doesn't match and there is no safety snapshot", wrong(1), null, "neither"],
-    ["the snapshot, if only it matches", exact, wrong(3), "snapshot"],
-    ["the safety snapshot, if only it matches", wrong(3), exact, "safety"],
+    ["the snapshot, if it matches and there is no safety snapshot", other, null, "snapshot"],
+    ["neither, if it doesn't match and there is no safety snapshot", wrong(0), null, "neither"],
+    ["the snapshot, if only it matches", own, wrong(0), "snapshot"],
+    ["the safety snapshot, if only it matches", wrong(0), own, "safety"],
     // After a restore into an empty datacenter, everything looks like it was written since.
-    ["the snapshot, if both match and it is closer", near, far, "snapshot"],
-    ["the safety snapshot, if both match and it is closer", moved(12), moved(1), "safety"],
-    ["neither, if the snapshot is closer but doesn't match", wrong(1), far, "neither"],
-    ["neither, if the safety snapshot is closer but doesn't match", far, wrong(1), "neither"],
-    ["both, if there is no difference to either", exact, exact, "both"],
-    ["neither, if both are equally close but differ from each other", near, moved(5), "neither"],
-  ])("is %s", async (_, snapshot, safety, verdict) => {
-    expect(await decideRestoreVerdict(snapshot, safety)).toBe(verdict);
-  });
-
-  it.each([
-    ["both, if both match and are equally close", near, moved(5), "both"],
-    ["neither, if the snapshot doesn't match", wrong(5), near, "neither"],
-    ["neither, if the safety snapshot doesn't match", near, wrong(5), "neither"],
-    ["the closer one", near, far, "snapshot"],
-  ])("for two archives with the same data is %s", async (_, snapshot, safety, verdict) => {
-    expect(await decideRestoreVerdict(snapshot, safety, async () => true)).toBe(verdict);
+    ["the snapshot, if both match and its records have arrived", own, other, "snapshot"],
+    ["the snapshot, however many of its nodes are reaped", reaped, other, "snapshot"],
+    ["the safety snapshot, if both match and its records are left", other, reaped, "safety"],
+    ["neither, if the snapshot has arrived but doesn't match", wrong(0), other, "neither"],
+    ["neither, if the safety snapshot is left but doesn't match", other, wrong(0), "neither"],
+    ["neither, if none matches", wrong(0), wrong(0), "neither"],
+    ["both, if there is no difference to either", own, own, "both"],
+    ["both, if only reaped nodes tell them apart", reaped, own, "both"],
+  ])("is %s", (_, snapshot, safety, verdict) => {
+    expect(decideRestoreVerdict(snapshot, safety)).toBe(verdict);
   });
 });
 

@@ -1,35 +1,27 @@
 import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 
 /**
- * The data of a datacenter: that of the restored snapshot, that from before the restore, both if they are equal, or
- * neither.
+ * The data of a datacenter: that of the restored snapshot, that from before the restore, both if nothing that is there
+ * now tells them apart, or neither.
  */
 export type RestoreVerdict = "snapshot" | "safety" | "both" | "neither";
 
 /**
- * Decides which of the two archives a datacenter matches. An archive wins if every difference from it is explained, and
- * if it has fewer differences than the other archive.
+ * Decides which of the two archives a datacenter has, by the records that it has unchanged from only one of them. That
+ * archive must also explain every difference.
  *
- * The second condition matters after a restore into an empty datacenter. All restored records have a higher index than
- * the empty safety snapshot, so they count as written later, and the safety snapshot matches too. But it has thousands
- * of differences, and the restored snapshot has almost none.
+ * A restore replaces all records at once, so only one of the archives can have such records. Whatever happens afterwards
+ * can't favour the other one: a record that an agent or a user has written since is from neither archive, and one that
+ * Consul has reaped isn't there to be counted.
  * @param safety null if there is no safety snapshot.
- * @param areAlike whether the two archives have the same data; only called if both match and are equally close.
  */
-export async function decideRestoreVerdict(
+export function decideRestoreVerdict(
   snapshot: IdentityReport,
   safety: IdentityReport | null,
-  areAlike: () => Promise<boolean> = async () => false,
-): Promise<RestoreVerdict> {
-  if (safety === null) return snapshot.matches ? "snapshot" : "neither";
-  const snapshotDistance = countDifferences(snapshot);
-  const safetyDistance = countDifferences(safety);
-  if (snapshotDistance < safetyDistance) return snapshot.matches ? "snapshot" : "neither";
-  if (safetyDistance < snapshotDistance) return safety.matches ? "safety" : "neither";
-  if (!snapshot.matches || !safety.matches) return "neither";
-  return snapshotDistance === 0 || (await areAlike()) ? "both" : "neither";
-}
-
-function countDifferences({ moved, writtenSince, unexplained }: IdentityReport): number {
-  return moved + writtenSince + unexplained;
+): RestoreVerdict {
+  if (safety === null || snapshot.fromElsewhere < safety.fromElsewhere)
+    return snapshot.matches ? "snapshot" : "neither";
+  if (safety.fromElsewhere < snapshot.fromElsewhere) return safety.matches ? "safety" : "neither";
+  if (snapshot.matches) return safety.matches ? "both" : "snapshot";
+  return safety.matches ? "safety" : "neither";
 }

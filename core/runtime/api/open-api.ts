@@ -81,7 +81,7 @@ function toWebhook({ summary, body }: { summary: string; body: z.ZodType }): Jso
 type AnyOperation = Operations[keyof Operations];
 
 function toOperation(endpoint: ApiEndpoint, operation: AnyOperation): Json {
-  const input = toSchema(operation.input, "input");
+  const input = toSchema(operation.input, "input", { isClosed: true });
   const pathParameterNames = [...endpoint.path.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? "");
   const hasJsonBody =
     endpoint.bytes === undefined && (endpoint.method === "POST" || endpoint.method === "PUT");
@@ -153,11 +153,15 @@ function buildSuccessResponse(endpoint: ApiEndpoint, operation: AnyOperation): J
   };
 }
 
-function toSchema(schema: z.ZodType, io: "input" | "output"): JsonObject {
+/** @param isClosed whether unknown fields are refused. */
+function toSchema(schema: z.ZodType, io: "input" | "output", { isClosed = false } = {}): JsonObject {
   const { $schema: _, ...rest } = z.toJSONSchema(schema, {
     io,
     unrepresentable: "any",
-    override: ({ jsonSchema }) => void (io === "input" && joinNullableText(jsonSchema)),
+    override: ({ jsonSchema }) => {
+      if (io === "input") joinNullableText(jsonSchema);
+      if (isClosed && jsonSchema.properties !== undefined) jsonSchema.additionalProperties ??= false;
+    },
   });
   return rest as JsonObject;
 }

@@ -5,13 +5,13 @@ import {
 } from "#core/backup/destinations/index.ts";
 import { createSweep } from "#core/backup/retention/index.ts";
 import { createScheduleRunner } from "#core/backup/schedules/index.ts";
-import { lossCheckName } from "#core/backup/snapshots/names.ts";
 import { createLossFollowUpWorker } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { createAlertChecker } from "#core/monitoring/alerts/index.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { createDrillSchedule } from "#core/restore/drills/index.ts";
+import { takeSnapshotsAfterRestores } from "#core/restore/partial/index.ts";
 import type { RuntimeOptions } from "../base.ts";
 import { checkDatabaseWasOnlyMoved } from "../database/moved-database.ts";
 import type { ChangeTopic } from "../events.ts";
@@ -99,12 +99,21 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     clock,
     log,
     store: lossStore,
-    take: (dc) => execute("snapshots.take", createSystemCaller(lossCheckName), dc, createSystemRequest()),
+    take: (dc, byName) => execute("snapshots.take", createSystemCaller(byName), dc, createSystemRequest()),
     searchLosses: losses.search.summarizeAndSearchSnapshots,
     restoringDatacenters: listRestoringDatacenters,
     everyMs: options.liveChecksEveryMs,
     findWentBackTime: services.outages.findLatestLostWritesTime,
-    listRestoresFromOffers: services.outages.listRestoresFromOffers,
+    takeSnapshotsAfterRestores: (take) =>
+      takeSnapshotsAfterRestores({
+        clusters,
+        snapshots,
+        listRestoringDatacenters,
+        take,
+        clock,
+        log,
+        store: services.partialRestoreStore,
+      }),
     findLastWriteTime: (dc, since) =>
       services.ownWrites.findLastWriteTime(dc, since, new Date(clock.nowMs())),
   });
@@ -155,7 +164,6 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
       health: services.health,
       managed: services.managed,
       outages: services.outages,
-      ownWrites: services.ownWrites,
       supervisor: services.supervisor,
       isChecked: services.isChecked,
       unreadableValues: services.unreadableValues,
@@ -194,7 +202,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     cleanUpAfterCrash: scheduleClock.cleanUpAfterCrash,
     /** Runs retention now. It runs every ten minutes. */
     sweep: retentionSweep.runRound,
-    /** Takes the snapshots that losses need now, if they are due. Runs every 15 seconds. */
+    /** Takes the snapshots that losses and partial restores need now, if they are due. Runs every 15 seconds. */
     checkRemovals: secondLooks.runRound,
     /** Compares new snapshots, and runs the live check of every datacenter now. */
     async checkLive(): Promise<void> {

@@ -83,7 +83,7 @@ it("retention deletes old snapshots without being called", async () => {
   const old = await snapkeep.take();
   passedMs += 30 * dayMs;
   const latest = await snapkeep.take();
-  await snapkeep.execute("retention.save", { clusterId, datacenter: "dc1", last: 1 });
+  await snapkeep.execute("retention.save", { clusterId, datacenter: "dc1", last: 1, leastDays: 0 });
   passedMs += hourMs;
 
   await waitFor("retention to delete the old snapshot", async () => {

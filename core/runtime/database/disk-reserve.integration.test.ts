@@ -72,7 +72,6 @@ it("if other programs have filled the disk, users can still free space, and snap
   await waitFor("the reserve to be released", async () =>
     snapkeep.output().includes("reserved space was released") ? true : null,
   );
-  expect((await snapkeep.execute("snapshots.summary", {})).store.state).toBe("full");
   const taken = await snapkeep.take();
   expect(taken).toMatchObject({ state: "failed", failureCode: "storage_full" });
   await snapkeep.execute("snapshots.delete", { id: first.id });

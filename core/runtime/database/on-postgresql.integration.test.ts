@@ -145,17 +145,14 @@ describe("an installation on PostgreSQL", () => {
     await previous.end();
     const upgraded = await standby.active;
     const later = await upgraded.take();
-    expect([await isMigrated(), (await upgraded.execute("retention.outlook", {})).oldDatabase]).toEqual([
-      true,
-      null,
-    ]);
+    expect([await isMigrated(), (await upgraded.execute("retention.kept", {})).count]).toEqual([true, 0]);
     await expect(start(url, dataFolder).active).rejects.toThrow("newer version");
     await upgraded.end();
 
     await shell(blocks("Restore a dump").join("\n"));
     const back = await start(url, dataFolder).active;
     expect((await back.listRows()).map((row) => row.id)).toEqual([id]);
-    expect((await back.execute("retention.outlook", {})).oldDatabase).toMatchObject({ snapshots: 1 });
+    expect((await back.execute("retention.kept", {})).count).toBe(1);
     await back.end();
     expect(back.archiveFiles()).toEqual([`${id}.snap`, `${later.id}.snap`].sort());
   });

@@ -15,6 +15,7 @@ import { resolveSqlitePath } from "../database/open-server-database.ts";
 import { newDatabaseWarning } from "../database/restored-dump-check.ts";
 import { formatOwnAddress } from "../services/platform.ts";
 import { checkPostgresql } from "./check-postgresql.ts";
+import { checkSettingsFile, compareSettingsFileWithDatabase } from "./check-settings-file.ts";
 import type { DoctorFinding } from "./finding.ts";
 import nodeSupportEnds from "./node-support-ends.json" with { type: "json" };
 
@@ -42,6 +43,7 @@ export async function* checkInstallation({
       result: "warning",
       text: `The path in ${name} contains a comment, quotes, ~ or a variable. It exists, so it is used as it is written.`,
     };
+  yield* await checkSettingsFile(env);
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   yield await runCheck("data folder", async () => {
     prepareDataFolder(dataFolder);
@@ -80,6 +82,7 @@ export async function* checkInstallation({
   });
   if (local === null) return;
   yield await checkProxy(local, env);
+  yield* await compareSettingsFileWithDatabase(env, local);
   yield* checkClustersAndCloseRuntime(local);
 }
 

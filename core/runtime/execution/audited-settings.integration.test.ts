@@ -1,5 +1,6 @@
 import path from "node:path";
 import { rootCertificates } from "node:tls";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, expect, it } from "vitest";
 import { z } from "zod";
 import { destinationKinds } from "#core/engine/storage/contract.ts";
@@ -51,6 +52,8 @@ const texts: Record<string, readonly [unknown, unknown]> = {
   container: ["first", "second"],
   cron: ["0 3 1 1 *", "0 4 1 1 *"],
   datacenter: [null, "dc2"],
+  encryption: ["none", await identityToRecipient(await generateX25519Identity())],
+  "config.encryption": ["tls", "starttls"],
   endpoint: [one.url, two.url],
   from: ["a@example.com", "b@example.com"],
   grants: [[{ role: "viewer" }], [{ role: "operator" }]],
@@ -99,7 +102,10 @@ function listSchemaFields(
       listSchemaFields(inner, kind, [...at, name]),
     );
   const byType = { boolean: [false, true], integer: [30, 31] }[schema.type ?? ""];
-  const [first, second] = texts[at.at(-1) ?? ""] ?? schema.enum ?? byType ?? [schema.const];
+  const [first, second] = texts[at.join(".")] ??
+    texts[at.at(-1) ?? ""] ??
+    schema.enum ??
+    byType ?? [schema.const];
   return [[at, first, second]];
 }
 

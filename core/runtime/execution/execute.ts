@@ -22,6 +22,7 @@ import {
 import { parseInput } from "#core/kernel/operations/parse-input.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
+import { listUnknownFields, refuseUnknownFields } from "#core/kernel/operations/unknown-fields.ts";
 import {
   type AccessDecision,
   canReadExternalErrorTexts,
@@ -92,6 +93,15 @@ export function createExecute(deps: Deps) {
   };
 }
 
+/** The same operation, with a step that commits or rolls back together with it. */
+export const prependStep = <Op extends AnyOperation>(operation: Op, step: (tx: Tx) => Promise<void>): Op => ({
+  ...operation,
+  run: async (context, input) => {
+    await step(context.tx);
+    return operation.run(context, input);
+  },
+});
+
 const createNotPreloadableError = () =>
   new AppError({ code: "forbidden", userMessage: "This can't be loaded together with a page." });
 
@@ -142,6 +152,10 @@ function getCallerReach(caller: Caller, permission: Permission | null): Reach {
   return caller.kind === "system" || permission === null ? null : computeReach(caller, permission);
 }
 
+/** An approval runs a stored input, which an earlier version may have accepted with a field that is gone. */
+const isFromApi = ({ door, cause }: RequestContext): boolean =>
+  (door === "route" || door === "stream") && cause === undefined;
+
 /** A call of an operation, passed to each of its steps. */
 type Call = {
   operation: AnyOperation;
@@ -178,6 +192,7 @@ async function authorizeAndRunOperation(
   if (!accessInAnyScope.allowed)
     return auditAndThrowRefusal(deps, call, raw, createForbiddenError(accessInAnyScope.reason));
 
+  if (isFromApi(request)) refuseUnknownFields(listUnknownFields(operation.input, raw));
   const input: unknown = parseInput(operation.input, raw);
   subject.reason = operation.reason?.(input) ?? null;
   const releaseLimit =

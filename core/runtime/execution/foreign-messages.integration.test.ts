@@ -104,6 +104,7 @@ beforeAll(async () => {
   secrets = configs.flatMap((entry) => entry.secrets);
   for (const kind of destinationKinds)
     await snapkeep.execute("copies.saveDestination", {
+      encryption: "none",
       name: kind,
       config: destinations()[kind].config,
     });

@@ -75,7 +75,9 @@ beforeAll(async () => {
   };
   production = await start("production");
   const config = { kind: "folder", path: disk } as const;
-  destinationId = (await production.execute("copies.saveDestination", { name: "disk", config })).id;
+  destinationId = (
+    await production.execute("copies.saveDestination", { encryption: "none", name: "disk", config })
+  ).id;
   for (const channel of [
     { kind: "heartbeat", url: `${url}/ping` },
     { kind: "webhook", url: `${url}/alert`, secret: webhookSecret },

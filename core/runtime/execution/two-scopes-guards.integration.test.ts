@@ -26,7 +26,6 @@ const operationsForViewers = [
   "comparisons.export",
   "restores.preflight",
   "recoveries.get",
-  "recoveries.latestSnapshot",
   "recoveries.items",
 ] as const;
 const operationsForRestorers = [

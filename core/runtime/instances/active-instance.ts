@@ -104,16 +104,14 @@ function throttle(everyMs: number, work: () => Promise<void>): () => void {
   };
 }
 
-/** An instance that accepts tunnels appends one of these to its address. Earlier versions ignore the suffix. */
-export const tunnelAddressSuffixes = { required: "#tunnel", preferred: "#tunnel-or-plain" };
+/** An instance that only wants encrypted requests appends this to its address. */
+export const tunnelAddressSuffix = "#tunnel";
 
 /** The address for other instances. One with `https:` belongs to a proxy, which has a certificate. */
 function getInstanceAddress(env: Env): string {
   const origin = env.SNAPKEEP_INSTANCE_URL ?? buildOwnOrigin(env);
-  const { SNAPKEEP_INSTANCE_ENCRYPTION: isWanted } = env;
-  if (isWanted === false || !origin.startsWith("http:")) return origin;
-  // Released settings have to keep working behind a service mesh, which can refuse tunnels.
-  return `${origin}${isWanted === true ? tunnelAddressSuffixes.required : tunnelAddressSuffixes.preferred}`;
+  const needsTunnel = env.SNAPKEEP_INSTANCE_ENCRYPTION !== false && origin.startsWith("http:");
+  return needsTunnel ? `${origin}${tunnelAddressSuffix}` : origin;
 }
 
 function buildOwnOrigin({ SNAPKEEP_HOST: host, SNAPKEEP_PORT: port }: Env): string {

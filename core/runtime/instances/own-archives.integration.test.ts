@@ -25,6 +25,7 @@ it("hosts with separate archive folders take over from each other, and open all 
 
   let snapkeep = await startOn("a");
   await snapkeep.execute("copies.saveDestination", {
+    encryption: "none",
     name: "bucket",
     config: { kind: "folder", path: bucket },
   });

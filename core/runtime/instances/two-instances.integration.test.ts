@@ -98,7 +98,7 @@ describe("a second instance takes over all work", () => {
     const { accessKeyId, secretAccessKey } = s3;
     const keys = { accessKeyId, secretAccessKey, endpoint: toS3.address };
     const config = { kind: "s3" as const, bucket, prefix: `${prefix}/`, ...keys };
-    await first.execute("copies.saveDestination", { name: "far away", config });
+    await first.execute("copies.saveDestination", { encryption: "none", name: "far away", config });
     const outdated = await first.take();
     const restored = await first.take();
     await waitForCopiedSnapshots(first, 2);
@@ -108,7 +108,7 @@ describe("a second instance takes over all work", () => {
     const copied = await first.take();
     await copying.reached;
 
-    await first.execute("retention.save", { ...dc, last: 2 });
+    await first.execute("retention.save", { ...dc, last: 2, leastDays: 0 });
     await askPostgres(url, `UPDATE "Retention" SET "updatedAt" = $1, "seenAt" = $1`, [longAgo(2 * hourMs)]);
     const deleting = await first.holdNext("remove:before");
     void first.sweep().catch(() => undefined);

@@ -35,6 +35,7 @@ async function backUpAround(name: string, before: Variables, after: Variables, i
   for (const folder of [dataFolder, disk]) mkdirSync(folder);
   const first = await start(dataFolder, before);
   const { id } = await first.execute("copies.saveDestination", {
+    encryption: "none",
     name,
     config: { kind: "folder", path: disk },
   });

@@ -22,6 +22,7 @@ export function wireDestinations(deps: SnapshotServices & RetentionServices) {
   const destinationService = createDestinationService({
     archivesFolder,
     oldDatabase,
+    loadLossHoldFinder: deps.loadLossHoldFinder,
     deletion,
     clusters,
     snapshots,

@@ -58,6 +58,7 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     findReplacingRestore: restoreStore.findLastReplacing,
     restoredFrom: deps.ownWrites.listRestoredSnapshotIds,
     readDeletedNames: deps.ownWrites.readDeletedNames,
+    readPartialWrites: deps.ownWrites.readPartialWrites,
     onNews: () => events.publish(["datacenters"]),
     everyMs: options.liveChecksEveryMs,
   });

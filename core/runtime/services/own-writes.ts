@@ -1,5 +1,5 @@
-import { createNameSet } from "#core/engine/archive/changes/index.ts";
-import type { OwnWrites } from "#core/inspect/changes/index.ts";
+import { addKey, createNameSet } from "#core/engine/archive/changes/index.ts";
+import type { OwnPartialWrites, OwnWrites } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { RestoreStore } from "#core/restore/full/index.ts";
 import {
@@ -9,12 +9,26 @@ import {
   parseStoredPlanFacts,
   readDeletedItems,
   readWrittenItems,
+  toKindAndIdentity,
+  type WrittenItem,
 } from "#core/restore/partial/index.ts";
 
 type WriteStores = {
   restoreStore: Pick<RestoreStore, "findLastReplacing">;
   partialRestoreStore: Pick<PartialRestoreStore, "listInEffect" | "findLastApplied" | "listUndone">;
 };
+
+function toWrittenNames(items: readonly WrittenItem[]) {
+  const keys = createNameSet();
+  const kinds = new Set<string>();
+  for (const { kind, id } of items)
+    if (kind !== "kv") kinds.add(kind);
+    else {
+      const bytes = Buffer.from(id, "base64url");
+      addKey(keys, { bytes, start: 0, end: bytes.length });
+    }
+  return { keys, kinds };
+}
 
 /** Snapkeep's own writes to datacenters, which explain missing or restored records. */
 export function createOwnWritesReader(
@@ -29,6 +43,17 @@ export function createOwnWritesReader(
         return at === null || count === 0 ? null : { id, snapshotId, at, count };
       })
       .filter((write) => write !== null);
+  }
+
+  async function listItems(
+    partialRestores: readonly { id: string }[],
+    results: readonly WrittenItem["result"][],
+  ): Promise<WrittenItem[]> {
+    const items: WrittenItem[] = [];
+    for (const { id } of partialRestores)
+      for await (const item of readWrittenItems(plans, id))
+        if (results.includes(item.result)) items.push(item);
+    return items;
   }
 
   return {
@@ -52,18 +77,45 @@ export function createOwnWritesReader(
     /** The additions that partial restores have deleted. */
     async readDeletedNames(dc: Datacenter, since: Date, until: Date) {
       const keys = createNameSet();
-      const configEntries = new Set<string>();
+      const identities = new Set<string>();
       for (const plan of await listDeletingPlans(dc, since, until))
         for await (const { kind, id } of readDeletedItems(plans, plan.id))
           if (kind === "kv") keys.add(Buffer.from(id, "base64url"));
-          else configEntries.add(id);
-      return { keys, configEntries };
+          else identities.add(id);
+      return { keys, identities };
     },
 
-    async *readRestoredItems(dc: Datacenter, since: Date, until: Date) {
-      for (const { id } of await partialRestoreStore.listInEffect(dc, since, until))
-        yield* readWrittenItems(plans, id);
+    async readPartialWrites(dc: Datacenter, since: Date, until: Date): Promise<OwnPartialWrites> {
+      const restores = [];
+      const inEffect = new Set<string>();
+      for (const { id, snapshotId } of await partialRestoreStore.listInEffect(dc, since, until)) {
+        // Someone else may have written the snapshot's value first.
+        const items = await listItems([{ id }], ["applied", "matched"]);
+        for (const item of items) inEffect.add(toKindAndIdentity(item.kind, item.id));
+        restores.push({ snapshotId, ...toWrittenNames(items) });
+      }
+      const undos = await partialRestoreStore.listUndone(dc, since, until);
+      const items = (await listItems(undos, ["undone"])).filter(
+        ({ kind, id }) => !inEffect.has(toKindAndIdentity(kind, id)),
+      );
+      if (items.length === 0) return { restores, undone: null };
+      const created = items.filter(({ isCreated }) => isCreated);
+      const undone = {
+        ...toWrittenNames(items),
+        restoredAt: new Date(Math.min(...undos.map(({ appliedAt }) => appliedAt?.getTime() ?? 0))),
+        deleted: {
+          keys: toWrittenNames(created).keys,
+          identities: new Set(created.filter(({ kind }) => kind !== "kv").map(({ id }) => id)),
+        },
+      };
+      return { restores, undone };
     },
+
+    /** The writes of partial restores and their undos in a period. `index` is 0 if it is unknown, as for all undos. */
+    listWrites: async (dc: Datacenter, since: Date, until: Date): Promise<WrittenItem[]> => [
+      ...(await listItems(await partialRestoreStore.listInEffect(dc, since, until), ["applied"])),
+      ...(await listItems(await partialRestoreStore.listUndone(dc, since, until), ["undone"])),
+    ],
 
     /** The IDs of the snapshots that were restored, in full or in part. A rollback repairs no deletion. */
     async listRestoredSnapshotIds(dc: Datacenter, since: Date, until: Date): Promise<string[]> {

@@ -6,7 +6,6 @@ import { createSecretFileReader } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { readNonConsulProxies, readProxies } from "#core/kernel/network/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
-import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import { toReachableAddress } from "#core/kernel/settings/command-access.ts";
 import { createManagedSettings } from "#core/kernel/settings/managed-settings.ts";
@@ -94,7 +93,7 @@ export function createPlatformServices({
     oidc: readOidcSettings(env),
     readClientSecret: createSecretFileReader(env, "SNAPKEEP_OIDC_CLIENT_SECRET"),
     localSignIn: env.SNAPKEEP_LOCAL_SIGN_IN,
-    findCluster: async (nameOrId) => findByIdOrName(await clusters.list(), nameOrId)?.id ?? null,
+    findCluster: clusters.findIdByNameOrId,
     noteGroupRoles: ({ provider, userId, name, from, before, after }, tx) => {
       const target = { id: userId, label: name };
       const subject = createSystemSubject({ action: "person.grants", by: provider, target });

@@ -91,6 +91,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     db,
     log,
     runner,
+    managed: deps.managed,
     store: drillStore,
     folder: path.join(dataFolder, "drills"),
     where: env,

@@ -14,10 +14,13 @@ export function wireRetention(deps: SnapshotServices) {
   const { usualCounts, clusters, health, managed, clock, snapshots, loadLossHoldFinder, log } = deps;
   const { copyStore, retentionStore, scheduleStore } = deps;
   const schedules = createScheduleService({ clusters, health, managed, clock, store: scheduleStore });
+  const oldDatabase = createOutdatedDatabaseGuard({ clock, log, store: retentionStore });
   const retention = createRetentionService({
     clusters,
     snapshots,
     loadLossHoldFinder,
+    oldDatabase,
+    listAwaitingFirstCopy: copyStore.listAwaitingFirstCopy,
     managed,
     clock,
     store: retentionStore,
@@ -26,7 +29,6 @@ export function wireRetention(deps: SnapshotServices) {
       return (dc) => full.get(toScopeKey(dc)) ?? { latest: null, withoutLoss: null };
     },
   });
-  const oldDatabase = createOutdatedDatabaseGuard({ clock, log, store: retentionStore });
   const outlook = createOutlook({
     loadLossHoldFinder,
     snapshots,

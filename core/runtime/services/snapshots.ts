@@ -8,10 +8,14 @@ import {
   createUsualCounts,
 } from "#core/inspect/changes/index.ts";
 import { createContentsService } from "#core/inspect/contents/index.ts";
+import {
+  findMislabelledFileSource,
+  findOtherWriter,
+  readLatestSnapshotServers,
+} from "#core/inspect/origin/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { addOutageRetentionHolds } from "#core/monitoring/datacenters/index.ts";
 import { createHealthMonitor, createSavedDatacenters } from "#core/platform/clusters/index.ts";
-import { findMislabelledFileSource, readLatestSnapshotServers } from "#core/restore/origin/index.ts";
 import { createPartialRestoreFiles } from "#core/restore/partial/index.ts";
 import type { CommonBase, TestIntervals } from "../base.ts";
 import { createOwnWritesReader } from "./own-writes.ts";
@@ -62,6 +66,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     isRestoring,
     takesAtOnce: env.SNAPKEEP_TAKES_AT_ONCE,
     assertOwnServers: health.assertOwnServers,
+    findOtherWriter: (servers, label) => findOtherWriter(health, servers, label),
     isUnreachable: health.isUnreachable,
     checksEveryMs: options.archiveChecksEveryMs,
   });

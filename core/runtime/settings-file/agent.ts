@@ -286,6 +286,7 @@ class AgentFileConverter {
             ]
           : [],
       destinations: this.#destinations,
+      drills: [],
       channels: [],
     };
   }

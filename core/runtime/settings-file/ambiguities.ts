@@ -1,4 +1,3 @@
-import { isRecord } from "#core/kernel/collections/is-record.ts";
 import type { JsonFile } from "./read-json.ts";
 
 export type SettingsFileEntry = { name: string } | { cluster: string; datacenter: string | null };
@@ -24,25 +23,5 @@ export function describeRepeatedEntries(
           : `${kind} has two entries for ${subject}, in lines ${getLineNumber(first)} and ${getLineNumber(at)}`;
       })
       .filter((ambiguity) => ambiguity !== null);
-  });
-}
-
-/** The API ignores fields that it doesn't know, so a typing mistake in `rules` would drop a rule. */
-export function describeUnknownFields(
-  rawValue: unknown,
-  read: unknown,
-  lines: JsonFile["lines"],
-  at: string[] = [],
-): string[] {
-  if (Array.isArray(rawValue) && Array.isArray(read))
-    return rawValue.flatMap((rawItem, index) =>
-      describeUnknownFields(rawItem, read[index], lines, [...at, String(index)]),
-    );
-  if (!isRecord(rawValue) || !isRecord(read)) return [];
-  return Object.entries(rawValue).flatMap(([name, value]) => {
-    if (Object.hasOwn(read, name)) return describeUnknownFields(value, read[name], lines, [...at, name]);
-    const path = [...at, name].join(".");
-    const written = lines.has(path) ? path : `${path}File`;
-    return [`${written} in line ${lines.get(written)} is an unknown field`];
   });
 }

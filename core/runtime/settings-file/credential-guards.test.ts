@@ -74,9 +74,10 @@ it.each([
   ["sends no saved token to a new address", "127.0.0.1:2", ""],
 ])("an empty file %s", (_, address, token) => {
   const empty = read(withToken, "\n");
-  const saved = [{ name: "a", addresses: [address] }];
   expect(
-    empty.settings.clusters.map((clusterEntry) => omitEmptyFileFields(clusterEntry, empty, saved).token),
+    empty.settings.clusters.map(
+      (clusterEntry) => omitEmptyFileFields(clusterEntry, empty.fileFields, [address]).token,
+    ),
   ).toEqual([token]);
 });
 

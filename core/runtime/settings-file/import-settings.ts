@@ -5,9 +5,11 @@ import { executeAllOrNone } from "../execution/all-or-none.ts";
 import { assignOperationNames } from "../execution/operation-names.ts";
 import type { Operations } from "../operations.ts";
 import type { BackupServices } from "../services.ts";
-import { applySettings } from "./apply.ts";
 import { readLastAppliedSettingsFile } from "./last-applied.ts";
+import { matchEntries } from "./match-entries.ts";
 import type { DeclaredSettings } from "./read-settings-file.ts";
+import { saveEntries } from "./save-entries.ts";
+import type { ExecuteSetting } from "./saved-items.ts";
 
 /** A setting that an import replaces. */
 type SettingChange = { setting: string; before: unknown; after: unknown };
@@ -28,7 +30,7 @@ const rolledBack = new Error("The settings were only tried.");
  * applied in a transaction first, so a dry run finds the same changes and errors as a real one.
  */
 export function createSettingsImporter({ executing, services, caller, createLocalRequest }: Deps) {
-  const { clock, clusters, managed, readSettings } = services;
+  const { clock, clusters, health, managed, readSettings } = services;
   const operations = assignOperationNames(createLocalSettingsOperations(services)) as Operations;
   /** @param isWanted decides whether the changes stay. */
   return async (
@@ -50,10 +52,15 @@ export function createSettingsImporter({ executing, services, caller, createLoca
       { ...executing, audit: { ...audit, write: auditAndCollectChanges } },
       async (run) => {
         const before = await readSettings();
-        await applySettings(settings, {
-          clusters,
-          execute: (name, input) => run(operations[name], caller, input, createLocalRequest()),
-        });
+        const execute: ExecuteSetting = (name, input) =>
+          run(operations[name], caller, input, createLocalRequest());
+        const matchDeps = { clusters, health, execute, configs: new Map() };
+        const entries = await matchEntries({ settings, rawSettings: settings }, [], matchDeps);
+        const { refusals } = await saveEntries(
+          entries.map((matched) => ({ ...matched, edit: matched.entry })),
+          { clusters, execute },
+        );
+        if (refusals[0] !== undefined) throw refusals[0].error;
         // `describeSurprisingChanges` describes the changes of the cluster itself.
         const weaker = findWeakenings(before, await readSettings(), new Date(clock.nowMs()));
         const texts = weaker.filter(({ topic }) => topic !== "cluster").map(({ text }) => text);

@@ -10,8 +10,10 @@ const lastApplied = z.object({
   textMark: z.string(),
   ids: z.array(z.string()),
   hasDoubts: z.boolean(),
+  /** The fields that the entry of each item had, by the item's ID. Versions before 2.0 didn't record them. */
+  fields: z.record(z.string(), z.array(z.string())).default({}),
 });
-type LastApplied = z.infer<typeof lastApplied>;
+export type LastApplied = z.infer<typeof lastApplied>;
 const storedApplied = defineStoredJson("which settings file was applied", lastApplied.nullable());
 
 /** The settings file of the server's last start. null: it had none, or was an older version. */

@@ -1,8 +1,9 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { z } from "zod";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { readSettingsFile } from "./read-settings-file.ts";
+import { declaredSettings, readSettingsFile } from "./read-settings-file.ts";
 
 let folder: string;
 beforeEach(() => {
@@ -64,4 +65,17 @@ it.each([
 
 it("an HCL file is refused with an error that says it is HCL", () => {
   expect(() => readDoubts('# nightly\nsnapshot_agent {\n  token = "hunter2"\n}')).toThrow(/: it is HCL, /);
+});
+
+it("the manual lists every field", () => {
+  const manual = readFileSync("docs/settings.md", "utf8").split("### The fields of the file")[1] ?? "";
+  const names = new Set<string>();
+  JSON.stringify(z.toJSONSchema(declaredSettings, { io: "input" }), (key, value) => {
+    if (key === "properties") for (const name of Object.keys(value)) names.add(name);
+    return value;
+  });
+  // The API's other way to enter `config`.
+  names.delete("placeChanges");
+  expect(names.size).toBeGreaterThan(60);
+  expect([...names].filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
 });

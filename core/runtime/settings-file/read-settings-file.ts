@@ -2,14 +2,17 @@ import { z } from "zod";
 import { saveDestinationInput } from "#core/backup/destinations/contract.ts";
 import { saveRetentionInput } from "#core/backup/retention/contract.ts";
 import { saveScheduleInput } from "#core/backup/schedules/contract.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { isRecord } from "#core/kernel/collections/is-record.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { isBareToken, readSecretFile } from "#core/kernel/files/secret-file.ts";
-import { tryParseInput } from "#core/kernel/operations/parse-input.ts";
+import { listInputFaults } from "#core/kernel/operations/parse-input.ts";
+import { listUnknownFields } from "#core/kernel/operations/unknown-fields.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { saveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { clusterInput } from "#core/platform/clusters/contract.ts";
-import { describeRepeatedEntries, describeUnknownFields } from "./ambiguities.ts";
-import { readJsonSettingsFile } from "./read-json.ts";
+import { saveDrillScheduleInput } from "#core/restore/drills/contract.ts";
+import { describeRepeatedEntries } from "./ambiguities.ts";
+import { type JsonFile, readJsonSettingsFile } from "./read-json.ts";
 
 /** The settings file identifies clusters by name, because Snapkeep creates the IDs. */
 const cluster = z.string().trim().min(1).max(60);
@@ -18,13 +21,16 @@ const datacenter = z.preprocess(
   (rawDatacenter) => (rawDatacenter === "" ? null : rawDatacenter),
   saveScheduleInput.shape.datacenter,
 );
-const settings = z.strictObject({
+export const declaredSettings = z.strictObject({
   clusters: z.array(z.strictObject(clusterInput.shape)).default([]),
   schedules: z
     .array(z.strictObject({ ...saveScheduleInput.omit({ clusterId: true }).shape, cluster, datacenter }))
     .default([]),
   retention: z
     .array(z.strictObject({ ...saveRetentionInput.omit({ clusterId: true }).shape, cluster, datacenter }))
+    .default([]),
+  drills: z
+    .array(z.strictObject({ ...saveDrillScheduleInput.omit({ clusterId: true }).shape, cluster }))
     .default([]),
   destinations: z
     .array(
@@ -43,19 +49,40 @@ const settings = z.strictObject({
     )
     .default([]),
 });
-export type DeclaredSettings = z.output<typeof settings>;
+export type DeclaredSettings = z.output<typeof declaredSettings>;
+export type EntryKind = keyof DeclaredSettings;
+
+/** In the order of applying: the others refer to clusters, and a destination's locks need retention. */
+export const entryKinds = [
+  "clusters",
+  "schedules",
+  "retention",
+  "drills",
+  "destinations",
+  "channels",
+] as const satisfies readonly EntryKind[];
+
+export function listRawEntries(rawSettings: unknown, kind: EntryKind): Record<string, unknown>[] {
+  const entries = isRecord(rawSettings) ? rawSettings[kind] : undefined;
+  return Array.isArray(entries) ? entries.map((entry) => (isRecord(entry) ? entry : {})) : [];
+}
+
+export const describeUnknownCluster = (name: string): string =>
+  `The settings refer to an unknown cluster: ${name}.`;
 
 /** A field whose value comes from a file. `setting` is its position, such as `clusters.0.tokenFile`. */
 export type FileField = { setting: string; field: string; file: string; isEmpty: boolean };
 
 export const filterEntryFileFields = (
   allFileFields: readonly FileField[],
-  kind: keyof DeclaredSettings,
+  kind: EntryKind,
   index: number,
 ): FileField[] => allFileFields.filter(({ setting }) => setting.startsWith(`${kind}.${index}.`));
 
 export type SettingsFile = {
   settings: DeclaredSettings;
+  /** The same without defaults. */
+  rawSettings: unknown;
   /** `written` is the file's own text. `text` is its JSON, with the secrets from their files. */
   written: string;
   text: string;
@@ -64,42 +91,65 @@ export type SettingsFile = {
   fileFields: FileField[];
 };
 
-export const createInvalidSettingsError = (file: string, why: string): AppError =>
-  new AppError({ code: "invalid_input", userMessage: `Invalid settings in ${file}: ${ensureFullStop(why)}` });
+/** A file that can't be applied. `rawSettings` is undefined if it isn't JSON. */
+type InvalidSettingsFile = { rawSettings: unknown; faults: string[] };
+
+export const createInvalidSettingsError = (file: string, faults: readonly string[]): AppError =>
+  new AppError({
+    code: "invalid_input",
+    userMessage: `Invalid settings in ${file}: ${faults.map(ensureFullStop).join(" ")}`,
+  });
+
+export const describeFault = (error: unknown): string =>
+  isAppError(error) ? error.userMessage : error instanceof Error ? error.message : String(error);
 
 /**
  * Reads settings from a file. A field whose name ends in `File` contains the path of a file with the value, so that
  * secrets can be stored separately.
- * @throws AppError `invalid_input` with the file, the position and the problem.
  */
-export function readSettingsFile(file: string): SettingsFile {
+export function tryReadSettingsFile(file: string): SettingsFile | InvalidSettingsFile {
+  let json: JsonFile;
   try {
-    const { value, text: written, lines, repeats } = readJsonSettingsFile(file);
-    const doubts = [...repeats];
-    const fileFields: FileField[] = [];
-    const rawSettings = resolveFileFields(value, { doubts, fileFields });
-    const read = tryParseInput(settings, rawSettings);
-    if (read.fault !== null)
-      throw new Error(`${read.fault.path.join(".") || "the file"}: ${read.fault.words}`);
-    doubts.push(
-      ...describeRepeatedEntries(read.data, lines),
-      ...describeUnknownFields(rawSettings, read.data, lines),
-    );
-    return { settings: read.data, written, text: JSON.stringify(rawSettings), doubts, fileFields };
+    json = readJsonSettingsFile(file);
   } catch (error) {
-    throw createInvalidSettingsError(file, error instanceof Error ? error.message : String(error));
+    return { rawSettings: undefined, faults: [describeFault(error)] };
   }
+  const { value, text: written, lines, repeats } = json;
+  const notes: FileNotes = { doubts: [...repeats], fileFields: [], unreadFields: new Map() };
+  const rawSettings = resolveFileFields(value, notes);
+  const { doubts, fileFields, unreadFields } = notes;
+  // The schema itself refuses the unknown fields of the file and of its entries.
+  for (const path of listUnknownFields(declaredSettings, rawSettings).filter(
+    (path) => path.split(".").length > 3,
+  )) {
+    const writtenPath = lines.has(path) ? path : `${path}File`;
+    doubts.push(`${writtenPath} in line ${lines.get(writtenPath)} is an unknown field`);
+  }
+  const { data: settings } = declaredSettings.safeParse(rawSettings);
+  if (settings !== undefined) doubts.push(...describeRepeatedEntries(settings, lines));
+  if (settings !== undefined && unreadFields.size === 0)
+    return { settings, rawSettings, written, text: JSON.stringify(rawSettings), doubts, fileFields };
+  const schemaFaults = listInputFaults(declaredSettings, rawSettings)
+    .filter(({ path }) => !unreadFields.has(path.join(".")))
+    .map(({ path, words }) => `${path.join(".") || "the file"}: ${words}`);
+  return { rawSettings, faults: [...unreadFields.values(), ...schemaFaults, ...doubts] };
 }
+
+/** @throws AppError `invalid_input` with the file, and the position of each problem. */
+export function readSettingsFile(file: string): SettingsFile {
+  const read = tryReadSettingsFile(file);
+  if ("faults" in read) throw createInvalidSettingsError(file, read.faults);
+  return read;
+}
+
+/** `unreadFields`: why a file can't be read, by the position of the field that it was to fill. */
+type FileNotes = Pick<SettingsFile, "doubts" | "fileFields"> & { unreadFields: Map<string, string> };
 
 /** Settings that are paths themselves, and whose files are read when they are used. */
 const paths: readonly string[] = ["caFile"];
 
 /** @param at the position of the value, for errors */
-function resolveFileFields(
-  value: unknown,
-  notes: Pick<SettingsFile, "doubts" | "fileFields">,
-  at: readonly string[] = [],
-): unknown {
+function resolveFileFields(value: unknown, notes: FileNotes, at: readonly string[] = []): unknown {
   const { doubts, fileFields } = notes;
   if (Array.isArray(value))
     return value.map((inner, index) => resolveFileFields(inner, notes, [...at, String(index)]));
@@ -111,7 +161,13 @@ function resolveFileFields(
       if (!isFile || typeof inner !== "string") return [name, resolveFileFields(inner, notes, here)];
       const setting = here.join(".");
       const field = name.slice(0, -"File".length);
-      const secret = readSecretFile(setting, inner, { mayBeEmpty: true });
+      let secret: string;
+      try {
+        secret = readSecretFile(setting, inner, { mayBeEmpty: true });
+      } catch (error) {
+        notes.unreadFields.set([...at, field].join("."), describeFault(error));
+        return [field, undefined];
+      }
       fileFields.push({ setting, field, file: inner, isEmpty: secret === "" });
       if (field === "token" && !isBareToken(secret))
         doubts.push(`the file of ${setting} must contain only a token`);

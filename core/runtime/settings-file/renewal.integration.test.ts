@@ -107,7 +107,9 @@ it("a destination works again once the file of its expired key is renewed", asyn
     container: "copies",
     keyFile: write("sas", sas(-60_000)),
   };
-  const env = { SNAPKEEP_SETTINGS: write("settings", { destinations: [{ name: "far", config }] }) };
+  const env = {
+    SNAPKEEP_SETTINGS: write("settings", { destinations: [{ name: "far", encryption: "none", config }] }),
+  };
   const snapkeep = await startRuntime({ consulAddress: "", env });
   onTestFinished(() => snapkeep.remove());
   const [destination] = (await snapkeep.execute("copies.destinations", {})).destinations;

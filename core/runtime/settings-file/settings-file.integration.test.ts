@@ -261,9 +261,10 @@ it("the agent's configuration reduces the backups of a cluster only with a flag,
     name: "prod",
     addresses,
     tlsVerify: false,
+    objectiveFollows: false,
   });
   await running.execute("schedules.save", { clusterId, cron: "*/10 * * * *" });
-  await running.execute("retention.save", { clusterId, monthly: 12 });
+  await running.execute("retention.save", { clusterId, monthly: 12, leastDays: 0 });
   const command = (agent: object, ...args: string[]) =>
     runInProcess(dataFolder, [
       "import",
@@ -335,8 +336,15 @@ it("the remaining one of two duplicate entries is applied, also if the file is c
   // As an earlier version has left it, if the second entry had no datacenter.
   await change(`DELETE FROM "Setting" WHERE "key" = 'settings-file-applied';
     UPDATE "Retention" SET "monthly" = 0, "last" = 2`);
-  const { retentions } = await (await start({ clusters, retention: [year] })).execute("retention.list", {});
-  expect(retentions.find(({ datacenter }) => datacenter === null)).toMatchObject({ monthly: 12, last: 0 });
+  const { execute, runtime } = await start({ clusters, retention: [year] });
+  const { retentions } = await execute("retention.list", {});
+  // An upgrade resets nothing, so a notice names the count of the other entry.
+  expect(retentions.find(({ datacenter }) => datacenter === null)).toMatchObject({ monthly: 12, last: 2 });
+  await runtime.watch();
+  const { alarms: alerts } = await execute("alerts.list", {});
+  expect(alerts.find(({ condition }) => condition === "settings")?.detail).toContain(
+    "prod under retention: last.",
+  );
 });
 
 it("rules get no ambiguous time zone, but keep the one that they have", async () => {
@@ -344,7 +352,13 @@ it("rules get no ambiguous time zone, but keep the one that they have", async ()
   const clusterId = (await running.execute("clusters.list", {})).clusters[0]?.id ?? "";
   const config = { kind: "folder", path: folder } as const;
   const own = (rules: object, id?: string) =>
-    running.execute("copies.saveDestination", { id, name: "second", config, rules: { last: 5, ...rules } });
+    running.execute("copies.saveDestination", {
+      id,
+      name: "second",
+      encryption: "none",
+      config,
+      rules: { last: 5, ...rules },
+    });
   const local = (rules: object) => running.execute("retention.save", { clusterId, last: 5, ...rules });
   for (const save of [own, local])
     await expect(save({ timeZone: "BST" })).rejects.toThrow("several time zones");

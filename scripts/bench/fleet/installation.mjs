@@ -66,7 +66,9 @@ async function setUp(stage, { folder, consul, receiver, datacenters }) {
   for (const name of destinations) {
     const config = { kind: "folder", path: path.join(folder, name) };
     mkdirSync(config.path);
-    destinationIds.push((await stage.execute("copies.saveDestination", { name, config })).id);
+    destinationIds.push(
+      (await stage.execute("copies.saveDestination", { encryption: "none", name, config })).id,
+    );
   }
   // The operations that read a value ask for this key.
   await fetch(`${consul.address}/v1/kv/a`, { method: "PUT", body: "a value" });

@@ -9,7 +9,7 @@ import type { UnmetRpoText } from "../_lib/unmet-rpo.ts";
 
 /** Offers to let a cluster's RPO follow its schedules. */
 export function UnmetRpoNote({ id, name, unmet }: { id: string; name: string; unmet: UnmetRpoText }) {
-  const follow = useActionAndRefresh(() => saveRpoFollowsSchedule({ id, name }), toastIfAwaitingApproval);
+  const follow = useActionAndRefresh(() => saveRpoFollowsSchedule({ id }), toastIfAwaitingApproval);
   const action = (
     <GuardedButton
       permission="cluster.manage"

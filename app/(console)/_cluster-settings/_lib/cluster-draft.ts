@@ -1,12 +1,9 @@
-import type { EveryField } from "#app/_client/forms/every-field.ts";
 import { tidyAddress } from "#core/kernel/text/pasted-text.ts";
 import type { ClusterInput, ClusterView, TestConnectionInput } from "#core/platform/clusters/contract.ts";
 import { clusterDefaults, type PlainSettings, pickClusterSettings } from "#core/platform/clusters/names.ts";
 
 /** What to do with a stored secret. The server never returns it, so it can't be shown or edited. */
 export type SecretDraft = { act: "keep" } | { act: "replace"; value: string } | { act: "remove" };
-
-type Secret = "token" | "httpAuth" | "clientKeyPem";
 
 /** The form of a cluster. Addresses and folders are entered one per line. */
 export type ClusterDraft = PlainSettings & {
@@ -57,9 +54,7 @@ function toSecretInput(secret: SecretDraft): string | undefined {
   }
 }
 
-export function draftToClusterInput(
-  draft: ClusterDraft,
-): ClusterInput & EveryField<Omit<ClusterInput, Secret>> {
+export function draftToClusterInput(draft: ClusterDraft): ClusterInput {
   const token = toSecretInput(draft.token);
   const httpAuth = toSecretInput(draft.httpAuth);
   const clientKeyPem = toSecretInput(draft.clientKeyPem);

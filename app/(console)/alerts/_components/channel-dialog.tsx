@@ -10,13 +10,14 @@ import type {
   ChannelList,
   ChannelView,
   ConditionName,
-  SaveChannelInput,
+  TryChannelInput,
 } from "#core/monitoring/alerts/contract.ts";
 import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
 import {
   type ChannelKind,
   channelKindLabels,
   channelKinds,
+  replaceChannelSettings,
   type Severity,
 } from "#core/monitoring/channels/names.ts";
 import { type ChannelDraft, fetchChannel, toChannelDraft } from "../_lib/channel-draft.ts";
@@ -32,13 +33,13 @@ type Props = {
   opened: boolean;
   onClose: () => void;
 };
-type Config = NonNullable<SaveChannelInput["config"]>;
+type Config = TryChannelInput["config"];
 
 /** Shows a channel's settings without its secrets, which must be entered again when another setting changes. */
 export function ChannelDialog({ saved: edited, ...common }: Props) {
   const conditions = useQuery(channelsQuery).data?.conditions ?? [];
   const [draft, setDraft] = useState(toChannelDraft(edited));
-  const { name, kind, config: typed, scope: dc, leastSeverity, enabled, repeatHours } = draft;
+  const { name, kind, config: typed, scope: dc, leastSeverity, enabled } = draft;
   const only = draft.only === "all" ? [] : draft.only;
   const updateDraft = (fields: Partial<ChannelDraft>) => setDraft((before) => ({ ...before, ...fields }));
   const check = useConflictCheck(edited, {
@@ -55,13 +56,12 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
   const { save, hasFailedTest } = useSaveAndTestChannel(
     {
       ...(saved === null ? {} : { id: saved.id }),
-      repeatHours,
       name,
       ...scope,
       leastSeverity,
       only: [...only],
       enabled,
-      ...(isTyped ? { config: toChannelConfig(kind, typed) } : {}),
+      ...(isTyped ? { config: replaceChannelSettings(toChannelConfig(kind, typed)) } : {}),
     },
     common.onClose,
     check,

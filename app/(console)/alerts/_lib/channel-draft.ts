@@ -12,8 +12,6 @@ export type ChannelDraft = {
   leastSeverity: Severity;
   only: readonly ConditionName[] | "all";
   enabled: boolean;
-  /** The form has no field for the repetition, which the API or a settings file may have set. */
-  repeatHours: ChannelView["repeatHours"] | undefined;
 };
 
 export const toChannelDraft = (saved: ChannelView | null): ChannelDraft => ({
@@ -24,7 +22,6 @@ export const toChannelDraft = (saved: ChannelView | null): ChannelDraft => ({
   leastSeverity: saved?.leastSeverity ?? "warning",
   only: saved?.only.length ? saved.only : "all",
   enabled: saved?.enabled ?? true,
-  repeatHours: saved?.repeatHours,
 });
 
 export const fetchChannel = async ({ id }: { id: string }): Promise<ChannelView | undefined> =>

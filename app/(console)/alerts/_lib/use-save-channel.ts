@@ -1,5 +1,4 @@
 import { useState } from "react";
-import type { EveryField } from "#app/_client/forms/every-field.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { showToast } from "#app/_ui/status/toast.ts";
@@ -9,7 +8,7 @@ import { fetchChannel } from "./channel-draft.ts";
 
 /** Saves the channel of a form, and can test it. After a failed test, the form stays open and edits the saved channel. */
 export function useSaveAndTestChannel(
-  input: SaveChannelInput & EveryField<Omit<SaveChannelInput, "id" | "config">>,
+  input: SaveChannelInput,
   onDone: () => void,
   check: { mergeAndThrowOnConflict: () => Promise<void>; setSaved: (channel: ChannelView) => void },
 ) {

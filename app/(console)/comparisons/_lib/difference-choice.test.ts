@@ -40,9 +40,3 @@ it("only reads a saved selection that is whole", () => {
   for (const stored of [null, "", [], { ...saved, listHash: "1" }, { ...saved, itemBitmap: "D" }])
     expect(parseSavedChoice(stored)).toBeNull();
 });
-
-it("reads a selection that 1.9.0 has saved", () => {
-  const rows = { comparisonId: "d-1", listHash: 1, itemBitmap: "Dg" };
-  const stored = { ...rows, marks: [{ groupId: 0, hashes: [3] }], emptiedGroupIds: [] };
-  expect(parseSavedChoice(stored)).toEqual({ ...rows, targetHash: null, dropped: null });
-});

@@ -15,7 +15,7 @@ export type SavedChoice = {
   /** The hash of the list. In any other list, the same IDs stand for other rows. */
   listHash: number;
   itemBitmap: string;
-  /** The hash of the datacenter that the rows were selected for. null: none was chosen, or 1.9.0 saved the selection. */
+  /** The hash of the datacenter that the rows were selected for. null: none was chosen. */
   targetHash: number | null;
   dropped: DroppedRows | null;
 };

@@ -35,8 +35,9 @@ export function IntendedDeletionDialog({ action: { id, count, what }, dc, ...com
       onAct={() => mark.mutate({ id, reason: reason.trim(), ...(count === null ? {} : { count }) })}
     >
       <p className="t2">
-        Confirm that the deletion of {what} was intended. Snapkeep then stops alerting on it. Nothing changes
-        in Consul. The last snapshot with these records is kept for up to 30 more days.
+        Confirm that the deletion of {what} was intended, and that any values written since are right.
+        Snapkeep then stops alerting on it. Nothing changes in Consul. The last snapshot with these records is
+        kept for up to 30 more days.
       </p>
       <ReasonField value={reason} onChange={setReason} />
     </ActionDialog>

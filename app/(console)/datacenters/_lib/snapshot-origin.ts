@@ -1,4 +1,4 @@
-import { isTakenByLossCheck } from "#core/backup/snapshots/names.ts";
+import { isTakenAfterRestore, isTakenByLossCheck } from "#core/backup/snapshots/names.ts";
 import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 import type { SnapshotOrigin } from "#core/monitoring/datacenters/contract.ts";
 
@@ -6,6 +6,7 @@ import type { SnapshotOrigin } from "#core/monitoring/datacenters/contract.ts";
 export function describeSnapshotSource(origin: SnapshotOrigin): string {
   if (origin.isFoundCopy) return "from a copy, may be stale";
   if (origin.source === "safety") return "safety snapshot";
+  if (isTakenAfterRestore(origin)) return "after a restore";
   if (origin.source === "schedule") return isTakenByLossCheck(origin) ? "loss detection" : "scheduled";
   return `${origin.source === "upload" ? "uploaded" : "taken"} by ${origin.byName}`;
 }

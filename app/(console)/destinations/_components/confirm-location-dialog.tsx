@@ -39,7 +39,10 @@ export function ConfirmLocationDialog({ destination, ...common }: Props) {
           {hold.text} {checks[hold.reason]}
         </p>
       )}
-      <p>Snapkeep will then verify all copies in this location, and recreate the missing ones.</p>
+      <p>
+        Snapkeep will then verify all copies in this location, and recreate missing ones if it still has their
+        archives.
+      </p>
     </ActionDialog>
   );
 }

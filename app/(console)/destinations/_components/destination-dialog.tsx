@@ -2,7 +2,6 @@
 import { Checkbox, SegmentedControl, Switch, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import type { EveryField } from "#app/_client/forms/every-field.ts";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { ApiError } from "#app/_client/requests/api.ts";
 import { fetchFreshBeforeSave } from "#app/_client/requests/fetch-saved.ts";
@@ -36,8 +35,8 @@ type Props = {
   /** Called with the new destination as the server returns it. `enable`: call it once it is encrypted; null: it won't be. */
   onAdded?: (destination: Destination, enable: EnableDestinationAction | null) => void;
 };
-type Settings = EveryField<Omit<SaveDestinationInput, "id" | "config" | "placeChanges">>;
-type Config = NonNullable<SaveDestinationInput["config"]>;
+type Settings = Omit<SaveDestinationInput, "id" | "config" | "placeChanges" | "encryption">;
+type Config = Parameters<typeof tryDestination>[0]["config"];
 
 const toRetentionDraft = (saved: Destination | null): CopyRetentionDraft => ({
   outliveDays: saved?.outliveDays ?? 30,
@@ -52,8 +51,6 @@ const toDestinationDraft = (saved: Destination | null, suggestion?: DestinationS
   giveUpDays: saved?.giveUpDays ?? null,
   adopts: saved?.adopts ?? false,
   enabled: saved?.enabled ?? true,
-  // The form has no field for the interval of checks, which the API or a settings file may have set.
-  checkDays: saved?.checkDays,
 });
 
 const toSettings = ({ config: _, scope, ...settings }: ReturnType<typeof toDestinationDraft>): Settings => ({
@@ -112,7 +109,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
   // A user can insist after a failed test, for example on a disk that is mounted later, or on a key that only reads.
   const [test, setTest] = useState<"due" | "failed" | "skipped">("due");
 
-  async function testAndSave(input: SaveDestinationInput) {
+  async function testAndSave(input: SaveDestinationInput & { config?: Config }) {
     if (saved === null && input.config !== undefined && test !== "skipped") {
       const tried = await tryDestination({ name, config: input.config });
       setTest(
@@ -147,6 +144,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
         ? toLocationChanges(saved, typed)
         : { config: { kind, ...filledFields } as Config }),
       ...toSettings(draft),
+      ...(saved === null && !encrypts && { encryption: "none" }),
       enabled: enabled && !encrypts,
     });
   const location = { kind, typed, onChange: setLocationFields, isSaved: hasSavedLocationFields(saved) };

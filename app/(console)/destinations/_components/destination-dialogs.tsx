@@ -18,11 +18,15 @@ const DatabaseDialog = lazyDialog(() =>
   import("./database-dialog.tsx").then((module) => module.DatabaseDialog),
 );
 const EncryptDialog = lazyDialog(() => import("./encrypt-dialog.tsx").then((module) => module.EncryptDialog));
+const LeaveUnencryptedDialog = lazyDialog(() =>
+  import("./leave-unencrypted-dialog.tsx").then((module) => module.LeaveUnencryptedDialog),
+);
 const RemoveDestinationDialog = lazyDialog(() =>
   import("./remove-destination-dialog.tsx").then((module) => module.RemoveDestinationDialog),
 );
 
-export type DestinationDialogName = "confirm" | "database" | "edit" | "encrypt" | "older" | "remove";
+export type DestinationDialogName =
+  "confirm" | "database" | "edit" | "encrypt" | "older" | "remove" | "unencrypted";
 export type OpenDestinationDialog = { act: "add" } | { act: DestinationDialogName; destination: Destination };
 
 /** The dialogs of the page, each loaded when opened. */
@@ -49,6 +53,8 @@ export function DestinationDialogs({
             return <ConfirmLocationDialog destination={request.destination} {...common} />;
           case "encrypt":
             return <EncryptDialog destination={request.destination} {...common} />;
+          case "unencrypted":
+            return <LeaveUnencryptedDialog destination={request.destination} {...common} />;
           case "remove":
             return <RemoveDestinationDialog destination={request.destination} {...common} />;
           default:

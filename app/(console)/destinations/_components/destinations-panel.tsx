@@ -13,6 +13,7 @@ import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
+import { describeEncryptionQuestion } from "#core/backup/destinations/names.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { destinationsQuery } from "../queries.ts";
 import { destinationColumns, isSnapkeepHostRow, type SnapkeepHostRow } from "./destination-columns.tsx";
@@ -82,6 +83,8 @@ function renderProblemLines(destination: Destination, onAsk: (dialogName: Destin
   const { hold, fault, searchText, skippedFolders, older, unaccepted, enabled } = destination;
   const problem = hold?.text ?? fault ?? searchText;
   const lines: { text: string; act?: DestinationDialogName; href?: string; label?: string }[] = [];
+  const question = describeEncryptionQuestion(destination.encryptionState, destination.fixed !== null);
+  if (question !== null) lines.push({ text: question, act: "encrypt", label: "Encrypt…" });
   if (hold !== null && hold.reason !== "unreachable")
     lines.push({ text: hold.text, act: "confirm", label: "Confirm location…" });
   else if (problem !== null) lines.push({ text: problem });
@@ -111,12 +114,17 @@ function renderProblemLines(destination: Destination, onAsk: (dialogName: Destin
           {label}
         </Button>
       )}
+      {dialogName === "encrypt" && destination.fixed === null && (
+        <Button size="xs" onClick={() => onAsk("unencrypted")}>
+          Leave unencrypted…
+        </Button>
+      )}
     </div>
   ));
 }
 
 const rcloneText =
-  "This folder is an rclone mount. A write cache can keep copies on the Snapkeep host, although they count as off-host. Check that it is mounted with --vfs-cache-mode off.";
+  "An rclone mount doesn't count as off-host, because its cache can keep a copy on the Snapkeep host. Add a bucket, a container or a file server.";
 
 const namedMost = 5;
 

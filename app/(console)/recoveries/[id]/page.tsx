@@ -3,8 +3,7 @@ import { Prefetch, prefetchResult } from "#app/_server/prefetch.tsx";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { PartialRestoreDetailView } from "../_components/partial-restore-detail.tsx";
 import { findDefaultFilter } from "../_lib/item-text.ts";
-import { isInEffect } from "../_lib/partial-restore-text.ts";
-import { latestSnapshotCheckQuery, partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
+import { partialRestoreItemsQuery, partialRestoreQuery } from "../queries.ts";
 
 type Props = { params: Promise<{ id: string }> };
 
@@ -18,7 +17,6 @@ export default async function PartialRestorePage({ params }: Props) {
   const queries = [
     partialRestoreQuery(id),
     partialRestoreItemsQuery(id, (row && findDefaultFilter(row)) ?? ""),
-    ...(row && isInEffect(row) ? [latestSnapshotCheckQuery(id)] : []),
   ];
   return (
     <Prefetch queries={queries}>

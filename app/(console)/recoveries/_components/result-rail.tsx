@@ -1,7 +1,6 @@
 "use client";
 
-import { IconArrowForwardUp, IconCamera } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
+import { IconArrowForwardUp } from "@tabler/icons-react";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { buildDifferencesHref } from "#app/_client/url/restore-url.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
@@ -13,11 +12,8 @@ import { StepsAfterRestore } from "#app/_ui/restores/next-steps.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { Note } from "#app/_ui/status/note.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
-import { openTakeDialog, TakeHost } from "#app/(console)/snapshots/index.ts";
-import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { isInEffect } from "../_lib/partial-restore-text.ts";
-import { latestSnapshotCheckQuery } from "../queries.ts";
 
 /** What to check and do after a partial restore, and its undo. */
 export function ResultRail({ row }: { row: PartialRestore }) {
@@ -36,57 +32,25 @@ export function ResultRail({ row }: { row: PartialRestore }) {
 function ResultSteps({ row, clusterId }: { row: PartialRestore; clusterId: string }) {
   const dc = { clusterId, datacenter: row.datacenter };
   return (
-    <>
-      <StepsAfterRestore steps={row.nextSteps}>
-        <li>
-          <div className="med">Check what still differs</div>
-          <p className="t2">
-            If keys were deleted, an application may have written defaults to {formatDatacenterLabel(row)}{" "}
-            before Snapkeep noticed.
-          </p>
-          <div>
-            <GuardedButton
-              permission="snapshot.take"
-              scopes={[dc]}
-              size="xs"
-              href={buildDifferencesHref(row.snapshotId, dc)}
-            >
-              Compare with now
-            </GuardedButton>
-          </div>
-        </li>
-        <OutdatedSnapshot id={row.id} dc={dc} />
-      </StepsAfterRestore>
-      <TakeHost />
-    </>
-  );
-}
-
-/** Only offers a snapshot. An automatic one would change `latest` under a script, and retention could delete the intact one. */
-function OutdatedSnapshot({ id, dc }: { id: string; dc: Datacenter }) {
-  const outdated = useQuery(latestSnapshotCheckQuery(id)).data?.outdated ?? null;
-  if (outdated === null) return null;
-  return (
-    <li>
-      <div className="med">Back up the restored data</div>
-      <p className="t2">
-        The latest snapshot (<Time at={outdated.takenAt} />){" "}
-        {outdated.hasReplacedValues
-          ? "still has values that this restore replaced."
-          : "lacks keys that this restore brought back."}
-      </p>
-      <div>
-        <GuardedButton
-          permission="snapshot.take"
-          scopes={[dc]}
-          size="xs"
-          leftSection={<IconCamera size={14} aria-hidden />}
-          onClick={() => openTakeDialog(dc)}
-        >
-          Take snapshot…
-        </GuardedButton>
-      </div>
-    </li>
+    <StepsAfterRestore steps={row.nextSteps}>
+      <li>
+        <div className="med">Check what still differs</div>
+        <p className="t2">
+          If keys were deleted, an application may have written defaults to {formatDatacenterLabel(row)}{" "}
+          before Snapkeep noticed.
+        </p>
+        <div>
+          <GuardedButton
+            permission="snapshot.take"
+            scopes={[dc]}
+            size="xs"
+            href={buildDifferencesHref(row.snapshotId, dc)}
+          >
+            Compare with now
+          </GuardedButton>
+        </div>
+      </li>
+    </StepsAfterRestore>
   );
 }
 

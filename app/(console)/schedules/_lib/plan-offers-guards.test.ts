@@ -2,9 +2,9 @@ import { expect, it } from "vitest";
 import { buildBackupPlanOffers, findChosenRpoMinutes, type PlanFacts } from "./plan-offers.ts";
 
 const isSaved = { schedule: false, retention: false, drill: false };
-const effect = { kept: 0, deleted: 0, freedBytes: 0 };
+const effect = { kept: 0, held: 0, deleted: 0, freedBytes: 0 };
 const fresh: PlanFacts = { isSaved, effect, drillProblem: "", objectiveMinutes: 120 };
-const deleting = { effect: { kept: 30, deleted: 2, freedBytes: 2_000 } };
+const deleting = { effect: { kept: 30, held: 0, deleted: 2, freedBytes: 2_000 } };
 
 it.each<[string, Partial<PlanFacts>, string[]]>([
   ["the cluster is new", {}, ["schedule", "retention", "drill"]],

@@ -47,19 +47,19 @@ export function buildBackupPlanOffers(facts: PlanFacts): Record<SettingsPart, Pl
   };
 }
 
-function buildRetentionOffer({ deleted, kept, freedBytes }: RetentionEffect): PlanOffer {
+function buildRetentionOffer({ deleted, kept, held, freedBytes }: RetentionEffect): PlanOffer {
   const { last, hourly, daily, weekly, monthly } = usualRules;
   const rules = `Snapkeep keeps the latest ${last} snapshots, plus ${hourly} hourly, ${daily} daily, ${weekly} weekly and ${monthly} monthly snapshots.`;
   if (deleted + kept === 0) return { state: "preselected", text: rules };
   const existing = formatCountWithNoun(deleted + kept, "existing snapshot");
-  if (deleted === 0)
+  if (deleted + held === 0)
     return {
       state: "preselected",
       text: `${rules} These rules keep the ${existing} until newer ones are taken.`,
     };
   return {
     state: "optional",
-    text: `${rules} This would delete ${deleted} of the ${existing} (${formatBytes(freedBytes)}).`,
+    text: `${rules} This would delete ${deleted + held} of the ${existing}${held === 0 ? ` (${formatBytes(freedBytes)})` : ""}.`,
   };
 }
 

@@ -1,11 +1,10 @@
-import type { EveryField } from "#app/_client/forms/every-field.ts";
 import type { TimetableQueryInput } from "#app/_client/shared-data/timetable-query.ts";
 import type { SettingsPart } from "#app/_client/url/settings-url.ts";
-import type { KeepRules, Retention, SaveRetentionInput } from "#core/backup/retention/contract.ts";
+import type { KeepRules, Retention } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
 import type { SaveScheduleInput, Schedule } from "#core/backup/schedules/contract.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
-import type { DrillSchedule, SaveDrillScheduleInput } from "#core/restore/drills/contract.ts";
+import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { hourlySnapshots, weeklyDrills } from "./default-schedules.ts";
 
 /** A datacenter, or with null all datacenters of a cluster. */
@@ -36,14 +35,12 @@ export function toSettingsDraft({ schedule, retention, drill }: SavedSettings): 
       ...rules,
       timeZone: (retention ?? schedule)?.timeZone ?? "UTC",
       enabled: retention?.enabled ?? false,
-    } satisfies EveryField<Omit<SaveRetentionInput, keyof ScheduleSettingsTarget>>,
-    drill: { cron, timeZone, enabled: drill?.enabled ?? false } satisfies EveryField<
-      Omit<SaveDrillScheduleInput, keyof ScheduleSettingsTarget>
-    >,
+    },
+    drill: { cron, timeZone, enabled: drill?.enabled ?? false },
   };
 }
 
-function toScheduleDraft(saved: Schedule): EveryField<ScheduleDraft> {
+function toScheduleDraft(saved: Schedule): ScheduleDraft {
   const { cron, timeZone, spreadSeconds, mode, maxStaleMs, staleWithoutLeader, enabled } = saved;
   return { cron, timeZone, spreadSeconds, mode, maxStaleMs, staleWithoutLeader, enabled };
 }

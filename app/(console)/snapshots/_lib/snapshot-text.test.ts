@@ -40,6 +40,7 @@ function row(takenAt: string, change: Partial<SnapshotRow> = {}): SnapshotRow {
     restored: null,
     recordChanges: null,
     loadProblem: null,
+    missingAuthMethods: null,
     failureCode: null,
     failureText: null,
     progress: null,

@@ -1,11 +1,11 @@
 import { headers } from "next/headers";
-import { readJsonObjectBody, runWithProblemResponse } from "#app/_server/route.ts";
+import { readKnownFields, runWithProblemResponse } from "#app/_server/route.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { createSignInResponse } from "#app/_server/session.ts";
 
 export const POST = (request: Request) =>
   runWithProblemResponse(async (context) => {
-    const body = await readJsonObjectBody(request);
+    const body = await readKnownFields(request, ["setupToken", "username", "password"]);
     const input = {
       setupToken: String(body.setupToken ?? ""),
       username: String(body.username ?? ""),

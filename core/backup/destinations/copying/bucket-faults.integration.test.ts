@@ -45,7 +45,7 @@ describe("a bucket with errors", () => {
     const prefix = `installation-${++installations}`;
     const keys = { accessKeyId, secretAccessKey };
     const config = { kind: "s3" as const, bucket, prefix, endpoint: proxy.address, ...keys };
-    await snapkeep.execute("copies.saveDestination", { name: "far", config });
+    await snapkeep.execute("copies.saveDestination", { encryption: "none", name: "far", config });
   });
   afterEach(async () => {
     await proxy.clear();

@@ -1,8 +1,8 @@
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { RetentionService, SharedHoldDeps } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
-import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import { waitAtMost } from "#core/kernel/concurrency/wait-at-most.ts";
@@ -39,7 +39,7 @@ export type CopierDeps = ListingDeps &
     deletion: DeletionService;
     audit: Pick<AuditService, "findSnapshotDeletion">;
     snapshots: SnapshotService;
-    contents: Pick<ContentsService, "openForSinglePass">;
+    contents: { openForSinglePass(id: string, signal: AbortSignal | null): Promise<ContentsIndex | null> };
     retention: Pick<RetentionService, "loadKeepReasons" | "findEffectiveRules">;
     hasSeveralHosts: boolean;
     offHostRecorder: OffHostRecorder;

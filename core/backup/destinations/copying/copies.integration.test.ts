@@ -50,7 +50,7 @@ afterAll(() => consul?.stop());
 
 const copies = async (): Promise<CopyPage["rows"]> => (await snapkeep.execute("copies.list", {})).rows;
 const add = async (config: SaveDestinationInput["config"]): Promise<string> =>
-  (await snapkeep.execute("copies.saveDestination", { name: "second", config })).id;
+  (await snapkeep.execute("copies.saveDestination", { encryption: "none", name: "second", config })).id;
 const sha256 = (bytes: Buffer): string => createHash("sha256").update(bytes).digest("hex");
 /** The only file in a folder, except for Snapkeep's marker. */
 function onlyFile(root: string): string {

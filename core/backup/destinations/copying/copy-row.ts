@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { isTakenAfterRestore } from "#core/backup/snapshots/names.ts";
 
 /** The ID of a copy with one of Snapkeep's names. SQL builds it, too. */
 export const toCopyId = (destinationId: string, snapshotId: string): string =>
@@ -25,5 +26,6 @@ export function toWaitingCopyRow(destinationId: string, snapshot: SnapshotDetail
     state: "waiting" as const,
     isStale: snapshot.state === "stale",
     isScripted: snapshot.source === "api",
+    isAfterRestore: isTakenAfterRestore(snapshot),
   };
 }

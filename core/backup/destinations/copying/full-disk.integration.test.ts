@@ -27,7 +27,7 @@ it("a full second disk contains no partial copy, is reported, and gets the copy 
     const { startedBy } = await makeSmallDisk(second, 1024 * 1024);
     const cramped = await startKillableServer({ ...options, startedBy });
     const config = { kind: "folder", path: second } as const;
-    await cramped.execute("copies.saveDestination", { name: "second disk", config });
+    await cramped.execute("copies.saveDestination", { encryption: "none", name: "second disk", config });
     const taken = await cramped.take();
     expect(taken.state).toBe("verified");
     const text = await waitFor(

@@ -34,7 +34,9 @@ it("five folders that hang harm only their own destinations, say so, and recover
   const ids: Record<string, string> = {};
   for (const name of ["disk", ...hanging]) {
     mkdirSync(configOf(name).path, { recursive: true });
-    ids[name] = (await snapkeep.execute("copies.saveDestination", { name, config: configOf(name) })).id;
+    ids[name] = (
+      await snapkeep.execute("copies.saveDestination", { encryption: "none", name, config: configOf(name) })
+    ).id;
   }
   await snapkeep.execute("alerts.saveChannel", { name: "ops", config: receiver.config });
   await snapkeep.takeIndexed();
@@ -51,7 +53,13 @@ it("five folders that hang harm only their own destinations, say so, and recover
       [configOf("nas4"), configOf("nas4", "unsaved")].map((config) =>
         refusal(snapkeep.execute("copies.tryDestination", { name: "new", config })),
       ),
-      refusal(snapkeep.execute("copies.saveDestination", { name: "new", config: configOf("nas4", "new") })),
+      refusal(
+        snapkeep.execute("copies.saveDestination", {
+          encryption: "none",
+          name: "new",
+          config: configOf("nas4", "new"),
+        }),
+      ),
     );
 
   expect(await snapkeep.take()).toMatchObject({ state: "verified" });

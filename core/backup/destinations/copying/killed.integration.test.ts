@@ -31,7 +31,7 @@ describe("a process that is killed", () => {
     const { accessKeyId, secretAccessKey } = s3;
     const keys = { accessKeyId, secretAccessKey, endpoint: proxy.address };
     const config = { kind: "s3" as const, bucket, prefix: folderOf(name), ...keys };
-    return snapkeep.execute("copies.saveDestination", { name, config, ...change });
+    return snapkeep.execute("copies.saveDestination", { encryption: "none", name, config, ...change });
   };
   const copies = async () => (await snapkeep.execute("copies.list", {})).rows;
   const pathOf = (step: string): string => `/${bucket}/${folderOf(step)}`;

@@ -2,29 +2,48 @@
 export const toSafeFolderName = (name: string): string =>
   name.replace(/[^A-Za-z0-9._-]/g, "_").replace(/^\.+/, "_");
 
-/** A readable name, for users who only have the bucket left: `prod/dc1/2026-12-19T18-40-18Z-s-….snap`. */
+/**
+ * A readable name, for users who only have the bucket left: `prod/dc1/2026-12-19T18-40-18Z-s-….snap`. A snapshot that
+ * nobody should restore as the latest one has `safety` or `stale` after its time.
+ */
 export function buildCopyObjectName(snapshot: {
   id: string;
   clusterName: string;
   datacenter: string | null;
   takenAt: string;
+  state?: string;
+  source?: string;
 }): string {
+  const mark = snapshot.source === "safety" ? "safety-" : snapshot.state === "stale" ? "stale-" : "";
   const time = snapshot.takenAt.slice(0, 19).replaceAll(":", "-");
-  return `${toSafeFolderName(snapshot.clusterName)}/${toSafeFolderName(snapshot.datacenter ?? "archive")}/${time}Z-${snapshot.id}.snap`;
+  return `${toSafeFolderName(snapshot.clusterName)}/${toSafeFolderName(snapshot.datacenter ?? "archive")}/${time}Z-${mark}${snapshot.id}.snap`;
 }
 
 /** An upload without a cluster has an empty first part, which a file system drops. */
 const copyName =
-  /^(?:([\w.-]*)\/)?([\w.-]+)\/(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d)Z-(s-[0-9a-z]{12})\.snap(?:\.age)?$/;
+  /^(?:([\w.-]*)\/)?([\w.-]+)\/(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d)Z-(?:(safety|stale)-)?(s-[0-9a-z]{12})\.snap(?:\.age)?$/;
 
-export type CopyName = { cluster: string; datacenter: string; takenAt: Date; snapshotId: string };
+export type CopyName = {
+  cluster: string;
+  datacenter: string;
+  takenAt: Date;
+  snapshotId: string;
+  mark: "safety" | "stale" | null;
+};
 
 /** Reads the name of a Snapkeep copy, also of another installation. @returns null for other names. */
 export function parseCopyName(name: string): CopyName | null {
-  const [, cluster = "", datacenter = "", day, hour, minute, second, snapshotId] = copyName.exec(name) ?? [];
+  const [, cluster = "", datacenter = "", day, hour, minute, second, mark, snapshotId] =
+    copyName.exec(name) ?? [];
   const takenAt = new Date(`${day}T${hour}:${minute}:${second}Z`);
   if (snapshotId === undefined || Number.isNaN(takenAt.getTime())) return null;
-  return { cluster, datacenter, takenAt, snapshotId };
+  return {
+    cluster,
+    datacenter,
+    takenAt,
+    snapshotId,
+    mark: mark === "safety" || mark === "stale" ? mark : null,
+  };
 }
 
 export const isCopyName = (name: string): boolean => parseCopyName(name) !== null;

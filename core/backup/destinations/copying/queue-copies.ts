@@ -2,6 +2,7 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
 import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
 import type { Drivers } from "../drivers.ts";
+import { awaitsEncryption } from "../names.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import { toWaitingCopyRow } from "./copy-row.ts";
 import { buildCopyObjectName } from "./object-name.ts";
@@ -14,6 +15,7 @@ export type QueueDeps = {
 
 /** Adds a waiting copy for each of the latest snapshots that a destination should have. */
 export async function queueCopies(deps: QueueDeps, destination: DestinationRecord): Promise<void> {
+  if (awaitsEncryption(destination)) return;
   await createWaitingCopies(deps, destination, await deps.store.listSnapshotsToCopy(destination));
 }
 

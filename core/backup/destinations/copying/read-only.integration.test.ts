@@ -33,7 +33,11 @@ it.skipIf(!canMount())(
     });
     try {
       const config = { kind: "folder", path: backup } as const;
-      const { id } = await snapkeep.execute("copies.saveDestination", { name: "backup", config });
+      const { id } = await snapkeep.execute("copies.saveDestination", {
+        encryption: "none",
+        name: "backup",
+        config,
+      });
       const words = `add ReadWritePaths=${backup} to the unit`;
       await expect(snapkeep.execute("copies.test", { id })).rejects.toThrow(words);
     } finally {

@@ -47,6 +47,7 @@ describe("after the loss of this host", () => {
     const first = await take();
     nowMs += 1_000;
     await snapkeep.execute("copies.saveDestination", {
+      encryption: "none",
       name: "folder",
       config: { kind: "folder", path: folder },
     });
@@ -62,6 +63,7 @@ describe("after the loss of this host", () => {
     expect((await snapkeep.execute("copies.destinations", {})).destinations[0]?.older).toBe(1);
 
     const { id } = await snapkeep.execute("copies.saveDestination", {
+      encryption: "none",
       name: "away",
       config: await bucket("coverage"),
     });

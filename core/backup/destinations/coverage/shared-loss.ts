@@ -9,10 +9,13 @@ import type { SharedLoss } from "../names.ts";
 
 /** A folder on an unavailable file server never responds. */
 const lookupTimeoutMs = 200;
-/** Unlisted types count as a disk of this host, so that no copy looks safer than it is. */
+/**
+ * Unlisted types count as a disk of this host, so that no copy looks safer than it is. That includes rclone, whose write
+ * cache can keep a copy here and still read it back.
+ */
 const remoteFileSystems = new Set(
   ["nfs", "nfs4", "cifs", "smb3", "ceph", "glusterfs", "lustre", "gpfs", "beegfs", "afs"].concat(
-    ["sshfs", "glusterfs", "ceph", "ceph-fuse", "s3fs", "rclone", "juicefs", "gcsfuse", "blobfuse2"].map(
+    ["sshfs", "glusterfs", "ceph", "ceph-fuse", "s3fs", "juicefs", "gcsfuse", "blobfuse2"].map(
       (program) => `fuse.${program}`,
     ),
   ),

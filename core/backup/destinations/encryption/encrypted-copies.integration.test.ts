@@ -32,7 +32,12 @@ async function withOneAway(name: string) {
   mkdirSync(disk);
   const config = { kind: "folder", path: disk } as const;
   const snapkeep = await start();
-  const { id } = await snapkeep.execute("copies.saveDestination", { name, giveUpDays: 0, config });
+  const { id } = await snapkeep.execute("copies.saveDestination", {
+    encryption: "none",
+    name,
+    giveUpDays: 0,
+    config,
+  });
   await encrypt(snapkeep, id);
   const ids: string[] = [];
   for (const value of ["1", "2"]) {

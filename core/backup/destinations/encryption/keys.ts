@@ -1,4 +1,4 @@
-import { generateX25519Identity, identityToRecipient } from "age-encryption";
+import { Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
 import { z } from "zod";
 import type { DriverKeys } from "#core/engine/storage/index.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
@@ -62,6 +62,30 @@ export async function activatePendingKeys(
       userMessage: "This is not the key from the recovery kit. The key starts with AGE-SECRET-KEY-1.",
     });
   return { used: [begun, ...before.used], begun: null, areLost: false };
+}
+
+export const areKeysInUse = (keys: DestinationKeys | null): boolean =>
+  keys !== null && (keys.areLost || keys.used.length > 0);
+
+/** @throws AppError `invalid_input` if the key has a typing mistake, which its checksum shows. */
+export function assertAgeRecipient(recipient: string): void {
+  try {
+    new Encrypter().addRecipient(recipient);
+  } catch {
+    const userMessage = "This is not a valid age public key. Copy it again from the output of age-keygen -y.";
+    throw new AppError({ code: "invalid_input", field: "encryption", userMessage });
+  }
+}
+
+/** Puts a user's public key in the recovery kit's place. @returns null if it is there already. */
+export async function withAgePublicKey(
+  before: DestinationKeys | null,
+  recovery: string,
+): Promise<DestinationKeys | null> {
+  assertAgeRecipient(recovery);
+  if (before?.used[0]?.recovery === recovery) return null;
+  const used = [{ identity: await generateX25519Identity(), recovery }, ...(before?.used ?? [])];
+  return { used, begun: null, areLost: false };
 }
 
 /**

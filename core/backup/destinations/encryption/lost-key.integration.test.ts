@@ -24,7 +24,11 @@ async function encrypt(snapkeep: TestRuntime, id: string): Promise<void> {
 it("without Snapkeep's key, locations and channels show what to enter again, and nothing is written unencrypted", async () => {
   const config = { kind: "folder", path: second } as const;
   const before = await start();
-  const { id } = await before.execute("copies.saveDestination", { name: "second disk", config });
+  const { id } = await before.execute("copies.saveDestination", {
+    encryption: "none",
+    name: "second disk",
+    config,
+  });
   await encrypt(before, id);
   await before.execute("alerts.saveChannel", {
     name: "hook",

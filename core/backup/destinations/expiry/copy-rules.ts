@@ -84,6 +84,8 @@ const toCandidate = (copy: RetainedCopy): RetentionCandidate => ({
   receivedAt: copy.receivedAt,
   pinned: copy.isNeeded,
   isScripted: copy.isScripted,
+  isAfterRestore: copy.isAfterRestore,
+  completeness: copy.completeness,
   isUpload: copy.isUpload,
   isProven: copy.isProven,
   nowByItsClock: copy.nowByItsClock,

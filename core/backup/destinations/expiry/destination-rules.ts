@@ -1,6 +1,12 @@
 import { z } from "zod";
 import { type KeepRules, keepRules, type RetentionEffect, ruleMax } from "#core/backup/retention/contract.ts";
-import { assertKeepsSomething, type RetentionService } from "#core/backup/retention/index.ts";
+import {
+  assertKeepsSomething,
+  loadSharedHoldFinder,
+  type RetentionService,
+  type SharedHoldDeps,
+} from "#core/backup/retention/index.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
@@ -44,12 +50,15 @@ export const toCopyRetention = (destination: DestinationRecord): CopyRetentionRu
 type Input = z.output<typeof saveDestinationInput>;
 
 /** Validates the rules of a form and previews their effect. */
-export function createDestinationRules(deps: {
-  store: Pick<CopyStore, "readRetainedCopiesByDatacenter">;
-  clusters: ClusterService;
-  retention: Pick<RetentionService, "findEffectiveRules">;
-  clock: SeenClock;
-}) {
+export function createDestinationRules(
+  deps: SharedHoldDeps & {
+    snapshots: Pick<SnapshotService, "findLatestAttempt">;
+    store: Pick<CopyStore, "readRetainedCopiesByDatacenter">;
+    clusters: ClusterService;
+    retention: Pick<RetentionService, "findEffectiveRules">;
+    clock: SeenClock;
+  },
+) {
   const { store, clusters, retention, clock } = deps;
   const readAffectedClusters = async (clusterId: string | null) =>
     (await clusters.list()).filter(({ id }) => clusterId === null || clusterId === id);
@@ -99,10 +108,17 @@ export function createDestinationRules(deps: {
         rules: outliveDays === undefined ? { ...enteredRules, timeZone } : null,
         outliveDays: outliveDays ?? 0,
       };
-      const effect = { kept: 0, deleted: 0, freedBytes: 0 };
-      for await (const { copies } of store.readRetainedCopiesByDatacenter(id, clock)) {
+      const effect = { kept: 0, held: 0, deleted: 0, freedBytes: 0 };
+      for await (const { copies, ...dc } of store.readRetainedCopiesByDatacenter(id, clock)) {
         const good = copies.filter(({ state }) => state === "good");
-        const expiredCopies = selectCopiesToDelete(good, copyRules, clock.nowMs());
+        const unwantedCopies = selectCopiesToDelete(good, copyRules, clock.nowMs());
+        const listHolds = await loadSharedHoldFinder(dc, await deps.snapshots.findLatestAttempt(dc), deps);
+        const expiredCopies = unwantedCopies.filter(
+          (copy) =>
+            listHolds({ ...copy, id: copy.snapshotId, receivedAt: copy.startedAt }).length === 0 &&
+            (copy.lockedUntil ?? 0) <= clock.nowMs(),
+        );
+        effect.held += unwantedCopies.length - expiredCopies.length;
         effect.kept += good.length - expiredCopies.length;
         effect.deleted += expiredCopies.length;
         effect.freedBytes += expiredCopies.reduce((sum, { bytes }) => sum + bytes, 0);

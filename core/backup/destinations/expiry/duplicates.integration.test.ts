@@ -29,7 +29,11 @@ async function openBucket(bucket: string) {
   });
   const { accessKeyId, secretAccessKey } = s3;
   const config = { kind: "s3", bucket, endpoint: proxy.address, accessKeyId, secretAccessKey } as const;
-  const { id: destinationId } = await snapkeep.execute("copies.saveDestination", { name: "far", config });
+  const { id: destinationId } = await snapkeep.execute("copies.saveDestination", {
+    encryption: "none",
+    name: "far",
+    config,
+  });
 
   async function copyAfter(days: number): Promise<void> {
     passedMs += days * dayMs;

@@ -45,6 +45,7 @@ describe("a bucket whose locks follow the rules", () => {
       lockBy: "rules" as const,
     };
     return snapkeep.execute("copies.saveDestination", {
+      encryption: "none",
       name: "far",
       config: { ...location, ...config },
       ...change,
@@ -121,13 +122,13 @@ describe("a bucket whose locks follow the rules", () => {
 
   it("is refused where there are no rules", async () => {
     await expect(add({})).rejects.toThrow(/the lock would have no end date/);
-    await snapkeep.execute("retention.save", { clusterId, datacenter: "dc1", daily: 7 });
+    await snapkeep.execute("retention.save", { clusterId, datacenter: "dc1", daily: 7, leastDays: 0 });
     await expect(add({})).rejects.toThrow(/all datacenters in default/);
     await add({ clusterId, datacenter: "dc1" });
   });
 
   it("deletes a copy by its version when its lock ends, also if someone has extended it", async () => {
-    await add({ rules: { last: 1 } });
+    await add({ rules: { last: 1, leastDays: 0 } });
     const taken = await snapkeep.take();
     await copies();
     nowMs += hourMs;

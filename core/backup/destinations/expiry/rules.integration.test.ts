@@ -37,7 +37,12 @@ afterAll(async () => {
 
 const save = async (change: Partial<SaveDestinationInput>) => {
   const config = { kind: "folder" as const, path: folder };
-  return snapkeep.execute("copies.saveDestination", { name: "second", config, ...change });
+  return snapkeep.execute("copies.saveDestination", {
+    encryption: "none",
+    name: "second",
+    config,
+    ...change,
+  });
 };
 /** Takes and copies one snapshot a day. @returns their IDs, oldest first */
 async function takeDays(days: number): Promise<string[]> {
@@ -62,7 +67,7 @@ const there = (): string[] =>
 
 describe("copies with their own retention rules", () => {
   it("are deleted while their snapshots stay, and aren't created again", async () => {
-    await save({ rules: { last: 2 } });
+    await save({ rules: { last: 2, leastDays: 0 } });
     const ids = await takeDays(4);
     expect(there()).toEqual(ids.slice(-2).sort());
     expect((await snapkeep.listRows()).map(({ id }) => id)).toEqual(ids.toReversed());
@@ -74,7 +79,7 @@ describe("copies with their own retention rules", () => {
   });
 
   it("stay longer than their snapshots, and leave no file or row when they expire", async () => {
-    await save({ rules: { daily: 3 }, outliveDays: 0 });
+    await save({ rules: { daily: 3, leastDays: 0 }, outliveDays: 0 });
     const ids = await takeDays(2);
     await snapkeep.execute("snapshots.delete", { id: ids[0] ?? "" });
     const more = await takeDays(1);
@@ -89,19 +94,18 @@ describe("copies with their own retention rules", () => {
     const ids = await takeDays(4);
     const preview = await snapkeep.execute("copies.preview", { id, last: 1 });
     expect(preview).toMatchObject({ kept: 1, deleted: 3 });
-    await save({ id, rules: { last: 1 } });
+    await save({ id, rules: { last: 1, leastDays: 0 } });
     await snapkeep.runtime.copy();
     expect(there()).toEqual([...ids].sort());
     nowMs += hourMs;
     await snapkeep.runtime.copy();
     expect(there()).toEqual(ids.slice(-1));
-    // A request from before such rules existed leaves them out.
     await save({ id });
     expect((await snapkeep.execute("copies.destinations", {})).destinations[0]?.rules).toMatchObject({
       last: 1,
       daily: 0,
     });
-    await save({ id, rules: { daily: 3 } });
+    await save({ id, rules: { last: 0, daily: 3, leastDays: 0 } });
     nowMs += hourMs;
     await snapkeep.runtime.copy();
     expect(there()).toEqual(ids.slice(-3).sort());
@@ -112,7 +116,7 @@ describe("copies with their own retention rules", () => {
     const ids = await takeDays(3);
     const [pinned = "", , newest = ""] = ids;
     await snapkeep.execute("snapshots.pin", { id: pinned, pinned: true });
-    await save({ id, rules: { last: 1 } });
+    await save({ id, rules: { last: 1, leastDays: 0 } });
     await proxy.use(
       { kind: "answer-at-once", status: 500, text: "No cluster leader" },
       { path: "/v1/snapshot" },
@@ -128,7 +132,7 @@ describe("copies with their own retention rules", () => {
   });
 
   it("need an approval to become weaker if restores need one", async () => {
-    const { id } = await save({ rules: { daily: 7 } });
+    const { id } = await save({ rules: { daily: 7, leastDays: 0 } });
     const cluster = (await snapkeep.execute("clusters.list", {})).clusters[0];
     expect(cluster?.id).toBe(clusterId);
     await snapkeep.stop();
@@ -137,7 +141,7 @@ describe("copies with their own retention rules", () => {
       dataFolder: snapkeep.dataFolder,
       env: { SNAPKEEP_RESTORE_APPROVAL: "second-person" },
     });
-    const fewer = { id, name: "second", rules: { daily: 3 } };
+    const fewer = { id, name: "second", rules: { daily: 3, leastDays: 0 } };
     const asked = await save(fewer);
     expect(asked.waiting).toBe(true);
     const daily = async () =>
@@ -150,7 +154,8 @@ describe("copies with their own retention rules", () => {
     );
     expect(await daily()).toBe(3);
     expect(
-      (await snapkeep.execute("copies.saveDestination", { ...fewer, rules: { daily: 30 } })).waiting,
+      (await snapkeep.execute("copies.saveDestination", { ...fewer, rules: { daily: 30, leastDays: 0 } }))
+        .waiting,
     ).toBe(false);
   });
 });

@@ -38,7 +38,12 @@ describe("a bucket with more objects than one listing has", () => {
       accessKeyId,
       secretAccessKey,
     };
-    await snapkeep.execute("copies.saveDestination", { name: "bucket", adopts: true, config });
+    await snapkeep.execute("copies.saveDestination", {
+      encryption: "none",
+      name: "bucket",
+      adopts: true,
+      config,
+    });
     await snapkeep.runtime.copy();
     const [destination] = (await snapkeep.execute("copies.destinations", {})).destinations;
     expect(destination).toMatchObject({ searchText: null, counts: { good: 3 } });

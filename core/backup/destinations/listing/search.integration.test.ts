@@ -44,6 +44,7 @@ beforeAll(async () => {
   put("cut.snap", archiveOf(400).subarray(0, 300));
   put("readme.txt", "Backups of Consul");
   await snapkeep.execute("copies.saveDestination", {
+    encryption: "none",
     name: "old backups",
     adopts: true,
     config: { kind: "folder", path: folder },

@@ -43,7 +43,12 @@ afterAll(() => fixture?.close());
 // The first snapshot's archive only exists as a copy, and a newer snapshot is local.
 beforeEach(async () => {
   folder = makeTempFolder("snapkeep-away-");
-  const saved = { name: "second disk", giveUpDays: 7, config: { kind: "folder" as const, path: folder } };
+  const saved = {
+    encryption: "none",
+    name: "second disk",
+    giveUpDays: 7,
+    config: { kind: "folder" as const, path: folder },
+  };
   destinationId = (await snapkeep().execute("copies.saveDestination", saved)).id;
   await snapkeep().execute("copies.copyOlder", { id: destinationId });
   nowMs += 8 * dayMs;
@@ -54,7 +59,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   // A destination that no longer allows removing local archives restores all of them, and can be removed then.
-  await snapkeep().execute("copies.saveDestination", { id: destinationId, name: "second disk" });
+  await snapkeep().execute("copies.saveDestination", { id: destinationId, giveUpDays: null });
   await snapkeep().runtime.copy();
   const remove = () => snapkeep().execute("copies.removeDestination", { id: destinationId });
   await expect.poll(() => remove().then(() => "gone", String)).toBe("gone");

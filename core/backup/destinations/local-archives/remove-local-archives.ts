@@ -1,7 +1,7 @@
 import type { SharedHoldDeps } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
-import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
@@ -20,7 +20,7 @@ const tryEveryMs = 60 * 60_000;
 export function createLocalArchiveRemoval(deps: {
   store: CopyStore;
   snapshots: Pick<SnapshotService, "removeLocalArchive" | "downloadArchiveIfRemote">;
-  contents: Pick<ContentsService, "openForSinglePass">;
+  contents: { openForSinglePass(id: string, signal: AbortSignal | null): Promise<ContentsIndex | null> };
   /** Verifies a copy again, unless that has happened today. @returns whether it is good. */
   verifyCopy: (destination: DestinationRecord, driver: Driver, copy: CopyRecord) => Promise<boolean>;
   /** A host that takes over gets the archives of the others, so that each has all of them. */

@@ -86,7 +86,7 @@ describe("an older database that is put back", () => {
     ["the marker, if the whole disk went back", true],
   ])("is noticed by %s, and keeps what it may have forgotten until a release", async (_, isWholeDisk) => {
     const fixture = await newFixture({ outliveDays: 0 });
-    await fixture.snapkeep.execute("retention.save", { clusterId: "c-environment", last: 1 });
+    await fixture.snapkeep.execute("retention.save", { clusterId: "c-environment", last: 1, leastDays: 0 });
     const [pinned = ""] = await fixture.take();
     const saved = path.join(fixture.folder, "saved");
     const starts = path.join(fixture.dataFolder, "starts");

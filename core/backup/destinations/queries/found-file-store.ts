@@ -90,5 +90,12 @@ export function createFoundFileStore({ prisma, dialect }: Database) {
 
 export type FoundFileRow = Omit<
   CopyRecord,
-  "attempts" | "nextTryAt" | "version" | "lockedUntil" | "isStale" | "isScripted" | "isLockFinal"
+  | "attempts"
+  | "nextTryAt"
+  | "version"
+  | "lockedUntil"
+  | "isStale"
+  | "isScripted"
+  | "isAfterRestore"
+  | "isLockFinal"
 >;

@@ -58,8 +58,12 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
     /**
      * The names of the archives that exist only in this destination, also if they weren't read yet. Found ones count if
      * they were written while it was in use, because this installation has probably taken them.
+     * @param ignoredIds other destinations whose copies don't count.
      */
-    async listArchivesOnlyThere(destinationId: string): Promise<string[]> {
+    async listArchivesOnlyThere(
+      destinationId: string,
+      ignoredIds: readonly string[] = [],
+    ): Promise<string[]> {
       const rows = await prisma.$queryRaw<{ objectName: string }[]>`
         SELECT "objectName" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
         WHERE "destinationId" = ${destinationId} AND "s"."awayAt" IS NOT NULL
@@ -68,7 +72,7 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
           AND "c"."state" IN ('good', 'waiting', 'copying', 'unreadable') AND "c"."copiedAt" IS NOT NULL
           AND NOT EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND NOT "o"."isFound" AND "d"."heldFor" IS NULL
-              AND "o"."destinationId" <> ${destinationId})`;
+              AND ${[destinationId, ...ignoredIds].join(" ")} NOT LIKE '%' || "o"."destinationId" || '%')`;
       return rows.map(({ objectName }) => objectName);
     },
     /**

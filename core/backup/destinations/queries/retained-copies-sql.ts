@@ -1,4 +1,5 @@
-import { isUploadSql } from "#core/backup/snapshots/index.ts";
+import { buildCompletenessSql, isTakenAfterRestoreSql, isUploadSql } from "#core/backup/snapshots/index.ts";
+import type { Completeness } from "#core/backup/snapshots/names.ts";
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
@@ -21,6 +22,9 @@ export type RetainedCopy = {
   isStale: boolean;
   isScripted: boolean;
   isUpload: boolean;
+  isAfterRestore: boolean;
+  /** null: its snapshot is deleted. */
+  completeness: Completeness | null;
   isProven: boolean;
   /** The snapshot is pinned, or has no other good archive. */
   isNeeded: boolean;
@@ -62,9 +66,11 @@ type Columns = [
     isProven: Flag,
     isNeeded: Flag,
     isUpload: Flag,
+    isAfterRestore: Flag,
   ],
   dates: [takenAt: Time, receivedAt: Time, startedAt: Time, seenAt: Time],
   ends: [leftAt: Time | null, leftSeenAt: Time | null, lockedUntil: Time | null, nextTryAt: Time | null],
+  completeness: Completeness | null,
 ];
 
 const flags = [
@@ -77,6 +83,7 @@ const flags = [
   isNeededSql,
   // Once its snapshot is deleted, an upload still shows by its times: it arrived after it was taken.
   `CASE WHEN "s"."id" IS NULL THEN "c"."startedAt" > "c"."takenAt" ELSE ${isUploadSql("s")} END`,
+  `"c"."isAfterRestore" OR ${isTakenAfterRestoreSql("s")}`,
 ];
 const dates = [
   `"c"."takenAt"`,
@@ -95,6 +102,7 @@ const buildColumnsSql = ({ jsonArray, jsonFlag, jsonTime }: SqlDialect): string 
     jsonArray(...flags.map(jsonFlag)),
     jsonArray(...dates.map(jsonTime)),
     jsonArray(...ends.map(jsonTime)),
+    buildCompletenessSql("s"),
   );
 
 /** The datacenters with copies in a destination. */
@@ -115,13 +123,14 @@ const parseTimeMs = (time: Time | null): number | null => (time === null ? null 
 
 export function parseRetainedCopies(json: string, { clusterId, datacenter }: Datacenter): RetainedCopy[] {
   return parseTransientJson<Columns[]>(json).map(
-    ([id, snapshotId, state, bytes, flagValues, dateValues, endValues]) => ({
+    ([id, snapshotId, state, bytes, flagValues, dateValues, endValues, completeness]) => ({
       id,
       snapshotId,
       clusterId,
       datacenter,
       state,
       bytes,
+      completeness,
       hasFile: flagValues[0],
       hasFailed: flagValues[1],
       hasSource: flagValues[2],
@@ -130,6 +139,7 @@ export function parseRetainedCopies(json: string, { clusterId, datacenter }: Dat
       isProven: flagValues[5],
       isNeeded: flagValues[6],
       isUpload: flagValues[7],
+      isAfterRestore: flagValues[8],
       takenAt: Date.parse(dateValues[0]),
       receivedAt: Date.parse(dateValues[1]),
       startedAt: Date.parse(dateValues[2]),

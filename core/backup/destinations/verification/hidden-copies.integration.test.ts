@@ -53,7 +53,12 @@ beforeEach(async () => {
   snapkeep = await startRuntime({ consulAddress: consul.server.httpAddress, clock });
   const { accessKeyId, secretAccessKey } = s3;
   const config = { kind: "s3" as const, bucket, endpoint: proxy.address, accessKeyId, secretAccessKey };
-  await snapkeep.execute("copies.saveDestination", { name: bucket, config, giveUpDays: 1 });
+  await snapkeep.execute("copies.saveDestination", {
+    encryption: "none",
+    name: bucket,
+    config,
+    giveUpDays: 1,
+  });
   ({ id } = await snapkeep.take());
   await snapkeep.take();
   // The first listing and reading are at this time, so both are still recent when the archive is a day old.

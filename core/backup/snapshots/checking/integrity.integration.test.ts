@@ -2,6 +2,7 @@ import { readFileSync, renameSync, rmSync, truncateSync, writeFileSync } from "n
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { hasArchiveDisk } from "#testing/archive-disk.ts";
 import { seedKeys } from "#testing/consul/consul-seed.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -149,7 +150,7 @@ it("a missing archive folder leaves the history unchanged, stops new snapshots, 
   const archives = path.join(snapkeep.dataFolder, "archives");
   await startAgain(() => renameSync(archives, `${archives}-away`));
   expect(await snapkeep.snapshotRow(id)).toMatchObject({ state: "verified" });
-  expect((await snapkeep.execute("snapshots.summary", {})).store.state).toBe("missing");
+  expect(await hasArchiveDisk(snapkeep)).toBe(false);
   expect(await refusal(snapkeep.execute("snapshots.take", { clusterId, datacenter: "dc1" }))).toMatch(
     /^storage_failed: The archive folder contains none of the stored archives\. /,
   );
@@ -163,7 +164,7 @@ it("a missing archive folder leaves the history unchanged, stops new snapshots, 
   rmSync(archives, { recursive: true, force: true });
   renameSync(`${archives}-away`, archives);
   expect(await snapkeep.takeScheduled()).toMatchObject({ state: "verified" });
-  expect((await snapkeep.execute("snapshots.summary", {})).store.state).not.toBe("missing");
+  expect(await hasArchiveDisk(snapkeep)).toBe(true);
 });
 
 it("after losing the archive folder, the administrator can confirm to start with an empty one", async () => {

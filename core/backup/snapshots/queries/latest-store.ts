@@ -1,8 +1,10 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { SnapshotRow } from "../contract.ts";
 import { isFoundCopySql } from "../found-copy.ts";
 import type { SnapshotSource, SnapshotState } from "../names.ts";
+import { toLoadProblem } from "../storing/load-problem.ts";
 import { buildNotReplacedByRestoreSql } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 import type { HistorySpan } from "./summary-sql.ts";
@@ -19,6 +21,8 @@ type LatestSnapshot = {
   archiveBytes: number | null;
   failureCode: ErrorCode | null;
   failureText: string | null;
+  loadProblem: SnapshotRow["loadProblem"];
+  missingAuthMethods: number | null;
 };
 
 type Proof = { at: string; ms: number | null };
@@ -38,6 +42,8 @@ const columns = [
   "archiveBytes",
   "failureCode",
   "failureText",
+  "loadProblemJson",
+  "missingAuthMethods",
 ];
 const inDatacenter = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1`;
 const isTaken = `"mode" <> 'file'`;
@@ -62,17 +68,20 @@ export function createLatestStore({ prisma, dialect }: Database) {
   const createLatestQuery =
     (condition: string, indexed = "", origin = isTaken) =>
     async (datacenters: readonly Datacenter[], time: Date): Promise<Map<string, LatestSnapshot>> => {
-      const rows = await queryJson<Datacenter & LatestSnapshot>({
+      const rows = await queryJson<
+        Datacenter & Omit<LatestSnapshot, "loadProblem"> & { loadProblemJson: string | null }
+      >({
         text: `SELECT ${dialect.jsonText(row)} AS "json" FROM "Snapshot" WHERE "id" IN (
           SELECT (SELECT "id" FROM "Snapshot" ${indexed} WHERE ${inDatacenter} AND ${origin} AND ${condition} ${newestFirst} LIMIT 1)
           FROM ${dialect.elements("?", "dc")})`,
         params: [time, toDatacenterPairsJson(datacenters)],
       });
       return new Map(
-        rows.map(({ clusterId, datacenter, takenAt, seenAt, verifiedAt, ...rest }) => [
+        rows.map(({ clusterId, datacenter, takenAt, seenAt, verifiedAt, loadProblemJson, ...rest }) => [
           toScopeKey({ clusterId, datacenter }),
           {
             ...rest,
+            loadProblem: toLoadProblem(loadProblemJson),
             takenAt: toIso(takenAt),
             seenAt: seenAt && toIso(seenAt),
             verifiedAt: verifiedAt && toIso(verifiedAt),

@@ -1,9 +1,14 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { isUploadSql } from "../found-copy.ts";
-import type { SnapshotSource } from "../names.ts";
+import type { Completeness, SnapshotSource } from "../names.ts";
 import { isKeptSql } from "./page-sql.ts";
-import { newestSnapshotsFirst, withArchiveFilter } from "./row-filters.ts";
+import {
+  buildCompletenessSql,
+  isTakenAfterRestoreSql,
+  newestSnapshotsFirst,
+  withArchiveFilter,
+} from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 
 /** The data of a snapshot that retention needs. Times in ms since 1970. */
@@ -21,6 +26,10 @@ export type KeptSnapshot = {
   isUpload: boolean;
   /** Taken with an API token, as by a backup script. */
   isScripted: boolean;
+  isAfterRestore: boolean;
+  completeness: Completeness;
+  /** When it was last restored, in full or in part. */
+  restoredAt: number | null;
   pinned: boolean;
   isProven: boolean;
   archiveBytes: number;
@@ -37,7 +46,19 @@ type KeptColumns = [
   number | null,
   SnapshotSource,
   0 | 1,
+  0 | 1,
+  Completeness,
+  string | null,
+  string | null,
 ];
+
+const lastPartialRestoreSql =
+  '(SELECT MAX("appliedAt") FROM "Recovery" WHERE "snapshotId" = "Snapshot"."id")';
+
+function parseLatestTime(times: readonly (string | null)[]): number | null {
+  const knownTimes = times.filter((time) => time !== null).map(Date.parse);
+  return knownTimes.length === 0 ? null : Math.max(...knownTimes);
+}
 
 /** What retention reads about snapshots and their pins. */
 export function createKeptSnapshotStore(db: Database) {
@@ -60,12 +81,30 @@ export function createKeptSnapshotStore(db: Database) {
         'CASE WHEN "awayAt" IS NULL THEN "archiveBytes" ELSE 0 END',
         '"source"',
         `CAST(${isUploadSql("Snapshot")} AS INTEGER)`,
+        `CAST(${isTakenAfterRestoreSql("Snapshot")} AS INTEGER)`,
+        buildCompletenessSql("Snapshot"),
+        ...['"restoredAt"', lastPartialRestoreSql].map(dialect.jsonTime),
       );
       const text = `SELECT ${dialect.jsonText(dialect.jsonList(columns))} AS "json" FROM "Snapshot"
         WHERE "clusterId" = ? AND "datacenter" = ? AND ${dialect.unindexed('"foundIn"')} IS NULL AND ${isKeptSql}`;
       const [rows = []] = await queryJson<KeptColumns[]>({ text, params: [clusterId, datacenter] });
       return rows.map(
-        ([id, state, takenAt, startedAt, seenAt, isFile, pinned, proven, bytes, source, isUpload]) => ({
+        ([
+          id,
+          state,
+          takenAt,
+          startedAt,
+          seenAt,
+          isFile,
+          pinned,
+          proven,
+          bytes,
+          source,
+          isUpload,
+          isAfterRestore,
+          completeness,
+          ...restoreTimes
+        ]) => ({
           id,
           state,
           takenAt: Date.parse(takenAt),
@@ -74,6 +113,9 @@ export function createKeptSnapshotStore(db: Database) {
           isFile: isFile === 1,
           isUpload: isUpload === 1,
           isScripted: source === "api",
+          isAfterRestore: isAfterRestore === 1,
+          completeness,
+          restoredAt: parseLatestTime(restoreTimes),
           pinned: pinned === 1,
           isProven: proven === 1,
           archiveBytes: bytes ?? 0,

@@ -1,4 +1,5 @@
 import { statesWithArchive } from "../contract.ts";
+import { afterRestoreName } from "../names.ts";
 
 /** Snapshots that have an archive, on this host or as a copy. */
 export const withArchiveFilter = { state: { in: [...statesWithArchive] } };
@@ -12,3 +13,12 @@ export const newestSnapshotsFirst = [{ takenAt: "desc" as const }, { id: "desc" 
 export const buildNotReplacedByRestoreSql = (column: string): string =>
   `${column} NOT IN (SELECT "safetySnapshotId" FROM "Restore" WHERE "safetySnapshotId" IS NOT NULL
     AND "firstByteSentAt" IS NOT NULL AND "Restore"."state" IN ('running', 'interrupted', 'succeeded', 'unknown'))`;
+
+/** `isTakenAfterRestore` for this row of the snapshots. */
+export const isTakenAfterRestoreSql = (row: string): string =>
+  `("${row}"."source" = 'schedule' AND "${row}"."byName" = '${afterRestoreName}')`;
+
+/** The `Completeness` of this row of the snapshots, or null if an outer join found no row. */
+export const buildCompletenessSql = (row: string): string =>
+  `CASE WHEN "${row}"."loadProblemJson" IS NOT NULL THEN 'unloadable'
+    WHEN "${row}"."missingAuthMethods" > 0 THEN 'incomplete' WHEN "${row}"."id" IS NOT NULL THEN 'whole' END`;

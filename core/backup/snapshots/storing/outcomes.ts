@@ -23,6 +23,7 @@ export type AnswerFacts = {
   consulVersion: string | null;
   /** The result of `toLoadProblemColumn`. */
   loadProblemJson: string | null;
+  missingAuthMethods?: number | null;
   /** Only if the cluster's own token took it. */
   tokenAccessorId?: string | null;
   /** For an upload: the datacenter in the archive, if the user didn't choose one. */

@@ -168,10 +168,11 @@ describe("a server that is left without a leader", () => {
     expect(row.failureCode).toBeNull();
     expect(filesOf(row.id)).toEqual([`${row.id}.snap`]);
     expect(await runConsul(["snapshot", "inspect", snapkeep.archivePath(row.id)])).toContain(row.meta?.id);
-    const { datacenters } = await snapkeep.execute("snapshots.summary", {});
-    const here = datacenters.find((one) => one.clusterId === allThree);
-    expect(here?.lastAttempt?.id).toBe(row.id);
-    expect(here?.lastGood?.id).not.toBe(row.id);
+    const { lastGood } = await snapkeep.execute("datacenters.get", {
+      clusterId: allThree,
+      datacenter: "dc1",
+    });
+    expect(lastGood?.id).not.toBe(row.id);
     const outcome = (await snapkeep.auditRows()).find(
       (entry) => entry.correlationId === row.correlationId && entry.outcome === "ok",
     );

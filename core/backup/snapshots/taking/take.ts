@@ -12,7 +12,7 @@ import { startSavingProgress } from "../storing/heartbeat.ts";
 import type { SnapshotOutcomes } from "../storing/outcomes.ts";
 import { commitOrRemove, type OnOutline } from "../storing/store-archive.ts";
 import type { TransferJob } from "../storing/transfer-progress.ts";
-import { readClusterFacts, toAnswerColumns, toAnswerFacts } from "./answer-facts.ts";
+import { readClusterFacts, readMissingAuthMethods, toAnswerColumns, toAnswerFacts } from "./answer-facts.ts";
 import { type FetchDeps, fetchSnapshot } from "./fetch.ts";
 import { markIfBehind } from "./lagging-follower.ts";
 import { nameEarlierLeaders } from "./leader-names.ts";
@@ -39,7 +39,7 @@ export type Take = {
   /** Set if Consul has already sent the archive. */
   temporary: TemporaryToKeep | undefined;
   /** The previous snapshot of the datacenter. */
-  before: Pick<SnapshotRecord, "leaderName"> | null;
+  before: Pick<SnapshotRecord, "leaderName" | "missingAuthMethods"> | null;
 };
 
 /**
@@ -119,6 +119,11 @@ async function fetchAndStore(
   });
   progress.setPhase("storing");
   const facts = toAnswerFacts(await clusterFacts, { inspection, transfer }, elapsedMs());
+  facts.missingAuthMethods = await readMissingAuthMethods(deps, input, {
+    inspection,
+    consulVersion: facts.consulVersion,
+    previousCount: before?.missingAuthMethods ?? null,
+  });
   // Before the commit, because a restart after a crash judges a complete archive by its row.
   rowWithHeaders = await markIfBehind(deps.store, rowWithHeaders, input, report).catch(
     async (error: unknown) => {
@@ -136,7 +141,7 @@ async function fetchAndStore(
 
 async function storeTemporary(
   deps: TakeDeps,
-  { row, input, subject }: Take,
+  { row, input, subject, before }: Take,
   temporary: TemporaryToKeep,
   { signal, progress }: TransferJob,
 ): Promise<JobEnd> {
@@ -151,6 +156,11 @@ async function storeTemporary(
   );
   const tokenAccessorId = clusterFacts.tokenAccessorId ?? temporary.previousAccessorId;
   const facts = toAnswerFacts({ ...clusterFacts, tokenAccessorId }, temporary, durationMs);
+  facts.missingAuthMethods = await readMissingAuthMethods(deps, input, {
+    inspection: temporary.inspection,
+    consulVersion: facts.consulVersion,
+    previousCount: before?.missingAuthMethods ?? null,
+  });
   await commitOrRemove(
     deps.deletion,
     row.id,

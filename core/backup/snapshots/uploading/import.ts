@@ -19,6 +19,7 @@ import { toLoadProblemColumn } from "../storing/load-problem.ts";
 import { createSnapshotOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
 import { type AssignDeps, type AssignOptions, createClusterAssigner } from "./assign.ts";
+import { assertLabelFitsFile, type LabelCheckDeps } from "./label-check.ts";
 import { findArchiveDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";
 
@@ -51,17 +52,18 @@ export type ImportResult =
     }
   | { readonly kind: "bad"; readonly findings: readonly ArchiveFinding[] };
 
-type Deps = AssignDeps & {
-  db: Database;
-  archives: ArchiveStore;
-  deletion: Pick<DeletionService, "removeUnlistedArchive">;
-  audit: AuditService;
-  clock: SeenClock;
-  fingerprintKey: string;
-  log: Logger;
-  /** Whether the archive folder can be without the archives of the history. */
-  mayBeNew: boolean;
-};
+type Deps = AssignDeps &
+  LabelCheckDeps & {
+    db: Database;
+    archives: ArchiveStore;
+    deletion: Pick<DeletionService, "removeUnlistedArchive">;
+    audit: AuditService;
+    clock: SeenClock;
+    fingerprintKey: string;
+    log: Logger;
+    /** Whether the archive folder can be without the archives of the history. */
+    mayBeNew: boolean;
+  };
 
 const readBytes = 1024 * 1024;
 const idPattern = /^s-[0-9a-hjkmnp-tv-z]{12}$/;
@@ -126,6 +128,7 @@ export function createImporter(deps: Deps) {
     const assignment = await assigner.chooseClusterForKnownSnapshot(row, options);
     if (assignment === null) return { kind: "known", id, hasCluster: row.clusterId !== null };
     const { clusterId, clusterName, datacenter } = assignment;
+    await assertLabelFitsFile(deps, row.metaJson, assignment);
     const assignedTo = datacenter === null ? clusterName : `${clusterName}/${datacenter}`;
     await saveEnd({
       subject: { ...subject, target: { id, label: options.name, scopes: [{ clusterId, datacenter }] } },
@@ -177,8 +180,12 @@ export function createImporter(deps: Deps) {
           userMessage: "The file changed during the import.",
         });
       }
-      await writer.commit();
       const plainRow = toImportedRow(options, id, clock, findArchiveDatacenter(inspection?.datacenters));
+      await assertLabelFitsFile(deps, report.metaJson, plainRow).catch(async (error: unknown) => {
+        await writer.abort();
+        throw error;
+      });
+      await writer.commit();
       const assignment = await assigner.chooseClusterForNewArchive(
         { ...plainRow, metaJson: report.metaJson },
         options,

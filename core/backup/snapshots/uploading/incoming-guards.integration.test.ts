@@ -60,6 +60,7 @@ const importerOf = (fixture: RetentionFixture) =>
     audit: createAuditService({ ...fixture, chainKey: testChainKey }),
     fingerprintKey: testChainKey,
     mayBeNew: false,
+    findOtherWriter: async () => null,
     holdEarlier: () => fixture.oldDatabase.markDatabaseOutdated("newer archives"),
   });
 

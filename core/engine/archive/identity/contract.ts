@@ -35,6 +35,11 @@ export type IdentityReport = Counts & {
   readonly matches: boolean;
   /** True if there is no difference at all. */
   readonly isExact: boolean;
+  /**
+   * The records of the found archive that the wanted one doesn't have with the same content and raft index. A restore keeps
+   * both, and any later write changes the index, even if it writes the same content.
+   */
+  readonly fromElsewhere: number;
   readonly byConsul: readonly AutomaticChangeGroup[];
   readonly kinds: readonly KindIdentity[];
   /** Up to ten unexplained differences, by kind and name, never with a value. */

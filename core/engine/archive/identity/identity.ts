@@ -32,6 +32,13 @@ export type IdentityOptions = {
    * unexplained.
    */
   readonly externalNodes?: readonly string[];
+  /**
+   * A raft index that the target had before the restore. An additional catalog record that isn't newer is left from the
+   * previous data, so it is unexplained.
+   */
+  readonly previousIndex?: number | null;
+  /** A locked key can be deleted with its session. If set, it needs no tombstone, which Consul only keeps for 15 minutes. */
+  readonly mayLackLockedKeys?: boolean;
   /** The Consul version of the restored datacenter, if known, for the explanations. */
   readonly version?: string;
   /** The primary datacenter, if ACLs and config entries come from another one. */
@@ -66,11 +73,7 @@ const examplesMax = 10;
  * does not.
  */
 export async function compareRestoredArchive(options: IdentityOptions): Promise<IdentityReport> {
-  const judge = createDifferenceClassifier(
-    options.sinceIndex,
-    new Set(options.endsByItself),
-    new Set(options.externalNodes),
-  );
+  const judge = createDifferenceClassifier(options);
   const result = await (options.inProcess === true ? compareInProcess : compareInThread)(options, judge.take);
   if (result.summary === null) throw createNotComparedError(result.reports, result.outcome);
   const [{ meta: wanted }, { meta: fetchedMeta }] = result.reports;
@@ -116,15 +119,25 @@ type Tally = {
 
 const catalogKinds: ReadonlySet<RecordKind> = new Set(["node", "service", "check"]);
 
-function createDifferenceClassifier(
-  sinceIndex: number | null,
-  endsByItself: ReadonlySet<string>,
-  externalNodes: ReadonlySet<string>,
-) {
+/** 0 if the found archive lacks the record, or if the record has no index. */
+const getFoundIndex = ({ after }: DifferenceLine): number => after?.modifyIndex ?? 0;
+
+/** A record that the load has migrated, or of which it has dropped a part, is still the archive's own. */
+const isFromElsewhere = (line: DifferenceLine): boolean =>
+  getFoundIndex(line) > 0 &&
+  classifyKindChurn(line.kind) !== "always" &&
+  (line.byConsul === undefined || line.byConsul.act === "replicated");
+
+function createDifferenceClassifier(options: IdentityOptions) {
+  const { sinceIndex, previousIndex = null, mayLackLockedKeys = false } = options;
+  const endsByItself = new Set(options.endsByItself);
+  const externalNodes = new Set(options.externalNodes);
+  let fromElsewhere = 0;
   const tallies = new Map<string, Tally>();
   const examples: string[] = [];
   const automaticChanges = createAutomaticChangeGroups();
-  const removedKeys = new Set<string>();
+  /** With each key, whether a session had locked it. */
+  const removedKeys = new Map<string, boolean>();
   const isWrittenSinceRestore = (index: number | null | undefined) =>
     sinceIndex !== null && index !== null && index !== undefined && index > sinceIndex;
 
@@ -154,8 +167,17 @@ function createDifferenceClassifier(
     noteUnexplained({ kind: "kv", typeName: "KVS", change: "removed" }, decodeKeyText(id));
   }
 
+  /** Whether agents and the leader can't have caused this difference in the catalog. */
+  function isLastingCatalogDifference(line: DifferenceLine): boolean {
+    if (!catalogKinds.has(line.kind)) return false;
+    if (line.change === "removed") return externalNodes.has(toNodeIdentity(line.kind, line.id));
+    const index = getFoundIndex(line);
+    return line.change === "added" && index > 0 && index <= (previousIndex ?? 0);
+  }
+
   return {
     take(line: DifferenceLine): void {
+      if (isFromElsewhere(line)) fromElsewhere += 1;
       if (line.kind === "tombstone") {
         // A key that was deleted after the restore leaves a newer tombstone.
         const key = Buffer.from(line.id).toString("base64url");
@@ -183,11 +205,8 @@ function createDifferenceClassifier(
         line.parts.every((part) => part === "session" || part === "lockIndex");
       const hasEnded =
         line.change === "removed" && endsByItself.has(toKindAndIdentityKey(line.kind, line.id));
-      const isExternal =
-        line.change === "removed" &&
-        catalogKinds.has(line.kind) &&
-        externalNodes.has(toNodeIdentity(line.kind, line.id));
-      if ((movingKinds.has(line.kind) && !isExternal) || isLockOnly || hasEnded) tally.moved += 1;
+      const isMoving = movingKinds.has(line.kind) && !isLastingCatalogDifference(line);
+      if (isMoving || isLockOnly || hasEnded) tally.moved += 1;
       else if (isWrittenSinceRestore(line.after?.modifyIndex)) tally.writtenSince += 1;
       else if (
         line.kind === "kv" &&
@@ -196,7 +215,7 @@ function createDifferenceClassifier(
         line.ns === "" &&
         removedKeys.size < removedKeysMax
       )
-        removedKeys.add(line.id);
+        removedKeys.set(line.id, Boolean(line.before?.session));
       else {
         const ns = line.ns === "" ? "" : ` (${line.ns})`;
         noteUnexplained(line, line.kind === "kv" ? `${decodeKeyText(line.id)}${ns}` : line.id);
@@ -204,7 +223,10 @@ function createDifferenceClassifier(
     },
 
     report(summary: CompareSummary, foundIndex: number | null): IdentityReport {
-      for (const id of removedKeys) noteUnexplainedKeyRemoval(id);
+      for (const [id, wasLocked] of removedKeys) {
+        if (wasLocked && mayLackLockedKeys) getOrCreateTally({ kind: "kv", typeName: "KVS" }).moved += 1;
+        else noteUnexplainedKeyRemoval(id);
+      }
       const comparedKinds = summary.kinds.filter(({ kind }) => classifyKindChurn(kind) !== "always");
       const kinds = comparedKinds
         .map((counts) => toKindIdentity(counts, tallies.get(`${counts.kind}\0${counts.typeName}`)))
@@ -224,6 +246,7 @@ function createDifferenceClassifier(
         lost: sum("lost"),
         replicated: sum("replicated"),
         unexplained: unexplainedTotal,
+        fromElsewhere,
         byConsul: automaticChanges.result(),
         kinds,
         examples,

@@ -9,14 +9,14 @@ const factsMax = 100;
 const serversMax = 1_000;
 const firstEnterpriseType = 64;
 
-type CatalogServer = { readonly node: string; readonly version: string | null };
+type CatalogServer = Pick<InspectedServer, "id" | "address" | "node" | "version">;
 
 /** Finds out which cluster a snapshot is from. */
 export class ClusterFacts {
   readonly #versions = new BoundedCounts(factsMax);
   readonly #serverVersions = new BoundedCounts(factsMax);
   readonly #datacenters = new BoundedCounts(factsMax);
-  readonly #servers = new Map<string, CatalogServer>();
+  readonly #servers: CatalogServer[] = [];
   #clusterId: string | null = null;
   #isEnterprise = false;
 
@@ -65,7 +65,8 @@ export class ClusterFacts {
 
   #addService(fields: RecordFields): void {
     const service = getMapField(fields, "Service");
-    if (getTextField(service, "Service") !== "consul") {
+    // Users can register more instances of this service, but only a server's has this ID.
+    if (getTextField(service, "Service") !== "consul" || getTextField(service, "ID") !== "consul") {
       return;
     }
     const version = getTextField(getMapField(service, "Meta"), "version");
@@ -73,8 +74,11 @@ export class ClusterFacts {
     if (version !== "") {
       this.#serverVersions.add(version);
     }
-    if (this.#servers.size < serversMax) {
-      this.#servers.set(getTextField(fields, "ID"), {
+    if (this.#servers.length < serversMax) {
+      const host = getTextField(fields, "Address");
+      this.#servers.push({
+        id: getTextField(fields, "ID"),
+        address: `${host.includes(":") ? `[${host}]` : host}:${String(service?.Port)}`,
         node: getTextField(fields, "Node"),
         version: version || null,
       });
@@ -88,7 +92,10 @@ export class ClusterFacts {
   }
 
   #describe(server: SnapshotMeta["servers"][number]): InspectedServer {
-    const { node, version } = this.#servers.get(server.id) ?? { node: null, version: null };
+    // Before raft protocol 3, a server's raft ID is its address.
+    const field = server.id === server.address ? "address" : "id";
+    const inCatalog = this.#servers.findLast((candidate) => candidate[field] === server.id);
+    const { node, version } = inCatalog ?? { node: null, version: null };
     return { id: server.id, address: server.address, suffrage: server.suffrage, node, version };
   }
 }

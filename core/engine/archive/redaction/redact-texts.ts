@@ -31,3 +31,29 @@ export function redactTextsWithSecrets(
     );
   return redactEach(fields, namingFields);
 }
+
+/**
+ * Fields in which users and programs write anything: tags, metadata, what a check runs and prints, the opaque settings
+ * of proxies and extensions, and the headers that routes match or set. Newer records use protobuf's lower case.
+ */
+const freeTextField =
+  /^(?:\w*Tags|\w*Meta(?:data)?|Output|Notes|Definition|Script(?:Args)?|Args|Arguments|Config|\w*Headers?)$/i;
+
+/** Redacts all text in those fields, for roles that can't read values. No guess can find every secret there. */
+export function redactFreeTexts(fields: RecordFields, computeFingerprint: Fingerprinter): RecordFields {
+  function redact(value: DecodedFieldValue, isFreeText: boolean): DecodedFieldValue {
+    if (typeof value === "string" || value instanceof Uint8Array)
+      return isFreeText && value.length > 0 ? redactValue(value, computeFingerprint) : value;
+    if (typeof value !== "object" || value === null) return value;
+    if (isList(value)) return value.map((item) => redact(item, isFreeText));
+    return isRedactedValue(value) ? value : redactEach(value, isFreeText);
+  }
+  const redactEach = (owner: RecordFields, isFreeText: boolean): RecordFields =>
+    Object.fromEntries(
+      Object.entries(owner).map(([name, value]) => [
+        name,
+        redact(value, isFreeText || freeTextField.test(name)),
+      ]),
+    );
+  return redactTextsWithSecrets(redactEach(fields, false), computeFingerprint);
+}

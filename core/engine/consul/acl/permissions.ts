@@ -42,7 +42,7 @@ export async function readAclPermissionsOrError(
   for (let from = 0; from < permissions.length; from += permissionsPerRequestMax) {
     const batch = permissions.slice(from, from + permissionsPerRequestMax);
     const { status, text } = await requestAuthorization(client, where, batch);
-    const answers = status === 200 ? answersSchema.safeParse(JSON.parse(text)) : null;
+    const answers = status === 200 ? answersSchema.safeParse(parseJsonBody(text)) : null;
     if (answers?.success !== true || answers.data.length !== batch.length)
       return toConsulResponseError({ status, text });
     allowed.push(...answers.data.map(({ Allow }) => Allow));

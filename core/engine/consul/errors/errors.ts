@@ -19,12 +19,17 @@ import { closedAfterHandshake, describeConsulTlsFault } from "./tls-faults.ts";
 export const tooLargeHelp =
   "The request is too large for Consul or a gateway in front of it. Increase the limit (Consul: limits.http_max_request_body_size, nginx: client_max_body_size).";
 
+/** A successful response can contain values and tokens, so no error may quote it. */
+export const unexpectedResponseText = "Consul responded with 200, but Snapkeep couldn't read the response.";
+
 /**
- * Turns a status other than 200 into an error: who responded, with which words, and how to fix it.
+ * Turns a response that Snapkeep can't use into an error: who responded, with which words, and how to fix it.
  * @param betterHelp replaces the usual advice for one of Consul's refusals.
  */
 export function toConsulResponseError(errorResponse: ConsulTextResponse, betterHelp?: string): AppError {
   const { status, text } = errorResponse;
+  if (status === 200 && extractNonConsulMessage(text) === null)
+    return new AppError({ code: "consul_error", userMessage: unexpectedResponseText });
   const consulText = toShortPrintableLine(text);
   const response = { status, hasText: consulText !== "" };
   const createResponseError = (

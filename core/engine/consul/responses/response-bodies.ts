@@ -40,7 +40,11 @@ export function createRefusalReader(sender: Pick<ReturnType<typeof createSender>
     response: RawConsulResponse,
     token: string | undefined,
   ): Promise<ConsulTextResponse> =>
-    toRefusal(response, await readTextBodyUpToLimit(openDecompressedBody(response), errorBytesMax), token);
+    toRefusal(
+      response,
+      (await readTextBodyUpToLimit(openDecompressedBody(response), errorBytesMax)).text,
+      token,
+    );
 
   return { toRefusal, readRefusal };
 }
@@ -53,7 +57,7 @@ export function parseJsonBody(text: string): unknown {
   }
 }
 
-export async function readTextBodyUpToLimit(body: Readable, bytesMax: number): Promise<string> {
+async function readTextBodyUpToLimit(body: Readable, bytesMax: number) {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {
@@ -64,7 +68,27 @@ export async function readTextBodyUpToLimit(body: Readable, bytesMax: number): P
     }
     chunks.push(chunk);
   }
-  return Buffer.concat(chunks).toString("utf8");
+  return { text: Buffer.concat(chunks).toString("utf8"), isComplete: bytes <= bytesMax };
+}
+
+const createTooLargeError = (bytesMax: number): AppError =>
+  new AppError({
+    code: "consul_error",
+    reason: "response_too_large",
+    userMessage: `The response is larger than ${formatByteSize(bytesMax)}, which is Snapkeep's limit for this request.`,
+  });
+
+/**
+ * Reads the response to a change. The start of a refusal is enough, but a part of a successful response isn't.
+ * @throws AppError with the reason `response_too_large`.
+ */
+export async function readChangeBody(
+  { statusCode, body }: RawConsulResponse,
+  bytesMax: number,
+): Promise<string> {
+  const { text, isComplete } = await readTextBodyUpToLimit(body, bytesMax);
+  if (statusCode === 200 && !isComplete) throw createTooLargeError(bytesMax);
+  return text;
 }
 
 /**
@@ -85,10 +109,7 @@ export async function readJsonBody(
     if (keepOfItem !== undefined && bytes === 0 && chunk.toString("latin1", 0, 1) === "[")
       return { json: await collectItems(prependChunks([chunk], rest), bytesMax, keepOfItem), text: "" };
     bytes += chunk.length;
-    if (bytes > bytesMax) {
-      const userMessage = `The response is larger than ${formatByteSize(bytesMax)}, which is Snapkeep's limit for this request.`;
-      throw new AppError({ code: "consul_error", userMessage });
-    }
+    if (bytes > bytesMax) throw createTooLargeError(bytesMax);
     chunks.push(chunk);
   }
   const text = Buffer.concat(chunks).toString("utf8");

@@ -1,6 +1,6 @@
-import { chownSync, statSync, writeFileSync } from "node:fs";
+import { chownSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { createLogger } from "#core/kernel/logger.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -172,6 +172,40 @@ describe("typical PostgreSQL setups", () => {
       await askPostgres(postgres.url, "ALTER SYSTEM SET ssl = on");
       await askPostgres(postgres.url, "SELECT pg_reload_conf()");
       await waitFor("TLS", async () => (await connect(urlOf("postgres"))) === "encrypted" || null);
+    });
+
+    it.each([
+      ["scram-sha-256", "require", /^encrypted$/, 1],
+      ["scram-sha-256", "disable", /didn't authenticate with channel binding/, 0],
+      ["password", "require", /didn't authenticate with channel binding/, 0],
+      ["trust", "require", /didn't authenticate with channel binding/, 0],
+    ])("channel_binding=require with %s and sslmode=%s gives %s", async (method, sslmode, result, proofs) => {
+      const user = `${method}_${sslmode}`.replaceAll("-", "_");
+      await askPostgres(postgres.url, `CREATE USER ${user} PASSWORD 'right'`);
+      const rules = readFileSync(file("pg_hba.conf"), "utf8");
+      writeFileSync(
+        file("pg_hba.conf"),
+        `host all ${user} 127.0.0.1/32 ${method}\nhost template1 all all reject\n${rules}`,
+      );
+      onTestFinished(async () => {
+        writeFileSync(file("pg_hba.conf"), rules);
+        await askPostgres(postgres.url, "SELECT pg_reload_conf()");
+        await waitFor(
+          "the old rules",
+          async () => (await connect(urlOf("template1"))) === "encrypted" || null,
+        );
+      });
+      await askPostgres(postgres.url, "SELECT pg_reload_conf()");
+      await waitFor("the new rules", async () => (await connect(urlOf("template1"))) !== "encrypted" || null);
+      const connectWith = (password: string) =>
+        connect(
+          `postgresql://${user}:${password}@127.0.0.1:${postgres.port}/postgres?sslmode=${sslmode}&channel_binding=require`,
+        );
+      expect(await connectWith("right")).toMatch(result);
+      // Only a server that has got the password can say that it is wrong.
+      expect((await connectWith("other")).match(/password authentication failed/g) ?? []).toHaveLength(
+        proofs,
+      );
     });
 
     const unknownCa = /unknown CA\. Add the file of its CA .*sslrootcert=/;

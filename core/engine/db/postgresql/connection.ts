@@ -1,6 +1,7 @@
 import { checkServerIdentity, TLSSocket } from "node:tls";
 import type { ClientConfig, QueryConfig, QueryResult, QueryResultRow } from "pg";
 import type { PostgresqlAddress, PostgresqlServer } from "./address.ts";
+import { connectWithChannelBinding } from "./channel-binding.ts";
 import { createPostgresqlError, noSchemaCode, pooledSchemaCode, quoteIdentifier } from "./faults.ts";
 import { loadDriver } from "./load-driver.ts";
 import { driverParameters } from "./parameters.ts";
@@ -38,6 +39,7 @@ export async function openConnection(
   const { Client } = await loadDriver();
   const connectMs =
     1_000 * (Number(parameters.connect_timeout) > 0 ? Number(parameters.connect_timeout) : defaultConnectS);
+  const needsChannelBinding = !["disable", "prefer", ""].includes(parameters.channel_binding ?? "");
   const client = new Client({
     fallback_application_name: "snapkeep",
     ...Object.fromEntries(Object.entries(parameters).filter(([name]) => driverParameters.includes(name))),
@@ -46,7 +48,7 @@ export async function openConnection(
     password,
     database,
     ssl,
-    enableChannelBinding: parameters.channel_binding === "require",
+    enableChannelBinding: needsChannelBinding,
     connectionTimeoutMillis: connectMs,
     keepAlive: true,
   } as ClientConfig);
@@ -76,7 +78,7 @@ export async function openConnection(
     };
 
   try {
-    await client.connect();
+    await (needsChannelBinding ? connectWithChannelBinding(client) : client.connect());
     const { processID: pid } = client as unknown as { processID: number | null };
     const session = await prepareSession(createTimedQuery(connectMs), {
       ...options,

@@ -31,6 +31,7 @@ export const noTableCode = "42P01";
 export const deniedCode = "42501";
 export const noSchemaCode = "3F000";
 export const pooledSchemaCode = "pooled schema";
+export const noChannelBindingCode = "no channel binding";
 export const noTlsMessage = "The server does not support SSL connections";
 
 const describeSchemaGrant = ({ user, database, schema }: Names) =>
@@ -59,6 +60,11 @@ const byCode: Record<string, PostgresqlFault> = {
     "a pooler such as PgBouncer doesn't keep the schema of the URL",
     ({ user, database, schema }) =>
       `Run this, then restart the pooler: ALTER ROLE ${user} IN DATABASE ${database} SET search_path = ${schema};`,
+  ),
+  [noChannelBindingCode]: createLastingFault(
+    "the server didn't authenticate with channel binding, which the URL requires",
+    () =>
+      `Check that this is your server. It needs TLS, and scram-sha-256 in pg_hba.conf. If it can't offer that, replace channel_binding in ${setting} with sslmode=verify-full.`,
   ),
   [readOnlyCode]: createLastingFault(
     "the server is read-only",

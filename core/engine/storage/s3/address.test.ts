@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import {
   driverConfig,
   formatDestinationLocation,
+  inferLegacyAddressingStyle,
   keepSavedAddressingStyle,
-  parseStoredDriverConfig,
 } from "../contract.ts";
 import { resolveBucketAddress } from "./address.ts";
 
@@ -68,10 +68,8 @@ describe("the address of a bucket", () => {
 
 describe("a bucket that a former version has filled", () => {
   const typed = { kind: "s3", bucket: "acme", endpoint: "https://acme.s3.example.com" };
-  const storedBefore = (config: object) => {
-    const { addressingStyle: _, ...rest } = driverConfig.parse(config) as Record<string, unknown>;
-    return parseStoredDriverConfig(JSON.stringify(rest));
-  };
+  const storedBefore = (config: typeof typed) =>
+    driverConfig.parse({ ...config, addressingStyle: inferLegacyAddressingStyle(config) });
 
   it("keeps its copies in place if a user enters the same settings again", () => {
     const stored = storedBefore(typed);

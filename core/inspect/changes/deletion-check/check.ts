@@ -9,6 +9,7 @@ import { findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type { Turn } from "#core/platform/jobs/index.ts";
 import type { DeletionCheck } from "../contract.ts";
 import { createUnreadableIndexError, type IndexDeps, openIndexWithRetry } from "../losses/inventory.ts";
+import { getLargestLossParts } from "../losses/loss.ts";
 import type { LiveNames } from "../losses/missing-parts.ts";
 import type { LossStore, SearchableSnapshot } from "../losses/store.ts";
 import { formatRecordTypes } from "../names.ts";
@@ -68,13 +69,15 @@ export function selectLiveNames({ basis, listings, listedAfter }: DeletionCheckM
 export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: AbortSignal) {
   const { store, search, clusters, clock } = deps;
 
-  /** The snapshots of open losses can have types that the latest one lacks. */
+  /** The snapshots of losses can have types that the latest one lacks. */
   async function* openRelevantIndexes(
     dc: Datacenter,
     latest: SearchableSnapshot,
   ): AsyncGenerator<ContentsIndex> {
     const { base } = await search.findBaseSnapshot(dc, latest, new Date(clock.nowMs()));
-    const losses = (await store.listOpen(dc)).filter(({ parts }) => parts.some(({ kind }) => kind !== "kv"));
+    const losses = (await store.listOpenOrBackSince(dc, latest.takenAt)).filter((loss) =>
+      getLargestLossParts(loss).some(({ kind }) => kind !== "kv"),
+    );
     for (const id of new Set([
       (base ?? latest).id,
       latest.id,

@@ -10,11 +10,7 @@ const restoredNames = z.object({ names: storedNameHashes, lastIndex: z.number() 
 type RestoredNames = z.infer<typeof restoredNames>;
 
 const byGroup = z.record(z.string(), z.number());
-/** 1.2.0 stored only the ages, without knowing which groups have turnover. */
-const lesson = z.union([
-  byGroup.transform((ages): Lesson => ({ ages })),
-  z.partialRecord(z.enum(lessonParts), byGroup),
-]);
+const lesson = z.partialRecord(z.enum(lessonParts), byGroup);
 export const storedLesson = defineStoredJson("the ages of deleted records", lesson);
 export const storedRestored = defineStoredJson("the names of restored records", restoredNames);
 

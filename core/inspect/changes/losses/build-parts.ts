@@ -7,10 +7,13 @@ import {
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { MissingPart } from "../contract.ts";
+import { type ExistingKeyState, existingKeyStates } from "../names.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import {
+  listExistingKeys,
   type MissingRecord,
   type MissingRecordSet,
+  noKeys,
   type Shortfall,
   selectShownRecords,
   toNameSet,
@@ -38,11 +41,11 @@ export async function buildMissingParts(
   index: ContentsIndex | null,
   before: readonly MissingPart[] = [],
 ): Promise<MissingPart[]> {
-  const parts = await buildKeyParts(
-    missing.keys,
-    index,
-    before.filter(({ kind }) => kind === "kv"),
-  );
+  const keyPartsBefore = before.filter(({ kind }) => kind === "kv");
+  const absentKeys = toNameSet(listExistingKeys(missing)).findMissingHashes(missing.keys);
+  const parts = await buildKeyParts(absentKeys, undefined, index, keyPartsBefore);
+  for (const state of existingKeyStates)
+    parts.push(...(await buildKeyParts(missing[`${state}Keys`] ?? noKeys, state, index, keyPartsBefore)));
   const records = groupBy(selectShownRecords(missing.records), ({ kind }) => kind);
   for (const kind of new Set([...records.keys(), ...missing.shortfalls.map(({ kind }) => kind)])) {
     const part = buildRecordPart(
@@ -58,13 +61,16 @@ export async function buildMissingParts(
 
 async function buildKeyParts(
   hashes: Buffer,
+  existsAgain: ExistingKeyState | undefined,
   index: ContentsIndex | null,
   before: readonly MissingPart[],
 ): Promise<MissingPart[]> {
   const count = hashes.length / hashBytes;
   if (count === 0) return [];
-  if (count === sumPartCounts(before)) return [...before];
+  const state = existsAgain && { existsAgain };
   if (index === null) {
+    const alike = before.filter((part) => part.existsAgain === existsAgain);
+    if (count === sumPartCounts(alike)) return alike;
     const folder = findCommonPrefixPath(
       before.map((part) => part.place).filter((keyPath) => keyPath !== null),
     );
@@ -77,12 +83,18 @@ async function buildKeyParts(
         of,
         names: [],
         selections: before.flatMap((part) => part.selections),
+        ...state,
       },
     ];
   }
   const missing = toNameSet(hashes);
   const keys = createMissingKeyFinder(index, (key) => isKeyInNameSet(missing, key));
-  return buildMissingKeyParts(keys, mergeKeyPaths(await keys.readMissingPaths()), createNameSet());
+  const parts = await buildMissingKeyParts(
+    keys,
+    mergeKeyPaths(await keys.readMissingPaths()),
+    createNameSet(),
+  );
+  return parts.map((part) => ({ ...part, ...state }));
 }
 
 function buildRecordPart(

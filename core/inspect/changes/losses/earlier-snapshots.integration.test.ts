@@ -63,7 +63,7 @@ it("offers the latest earlier snapshot with some of the records, and keeps it fo
 
   await snapkeep.execute("losses.markIntended", { id: rest?.id ?? "", reason: "written anew" });
   await startAgain();
-  await snapkeep.execute("retention.save", { clusterId, last: 1 });
+  await snapkeep.execute("retention.save", { clusterId, last: 1, leastDays: 0 });
   expect((await keptAfter(29)).filter((id) => id === first || id === earlier)).toEqual([earlier]);
   expect(await keptAfter(2)).not.toContain(earlier);
 });

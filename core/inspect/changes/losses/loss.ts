@@ -10,7 +10,7 @@ import { type LossKind, type LossLevel, lossLevels } from "../names.ts";
 import { type LostCount, type LowerCountExplanation, lostRecordsMin } from "../rule/counts.ts";
 import type { LossRecord } from "../store.ts";
 import { sumPartCounts } from "./lost-counts.ts";
-import type { MissingRecordSet } from "./missing.ts";
+import { isPolicyOrRole, type MissingRecordSet } from "./missing.ts";
 
 /** A row of `Loss`, which describes its fields, without the exact records. */
 export type StoredLoss = Omit<LossRecord, `${string}Json` | "currentLevel"> & {
@@ -30,6 +30,8 @@ export const secondLookMs = 2 * minuteMs;
 /** How long a loss that isn't critical stays in the status. A loss from Friday evening is still there on Monday morning. */
 export const lossInStatusMs = 3 * dayMs;
 export const lossKeptMs = 30 * dayMs;
+/** How long the restore of a policy or role waits for the snapshot that shows their tokens. */
+export const tokenCheckMs = minuteMs;
 
 export const createStoredLoss = (
   { clusterId, clusterName, datacenter }: Datacenter & { clusterName: string },
@@ -93,6 +95,10 @@ export const getLargestLossParts = ({
 /** The distance counts in both directions, because the clock may have been set back. */
 export const isSecondLookDue = (now: Date, then: Date): boolean =>
   Math.abs(now.getTime() - then.getTime()) >= secondLookMs;
+
+/** Tokens often go with their policy or role, and only a snapshot shows that. */
+export const mayHideTokens = ({ missingInId, parts }: StoredLoss): boolean =>
+  missingInId === null && parts.some(({ kind }) => kind !== "kv" && isPolicyOrRole(kind));
 
 const unlistedKinds: readonly LossKind[] = ["acl-token", "acl-auth-method", "acl-binding-rule"];
 

@@ -49,9 +49,19 @@ const recordSet = z.object({
   shortfalls: z.array(shortfall),
 });
 const missingSet = recordSet.extend({
-  /** What has come back since the latest snapshot. If it is deleted again, a comparison with that snapshot won't show it. */
+  /** The part of `keys` whose names exist again, and that no snapshot has shown since. */
+  uncomparedKeys: storedNameHashes.exactOptional(),
+  /** The part of `keys` that a snapshot has shown with other values. */
+  rewrittenKeys: storedNameHashes.exactOptional(),
+  /** The times of the first and the last such snapshot. Restoring one of them doesn't bring the old values back. */
+  rewrittenPeriod: z.object({ fromMs: z.number(), untilMs: z.number() }).exactOptional(),
+  /** What has come back, and wasn't deleted in the ordinary way since. */
   back: recordSet.exactOptional(),
-  /** What was missing before the restore in `restoredBy`. */
+  /** Some of that may have other values: Snapkeep has neither restored nor compared it. 1.x didn't store this. */
+  isBackByName: z.boolean().exactOptional(),
+  /** When a deletion check last changed these records, by the wall clock and by the running time. */
+  checkedAt: z.object({ atMs: z.number(), seenMs: z.number() }).exactOptional(),
+  /** Only from 1.x: what was missing before the restore in `restoredBy`. */
   beforeRestore: recordSet.exactOptional(),
 });
 export type MissingRecordSet = z.infer<typeof missingSet>;
@@ -63,7 +73,12 @@ const toStoredRecordSet = ({
   bigKeys,
   records,
   shortfalls,
+  uncomparedKeys,
+  rewrittenKeys,
+  rewrittenPeriod,
   back,
+  isBackByName,
+  checkedAt,
   beforeRestore,
 }: MissingRecordSet): object => ({
   keys: keys.toString("base64"),
@@ -72,7 +87,12 @@ const toStoredRecordSet = ({
   bigKeys: bigKeys.toString("base64"),
   records: records.map((record) => missingRecord.parse(record)),
   shortfalls,
+  uncomparedKeys: uncomparedKeys?.toString("base64"),
+  rewrittenKeys: rewrittenKeys?.toString("base64"),
+  rewrittenPeriod,
   back: back && toStoredRecordSet(back),
+  isBackByName,
+  checkedAt,
   beforeRestore: beforeRestore && toStoredRecordSet(beforeRestore),
 });
 
@@ -114,7 +134,7 @@ export function toNameSet(hashes: Buffer): NameSet {
   return names;
 }
 
-/** The keys and records of `missing` that aren't in `part`. */
+/** The records of `missing` that aren't in `part`. A shortfall counts as one record. */
 export function subtractMissing(missing: MissingRecordSet, part: MissingRecordSet): MissingRecordSet {
   const keys = toNameSet(part.keys);
   const records = new Set(part.records.map(toMissingRecordKey));
@@ -124,9 +144,29 @@ export function subtractMissing(missing: MissingRecordSet, part: MissingRecordSe
     excusedKeys: keys.findMissingHashes(missing.excusedKeys),
     bigKeys: keys.findMissingHashes(missing.bigKeys),
     records: missing.records.filter((record) => !records.has(toMissingRecordKey(record))),
-    shortfalls: [],
+    shortfalls: missing.shortfalls.filter(({ kind }) =>
+      part.shortfalls.every((other) => other.kind !== kind),
+    ),
   };
 }
+
+/** The records of `missing` that are in `part`, too. */
+export const intersectMissing = (missing: MissingRecordSet, part: MissingRecordSet): MissingRecordSet =>
+  subtractMissing(missing, subtractMissing(missing, part));
+
+export const noKeys: Buffer = Buffer.alloc(0);
+
+export const toKeySet = (keys: Buffer = noKeys): MissingRecordSet => ({ ...mergeMissing([]), keys });
+
+/** The hashes that a set has, in their order. */
+export const intersectKeys = (hashes: Buffer, names: NameSet): Buffer =>
+  toNameSet(names.findMissingHashes(hashes)).findMissingHashes(hashes);
+
+/** The keys that aren't back, although their names exist again. */
+export const listExistingKeys = ({
+  uncomparedKeys = noKeys,
+  rewrittenKeys = noKeys,
+}: MissingRecordSet): Buffer => Buffer.concat([uncomparedKeys, rewrittenKeys]);
 
 export const isPolicyOrRole = (kind: NonKeyLossKind): boolean => kind === "acl-policy" || kind === "acl-role";
 

@@ -102,6 +102,10 @@ export function createSearchStore(db: Database) {
       const row = await prisma.snapshot.findFirst({ where, orderBy: { seenAt: "desc" }, select });
       return row && toSearchableSnapshot(row);
     },
+    hasFailedSnapshotSince: async (dc: Datacenter, since: Date): Promise<boolean> =>
+      (await prisma.snapshot.count({
+        where: { ...pickScope(dc), state: "failed", takenAt: { gte: since } },
+      })) > 0,
     /** The snapshots that Snapkeep took between two times, oldest first. */
     listTakenBetween: (dc: Datacenter, since: Date, until: Date) =>
       prisma.snapshot.findMany({

@@ -2,9 +2,12 @@ import { hashBytes } from "#core/engine/archive/changes/index.ts";
 import { isLargeLoss, isNoticeOrSmaller, rankLossLevel, type TrackedLoss } from "../losses/loss.ts";
 import {
   countMissingItems,
+  listExistingKeys,
   type MissingRecordSet,
   mergeMissing,
   selectShownRecords,
+  subtractMissing,
+  toKeySet,
   toNameSet,
 } from "../losses/missing.ts";
 import type { LossLevel } from "../names.ts";
@@ -44,6 +47,18 @@ export function judgeLossLevels(
     currentLevel,
     level: pickHighestLevel(currentLevel, essentialRecords.length > 0 ? "warning" : "small"),
   };
+}
+
+/**
+ * Whether so many names exist again that the rest needs no alert. Before the second look, that is what a deploy does. If a
+ * snapshot has caught it, the status shows its other values, but the loss stays unconfirmed, and no channel gets it.
+ */
+export function wasRewrittenInTime(loss: TrackedLoss): boolean {
+  const missing = loss.missing ?? mergeMissing([]);
+  const existingKeys = listExistingKeys(missing);
+  if (existingKeys.length === 0) return false;
+  const absent = subtractMissing(missing, toKeySet(existingKeys));
+  return isNoticeOrSmaller(judgeLossLevels(absent, isLargeLoss(loss)).currentLevel);
 }
 
 /** Sets the levels of a loss again. One that gets worse needs a second look, unless channels have it already. */

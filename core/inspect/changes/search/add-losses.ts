@@ -24,15 +24,17 @@ export type AddLossesDeps = {
 /**
  * Gives the rule the facts of an observation, and adds its answer to the losses.
  * @param knownLosses the losses so far, newest first. The result has them, too.
+ * @param earlierLosses the same before this observation
  * @returns `restoreId`: the restore that explains low counts
  */
 export async function detectAndMergeNewLosses(
   observation: Observation,
   knownLosses: readonly TrackedLoss[],
+  earlierLosses: readonly TrackedLoss[],
   { store, usualCounts, cleanups }: AddLossesDeps,
 ): Promise<{ losses: TrackedLoss[]; lesson: Lesson; restoreId: string | null }> {
   const { base, snapshot, percent, counts, at } = observation;
-  const deletion = await readDeletionFacts(observation, knownLosses, store);
+  const deletion = await readDeletionFacts(observation, knownLosses, earlierLosses, store);
   if (deletion === null && snapshot === null)
     return { losses: [...knownLosses], lesson: {}, restoreId: null };
   const { lostCounts, restoreId } = await findLostCounts(observation, usualCounts);

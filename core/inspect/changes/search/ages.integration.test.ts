@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { dataMigrationsSettingKey } from "#core/runtime/database/data-migrations.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import {
   alerts,
@@ -99,9 +100,12 @@ it("sends three alerts for a day-long cleanup, and an accident in the same folde
   expect(await newest()).toMatchObject([{ count: 20, severity: "warning" }]);
 });
 
-it("learns from the ages that 1.2.0 has stored without turnover and sizes", async () => {
+it("learns from ages that were stored without turnover and sizes", async () => {
   for (const _ of [1, 2]) await take();
-  await askRecords(snapkeep.dataFolder, `UPDATE "SnapshotAges" SET "agesJson" = '{"payments/":1000000}'`);
+  await askRecords(
+    snapkeep.dataFolder,
+    `UPDATE "SnapshotAges" SET "agesJson" = '{"ages":{"payments/":1000000}}'`,
+  );
   await take(2 * dayMs);
   await remove("payments/limits/");
   expect(await newest()).toMatchObject([{ count: 20, severity: "notice" }]);
@@ -159,6 +163,10 @@ describe("after the upgrade from 1.1", () => {
     await askRecords(snapkeep.dataFolder, `DELETE FROM "SnapshotAges"`);
     await askRecords(
       snapkeep.dataFolder,
+      `DELETE FROM "Setting" WHERE "key" = '${dataMigrationsSettingKey}'`,
+    );
+    await askRecords(
+      snapkeep.dataFolder,
       `UPDATE "Loss" SET "level" = '${level}', "currentLevel" = NULL, "alertedAt" = NULL`,
     );
     await startAgain();
@@ -183,6 +191,7 @@ describe("after the upgrade from 1.1", () => {
     await take(5 * dayMs);
     await upgrade(severity);
     await fill("payments/limits/", 1);
+    await take();
     expect((await check()).losses).toMatchObject([{ count: 19, severity, leads }]);
     expect(await alerts()).toMatchObject([{ severity }]);
   });

@@ -27,7 +27,11 @@ const patience = { timeout: 30_000 };
 /** Snapkeep loses its archives, and 20 keys are deleted meanwhile. @returns the file of the first snapshot's copy */
 async function loseArchives(wasSearched = true): Promise<string> {
   const disk = folderWith({});
-  await snapkeep.execute("copies.saveDestination", { name: "nas", config: { kind: "folder", path: disk } });
+  await snapkeep.execute("copies.saveDestination", {
+    encryption: "none",
+    name: "nas",
+    config: { kind: "folder", path: disk },
+  });
   await snapkeep.runtime.copy();
   const archive = snapkeep.archivePath(first);
   await startAgain({}, () => {

@@ -38,17 +38,14 @@ it("closes the incident of a warning after three days, and keeps the loss", asyn
 });
 
 it("lastGood skips the second look until its loss is marked as intended", async () => {
-  const lastGoodIds = async () => [
-    (await snapkeep.execute("datacenters.get", dc)).lastGood?.id,
-    (await snapkeep.execute("snapshots.summary", {})).datacenters[0]?.lastGood?.id,
-  ];
+  const lastGoodIds = async () => [(await snapkeep.execute("datacenters.get", dc)).lastGood?.id];
   await remove("payments/limits/");
   const [loss] = (await checkTwice()).losses;
   const secondLookId = loss?.missingIn?.snapshotId;
-  expect(await lastGoodIds()).toEqual([first, first]);
+  expect(await lastGoodIds()).toEqual([first]);
   expect((await snapkeep.execute("datacenters.get", dc)).toRestore?.latest.id).toBe(secondLookId);
   await snapkeep.execute("losses.markIntended", { id: loss?.id ?? "", reason: "They were obsolete." });
-  expect(await lastGoodIds()).toEqual([secondLookId, secondLookId]);
+  expect(await lastGoodIds()).toEqual([secondLookId]);
 });
 
 it("is as severe as what is still missing, and keeps its size and its snapshot", async () => {
@@ -57,7 +54,7 @@ it("is as severe as what is still missing, and keeps its size and its snapshot",
   await checkTwice();
   expect(await usual()).toMatchObject(critical);
   await fill("app/", 97);
-  expect(await check()).toMatchObject({ removal: null, losses: [{ count: 3, severity: "notice" }] });
+  expect(await checkTwice()).toMatchObject({ losses: [{ isLarge: true, count: 3, severity: "notice" }] });
   expect(await usual()).toMatchObject(resolved("is still missing 3 keys"));
   const { rows } = await snapkeep.execute("datacenters.timeline", dc);
   expect(rows.find(({ kind }) => kind === "loss")?.detail).toBe("100 keys, 3 keys still missing");
@@ -78,7 +75,7 @@ it("names the whole loss in the resolution if the records came back in steps", a
   await check();
   expect(await usual()).toEqual([]);
   await fill("payments/limits/", 20);
-  await check();
+  await checkTwice();
   expect(await usual()).toMatchObject([
     { type: "alarm.resolved", title: expect.stringContaining("20 keys") },
   ]);
@@ -90,10 +87,10 @@ it("resolves a critical loss as critical, although its records came back in step
   await checkTwice();
   expect(await usual()).toMatchObject(critical);
   await Promise.all([fill("app/", 100), fill("payments/routes/eu/", 30), fill("payments/routes/us/", 30)]);
-  await check();
+  await checkTwice();
   expect(await alerts()).toMatchObject([{ severity: "warning" }]);
   await fill("payments/limits/", 20);
-  await check();
+  await checkTwice();
   expect(await usual()).toMatchObject([{ type: "alarm.resolved", severity: "critical" }]);
 });
 
@@ -105,10 +102,10 @@ it("closes the incident when only young keys are missing, and sends the next del
   await checkTwice();
   expect(await usual()).toMatchObject([{ severity: "warning" }]);
   await fill("payments/limits/", 20);
-  await check();
+  await checkTwice();
   expect(await usual()).toMatchObject(resolved("is still missing 15 keys"));
   await remove("payments/limits/");
-  await check();
+  await checkTwice();
   expect(await usual()).toMatchObject([{ type: "alarm.raised", severity: "warning" }]);
 });
 

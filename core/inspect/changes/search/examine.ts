@@ -1,4 +1,11 @@
-import { isLargeLoss, isNoticeOrSmaller, isSecondLookDue, type TrackedLoss } from "../losses/loss.ts";
+import {
+  isLargeLoss,
+  isNoticeOrSmaller,
+  isSecondLookDue,
+  lossKeptMs,
+  type TrackedLoss,
+} from "../losses/loss.ts";
+import { wasRewrittenInTime } from "../rule/level.ts";
 import { type AddLossesDeps, detectAndMergeNewLosses } from "./add-losses.ts";
 import type { Observation } from "./observation.ts";
 import { updateTrackedLoss } from "./update-loss.ts";
@@ -9,19 +16,16 @@ export async function updateLossesFromObservation(
   deps: AddLossesDeps,
 ): Promise<TrackedLoss[]> {
   const { store } = deps;
-  const { snapshot, restore, base } = observation;
-  const storedLosses = await store.listTracked(
-    observation,
-    restore?.returnOf,
-    restore ? base?.takenAt : undefined,
-  );
-  const updatedLosses: TrackedLoss[] = [];
-  for (const loss of storedLosses) updatedLosses.push(await updateTrackedLoss(loss, observation));
+  const { snapshot } = observation;
+  const storedLosses = await store.listTracked(observation, findOldestEndToTrack(observation));
+  const updatedLosses = [...storedLosses];
+  for (const [at, loss] of storedLosses.entries())
+    updatedLosses[at] = await updateTrackedLoss(loss, updatedLosses.toSpliced(at, 1), observation, store);
   // The usual counts depend on which losses have ended.
   await store.save(storedLosses, updatedLosses);
 
   const knownLosses = updatedLosses.filter(({ endedAt, markedBy }) => endedAt === null || markedBy !== null);
-  const additions = await detectAndMergeNewLosses(observation, knownLosses, deps);
+  const additions = await detectAndMergeNewLosses(observation, knownLosses, storedLosses, deps);
   const losses = additions.losses.map((loss) =>
     recordFirstLackingSnapshot(confirmAtSecondLook(loss, observation), observation),
   );
@@ -35,11 +39,17 @@ export async function updateLossesFromObservation(
   return openLosses;
 }
 
+/** Unless Snapkeep has removed something, a deletion check can only reopen a loss that ended after its base. */
+function findOldestEndToTrack({ snapshot, restore, partial, base, at }: Observation): Date {
+  const isOrdinaryCheck = snapshot === null && restore === null && partial.undone === null;
+  return isOrdinaryCheck && base !== null ? base.takenAt : new Date(at.getTime() - lossKeptMs);
+}
+
 /** The second look at a warning or a critical loss has to be a snapshot, because only that shows tokens. */
 function confirmAtSecondLook(loss: TrackedLoss, { snapshot, at }: Observation): TrackedLoss {
   if (loss.isSeenTwice || loss.endedAt !== null || !isSecondLookDue(at, loss.startedAt)) return loss;
   if (isNoticeOrSmaller(loss.currentLevel)) return { ...loss, isSeenTwice: true };
-  return snapshot === null ? loss : { ...loss, isSeenTwice: true, alertedAt: at };
+  return snapshot === null || wasRewrittenInTime(loss) ? loss : { ...loss, isSeenTwice: true, alertedAt: at };
 }
 
 /** Stores the first snapshot without the records. An ended loss then drops them, because no later comparison reports them. */

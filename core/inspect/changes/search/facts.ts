@@ -14,7 +14,7 @@ import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
 import type { TrackedLoss } from "../losses/loss.ts";
 import { sumPartCounts } from "../losses/lost-counts.ts";
-import { mergeMissing, toMissingRecordKey, toNameSet } from "../losses/missing.ts";
+import { mergeMissing, noKeys, toMissingRecordKey, toNameSet } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import type { LossStore } from "../losses/store.ts";
 import { lessonKeptMs, type NamedLossRecord } from "../rule/ages.ts";
@@ -30,6 +30,7 @@ import { loadWasRestoredPredicates } from "./restored.ts";
 export async function readDeletionFacts(
   observation: Observation,
   losses: readonly TrackedLoss[],
+  earlierLosses: readonly TrackedLoss[],
   store: LossStore,
 ): Promise<Omit<DeletionFacts, "cleaned"> | null> {
   const { base, snapshot, at } = observation;
@@ -45,7 +46,9 @@ export async function readDeletionFacts(
       )
       .filter((missing) => missing !== null),
   );
-  const claimedKeys = toNameSet(claimed.keys);
+  // The other values can be hotfixes, so their deletion is a loss of its own, from the snapshot that has them.
+  const rewrittenKeys = Buffer.concat(earlierLosses.map(({ missing }) => missing?.rewrittenKeys ?? noKeys));
+  const claimedKeys = toNameSet(toNameSet(rewrittenKeys).findMissingHashes(claimed.keys));
   const claimedRecords = new Set(claimed.records.map(toMissingRecordKey));
   const keyPaths =
     claimed.keys.length === 0 || absent.keyPaths.length === 0

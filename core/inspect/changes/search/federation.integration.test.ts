@@ -42,7 +42,7 @@ it.each([
   await snapkeep.runtime.checkLive();
   await takeAll();
   const states = (await snapkeep.execute("losses.list", {})).datacenters;
-  expect(states.filter(({ losses, removal }) => losses.length > 0 || removal !== null)).toMatchObject([
+  expect(states.filter(({ losses }) => losses.length > 0)).toMatchObject([
     { datacenter: loser, losses: [{ count: 12, severity: "critical" }] },
   ]);
 });

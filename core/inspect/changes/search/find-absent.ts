@@ -55,7 +55,7 @@ export async function findAbsentKeysAndRecords(
   return {
     keys,
     keyPaths: await keys.readMissingPaths(),
-    records: records.filter(({ identity }) => !deleted?.configEntries.has(identity)),
+    records: records.filter(({ identity }) => !deleted?.identities.has(identity)),
     shortfalls: await findCountDecreases(index, later),
   };
 }

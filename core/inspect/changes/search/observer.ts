@@ -16,11 +16,12 @@ import {
   type LiveNameLists,
   openIndexWithRetry,
 } from "../losses/inventory.ts";
+import { noKeys, toNameSet } from "../losses/missing.ts";
 import type { LossStore, SearchableSnapshot } from "../losses/store.ts";
 import { toWatchedPrefixes } from "../names.ts";
 import { youngRecordMs } from "../rule/ages.ts";
 import type { AddLossesDeps } from "./add-losses.ts";
-import type { Observation, OpenSnapshot, OwnDeletions, OwnRestore } from "./observation.ts";
+import type { Observation, OpenSnapshot, OwnDeletions, OwnPartialWrites, OwnRestore } from "./observation.ts";
 
 export type ObserverDeps = IndexDeps &
   Omit<AddLossesDeps, "cleanups"> &
@@ -29,6 +30,7 @@ export type ObserverDeps = IndexDeps &
     /** The latest restore between two times that may have replaced all data. */
     findReplacingRestore: (dc: Datacenter, since: Date, until: Date) => Promise<OwnRestore | null>;
     readDeletedNames: (dc: Datacenter, since: Date, until: Date) => Promise<OwnDeletions>;
+    readPartialWrites: (dc: Datacenter, since: Date, until: Date) => Promise<OwnPartialWrites>;
   };
 
 /** Turns a snapshot or the lists of a deletion check into an observation. In each function, `last` is the snapshot before. */
@@ -44,6 +46,41 @@ export function createObservationReader(deps: ObserverDeps, stopping: AbortSigna
     return { restore, base: restore === null ? last : await store.findGoodSnapshot(restore.snapshotId) };
   }
 
+  async function readPartialWrites(
+    dc: Datacenter,
+    last: SearchableSnapshot | null,
+    until: Date,
+  ): Promise<Observation["partial"]> {
+    const writes = last && (await deps.readPartialWrites(dc, last.takenAt, until).catch(() => null));
+    const restores = [];
+    for (const { snapshotId, ...names } of writes?.restores ?? [])
+      restores.push({ ...names, takenAt: (await store.findGoodSnapshot(snapshotId))?.takenAt ?? null });
+    return { restores, undone: writes?.undone ?? null };
+  }
+
+  async function readEarlierWrites(dc: Datacenter, from: SearchableSnapshot, until: Date) {
+    const { base } = await findBaseSnapshot(dc, from, until);
+    const { restores, undone } = await readPartialWrites(dc, from, until);
+    const hashes = [...restores, undone].map((written) => written?.keys.hashes() ?? noKeys);
+    return { baseId: base?.id ?? null, keys: toNameSet(Buffer.concat(hashes)) };
+  }
+
+  /**
+   * An undo reopens the loss that its restore has repaired, and is no new one. But if a user has marked the rest of that
+   * loss since, it stays closed, and only a new loss can report the restored records.
+   */
+  async function addUndoneCreations(
+    dc: Datacenter,
+    deleted: OwnDeletions | null,
+    { undone }: Observation["partial"],
+  ): Promise<OwnDeletions | null> {
+    if (undone === null || (await store.hasShrunkLossMarkedSince(dc, undone.restoredAt))) return deleted;
+    return {
+      keys: toNameSet(Buffer.concat([undone.deleted.keys.hashes(), deleted?.keys.hashes() ?? noKeys])),
+      identities: new Set([...undone.deleted.identities, ...(deleted?.identities ?? [])]),
+    };
+  }
+
   async function loadObservationContext(
     { clusterId, datacenter }: Datacenter,
     last: SearchableSnapshot | null,
@@ -53,6 +90,9 @@ export function createObservationReader(deps: ObserverDeps, stopping: AbortSigna
     const { name, removalPercent, watchedFolders } = await clusters.get(clusterId);
     const { restore, base } = await findBaseSnapshot(dc, last, at);
     const index = base && (await open(base.id));
+    // An unreadable plan explains nothing, and must not stop the search.
+    const deleted = last && (await deps.readDeletedNames(dc, last.takenAt, at).catch(() => null));
+    const partial = await readPartialWrites(dc, last, at);
     return {
       ...dc,
       clusterName: name,
@@ -61,10 +101,12 @@ export function createObservationReader(deps: ObserverDeps, stopping: AbortSigna
       primary: await findPrimary(dc),
       at,
       base: base && index && { ...base, index, counts: (await usualCounts.readRecordCounts(base.id)) ?? {} },
+      baseInventory: index && createSnapshotInventory(index),
       previousId: last?.id ?? null,
       restore,
-      // An unreadable plan explains nothing, and must not stop the search.
-      deleted: last && (await deps.readDeletedNames(dc, last.takenAt, at).catch(() => null)),
+      deleted: await addUndoneCreations(dc, deleted, partial),
+      partial,
+      readEarlierWrites: (from: SearchableSnapshot, until: Date) => readEarlierWrites(dc, from, until),
       open,
     };
   }

@@ -1,42 +1,77 @@
+// The rule that puts records back into their loss.
 import { createSnapshotInventory } from "../losses/inventory.ts";
-import { getLargestLossParts, isNoticeOrSmaller, type TrackedLoss } from "../losses/loss.ts";
+import { isNoticeOrSmaller, type TrackedLoss } from "../losses/loss.ts";
 import {
   countMissingItems,
   findStillMissing,
+  intersectMissing,
   type MissingRecordSet,
   markAllAsExpectedDeletions,
   mergeMissing,
   subtractMissing,
+  toKeySet,
 } from "../losses/missing.ts";
 import type { Observation } from "./observation.ts";
-import { findLostBetweenIndexes } from "./returned.ts";
+import { selectWrittenRecords, showsRewrittenKeys } from "./own-writes.ts";
+import { findLostSinceIndex } from "./returned.ts";
 
 /**
- * The records of a loss that had come back, and that a full restore has removed again. No new loss has them, because
- * the restored snapshot lacks them, too. null: there are none, or an index can't be read.
+ * Finds the records of a loss that had come back, and that are gone again or have got their other values again.
+ *
+ * They are lost again, unless this is an ordinary deletion: the base has them, and no undo has removed them. The comparison
+ * with the base judges that like any other. After a full restore, the base is the restored snapshot, so it has nothing
+ * that the restore has removed.
+ *
+ * @param otherLosses they keep the records that they have, also if they were marked as intended
+ * @returns `deleted`: the records that are gone, and no longer belong to this loss
  */
 export async function findRemovedAgain(
+  missing: MissingRecordSet,
+  otherLosses: readonly TrackedLoss[],
+  { inventory, baseInventory, base, restore, partial }: Observation,
+): Promise<{ lostAgain: MissingRecordSet; deleted: MissingRecordSet }> {
+  const { back = mergeMissing([]) } = missing;
+  const { seen: gone } = await findStillMissing(back, inventory);
+  const undone = selectWrittenRecords(back, partial.undone);
+  const isReverted = restore !== null && showsRewrittenKeys(missing, base?.takenAt ?? null);
+  const overwritten = intersectMissing(back, toKeySet(isReverted ? back.keys : undone.keys));
+  if (countMissingItems(gone) + countMissingItems(overwritten) === 0)
+    return { lostAgain: gone, deleted: gone };
+
+  const notInBase = baseInventory === null ? gone : (await findStillMissing(gone, baseInventory)).seen;
+  const claimed = mergeMissing(otherLosses.map((loss) => loss.missing).filter((records) => records !== null));
+  const lostAgain = subtractMissing(
+    mergeMissing([
+      intersectMissing(gone, mergeMissing([notInBase, undone])),
+      subtractMissing(overwritten, gone),
+    ]),
+    claimed,
+  );
+  return { lostAgain, deleted: subtractMissing(gone, lostAgain) };
+}
+
+/** Whether a full restore has gone back to a time at which an ended loss was open. */
+export const isRestoredIntoLoss = (
+  { snapshotAt, endedAt }: TrackedLoss,
+  { restore, base }: Observation,
+): boolean =>
+  restore !== null && base !== null && base.takenAt > (snapshotAt ?? 0) && base.takenAt < (endedAt ?? 0);
+
+/** 1.x didn't follow the records of an ended loss. This finds those that such a restore or an undo can have removed. */
+export async function recallBackRecords(
   loss: TrackedLoss,
   observation: Observation,
 ): Promise<MissingRecordSet | null> {
-  const { restore, base, previousId, inventory, watchedFolders, open } = observation;
-  const hasShrunk = loss.endedAt !== null || getLargestLossParts(loss) !== loss.parts;
-  if (restore === null || base === null || loss.markedBy !== null || !hasShrunk) return null;
+  const { partial, inventory, previousId, watchedFolders, open } = observation;
+  const isRestored = isRestoredIntoLoss(loss, observation);
+  if (!isRestored && partial.undone === null) return null;
   const complete = await open(loss.snapshotId);
   const previous = await open(previousId);
-  if (complete === null || previous === null) return null;
-  // Its first snapshot tells its records from those that the same folder lost later, but retention doesn't keep it.
-  const lost = await findLostBetweenIndexes(
-    loss,
-    complete,
-    (await open(loss.missingInId)) ?? base.index,
-    watchedFolders,
-  );
-  const { seen: notRestored } = await findStillMissing(lost, createSnapshotInventory(base.index));
-  const { seen: absentBefore } = await findStillMissing(notRestored, createSnapshotInventory(previous));
-  const { seen: absent } = await findStillMissing(notRestored, inventory);
-  const knownMissing = [loss.missing, loss.missing?.back].filter((records) => records != null);
-  const removed = subtractMissing(absent, mergeMissing([absentBefore, ...knownMissing]));
-  if (countMissingItems(removed) === 0) return null;
-  return isNoticeOrSmaller(loss.level) ? markAllAsExpectedDeletions(removed) : removed;
+  const lost =
+    loss.missing?.beforeRestore ??
+    (complete && (await findLostSinceIndex(loss, complete, inventory, watchedFolders)));
+  if (lost === null || previous === null) return null;
+  const { seen: absentBefore } = await findStillMissing(lost, createSnapshotInventory(previous));
+  const back = isRestored ? subtractMissing(lost, absentBefore) : selectWrittenRecords(lost, partial.undone);
+  return isNoticeOrSmaller(loss.level) ? markAllAsExpectedDeletions(back) : back;
 }

@@ -1,6 +1,11 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { countLostRecordsPresent } from "../losses/count-lost-records.ts";
-import { createSnapshotInventory, type IndexDeps, openIndexWithRetry } from "../losses/inventory.ts";
+import {
+  createSnapshotInventory,
+  type DatacenterInventory,
+  type IndexDeps,
+  openIndexWithRetry,
+} from "../losses/inventory.ts";
 import { getLargestLossParts, type StoredLoss } from "../losses/loss.ts";
 import type { MissingRecordSet } from "../losses/missing.ts";
 import { findAbsentKeysAndRecords, findAbsentWithinLoss } from "./find-absent.ts";
@@ -10,15 +15,15 @@ export type LossOutline = Pick<
   "snapshotId" | "missingInId" | "parts" | "originalParts" | "lostCounts"
 >;
 
-/** The records of a loss that a snapshot lacks. They come from the indexes, because a loss forgets those that are back. */
-export async function findLostBetweenIndexes(
+/** The records of a loss that a later state lacks, as its snapshot's index and its parts show them. */
+export async function findLostSinceIndex(
   loss: LossOutline,
   complete: ContentsIndex,
-  lacking: ContentsIndex,
+  inventory: DatacenterInventory,
   watchedFolders: readonly string[],
 ): Promise<MissingRecordSet> {
   const absent = await findAbsentKeysAndRecords(complete, {
-    inventory: createSnapshotInventory(lacking),
+    inventory,
     primary: null,
     deleted: null,
   });
@@ -35,6 +40,6 @@ export async function hasReturnedRecords(
   const complete = loss.snapshotId === null ? null : await openIndexWithRetry(deps, loss.snapshotId);
   const lacking = await openIndexWithRetry(deps, lackingId);
   if (complete === null || lacking === null || later === null) return false;
-  const lost = await findLostBetweenIndexes(loss, complete, lacking, []);
+  const lost = await findLostSinceIndex(loss, complete, createSnapshotInventory(lacking), []);
   return (await countLostRecordsPresent(createSnapshotInventory(later), lost)).length > 0;
 }

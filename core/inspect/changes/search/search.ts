@@ -75,7 +75,10 @@ export function createLossSearch(deps: LossSearchDeps) {
     const openLosses =
       (await catchDamagedIndex(updateLossesFromObservation(observation, judging), id)) ??
       (await catchDamagedIndex(
-        updateLossesFromObservation({ ...observation, base: null, open: async () => null }, judging),
+        updateLossesFromObservation(
+          { ...observation, base: null, baseInventory: null, open: async () => null },
+          judging,
+        ),
         id,
       ));
     if (openLosses === null) return false;

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import { afterRestoreName, lossCheckName } from "#core/backup/snapshots/names.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
@@ -7,8 +8,11 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import { isPlannedTimeDue, type SeenClock } from "#core/kernel/time/clock.ts";
 import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { isLargeLoss, lossKeptMs, type StoredLoss, secondLookMs } from "../losses/loss.ts";
+import { isLargeLoss, lossKeptMs, mayHideTokens, type StoredLoss, secondLookMs } from "../losses/loss.ts";
+import { sumPartCounts } from "../losses/lost-counts.ts";
 import type { LossStore } from "../losses/store.ts";
+import { countExistingKeys, selectAbsentParts } from "../names.ts";
+import { wasRewrittenInTime } from "../rule/level.ts";
 
 const checkEveryMs = 15_000;
 /** If the snapshot hasn't confirmed a loss in this time, it is sent anyway. */
@@ -19,19 +23,20 @@ const quickSnapshotMs = 5_000;
 /**
  * Takes the snapshots that a warning or a critical loss needs: as the second look, after Snapkeep wrote records back,
  * and when they are back, so that the latest snapshot has them.
- * Lost writes that were restored get one, too, or the next loss would bring the old values back. It also forgets old losses.
+ * The snapshots that follow partial restores come first, because the losses can use them. It also forgets old losses.
  */
 export function createLossFollowUpWorker(deps: {
   store: LossStore;
   clusters: Pick<ClusterService, "exists" | "get">;
   snapshots: Pick<SnapshotService, "waitUntilEnded" | "findLatestAttempt" | "countRunning">;
-  take: (dc: Datacenter) => Promise<{ id: string }>;
+  /** @param byName the name of the system caller */
+  take: (dc: Datacenter, byName: string) => Promise<{ id: string }>;
   searchLosses: (dc: Datacenter) => Promise<unknown>;
   /** Datacenters that Snapkeep is writing to, by `toScopeKey`. */
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   /** When Snapkeep last wrote something back there, since then. */
   findLastWriteTime: (dc: Datacenter, since: Date) => Promise<Date | null>;
-  listRestoresFromOffers: (since: Date) => Promise<readonly (Datacenter & { appliedAt: Date | null })[]>;
+  takeSnapshotsAfterRestores: (take: (dc: Datacenter) => Promise<void>) => Promise<void>;
   /** When Snapkeep last found that the datacenter had gone back in time. */
   findWentBackTime: (dc: Datacenter) => Promise<Date | null>;
   everyMs?: number | undefined;
@@ -44,18 +49,41 @@ export function createLossFollowUpWorker(deps: {
 
   async function runRound(): Promise<void> {
     await store.removeExpired(new Date(clock.seenMs() - lossKeptMs));
+    await deps.takeSnapshotsAfterRestores((dc) => takeAndSearch(dc, afterRestoreName));
+    await answerOpenQuestions();
     const since = new Date(clock.nowMs() - hourMs);
     const urgentLosses = await store.listUrgent(since);
-    const restores = await deps.listRestoresFromOffers(since);
     if (urgentLosses.every(({ isSeenTwice }) => isSeenTwice)) secondLookSinceMs.clear();
-    if (urgentLosses.length + restores.length === 0) return;
+    if (urgentLosses.length === 0) return;
     const restoring = await deps.restoringDatacenters();
     const lossesOutsideRestores = urgentLosses.filter((loss) => !restoring.has(toScopeKey(loss)));
     await Promise.all([...groupBy(lossesOutsideRestores, toScopeKey).values()].map(followUpLosses));
-    for (const { appliedAt, ...dc } of restores.filter((restore) => !restoring.has(toScopeKey(restore))))
-      await takeSnapshotUnlessTakenSince(dc, appliedAt).catch((error: unknown) =>
-        log.info({ err: error, ...dc }, "snapshot of the restored writes could not be taken yet"),
-      );
+  }
+
+  /** Only a snapshot shows the tokens of a deleted policy, and the values of keys that exist again. */
+  async function answerOpenQuestions(): Promise<void> {
+    const losses = await store.listWithOpenQuestions();
+    if (losses.length === 0) return;
+    const restoring = await deps.restoringDatacenters();
+    async function answerInTurn(datacenterLosses: readonly StoredLoss[]): Promise<void> {
+      for (const loss of datacenterLosses) {
+        if (restoring.has(toScopeKey(loss)) || !(await clusters.exists(loss.clusterId))) return;
+        await takeSnapshotUnlessTakenSince(loss, await findQuestionTime(loss)).catch((error: unknown) =>
+          log.info({ err: error, lossId: loss.id }, "snapshot for a loss could not be taken yet"),
+        );
+      }
+    }
+    await Promise.all([...groupBy(losses, toScopeKey).values()].map(answerInTurn));
+  }
+
+  async function findQuestionTime(loss: StoredLoss): Promise<Date | null> {
+    if (mayHideTokens(loss)) return loss.grewAt;
+    // Names that trickle in would get a snapshot every minute. They wait for the next one, and so does a small loss.
+    const areHalfBack =
+      countExistingKeys(loss.parts, "uncompared") >= sumPartCounts(selectAbsentParts(loss.parts));
+    if (loss.level === "small" || !areHalfBack) return null;
+    const checkedAt = (await store.findLostRecords(loss.id))?.missing?.checkedAt;
+    return checkedAt === undefined ? null : new Date(checkedAt.atMs);
   }
 
   async function followUpLosses(losses: readonly StoredLoss[]): Promise<void> {
@@ -78,14 +106,16 @@ export function createLossFollowUpWorker(deps: {
     if (isOpen && loss.missingInId !== null)
       await takeSnapshotUnlessTakenSince(loss, await deps.findWentBackTime(loss));
     // If a user has restored the records before any snapshot, nobody knows yet whether tokens went with them.
-    const mayHideTokens = loss.missingInId === null && (loss.counts.acl ?? 0) > 0;
-    if (isOpen || mayHideTokens)
+    const areTokensUnchecked = loss.missingInId === null && (loss.counts.acl ?? 0) > 0;
+    if (isOpen || areTokensUnchecked)
       await takeSnapshotUnlessTakenSince(loss, await deps.findLastWriteTime(loss, loss.startedAt));
   }
 
   async function takeConfirmingSnapshotOrAlert(loss: StoredLoss): Promise<void> {
     const due = new Date(loss.startedAt.getTime() + secondLookMs);
     if (!isPlannedTimeDue(due, new Date(clock.nowMs()), 2 * secondLookMs)) return;
+    const missing = (await store.findLostRecords(loss.id))?.missing ?? null;
+    if (wasRewrittenInTime({ ...loss, missing })) return;
     const sinceMs = secondLookSinceMs.get(loss.id) ?? clock.monotonicMs();
     secondLookSinceMs.set(loss.id, sinceMs);
     const confirmWithoutSnapshot = () => store.markSeenTwiceAndAlerted(loss.id, new Date(clock.nowMs()));
@@ -109,7 +139,11 @@ export function createLossFollowUpWorker(deps: {
     if ((await snapshots.countRunning(clusterId, datacenter)) > 0) return;
     const lastAttempt = await snapshots.findLatestAttempt(dc);
     if (lastAttempt !== null && lastAttempt.takenAt >= since) return;
-    const { id } = await deps.take(dc);
+    await takeAndSearch(dc, lossCheckName);
+  }
+
+  async function takeAndSearch(dc: Datacenter, byName: string): Promise<void> {
+    const { id } = await deps.take(dc, byName);
     const ended = await Promise.race([
       snapshots.waitUntilEnded(id),
       sleep(quickSnapshotMs, null, { ref: false }),

@@ -27,12 +27,31 @@ function hideIndex(id: string): () => void {
 it.each([
   ["all", 20, []],
   ["some", 5, [15]],
-])("a loss whose index is unreadable gets %s of its keys back", async (_, back, left) => {
+])(
+  "a loss whose index is unreadable only gets %s of its keys back once they can be compared",
+  async (_, back, left) => {
+    await remove("payments/limits/");
+    await checkTwice();
+    const showIndex = hideIndex(first);
+    await fill("payments/limits/", back);
+    await take();
+    const [loss] = (await check()).losses;
+    expect([loss?.count, loss?.parts.find(({ existsAgain }) => existsAgain === "uncompared")?.count]).toEqual(
+      [20, back],
+    );
+    showIndex();
+    await take();
+    expect(await counts()).toEqual(left);
+  },
+);
+
+it("the name is enough if the snapshot with the old values was deleted", async () => {
   await remove("payments/limits/");
   await checkTwice();
-  hideIndex(first);
-  await fill("payments/limits/", back);
-  expect(await counts()).toEqual(left);
+  await snapkeep.execute("snapshots.delete", { id: first });
+  await expect.poll(async () => (await stored()).losses[0]?.isRestorable).toBe(false);
+  await fill("payments/limits/", 20);
+  expect(await counts()).toEqual([]);
 });
 
 it.each(["it is readable again", "a later one is taken"])(

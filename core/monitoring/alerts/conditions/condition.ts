@@ -13,7 +13,6 @@ import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { DrillStore } from "#core/restore/drills/index.ts";
 import type { RestoreRecord, RestoreStore } from "#core/restore/full/index.ts";
-import type { WrittenItem } from "#core/restore/partial/index.ts";
 import type { SystemStatus } from "./system-status.ts";
 
 /** A snapshot with writes that a datacenter may have lost. */
@@ -70,10 +69,6 @@ export type ConditionContext = SystemStatus & {
       /** @param since the start of the outage's alert */
       readAftermath: (dc: Datacenter, since: Date) => Promise<OutageAftermath>;
     };
-    /** The keys and records that partial restores have written in a period, and that weren't undone. */
-    ownWrites: {
-      readRestoredItems: (dc: Datacenter, since: Date, until: Date) => AsyncIterable<WrittenItem>;
-    };
     restoreStore: Pick<
       RestoreStore,
       "listBusyDatacenters" | "listUnsettled" | "listWaiting" | "listWithOpenRepairs"
@@ -88,7 +83,7 @@ export type ConditionContext = SystemStatus & {
     databaseUses: () => Promise<
       readonly { id: string; name: string; use: DatabaseUse; isRefused: boolean; fault: string | null }[]
     >;
-    managed: Pick<ManagedSettings, "getSettingsFileWarning">;
+    managed: Pick<ManagedSettings, "getDeviations" | "getManagedReason" | "getSettingsFileWarning">;
     supervisor: Pick<Supervisor, "listWorkerStates">;
     proxyFault: () => Promise<string | null>;
     /** Whether the database was checked since the start. */

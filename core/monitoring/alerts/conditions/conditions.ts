@@ -35,6 +35,7 @@ import { createLossCondition } from "./loss-alerts.ts";
 import { findLostWritesAlerts, findOutageAlerts } from "./outage-alerts.ts";
 import { findOverdueDrills } from "./overdue-drill-alerts.ts";
 import { findRepairAlerts } from "./repair-alerts.ts";
+import { findSettingsFileAlerts } from "./settings-file-alerts.ts";
 import { findSizeProblems } from "./size-alerts.ts";
 import { findStalledWork, hasMoreStalledTasks } from "./stalled-work.ts";
 import { findTokenProblems } from "./token-alerts.ts";
@@ -385,17 +386,7 @@ export const alertConditions = {
   settings: {
     label: "Settings file",
     seenWith: "cluster.manage",
-    find: ({ ask }) => {
-      const doubt = ask.managed.getSettingsFileWarning();
-      const content = {
-        severity: "warning",
-        title: "Part of the settings file has no effect.",
-        detail: `${doubt} Fix this when you next edit the file, or Snapkeep won't start.`,
-        action: createLinkAction("Schedules", "/schedules"),
-        canWait: true,
-      } as const;
-      return doubt === null ? [] : [{ content }];
-    },
+    find: findSettingsFileAlerts,
   },
   proxy: {
     label: "Untrusted proxy",

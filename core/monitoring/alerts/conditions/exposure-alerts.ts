@@ -1,3 +1,4 @@
+import { describeEncryptionQuestion } from "#core/backup/destinations/names.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { AlertContent, AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, destinationsLinkAction } from "./condition-text.ts";
@@ -49,6 +50,18 @@ function describeUnencryptedFiles({
   };
 }
 
+function askAboutEncryption(
+  { id, name, encryption }: ConditionContext["own"]["listings"][number],
+  { managed }: ConditionContext["ask"],
+): AlertContent | null {
+  const detail = encryption && describeEncryptionQuestion(encryption, managed.getManagedReason(id) !== null);
+  if (detail === null) return null;
+  const common = { detail, action: decideAction, canWait: true } as const;
+  return encryption === "awaited"
+    ? { ...common, severity: "warning", title: `${name} gets no copies yet.` }
+    : { ...common, severity: "notice", title: `The copies in ${name} aren't encrypted.` };
+}
+
 /** Finds destinations in which more can be read than their settings suggest. */
 export async function findDestinationExposureAlerts({ own, ask }: ConditionContext): Promise<AlertFinding[]> {
   const candidates = [
@@ -59,6 +72,10 @@ export async function findDestinationExposureAlerts({ own, ask }: ConditionConte
     ...own.listings.map((listing) => ({
       key: `unencrypted/${listing.id}`,
       content: describeUnencryptedFiles(listing),
+    })),
+    ...own.listings.map((listing) => ({
+      key: `encryption/${listing.id}`,
+      content: askAboutEncryption(listing, ask),
     })),
   ];
   return candidates

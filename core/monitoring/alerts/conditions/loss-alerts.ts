@@ -1,4 +1,4 @@
-import { formatLossCounts } from "#core/inspect/changes/contract.ts";
+import { describeExistingKeys, formatLossCounts } from "#core/inspect/changes/contract.ts";
 import {
   describeMissingRecords,
   getLargestLossParts,
@@ -12,7 +12,6 @@ import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { findAlertDatacenter } from "../outcomes/datacenter-outcomes.ts";
-import { wasLossRestoredBySnapkeep } from "../outcomes/restored-loss.ts";
 import type { AlertFinding, AlertOutcomeRule, ConditionContext, ConditionKind } from "./condition.ts";
 import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-text.ts";
 
@@ -45,10 +44,11 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
         // An alert that was raised ends once its loss is only a notice or no longer recent. Other notices stay listed.
         const isHeadline = !isNoticeOrSmaller(loss.currentLevel) && isShownInStatus(loss, context.nowMs);
         if (loss.currentLevel === "small" || (loss.alertedAt !== null && !isHeadline)) return null;
+        const existing = describeExistingKeys(loss.parts);
         const content = {
           severity: loss.currentLevel,
-          title: `${formatDatacenterInCluster(dc)} ${isLargeLoss(loss) ? "has lost" : "is missing"} ${describeMissingRecords(loss)}.`,
-          detail: describeDeletion(loss),
+          title: `${formatDatacenterInCluster(dc)} ${isLargeLoss(loss) || existing !== "" ? "has lost" : "is missing"} ${describeMissingRecords(loss)}.`,
+          detail: existing === "" ? describeDeletion(loss) : `${existing}. ${describeDeletion(loss)}`,
           action: createLinkAction("Open", buildDatacenterHref(dc)),
         };
         return { key, clusterId, clusterName, datacenter, content };
@@ -69,7 +69,7 @@ export const judgeLossOutcome: AlertOutcomeRule = async (alert, context) => {
   const original = getLargestLossParts(loss);
   const hasShrunk = dc !== undefined && original !== loss.parts;
   return {
-    why: loss.endedAt === null ? explainAlertEndDespiteLoss(loss) : await describeLossEnd(loss, context),
+    why: loss.endedAt === null ? explainAlertEndDespiteLoss(loss) : describeLossEnd(loss),
     severity,
     ...(hasShrunk && { title: `${formatDatacenterInCluster(dc)} has lost ${formatLossCounts(original)}.` }),
   };
@@ -77,9 +77,8 @@ export const judgeLossOutcome: AlertOutcomeRule = async (alert, context) => {
 
 const noSnapshotText = "The last snapshot with these records was deleted or is damaged.";
 
-async function describeLossEnd(loss: ShownLoss, context: ConditionContext): Promise<string> {
-  // An unreadable plan must not keep the alert open.
-  if (await wasLossRestoredBySnapkeep(loss, context).catch(() => false)) return "The records are back.";
+function describeLossEnd(loss: ShownLoss & { isBackByName: boolean }): string {
+  if (!loss.isBackByName) return "The records are back.";
   const { snapshotAt, isRestorable, parts } = loss;
   const oldValues =
     snapshotAt === null || !isRestorable
@@ -88,14 +87,19 @@ async function describeLossEnd(loss: ShownLoss, context: ConditionContext): Prom
   // Without parts, only counts have shown the loss and its end.
   return parts.length === 0
     ? `There are about as many records as before, but their names and values weren't compared. ${oldValues}`
-    : `The names exist again, but their values weren't compared. ${oldValues}`;
+    : `The names exist again, but not all values were compared. ${oldValues}`;
 }
 
 function explainAlertEndDespiteLoss(loss: ShownLoss): string {
   const why = isNoticeOrSmaller(loss.currentLevel)
     ? "The remaining loss doesn't need an alert"
     : "This alert closes after three days";
-  return `${why}, but the datacenter is still missing ${describeMissingRecords(loss)}. ${describeKeptSnapshot(loss)}`;
+  const existing = describeExistingKeys(loss.parts);
+  const rest =
+    existing === ""
+      ? `is still missing ${describeMissingRecords(loss)}`
+      : `hasn't got ${describeMissingRecords(loss)} back. ${existing}`;
+  return `${why}, but the datacenter ${rest}. ${describeKeptSnapshot(loss)}`;
 }
 
 function describeKeptSnapshot({
@@ -105,6 +109,7 @@ function describeKeptSnapshot({
   level,
   grewAt,
   missingInAt,
+  parts,
 }: ShownLoss): string {
   if (earlierSnapshot !== undefined)
     return `${noSnapshotText} The earlier ${formatUtcTimestamp(earlierSnapshot.takenAt)} snapshot has some or all of them, but its values may be older.`;
@@ -113,9 +118,12 @@ function describeKeptSnapshot({
     level === "critical"
       ? "the records are back or you mark the loss as intended"
       : formatUtcTimestamp(new Date(grewAt.getTime() + lossKeptMs).toISOString());
-  // If a restore has reopened the loss, its safety snapshot has the records, too.
+  // Later snapshots have the records of a reopened loss, too, and the names of keys that exist again.
+  const isReopened = missingInAt !== null && grewAt > missingInAt;
   const which =
-    missingInAt !== null && grewAt > missingInAt ? "from before the deletion" : "with these records";
+    isReopened || parts.some(({ existsAgain }) => existsAgain)
+      ? "from before the deletion"
+      : "with these records";
   return `The ${formatUtcTimestamp(snapshotAt.toISOString())} snapshot is the last one ${which}. Snapkeep keeps it until ${until}.`;
 }
 

@@ -35,12 +35,7 @@ const orListFormat = new Intl.ListFormat("en-GB", { type: "disjunction" });
 
 const isStalled = ({ state }: WorkerState): boolean => state === "hangs" || state === "fails";
 
-function extractWorkerNames({ reasons, title, detail }: AlertWording): string[] {
-  if (reasons) return reasons.split(",");
-  return Object.entries(releasedTaskTexts)
-    .filter(([, task]) => `${title} ${detail}`.includes(task))
-    .map(([name]) => name);
-}
+const extractWorkerNames = ({ reasons }: AlertWording): string[] => reasons?.split(",") ?? [];
 
 /** A warning about a cleanup that can wait must not hide that snapshots have stopped, too. */
 export const hasMoreStalledTasks = (now: AlertWording, sent: AlertWording): boolean =>
@@ -84,33 +79,4 @@ export const judgeStallOutcome: AlertOutcomeRule = (alert, { ask }) => {
   return {
     stays: describeStalledWorkers(unproven, "The alert ends when Snapkeep has seen this work succeed again."),
   };
-};
-
-/** Up to 1.4, stored alerts and messages named their workers only by these words. Never change them. */
-const releasedTaskTexts: Partial<Record<WorkerName, string>> = {
-  schedules: "take scheduled snapshots",
-  alerts: "keep its alerts up to date",
-  health: "check the health of datacenters",
-  "live checks": "check datacenters for missing records",
-  summaries: "search new snapshots for losses",
-  outages: "find the writes that an outage has lost",
-  "second looks": "confirm losses with a second snapshot",
-  copies: "copy snapshots to destinations",
-  "database backups": "back up its own database",
-  retention: "apply retention rules",
-  "archive checks": "check stored archives for damage",
-  drills: "start scheduled restore drills",
-  "open repairs": "check whether restores still need a repair",
-  "restore requests": "close expired requests for a restore",
-  "audit feed": "send audit entries to your SIEM",
-  "audit chain": "verify and archive the audit log",
-  "audit anchors": "anchor the audit log",
-  "refusal summaries": "write repeated denials to the audit log",
-  "unused links": "write unused links to the audit log",
-  "disk reserve": "reserve disk space for its database",
-  "running time": "save the time by which snapshots age",
-  "snapshot cleanup": "finish interrupted snapshots and deletions",
-  "plan cleanup": "delete the saved values of old partial restores",
-  "comparison cleanup": "delete the files of old comparisons",
-  watchdog: "notify you if its alerts stop",
 };

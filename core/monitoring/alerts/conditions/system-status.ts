@@ -1,4 +1,5 @@
 import type { CopyStore, createListingTimes, Drivers } from "#core/backup/destinations/index.ts";
+import type { EncryptionState } from "#core/backup/destinations/names.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { readTokenSelf } from "#core/engine/consul/index.ts";
@@ -87,6 +88,8 @@ export type SnapkeepStatus = {
     unchecked: number;
     /** Files that stayed readable in an encrypted destination. */
     unencrypted: Awaited<ReturnType<CopyStore["readUnencryptedFiles"]>>;
+    /** null: it is disabled. */
+    encryption: EncryptionState | null;
   }[];
 };
 
@@ -115,7 +118,7 @@ export function createSystemStatusReader(deps: {
     | "readUnencryptedFiles"
     | "listFailedLocks"
   >;
-  drivers: Pick<Drivers, "describeUnresponsive">;
+  drivers: Pick<Drivers, "describeUnresponsive" | "getEncryptionState">;
   listingTimes: Pick<ReturnType<typeof createListingTimes>, "describeListingFailure">;
   clock: Clock;
 }) {
@@ -173,6 +176,7 @@ export function createSystemStatusReader(deps: {
         fault,
         unchecked,
         unencrypted,
+        encryption: enabled ? deps.drivers.getEncryptionState(destination) : null,
       };
     });
     return Promise.all(pendingStatuses);

@@ -35,7 +35,7 @@ const silence: Event = ({ store, db, clock }) => {
 /** Leaves what 1.1.0 stored. */
 const upgrade = checked(async ({ store, db, channel: { id } }) => {
   for (const alert of await store.listOpenAlerts()) {
-    const toldJson = JSON.stringify({ [id]: parseLatestMessages(alert)[id]?.at });
+    const toldJson = JSON.stringify({ [id]: { at: parseLatestMessages(alert)[id]?.at } });
     await store.updateAlert(alert.id, { toldJson }, db.prisma);
   }
 });

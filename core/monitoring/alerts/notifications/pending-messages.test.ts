@@ -10,7 +10,7 @@ const told = (at: string) =>
     since: new Date(at),
     severity: "critical",
     condition: "overdue",
-    toldJson: JSON.stringify({ "n-1": at }),
+    toldJson: JSON.stringify({ "n-1": { at } }),
   }) as AlertRecord;
 const allArrived = ({ toldJson, severity }: AlertRecord) => ({
   received: toldJson === "{}" ? null : severity,
@@ -55,8 +55,8 @@ it.each([
   ["[]", "{}", "raised destination/d-1"],
   ['["backup"]', "{}", "raised backup/d-1"],
   ['["overdue"]', "{}", ""],
-  ["[]", '{"n-1":"2027-03-02T11:00:00Z"}', ""],
-  ["[]", '{"n-1":"2027-03-01T11:00:00Z"}', "repeated backup/d-1"],
+  ["[]", '{"n-1":{"at":"2027-03-02T11:00:00Z"}}', ""],
+  ["[]", '{"n-1":{"at":"2027-03-01T11:00:00Z"}}', "repeated backup/d-1"],
 ])(
   "a channel for %s gets at most one alert for a destination and its backup (already sent: %s)",
   (onlyJson, toldJson, sent) => {
@@ -74,7 +74,7 @@ it.each([
 
 it.each([
   ["once", "{}", ["raised"]],
-  ["once", '{"n-1":"2027-03-01T12:00:00Z"}', []],
+  ["once", '{"n-1":{"at":"2027-03-01T12:00:00Z"}}', []],
   ["nothing", "{}", []],
 ] as const)("an alert that sends %s, and was sent at %s, has no reminders", (sends, toldJson, kinds) => {
   const open = [{ ...told("2027-03-01T12:00:00Z"), sends, toldJson }];

@@ -15,12 +15,7 @@ const latestMessage = z.object({
   received: z.enum(severities).nullable().optional(),
 });
 type LatestMessage = z.infer<typeof latestMessage>;
-/** Versions before 1.2 stored only the time. */
-const onlyTime = z.string().transform((at): LatestMessage => ({ at }));
-const storedMessages = defineStoredJson(
-  "when an alert was sent",
-  z.record(z.string(), z.union([latestMessage, onlyTime])),
-);
+const storedMessages = defineStoredJson("when an alert was sent", z.record(z.string(), latestMessage));
 
 /** By the ID of the channel. */
 export const parseLatestMessages = ({ toldJson }: Pick<AlertRecord, "toldJson">) =>

@@ -90,6 +90,10 @@ export const judgeExposureOutcome: AlertOutcomeRule = async (alert, context) => 
   const { topic, destination, buildOutcomeNamingActor } = await loadAlertSubject(alert, context);
   if (destination === undefined)
     return buildOutcomeNamingActor("removed the destination. Its files can still be read");
+  if (topic === "encryption")
+    return buildOutcomeNamingActor(
+      destination.enabled ? "decided on its encryption" : "disabled the destination",
+    );
   return topic === "database" && isDatabaseRecipient(destination)
     ? buildOutcomeNamingActor("decided that it gets the database")
     : "works";

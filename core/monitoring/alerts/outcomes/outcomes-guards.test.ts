@@ -1,4 +1,3 @@
-import { Readable } from "node:stream";
 import { describe, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import {
@@ -35,7 +34,11 @@ const oldProof = { facts: { lastProven: { at: ago(900) } } };
 const noDrills = { ...oldProof, ...asked("drillStore", { findEnabledSchedule: gives(null) }) };
 const restore = [{ ...dc, id: "r-1", state: "unknown", returnOf: null, openRepairsJson: null }];
 const listed = (change: object) => ({
-  own: { listings: [{ ...disk, unaccepted: 0, fault: null, unchecked: 0, unencrypted: null, ...change }] },
+  own: {
+    listings: [
+      { ...disk, unaccepted: 0, fault: null, unchecked: 0, encryption: null, unencrypted: null, ...change },
+    ],
+  },
 });
 const expiring = (hours: number, lifetimeMs: number) => [{ ...dc, validUntil: ago(-hours), lifetimeMs }];
 const live = (checkedAt: string, losses: object[] = [], large: object | null = null) => ({
@@ -111,25 +114,18 @@ const diskEnds: Row["ends"] = {
   "it is disabled": [diskIs({ enabled: false }), "ada "],
   "it is removed": [noDisk, "ada removed the destination"],
 };
-const key = (name: string) => ({ kind: "kv", id: Buffer.from(name).toString("base64url") });
-const allWritten = [key("shop/a"), key("shop/b"), { kind: "config-entry", id: "service-intentions/web" }];
-function endedLoss(written: object[], change: object = {}): Change {
-  const parts = [
-    { kind: "kv", place: { keyId: key("shop/").id, isFolder: true }, count: 2 },
-    { kind: "intention", place: null, count: 3 },
-  ];
-  const times = { endedAt: new Date(nowMs), snapshotAt: new Date(ago(5)) };
+function endedLoss(change: object = {}): Change {
   const loss = {
-    ...times,
-    parts,
+    endedAt: new Date(nowMs),
+    snapshotAt: new Date(ago(5)),
+    parts: [{ kind: "kv", count: 2 }],
     originalParts: null,
     markedBy: null,
-    restoredBy: null,
+    isBackByName: true,
     isRestorable: true,
     ...change,
   };
-  const ownWrites = { readRestoredItems: () => Readable.from(written) };
-  return { ask: { ...asked("losses", { findByAlertKey: gives(loss) }).ask, ownWrites } };
+  return asked("losses", { findByAlertKey: gives(loss) });
 }
 const settled = (change: object) => asked("restoreStore", { find: gives({ ...restore[0], ...change }) });
 const lossRow = (loss: object): Row => ({
@@ -149,18 +145,10 @@ const lossRow = (loss: object): Row => ({
     ]),
   }),
   ends: {
-    "a full restore has ended it": [endedLoss([], { restoredBy: "r-1" }), "are back"],
-    "a partial restore has written all": [endedLoss(allWritten), "are back"],
-    "an application has written the names": [
-      endedLoss([]),
-      "compared. The 2027-03-01 07:00 UTC snapshot has",
-    ],
-    "an application has written one key": [endedLoss(allWritten.slice(1)), "names exist again"],
-    "one key was restored twice": [endedLoss([key("shop/b"), ...allWritten.slice(1)]), "names exist again"],
-    "another folder was restored": [endedLoss([key("shops/a"), ...allWritten.slice(1)]), "names exist again"],
-    "only the keys were restored": [endedLoss(allWritten.slice(0, -1)), "names exist again"],
-    "the old values are gone": [endedLoss([], { isRestorable: false }), "deleted or is damaged"],
-    "only the counts are back": [endedLoss([], { parts: [] }), "names and values weren't compared"],
+    "its records were restored or compared": [endedLoss({ isBackByName: false }), "are back"],
+    "only the names are known": [endedLoss(), "compared. The 2027-03-01 07:00 UTC snapshot has"],
+    "the old values are gone": [endedLoss({ isRestorable: false }), "deleted or is damaged"],
+    "only the counts are back": [endedLoss({ parts: [] }), "names and values weren't compared"],
     "it is marked": [asked("losses", { findByAlertKey: gives({ markedBy: "ada" }) }), "ada marked"],
     "it is forgotten": [{}, "no message"],
   },

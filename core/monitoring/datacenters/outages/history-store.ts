@@ -115,12 +115,6 @@ export function createOutageHistoryStore({ prisma }: Database) {
         return !wasAppliedBefore && firstByteSentAt !== null && firstByteSentAt <= until;
       });
     },
-    /** The partial restores of all datacenters that have written something since then. */
-    listPartialRestoresSince: (since: Date) =>
-      prisma.recovery.findMany({
-        where: { appliedAt: { gte: since }, state: { in: ["applied", "partial"] } },
-        select: { clusterId: true, datacenter: true, snapshotId: true, appliedAt: true },
-      }),
     findRestorableSnapshot,
     findGoodSnapshotAfter: (outage: OutageKey) => findLatestGoodSnapshot(outage, ">"),
     async readOutageSnapshots(

@@ -1,6 +1,6 @@
 import type { LossHoldFinder } from "#core/backup/retention/index.ts";
 import { lossKeptMs } from "#core/inspect/changes/index.ts";
-import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { OutageOffer, WentBackProof } from "../contract.ts";
@@ -39,23 +39,6 @@ const toDatacenter = (scope?: Scope): Datacenter | undefined =>
 
 const listRecentlyOfferedOutages = ({ store, clock }: OfferDeps, scope?: Scope): Promise<Outage[]> =>
   store.listOfferedAfter(new Date(clock.seenMs() - lossKeptMs), toDatacenter(scope));
-
-/** The partial restores since a time from a snapshot that is offered, or recently was. */
-export async function listRestoresFromOffers(
-  deps: OfferDeps,
-  since: Date,
-): Promise<(Datacenter & { appliedAt: Date | null })[]> {
-  const restores = await deps.store.listPartialRestoresSince(since);
-  const outages = restores.length === 0 ? [] : await listRecentlyOfferedOutages(deps);
-  return outages.flatMap(({ clusterId, datacenter, snapshotId }) =>
-    restores
-      .filter(
-        (restore) =>
-          restore.snapshotId === snapshotId && toScopeKey(restore) === toScopeKey({ clusterId, datacenter }),
-      )
-      .map(({ appliedAt }) => ({ clusterId, datacenter, appliedAt })),
-  );
-}
 
 /** The snapshots that an outage offers, or may offer once it has ended. */
 export async function listSnapshotIdsKeptForOutages(

@@ -16,7 +16,7 @@ import { readQuorum } from "../quorum/read-quorum.ts";
 import type { DatacenterSituation } from "../status/situation.ts";
 import { type AccidentDeps, lacksRecordsThatLiveHasAgain } from "./accidents.ts";
 import { findHistoryBeforeIndexFall } from "./earlier-history.ts";
-import { listOpenOffers, listRestoresFromOffers, listSnapshotIdsKeptForOutages } from "./offers.ts";
+import { listOpenOffers, listSnapshotIdsKeptForOutages } from "./offers.ts";
 import { describeLostWritesProof, wentBackCausesText } from "./proofs.ts";
 import { isOutageOpen, type Outage } from "./store.ts";
 import { createOutageTracker, type TrackerDeps } from "./tracker.ts";
@@ -192,7 +192,6 @@ export function createOutageService(deps: Deps) {
         .map(({ foundAt }) => Date.parse(foundAt));
       return times.length === 0 ? null : new Date(Math.max(...times));
     },
-    listRestoresFromOffers: (since: Date) => listRestoresFromOffers(deps, since),
     listWithPossibleDataLoss: store.listWithPossibleDataLoss,
     async dismissOffer(dc: Datacenter, snapshotId: string, tx: Tx): Promise<void> {
       if (!(await store.dismissOffer(dc, snapshotId, tx)))

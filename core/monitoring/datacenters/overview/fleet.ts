@@ -2,7 +2,6 @@ import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { UnreachedCluster } from "#core/platform/clusters/contract.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
-import { getSuggestedSnapshot } from "#core/restore/full/choice/index.ts";
 import type { FleetOverviewData, FleetRow } from "../contract.ts";
 import { judgeDatacenterStatus } from "../status/datacenter-status.ts";
 import type { FullSituation } from "../status/situation-reader.ts";
@@ -27,7 +26,6 @@ function toFleetRow(situation: FullSituation): FleetRow {
     verdict: { kind, tone, isInTrouble, label, headline, headlineParts },
     facts: situation.facts.map(({ name, state, title, short, at }) => ({ name, state, title, short, at })),
     lastGoodAt: situation.lastVerifiedAt,
-    suggestedAt: situation.toRestore && getSuggestedSnapshot(situation.toRestore).takenAt,
   };
 }
 

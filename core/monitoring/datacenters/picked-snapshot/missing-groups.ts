@@ -3,6 +3,8 @@ import {
   formatRecordNames,
   type MissingPart,
   type RestorableMissingRecords,
+  runningTokenCheckText,
+  uncheckedTokensText,
 } from "#core/inspect/changes/contract.ts";
 import { createRecurringChangeFilter } from "#core/inspect/changes/index.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
@@ -13,7 +15,10 @@ import { buildPhrase, toNamePhrase } from "../phrase.ts";
 export const stripFolderPrefix = (folder: string, names: readonly string[]): string[] =>
   names.map((name) => (name !== folder && name.startsWith(folder) ? name.slice(folder.length) : name));
 
-function formatPartNote({ kind, selections }: MissingPart): string {
+function formatPartNote({ kind, selections, tokenCheck }: RestorableMissingRecords["parts"][number]): string {
+  if (tokenCheck === "running") return runningTokenCheckText;
+  if (tokenCheck === "unchecked" && (kind === "acl-policy" || kind === "acl-role"))
+    return uncheckedTokensText;
   if (kind === "node")
     return "Agents register their nodes again, and a removed server needs no restore. Other nodes need a full restore.";
   if (selections.length === 0)
@@ -32,13 +37,14 @@ function buildMissingGroup(
   part: RestorableMissingRecords["parts"][number],
   pickedId: string | undefined,
 ): PickGroup {
-  const { kind, place: keyPath, count, names, descriptions, selections, lossId } = part;
+  const { kind, place: keyPath, count, names, descriptions, lossId } = part;
+  const selections = part.tokenCheck === "running" ? [] : part.selections;
   const [name] = formatRecordNames(part);
   const isSingle = keyPath === null ? count === 1 && name !== undefined : !keyPath.isFolder;
   const text = keyPath?.text ?? (isSingle ? name : undefined) ?? "";
   const countText = formatLossCounts([part]);
   return {
-    id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? (selections.length === 0 ? "withheld" : "")}`,
+    id: `missing:${lossId}:${kind}:${keyPath?.keyId ?? (part.selections.length === 0 ? "withheld" : "")}`,
     title:
       text !== ""
         ? toNamePhrase(text)
@@ -49,7 +55,7 @@ function buildMissingGroup(
     note: formatPartNote(part),
     names: isSingle ? [] : stripFolderPrefix(keyPath?.text ?? "", names),
     ...(!isSingle && descriptions !== undefined && { descriptions }),
-    isPreselected: pickedId !== undefined && getExactLossId(part) === pickedId,
+    isPreselected: selections.length > 0 && pickedId !== undefined && getExactLossId(part) === pickedId,
   };
 }
 

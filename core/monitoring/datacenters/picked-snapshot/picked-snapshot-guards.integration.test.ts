@@ -1,11 +1,9 @@
-import { readFileSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { aclWords } from "#testing/consul/consul-acls.ts";
-import { datedArchive } from "#testing/data/dated-archive.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { deleteTree, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
-import { uploadArchive } from "#testing/upload-archive.ts";
 import { toPlainText } from "../phrase.ts";
 
 const consul = prepareConsul();
@@ -56,11 +54,6 @@ describe("without a deletion check", () => {
     expect((await timeline(name)).key).toMatchObject({ existsNow: null, text });
   });
 
-  it("the texts for a picked snapshot don't claim to know what Consul has now", async () => {
-    const { note, everythingText } = await pick("latest");
-    expect(`${note} ${everythingText}`).not.toMatch(/is missing in Consul|No keys would be removed/);
-  });
-
   it("a list of missing keys warns that it is only from the latest snapshot", async () => {
     expect((await pick("full")).warning).toBe("Compared with the latest snapshot, and not with Consul.");
   });
@@ -70,16 +63,6 @@ describe("with a deletion check", () => {
   beforeAll(async () => {
     await setLiveCheck(true);
     await snapkeep.runtime.checkLive();
-  });
-
-  it.each([
-    ["latest", "", /Nothing from this snapshot is missing/],
-    ["full", "", /^Keys have changed in more than 20 folders/],
-    ["latest", "app/gone", /isn't in this snapshot/],
-    ["unreadable", "", /Could not read/],
-    ["unreadable", "app/kept", /Could not read/],
-  ] as const)("the note of the %s snapshot for the key %j says %s", async (name, key, note) => {
-    expect((await pick(name, key)).note).toMatch(note);
   });
 
   it.each([
@@ -94,7 +77,6 @@ describe("with a deletion check", () => {
   it("only the missing keys of a folder are preselected", async () => {
     expect(await pick("full", "app/")).toMatchObject({
       comesBack: [{ isPreselected: true, selections: [{ prefix: "app/", onlyMissing: true }] }],
-      reverted: [{ isPreselected: false }],
     });
   });
 
@@ -160,12 +142,6 @@ describe("with a deletion check", () => {
     const { key } = await snapkeep.execute("datacenters.timeline", { clusterId, datacenter, key: "kep" });
     expect(key?.similar).toEqual(isSuggested ? ["app/kept"] : []);
   });
-});
-
-it("an upload that is later than the latest good snapshot isn't said to revert its values", async () => {
-  const archive = datedArchive(readFileSync(snapkeep.archivePath(ids.full)), Date.now());
-  const snapshotId = await uploadArchive(snapkeep, archive, dc);
-  expect((await snapkeep.execute("datacenters.pick", { ...dc, snapshotId })).reverted).toEqual([]);
 });
 
 describe("the tokens that would come back", () => {

@@ -11,12 +11,13 @@ import {
 } from "#core/monitoring/alerts/index.ts";
 import type { SafeguardName } from "#core/monitoring/protection/names.ts";
 import { assessDatacenterCondition, buildDatacenterHref } from "#core/platform/clusters/names.ts";
-import type { DatacenterAction, DatacenterStatusKind, DatacenterStatusView } from "../contract.ts";
+import type { DatacenterStatusKind, DatacenterStatusView } from "../contract.ts";
 import { buildPhrase, stripFullStop, toPlainText } from "../phrase.ts";
 import { takeStaleSnapshotAction } from "../quorum/outage-steps.ts";
 import { groupVotersByState, hasOnlyRestartedServers, toPeerNames } from "../quorum/quorum.ts";
+import { judgeFlawedSnapshot } from "./flawed-snapshot-status.ts";
 import { addLossNotice, judgeLargeLoss, judgeOtherLoss } from "./loss-status.ts";
-import { listRestoreActions } from "./loss-text.ts";
+import { listRestoreActions, takeSnapshotAction } from "./loss-text.ts";
 import { addLostWritesOffer } from "./offer-status.ts";
 import { buildRestoreOntoNewServersAction } from "./rebuilt.ts";
 import { buildRebuiltStatus } from "./rebuilt-status.ts";
@@ -26,7 +27,6 @@ import { formatStatusTime, type StatusDraft, type StatusRule, type StatusRuleRes
 import { buildTextBelowHeadline, splitSentences } from "./status-text.ts";
 import { describeRejectedToken, replaceTokenAction } from "./token-text.ts";
 
-const takeSnapshotAction: DatacenterAction = { kind: "take", label: "Take snapshot", mode: "consistent" };
 export const checkClusterAction = { kind: "link", label: "Check cluster…", href: "/clusters" } as const;
 
 function describeLatestSnapshot(situation: DatacenterSituation): string {
@@ -271,7 +271,7 @@ const rules = {
   overdue: judgeOverdue,
   loss: judgeOtherLoss,
   warning: judgeOpenAlerts,
-  gap: judgeMissingSafeguards,
+  gap: (situation) => judgeFlawedSnapshot(situation) ?? judgeMissingSafeguards(situation),
   unknown: judgeUnknownState,
 } satisfies Record<Exclude<DatacenterStatusKind, "protected">, StatusRule>;
 

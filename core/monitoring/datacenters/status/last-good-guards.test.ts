@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
-import { lossCheckName } from "#core/backup/snapshots/names.ts";
+import { afterRestoreName, lossCheckName } from "#core/backup/snapshots/names.ts";
 import { chooseLastGoodSnapshot } from "./last-good.ts";
 
 const origins = {
   check: { source: "schedule", byName: lossCheckName },
+  restore: { source: "schedule", byName: afterRestoreName },
   schedule: { source: "schedule", byName: "schedule" },
   namesake: { source: "manual", byName: lossCheckName },
 };
@@ -29,6 +30,9 @@ it.each<[number, string, Origin[], LossSpan[]]>([
   [1, "the loss began after it", ["schedule", "check"], [loss(2)]],
   [2, "the records are back in it", ["schedule", "check", "check"], [loss(1, 2)]],
   [1, "an earlier check shows them back", ["schedule", "check", "check"], [loss(0, 1), loss(2)]],
+  [0, "a second folder is still missing", ["schedule", "check", "restore"], [loss(1, 2), loss(1)]],
+  [2, "a restore has brought everything back", ["schedule", "check", "restore"], [loss(1, 2)]],
+  [1, "a restore undid a deploy before the loss", ["schedule", "restore", "check"], [loss(2)]],
   [0, "only some are back", ["schedule", "check", "check"], [partlyBack]],
   [2, "the scheduled one lacks even those", ["schedule", "schedule", "check"], [partlyBack]],
   [2, "the scheduled one shows another loss, too", ["schedule", "schedule", "check"], [loss(0), loss(1, 2)]],

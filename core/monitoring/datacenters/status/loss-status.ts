@@ -1,6 +1,15 @@
-import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
+import {
+  countExistingKeys,
+  describeExistingKeys,
+  formatLossCounts,
+  type Loss,
+  runningTokenCheckText,
+  selectAbsentParts,
+  uncheckedTokensText,
+} from "#core/inspect/changes/contract.ts";
 import type { LargeLoss } from "#core/inspect/changes/index.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatElapsedTime } from "#core/kernel/text/time-text.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { buildPhrase } from "../phrase.ts";
@@ -10,9 +19,12 @@ import {
   createRestoreAllAction,
   formatAgentAdvice,
   listRestoreActions,
+  takeSnapshotAction,
 } from "./loss-text.ts";
 import { type DatacenterSituation, findLossForHeadline, listRecentLosses } from "./situation.ts";
 import { formatStatusTime, type StatusRule, type StatusRuleResult } from "./status-rule.ts";
+
+type LossStatus = Omit<StatusRuleResult, "tone">;
 
 function describeGoneSnapshot({ earlierSnapshot, count }: Loss, situation: DatacenterSituation): string {
   if (earlierSnapshot === undefined) return "The last snapshot with these records was deleted or is damaged.";
@@ -21,37 +33,80 @@ function describeGoneSnapshot({ earlierSnapshot, count }: Loss, situation: Datac
   return `The last snapshot with these records was deleted or is damaged, but the ${formatStatusTime(takenAt, situation)} snapshot has ${share}, possibly with older values.`;
 }
 
-function buildLossStatus(loss: Loss, situation: DatacenterSituation): Omit<StatusRuleResult, "tone"> {
-  const what = formatLossCounts(loss.parts);
+function describeTokenCheck({ tokenCheck }: Loss): string {
+  if (tokenCheck === undefined) return "";
+  return tokenCheck === "running" ? runningTokenCheckText : uncheckedTokensText;
+}
+
+/** What the status says while some records of a loss don't exist. */
+function describeAbsentRecords(loss: Loss, situation: DatacenterSituation): LossStatus {
+  const absentParts = selectAbsentParts(loss.parts);
+  const what = formatLossCounts(absentParts);
   const seenMs = situation.nowMs - Date.parse(loss.firstSeenAt);
-  const others = listRecentLosses(situation).filter((other) => other !== loss);
-  const actions = listRestoreActions(loss);
-  const count = loss.parts.reduce((sum, part) => sum + part.count, 0);
-  const isOneKind = new Set(loss.parts.map(({ kind }) => kind)).size === 1;
-  const subject = isOneKind && count > 2 ? `All ${what} are` : `The missing data (${what}) is`;
+  const restoreActions = listRestoreActions(loss);
+  const count = absentParts.reduce((sum, part) => sum + part.count, 0);
+  const isOneKind = new Set(absentParts.map(({ kind }) => kind)).size === 1;
+  const existing = describeExistingKeys(loss.parts);
+  const subject =
+    isOneKind && count > 2 && existing === "" ? `All ${what} are` : `The missing data (${what}) is`;
+  const otherAction = loss.tokenCheck === "running" ? takeSnapshotAction : createMarkIntendedAction(loss);
   return {
-    label: `Lost ${what}`,
+    label: `Lost ${formatLossCounts(loss.parts)}`,
     headline: buildPhrase(`${situation.name} lost `, buildLossPhrase(loss)),
     statements: [
+      describeTokenCheck(loss),
       formatAgentAdvice(loss),
       loss.isRestorable
         ? `${subject} in the ${formatStatusTime(loss.snapshot.takenAt, situation)} snapshot.`
         : describeGoneSnapshot(loss, situation),
+      ensureFullStop(existing),
       `Detected ${seenMs < minuteMs ? "less than a minute" : formatElapsedTime(seenMs)} ago.`,
     ],
+    actions: restoreActions.length > 0 ? restoreActions : [otherAction],
+  };
+}
+
+/** What it says once all names exist again. */
+function describeExistingRecords(loss: Loss, situation: DatacenterSituation): LossStatus {
+  const isCompared = countExistingKeys(loss.parts, "uncompared") === 0;
+  const cause = isCompared
+    ? `An application may have written its ${loss.count === 1 ? "default" : "defaults"}.`
+    : "The next snapshot shows whether the old values are back.";
+  return {
+    label: `Lost ${formatLossCounts(loss.parts)}`,
+    headline: buildPhrase(
+      `${situation.name} lost `,
+      buildLossPhrase(loss),
+      `: ${describeExistingKeys(loss.parts)}`,
+    ),
+    statements: [
+      cause,
+      loss.isRestorable
+        ? `The ${formatStatusTime(loss.snapshot.takenAt, situation)} snapshot has the values from before the deletion.`
+        : describeGoneSnapshot(loss, situation),
+    ],
+    actions: [
+      ...(isCompared ? [] : [takeSnapshotAction]),
+      ...listRestoreActions(loss),
+      createMarkIntendedAction(loss),
+    ],
+  };
+}
+
+function buildLossStatus(loss: Loss, situation: DatacenterSituation): LossStatus {
+  const others = listRecentLosses(situation).filter((other) => other !== loss);
+  const describe = selectAbsentParts(loss.parts).length > 0 ? describeAbsentRecords : describeExistingRecords;
+  return {
+    ...describe(loss, situation),
     otherProblems: others.some(({ leads }) => leads)
       ? [
           `there ${others.length === 1 ? "is" : "are"} ${formatCountWithNoun(others.length, "more loss", "more losses")}`,
         ]
       : [],
-    actions: actions.length > 0 ? actions : [createMarkIntendedAction(loss)],
   };
 }
 
-function buildLostCountsStatus(
-  large: LargeLoss,
-  situation: DatacenterSituation,
-): Omit<StatusRuleResult, "tone"> {
+function buildLostCountsStatus(large: LargeLoss, situation: DatacenterSituation): LossStatus {
   const { snapshot } = large;
   return {
     label: `Lost ${large.words}`,
@@ -94,10 +149,12 @@ export function addLossNotice(
 ): StatusRuleResult {
   const notice = situation.live.losses.find(({ leads }) => leads);
   if (notice?.severity !== "notice" || ruleResult.tone === "bad") return ruleResult;
+  const existing = describeExistingKeys(notice.parts);
   const text = buildPhrase(
     `At ${formatStatusTime(notice.firstSeenAt, situation)}, Snapkeep detected the deletion of `,
     buildLossPhrase(notice),
-    formatAgentAdvice(notice) === "" ? "." : ", but a restore won't help for what agents have registered.",
+    formatAgentAdvice(notice) === "" ? "" : ", but a restore won't help for what agents have registered",
+    existing === "" ? "." : `, and ${existing}.`,
   );
   return {
     ...ruleResult,

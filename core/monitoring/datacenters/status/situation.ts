@@ -1,3 +1,4 @@
+import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Loss } from "#core/inspect/changes/contract.ts";
 import type { LossState } from "#core/inspect/changes/index.ts";
 import { lossNewsMs } from "#core/inspect/changes/index.ts";
@@ -14,7 +15,9 @@ export type DatacenterSituation = {
   /** `dc1`, or `staging/dc1`. */
   name: string;
   health: DatacenterHealth;
-  lastGood: { id: string; takenAt: string } | null;
+  lastGood:
+    | ({ id: string; takenAt: string } & Partial<Pick<SnapshotRow, "loadProblem" | "missingAuthMethods">>)
+    | null;
   /** A copy in a destination that is later than `lastGood`. It may be stale, so it makes no status better. */
   laterCopy?: { id: string; takenAt: string } | undefined;
   toRestore: SnapshotChoice | null;

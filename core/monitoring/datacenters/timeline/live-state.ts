@@ -1,4 +1,9 @@
-import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
+import {
+  describeExistingKeys,
+  formatLossCounts,
+  type Loss,
+  selectAbsentParts,
+} from "#core/inspect/changes/contract.ts";
 import { isEnterprise } from "#core/kernel/consul/consul-version.ts";
 import { formatCount, formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
@@ -63,7 +68,10 @@ function describeRecentLosses(recent: readonly Loss[], { live }: DatacenterSitua
   const { check, large } = live;
   // Other losses aren't added to the one that leads, so that the count is that of the headline.
   const counted = recent[0]?.leads ? recent.slice(0, 1) : recent;
-  const isSingular = counted.length === 1 && counted[0]?.count === 1;
+  const parts = counted.flatMap((loss) => loss.parts);
+  const absentParts = selectAbsentParts(parts);
+  const existing = describeExistingKeys(parts);
+  const isSingular = absentParts.length === 1 && absentParts[0]?.count === 1;
   const isCurrent = check.state === "checked" || check.state === "partial";
   const verb = isCurrent
     ? `${isSingular ? "is" : "are"} missing`
@@ -73,9 +81,10 @@ function describeRecentLosses(recent: readonly Loss[], { live }: DatacenterSitua
   const others = recent.length - counted.length;
   return {
     tone: isBad ? "bad" : findLossForHeadline(live) ? "warning" : "neutral",
-    title: `${formatLossCounts(counted.flatMap(({ parts }) => parts))} ${verb}`,
+    title: absentParts.length === 0 ? existing : `${formatLossCounts(absentParts)} ${verb}`,
     detail: joinSentences(
       names.length === 0 ? "" : `Deleted: ${formatShortList(names.map(toPlainText))}.`,
+      absentParts.length === 0 ? "" : ensureFullStop(existing),
       others === 0
         ? ""
         : `There ${others === 1 ? "is" : "are"} ${formatCountWithNoun(others, "more loss", "more losses")}.`,

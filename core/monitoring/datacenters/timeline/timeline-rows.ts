@@ -1,5 +1,10 @@
 import { isFoundCopy } from "#core/backup/snapshots/index.ts";
-import { formatLossCounts, type Loss } from "#core/inspect/changes/contract.ts";
+import {
+  describeExistingKeys,
+  formatLossCounts,
+  type Loss,
+  selectAbsentParts,
+} from "#core/inspect/changes/contract.ts";
 import { insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
@@ -143,10 +148,17 @@ function needsSingularVerb(loss: Loss): boolean {
 }
 
 export function buildLossRow(loss: Loss): TimelineRow {
-  const size = joinWithCommas(
-    describeLossSize(loss),
-    loss.original !== undefined && `${formatLossCounts(loss.parts)} still missing`,
-  );
+  const absent = formatLossCounts(selectAbsentParts(loss.parts));
+  const existing = describeExistingKeys(loss.parts);
+  const hasReturned = loss.original !== undefined || existing !== "";
+  const size =
+    absent === "" && loss.original === undefined
+      ? existing
+      : joinWithCommas(
+          describeLossSize(loss),
+          hasReturned && absent !== "" && `${absent} still missing`,
+          existing !== "" && existing,
+        );
   const advice = formatAgentAdvice(loss);
   return createTimelineRow({
     id: loss.id,
@@ -156,7 +168,7 @@ export function buildLossRow(loss: Loss): TimelineRow {
       needsSingularVerb(loss) ? " was deleted" : " were deleted",
     ),
     snapshotId: pickOfferedSnapshot(loss)?.snapshotId ?? null,
-    action: createMarkIntendedAction(loss),
+    action: loss.tokenCheck === "running" ? null : createMarkIntendedAction(loss),
     at: new Date(getLatestDeletionMs(loss)),
     tone:
       loss.severity === "critical"

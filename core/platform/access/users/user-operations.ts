@@ -24,19 +24,24 @@ const changeDefaults = {
   auditFields: ["name", "grants", "breakGlass", "disabled"],
 } as const;
 
+/**
+ * A user who manages access to one cluster must not learn which users exist, so known and unknown IDs get the same
+ * answer.
+ */
+const createSingleUserTarget = ({ users }: AccessService) =>
+  ({
+    target: async (_: OperationRunContext, input: { id: string }) => ({
+      kind: "person",
+      id: input.id,
+      label: await users.readDisplayName(input.id),
+      scopes,
+    }),
+    seenWith: "access.manage",
+  }) as const;
+
 export function createUserOperations(deps: { access: AccessService }) {
   const { users, offer } = deps.access;
-  const loadUserAuditTarget = async (_: OperationRunContext, input: { id: string }) => ({
-    kind: "person",
-    id: input.id,
-    label: await users.readDisplayName(input.id),
-    scopes,
-  });
-  /**
-   * A user who manages access to one cluster must not learn which users exist, so known and unknown IDs get the same
-   * answer.
-   */
-  const singleUserTarget = { target: loadUserAuditTarget, seenWith: "access.manage" } as const;
+  const singleUserTarget = createSingleUserTarget(deps.access);
 
   return {
     ...createPolicyOperations(deps),
@@ -91,9 +96,6 @@ export function createUserOperations(deps: { access: AccessService }) {
         return { id };
       },
     }),
-    "people.disable": createUserActionOperation("person.disable", "disable"),
-    "people.enable": createUserActionOperation("person.enable", "enable"),
-    "people.remove": createUserActionOperation("person.remove", "remove"),
     "people.resetPassword": defineOperation({
       input: userRef,
       output: oneTimePassword,
@@ -122,19 +124,30 @@ export function createUserOperations(deps: { access: AccessService }) {
       run: async (context, { id }) => ({ id, ended: await users.endSessions(id, context.tx) }),
     }),
   };
+}
 
-  function createUserActionOperation(auditAction: string, act: "disable" | "enable" | "remove") {
-    return defineOperation({
+/** Disables, enables and removes users. */
+export function createUserStateOperations(deps: {
+  access: AccessService;
+  declineRequests: (userId: string, reason: string, context: OperationRunContext) => Promise<void>;
+}) {
+  const defineStateOperation = (act: "disable" | "enable" | "remove") =>
+    defineOperation({
       input: userRef,
       output: userRef,
       ...changeDefaults,
-      auditAction,
-      ...singleUserTarget,
+      auditAction: `person.${act}`,
+      ...createSingleUserTarget(deps.access),
       run: async (context, { id }) => {
-        const { before, after } = await users[act](id, context.tx);
+        const { before, after } = await deps.access.users[act](id, context.tx);
         context.changed(before, after);
+        if (act !== "enable") await deps.declineRequests(id, `${before.name} was ${act}d`, context);
         return { id };
       },
     });
-  }
+  return {
+    "people.disable": defineStateOperation("disable"),
+    "people.enable": defineStateOperation("enable"),
+    "people.remove": defineStateOperation("remove"),
+  };
 }

@@ -45,6 +45,15 @@ export function createApprovalEntryStore({ prisma }: Database) {
         where: { requestId, entry: { gt: entry, ...(outcomeEntry !== undefined && { lt: outcomeEntry }) } },
         ...oldestFirst,
       }),
+    /** Whether someone has begun to approve or decline this request. */
+    hasDecision: async (targetId: string): Promise<boolean> =>
+      (await prisma.auditEntry.count({
+        where: {
+          targetId,
+          action: { in: ["approval.agree", "approval.decline"] },
+          outcome: { in: ["intent", "ok"] },
+        },
+      })) > 0,
     listRequests: (correlationId: string) =>
       prisma.auditEntry.findMany({
         where: { correlationId, action: { endsWith: ".request" } },

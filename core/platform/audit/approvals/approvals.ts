@@ -36,6 +36,7 @@ export function createApprovalReader(db: Database) {
 
   return {
     ...createPlanHistory(db),
+    hasDecision: store.hasDecision,
 
     async loadForEntries(entries: readonly EntryIds[]): Promise<ApprovalLookup> {
       const byCorrelation = new Map<string, ApprovedAction>();
@@ -115,7 +116,8 @@ function toApprovedAction(
   effects: readonly LinkedEntry[],
 ): ApprovedAction {
   // Of several possible requests, none may read as the approved one.
-  const linked = [...(requests.length === 1 ? requests : []), approval, ...effects];
+  const isKnown = new Set(requests.map(({ correlationId }) => correlationId)).size === 1;
+  const linked = [...(isKnown ? requests : []), approval, ...effects];
   return {
     requestedBy: [...new Set(requests.map(({ actorName }) => actorName))].join(" or ") || "unknown",
     approvedBy: approval.actorName,

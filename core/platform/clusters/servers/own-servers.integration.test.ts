@@ -1,5 +1,6 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { preflightNames } from "#core/restore/full/names.ts";
 import { type ConsulCluster, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
@@ -271,7 +272,17 @@ it.each([
   onTestFinished(gateway.stop);
   vi.stubEnv("CONSUL_HTTP_ADDR", gateway.address);
   const folder = folderWith({ "a.snap": await fetchArchive(own.secondary.target()) });
-  const result = await runHere(folder, ["restore", "a.snap", "--dc", "dc2", "--confirm", "dc2", ...flags]);
+  const result = await runHere(folder, [
+    "restore",
+    "a.snap",
+    "--dc",
+    "dc2",
+    "--confirm",
+    "dc2",
+    "--accept",
+    "impact",
+    ...flags,
+  ]);
   expect(result).toMatchObject({ code: 1, errors: expect.stringContaining(misroutedText) });
   expect(proxy.requests.filter(isWrite)).toEqual([]);
 });
@@ -281,7 +292,14 @@ it("the restore command sends nothing if other servers answer after its checks",
   await proxy.use({ kind: "at-response-byte", atByte: 100, run }, { path: "/v1/snapshot" });
   vi.stubEnv("CONSUL_HTTP_ADDR", proxy.address);
   const folder = folderWith({ "a.snap": await fetchArchive(own.primary.target()) });
-  const result = await runHere(folder, ["restore", "a.snap", "--confirm", "dc1"]);
+  const result = await runHere(folder, [
+    "restore",
+    "a.snap",
+    "--confirm",
+    "dc1",
+    "--accept",
+    preflightNames.join(),
+  ]);
   expect(result).toMatchObject({ code: 1, errors: expect.stringContaining(otherServersText) });
   expect(proxy.requests.filter(isWrite)).toEqual([]);
 });

@@ -20,7 +20,7 @@ export type ServerTrail = z.infer<typeof serverTrail>;
 
 type TrackedDatacenter = { raftServers: RaftServers; trail?: ServerTrail | undefined };
 
-/** Up to 1.4, only the IDs were stored, so an unknown raft address counts as the same one. */
+/** An unknown raft address counts as the same one. */
 const haveCommonServer = (first: RaftServers, second: RaftServers): boolean =>
   hasCommonServerId(toServerIds(first), toServerIds(second)) && !areKnownToShareNoServer(first, second);
 

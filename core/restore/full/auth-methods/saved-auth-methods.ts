@@ -21,6 +21,7 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { AuthMethodsCheck, SavedAuthMethods, WrittenAuthMethods } from "../contract.ts";
 import { otherConsulText, wereClusterAddressesReplaced } from "../other-consul.ts";
+import { readReportedVersion } from "../preflight/servers-version.ts";
 import { createRepairClient } from "../same-servers.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 
@@ -49,12 +50,14 @@ export function createAuthMethodBackupService(deps: {
 }) {
   const { store, snapshots, clusters, box, clock } = deps;
 
-  async function mayLoseAuthMethods({ clusterId, datacenter, snapshotId }: RestoreRecord): Promise<boolean> {
-    const health = await deps.health.check(clusterId ?? "", datacenter);
+  async function mayLoseAuthMethods(
+    { clusterId, datacenter, snapshotId }: RestoreRecord,
+    token: string | undefined,
+  ): Promise<boolean> {
+    const client = await clusters.getClient(clusterId ?? "");
+    const { version } = await readReportedVersion({ client, datacenter, token });
     const { consulVersion } = await snapshots.get(snapshotId);
-    return [health.consulVersion, consulVersion].some((version) =>
-      mayKeepOnlyOneAuthMethod(parseConsulVersion(version)),
-    );
+    return [version, consulVersion].some((text) => mayKeepOnlyOneAuthMethod(parseConsulVersion(text)));
   }
 
   /** The methods that were saved with the restored snapshot, or otherwise those from before this restore. */
@@ -79,7 +82,7 @@ export function createAuthMethodBackupService(deps: {
      * @returns their names. @throws AppError if they can't be read, because a rollback would be incomplete.
      */
     async saveLiveAuthMethodsIfAtRisk(row: RestoreRecord, token: string | undefined): Promise<string[]> {
-      if (!(await mayLoseAuthMethods(row))) return [];
+      if (!(await mayLoseAuthMethods(row, token))) return [];
       const client = await clusters.getClient(row.clusterId ?? "");
       const where = { datacenter: row.datacenter, token };
       const names = await listAuthMethods(client, where);

@@ -35,7 +35,7 @@ it("a wiped snapshot isn't the one to restore, even before its summary, until th
     reason: expect.stringContaining("180 of 180 keys"),
   });
   expect((await snapkeep.execute("datacenters.list", {})).datacenters).toMatchObject([
-    { suggestedAt: choice?.complete?.takenAt, lastGoodAt: choice?.latest.takenAt },
+    { lastGoodAt: choice?.latest.takenAt },
   ]);
 
   await snapkeep.execute("losses.markIntended", {

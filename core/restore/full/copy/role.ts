@@ -1,4 +1,4 @@
-import { isCopyOrigin } from "#core/restore/origin/names.ts";
+import { isCopyOrigin } from "#core/inspect/origin/names.ts";
 import type { RestoreRecord, RestoreStore } from "../store.ts";
 import { parseRestoreOrigin } from "../stored-origin.ts";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { Origin } from "#core/restore/origin/contract.ts";
-import { isCopyOrigin } from "#core/restore/origin/names.ts";
+import type { Origin } from "#core/inspect/origin/contract.ts";
+import { isCopyOrigin } from "#core/inspect/origin/names.ts";
 import { addSourceServerStatus, type SeenServers } from "./source-servers.ts";
 
 const source = { clusterId: "c-1", clusterName: "production", datacenter: "dc1" };

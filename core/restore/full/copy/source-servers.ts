@@ -1,8 +1,8 @@
+import type { Origin } from "#core/inspect/origin/contract.ts";
+import { isCopyOrigin } from "#core/inspect/origin/names.ts";
 import { haveSameServer, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import type { Origin } from "#core/restore/origin/contract.ts";
-import { isCopyOrigin } from "#core/restore/origin/names.ts";
 
 export type SeenServers = {
   inSnapshot: RaftServers;

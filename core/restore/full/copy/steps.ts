@@ -1,6 +1,6 @@
-import type { Origin } from "#core/restore/origin/contract.ts";
-import { formatStoredLabel } from "#core/restore/origin/index.ts";
-import { describeOriginSource } from "#core/restore/origin/names.ts";
+import type { Origin } from "#core/inspect/origin/contract.ts";
+import { formatStoredLabel } from "#core/inspect/origin/index.ts";
+import { describeOriginSource } from "#core/inspect/origin/names.ts";
 import type { ExplainedStep } from "#core/restore/verdict/contract.ts";
 
 const common = { command: null, manual: "/manual/another-cluster" };

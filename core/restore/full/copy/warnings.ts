@@ -1,6 +1,6 @@
+import type { Origin } from "#core/inspect/origin/contract.ts";
+import { isCopyOrigin } from "#core/inspect/origin/names.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import type { Origin } from "#core/restore/origin/contract.ts";
-import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import type { PreflightCheckView } from "../contract.ts";
 import { type PreflightCheckResult, sortChecksBySeverity } from "../preflight/check-result.ts";
 import type { CopyRole } from "./role.ts";
@@ -57,7 +57,7 @@ export function adaptWarningsForCopy(
 /** Reversing a rollback copies again, although its snapshot is the target's own. */
 function toCopyWarning(line: PreflightCheckResult, target: string): PreflightCheckResult {
   if (isCopyOrigin(line.origin ?? null)) return line;
-  // Scripts have to accept `same_cluster`, so a check that had passed takes the other name.
+  // The snapshot has the target's cluster ID, so a check that had passed takes the other name.
   const name = line.result === "pass" ? "origin" : line.name;
   return {
     ...line,

@@ -1,7 +1,7 @@
 import { z } from "zod";
+import { origin } from "#core/inspect/origin/contract.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { replacedNode } from "#core/restore/new-servers/index.ts";
-import { origin } from "#core/restore/origin/contract.ts";
 import { type PreflightCheckName, type PreflightCheckView, preflightCheckView } from "../contract.ts";
 import { workloadImpact } from "./workloads.ts";
 
@@ -114,9 +114,7 @@ export function formatUtcMoment(iso: string): string {
 }
 
 export const aclsDisabledReason = "acls_disabled";
-/** Up to 1.4, that check was stored without a reason. */
-const releasedAclsDisabledTitle = "ACLs are disabled in the target";
 
 /** Whether a preflight has found that its target has no ACLs. */
 export const isWithoutAcls = (lines: readonly PreflightCheckResult[]): boolean =>
-  lines.some(({ reason, title }) => reason === aclsDisabledReason || title === releasedAclsDisabledTitle);
+  lines.some(({ reason }) => reason === aclsDisabledReason);

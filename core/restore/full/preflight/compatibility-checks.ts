@@ -1,16 +1,14 @@
 import { loadIndexOutline } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import type { LoadFault } from "#core/engine/archive/contract.ts";
 import { needsEnterprise } from "#core/engine/archive/loadable/index.ts";
 import type { Fingerprinter } from "#core/engine/archive/redaction/index.ts";
 import { isVaultActive, type ReportedPrimary, readServerBuild } from "#core/engine/consul/index.ts";
+import type { OriginContext } from "#core/inspect/origin/index.ts";
 import type { DatacenterAccess } from "#core/restore/new-servers/index.ts";
-import type { OriginContext } from "#core/restore/origin/index.ts";
 import { checkSnapshotSessions } from "./archive-state-checks.ts";
 import { checkMissingAuthMethods } from "./auth-methods-check.ts";
 import type { PreflightCheckResult } from "./check-result.ts";
 import { checkCaProvider, checkRestoredPeerings } from "./external-system-checks.ts";
-import { judgeByLastKnownVersion, markAsLastKnown } from "./last-known-version.ts";
 import { checkRecordsLoadable, getLoadFaults } from "./load-check.ts";
 import { checkReplacedNodes } from "./new-servers-checks.ts";
 import { checkSnapshotOrigin } from "./origin-check.ts";
@@ -28,7 +26,7 @@ import {
 type SnapshotAndTarget = DatacenterAccess & {
   index: ContentsIndex;
   facts: SnapshotFacts;
-} & Pick<VersionQuestion, "snapshotVersion" | "targetVersion" | "unreadVersion">;
+} & Pick<VersionQuestion, "snapshotVersion" | "targetVersion">;
 
 /** Whether the contents of a snapshot fit the target: versions, Vault, sessions, cluster, nodes, peers and CA. */
 export async function checkSnapshotContents(
@@ -36,11 +34,12 @@ export async function checkSnapshotContents(
   { route, vaults, hasLeader }: { route: OriginContext; vaults: readonly VaultSearch[]; hasLeader: boolean },
 ): Promise<PreflightCheckResult[]> {
   const { client, datacenter, token, index, facts } = question;
-  const faults = getLoadFaults(index);
   const versionQuestion = { ...question, serverBuild: await readServerBuildIfNeeded(question) };
   const lines = [
     checkConsulEdition(versionQuestion),
-    ...(await checkVersionAndRecords(versionQuestion, faults)),
+    // Without a leader, that is the blocker, and nothing can be said about the version.
+    ...(hasLeader || question.targetVersion !== null ? [await checkConsulVersion(versionQuestion)] : []),
+    checkRecordsLoadable(getLoadFaults(index), question.targetVersion, versionQuestion.serverBuild),
   ];
   for (const vault of vaults) {
     const isLocked =
@@ -62,49 +61,14 @@ export async function checkSnapshotContents(
   ];
 }
 
-async function checkVersionAndRecords(
-  question: VersionQuestion,
-  faults: readonly LoadFault[],
-): Promise<PreflightCheckResult[]> {
-  const { snapshotVersion, targetVersion, serverBuild, unreadVersion = null } = question;
-  const version = await checkConsulVersion(question);
-  const records = checkRecordsLoadable(faults, targetVersion, serverBuild);
-  if (unreadVersion === null || targetVersion === null) return [version, records];
-  return judgeByLastKnownVersion(
-    { version, records, recordsOfAnyVersion: checkRecordsLoadable(faults, null, serverBuild) },
-    { snapshotVersion, lastKnown: targetVersion },
-    unreadVersion,
-  );
-}
-
 /** The checks `records` and `version` right before sending. No user reviews them, so `version` only appears as a blocker. */
 export async function checkLoadableBeforeSending(
   question: SnapshotAndTarget,
 ): Promise<PreflightCheckResult[]> {
-  const { index, targetVersion, unreadVersion = null } = question;
-  const faults = getLoadFaults(index);
   const serverBuild = await readServerBuildIfNeeded(question);
-  const records = checkRecordsLoadable(faults, targetVersion, serverBuild);
+  const records = checkRecordsLoadable(getLoadFaults(question.index), question.targetVersion, serverBuild);
   const version = await checkConsulVersion({ ...question, serverBuild });
-  if (unreadVersion === null || targetVersion === null)
-    return version.result === "block" ? [version, records] : [records];
-  // Even a version that is only remembered stops the restore for single records.
-  const recordsByLastKnown = markAsLastKnown(records, targetVersion, unreadVersion);
-  return version.result === "block"
-    ? [recordsByLastKnown, ...(await confirmVersionBlockerByGossip(question))]
-    : [recordsByLastKnown];
-}
-
-/**
- * A preflight only warns if the last known version can't load the snapshot, and a script may accept that warning by its
- * name. Gossip often has the servers' version even if Autopilot is denied, so it gets the last word before sending.
- * @returns the blocker, if that version can't load the snapshot either.
- */
-async function confirmVersionBlockerByGossip(question: SnapshotAndTarget): Promise<PreflightCheckResult[]> {
-  const serverBuild = await readServerBuild(question);
-  const targetVersion = serverBuild?.replace("+ent", "") ?? null;
-  const line = await checkConsulVersion({ ...question, targetVersion, serverBuild });
-  return line.result === "block" ? [line] : [];
+  return version.result === "block" ? [version, records] : [records];
 }
 
 /** The list of members can be long, so it is only read if the edition matters. */

@@ -13,6 +13,7 @@ it.each<[string, PreflightCheckResult, Partial<TargetAndSnapshot>, boolean]>([
   ["lost writes of any other", warned("age"), { isTargetEmpty: false }, true],
   ["lost writes of a newer snapshot", warned("age"), { hasNewerSnapshot: true }, true],
   ["the new ID of its own cluster", warned("same_cluster"), {}, false],
+  ["the ID of a file of unknown origin", warned("same_cluster"), { origin: "unknown" }, false],
   ["a snapshot of another datacenter", warned("same_cluster"), { origin: "other" }, true],
   ["the end of the bootstrap token", warned("token"), {}, false],
   ["the end of the only known token", warned("token"), { hasOwnToken: false }, true],

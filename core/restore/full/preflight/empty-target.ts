@@ -1,6 +1,6 @@
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
-import type { Origin } from "#core/restore/origin/contract.ts";
+import type { Origin } from "#core/inspect/origin/contract.ts";
 import type { PreflightCheckResult } from "./check-result.ts";
 import { toTextOrEmpty } from "./snapshot-facts.ts";
 
@@ -15,13 +15,14 @@ const bookkeeping: readonly RecordKind[] = [
   "index",
   "federation-state",
   "system-metadata",
+  "service-virtual-ip",
   "free-virtual-ip",
   "chunking-state",
   "feature-gate",
 ];
 const builtInId = /^0{8}-0{4}-0{4}-0{4}-0{11}\d$/;
 
-/** Whether a datacenter only has what Consul writes when servers start, agents join and ACLs are bootstrapped. */
+/** Whether a datacenter only has what is written when servers start, agents register and ACLs are bootstrapped. */
 export const isEmptyDatacenter = (live: ArchiveOutline): boolean =>
   [...live.kinds].every(([kind, count]) => hasOnlyBuiltInRecords(live, kind, count));
 
@@ -31,14 +32,15 @@ function hasOnlyBuiltInRecords(live: ArchiveOutline, kind: RecordKind, count: nu
       // These are the anonymous token and the bootstrap token.
       return count <= 2;
     case "node":
-    case "check":
       return count <= live.agentNodes.size;
+    case "service":
+    case "check":
+      // All nodes have an agent, which registers its services and checks again after any restore.
+      return true;
     case "acl-policy":
       return live.records.every(
         (record) => record.kind !== kind || builtInId.test(toTextOrEmpty(record.fields.ID)),
       );
-    case "service":
-      return count === live.instances.filter(({ name }) => name === "consul").length;
     default:
       return bookkeeping.includes(kind);
   }
@@ -54,8 +56,8 @@ export type TargetAndSnapshot = {
 };
 
 /**
- * Marks the warnings that every restore onto empty servers has, so that the console doesn't ask about them. They stay
- * warnings, because scripts and the next steps rely on them.
+ * Marks the warnings that every restore onto empty servers has, so that nobody is asked about them. They stay
+ * warnings, because strict callers and the next steps rely on them.
  */
 export function markExpectedWarnings(
   lines: readonly PreflightCheckResult[],
@@ -72,8 +74,7 @@ function isExpectedOnEmptyTarget(
   { name, reason }: PreflightCheckResult,
   { origin, hasOwnToken, hasNewerSnapshot }: TargetAndSnapshot,
 ): boolean {
-  if (name === "same_cluster") return origin === "same";
-  if (name === "origin") return origin !== "other";
+  if (name === "same_cluster" || name === "origin") return origin !== "other";
   if (name === "token") return reason === "gone" && origin === "same" && hasOwnToken;
   if (name === "nodes") return reason === "gone";
   if (name === "age") return !hasNewerSnapshot;

@@ -9,7 +9,6 @@ import {
   makeIndex,
   testFacts,
 } from "#core/engine/archive/contents-index/index-for-tests.ts";
-import { alwaysRequiredWarnings } from "../contract.ts";
 import { buildRestoreNextSteps } from "../next-steps.ts";
 import type { PreflightCheckResult } from "./check-result.ts";
 import { checkCaProvider, checkLostPeerings, checkRestoredPeerings } from "./external-system-checks.ts";
@@ -46,7 +45,6 @@ it.each([
     { title: expect.stringMatching(/peerings?: \w/), detail: expect.stringMatching(detail) },
   ]);
   expect(stepsAfter(lines)).toMatch(steps);
-  expect(alwaysRequiredWarnings).not.toContain(lines[0]?.name);
 });
 
 it.each([

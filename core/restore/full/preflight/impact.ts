@@ -4,7 +4,8 @@ import { type ContentsIndex, toKeyName } from "#core/engine/archive/contents-ind
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { Comparison, DifferenceRow } from "#core/inspect/comparisons/contract.ts";
 import { type ComparisonService, toKeyRow } from "#core/inspect/comparisons/index.ts";
-import { type ImpactGroup, impactGroups, type RestoreImpact } from "../contract.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { type ImpactGroup, impactGroups, impact as impactSchema, type RestoreImpact } from "../contract.ts";
 
 type KindChanges = Pick<KindCounts, "kind" | "typeName" | "added" | "changed" | "removed">;
 type KeyChange = Pick<DifferenceRow, "label" | "name" | "change" | "before" | "after" | "closed">;
@@ -164,3 +165,8 @@ function toImpactKey({
     closed: closed !== null,
   };
 }
+
+const storedImpact = defineStoredJson("the impact of a restore", impactSchema);
+
+export const parsePreflightImpact = ({ impactJson }: { impactJson: string | null }): RestoreImpact | null =>
+  impactJson === null ? null : storedImpact.read(impactJson);

@@ -19,10 +19,8 @@ import { createPassedCheck } from "./check-result.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { isEmptyDatacenter } from "./empty-target.ts";
 import { countImpactOnEmptyTarget, readImpact } from "./impact.ts";
-import { resolveTargetVersion } from "./last-known-version.ts";
 import { checkAgainstLiveData } from "./live-data-checks.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
-import { findLiveVersion } from "./snapshot-version.ts";
 
 /** The slow checks, which read the whole archive and compare it with the live data. */
 export function createArchiveChecks(deps: PreflightDeps) {
@@ -118,9 +116,19 @@ export function createArchiveChecks(deps: PreflightDeps) {
       current,
       isSecondary,
       facts,
-    }: { current: DatacenterHealth; isSecondary: boolean; facts: SnapshotFacts },
+      onLiveData,
+      targetVersion,
+    }: {
+      current: DatacenterHealth;
+      isSecondary: boolean;
+      facts: SnapshotFacts;
+      /** undefined: Consul has sent no snapshot. */
+      onLiveData: (live: ArchiveOutline | undefined) => void;
+      /** Can wait for `onLiveData`. */
+      targetVersion: Promise<string | null>;
+    },
     context: PreflightContext,
-  ): Promise<PreflightFindings & { liveBytes: number | null; liveVersion: string | null }> {
+  ): Promise<PreflightFindings & { liveBytes: number | null }> {
     const noImpact = { impact: null, liveIndex: null, comparisonId: null };
     const records = snapshot.records.reduce((sum, record) => sum + record.count, 0);
     const verified = createPassedCheck(
@@ -130,19 +138,17 @@ export function createArchiveChecks(deps: PreflightDeps) {
     );
     let failure: AppError | null = null;
     let liveBytes: number | null = null;
-    let liveVersion: string | null = null;
     if (current.state === "ok") {
       context.onPhase("comparing");
       const { comparison, live: liveOutline, result } = await compareWithLive(target, isSecondary, context);
       liveBytes = comparison.a.archiveBytes;
-      liveVersion = findLiveVersion(liveOutline);
+      onLiveData(liveOutline);
       if (result !== null) {
         const { impact, servers, ...sides } = result;
         impact.isTargetEmpty = isEmptyDatacenter(sides.live);
         const compared = createPassedCheck("impact", "Compared with the live data");
         const { administrators } = facts;
-        const { targetVersion } = resolveTargetVersion(current, liveVersion);
-        const live = await checkLiveData(target, { ...sides, administrators }, targetVersion);
+        const live = await checkLiveData(target, { ...sides, administrators }, await targetVersion);
         const lines = [verified, compared, ...live];
         return {
           lines,
@@ -151,7 +157,6 @@ export function createArchiveChecks(deps: PreflightDeps) {
           liveIndex: comparison.a.raftIndex,
           comparisonId: comparison.id,
           liveBytes,
-          liveVersion,
         };
       }
       failure = comparisons.getFailure(comparison.id);
@@ -171,7 +176,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
             report.findings[0]?.text ?? "The archive has changed since it was stored.",
           ),
         ];
-    return { lines, ...noImpact, liveBytes, liveVersion };
+    return { lines, ...noImpact, liveBytes };
   }
 
   return { checkArchiveAndImpact };

@@ -1,6 +1,7 @@
 import { readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { toNodeIdentity } from "#core/engine/archive/identity/index.ts";
+import type { OriginContext } from "#core/inspect/origin/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import {
   type ArchivedNodeFacts,
@@ -13,7 +14,6 @@ import {
   findStrandedClients,
   matchReplacedNodes,
 } from "#core/restore/new-servers/index.ts";
-import type { OriginContext } from "#core/restore/origin/index.ts";
 import type { NodeRepairPlan } from "../contract.ts";
 import { createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";

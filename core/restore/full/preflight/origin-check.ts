@@ -1,10 +1,10 @@
 import { readClusterId } from "#core/engine/consul/index.ts";
+import type { Origin } from "#core/inspect/origin/contract.ts";
+import { createOriginWarning, type OriginContext } from "#core/inspect/origin/index.ts";
+import { isCopyOrigin } from "#core/inspect/origin/names.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterAccess } from "#core/restore/new-servers/index.ts";
-import type { Origin } from "#core/restore/origin/contract.ts";
-import { createOriginWarning, type OriginContext } from "#core/restore/origin/index.ts";
-import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import { describeCopyWarning } from "../copy/warnings.ts";
 import { createPassedCheck, createPreflightWarning, type PreflightCheckResult } from "./check-result.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";

@@ -5,9 +5,9 @@ import { tryReadPrimaryIfSecondary } from "#core/engine/consul/index.ts";
 import { settleAllThenThrowIfFailed } from "#core/kernel/concurrency/wait-for-all.ts";
 import { nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
-import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import { getSuggestedSnapshot } from "../choice/describe.ts";
+import { rollbackForMs } from "../names.ts";
 import { checkWriteRestriction } from "./address-checks.ts";
 import { checkSnapshotAge, createDamagedArchiveBlocker } from "./archive-state-checks.ts";
 import { type PreflightCheckResult, sortChecksBySeverity } from "./check-result.ts";
@@ -15,10 +15,10 @@ import { checkLoadableBeforeSending } from "./compatibility-checks.ts";
 import type { PreflightContext, PreflightDeps, PreflightFindings, PreflightTarget } from "./deps.ts";
 import { checkRestoreDiskSpace } from "./disk-space-check.ts";
 import { isEmptyDatacenter, markExpectedWarnings } from "./empty-target.ts";
-import { explainUnreadVersion, resolveTargetVersion } from "./last-known-version.ts";
 import { createArchiveChecks } from "./live-comparison.ts";
 import { findOriginInChecks } from "./origin-check.ts";
 import { checkReplicatedRecords } from "./primary-check.ts";
+import { readServersVersion } from "./servers-version.ts";
 import { createSnapshotChecks } from "./snapshot-checks.ts";
 import { readSnapshotFacts, type SnapshotFacts } from "./snapshot-facts.ts";
 import { findLiveVersion, resolveSnapshotVersion } from "./snapshot-version.ts";
@@ -39,14 +39,24 @@ export function createPreflightChecks(deps: PreflightDeps) {
     );
   }
 
-  async function readTargetHealth(
-    { clusterId, datacenter }: PreflightTarget,
-    token: string | undefined,
-  ): Promise<DatacenterHealth> {
-    const checkedHealth = await health.check(clusterId, datacenter, token);
-    // Servers that reject the saved token may be new ones, with another version.
-    const isRejected = token === undefined && checkedHealth.tokenProblem !== undefined;
-    return isRejected ? { ...checkedHealth, consulVersion: null } : checkedHealth;
+  /** @param live a snapshot of the live data that is taken anyway. */
+  async function readTargetVersion(
+    { snapshotId, clusterId, datacenter }: PreflightTarget,
+    { inspection }: SnapshotFacts,
+    live: Promise<ArchiveOutline | undefined>,
+    { token, signal }: Pick<PreflightContext, "token" | "signal">,
+  ): Promise<string | null> {
+    const { source, takenAt, consulVersion: label } = await snapshots.get(snapshotId);
+    // The console runs a preflight before a rollback, too, so this goes by the snapshot.
+    const isRollback = source === "safety" && clock.nowMs() - Date.parse(takenAt) <= rollbackForMs;
+    return readServersVersion(
+      { client: await clusters.getClient(clusterId), datacenter, token },
+      {
+        getLiveSnapshot: async () => (await live)?.inspection,
+        rollback: isRollback ? { inspection, version: findLiveVersion(inspection) ?? label } : undefined,
+        signal,
+      },
+    );
   }
 
   /** The checks of the target's current state. */
@@ -56,7 +66,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     { known: knownFacts, ownRestores = 0 }: { known?: SnapshotFacts; ownRestores?: number },
   ) {
     const { clusterId, datacenter, snapshotId } = target;
-    const targetHealth = await readTargetHealth(target, token);
+    const targetHealth = await health.check(clusterId, datacenter, token);
     const lines = checkTargetHealth(targetHealth, createLabelerForClusters(await clusters.list())(target));
     const primary =
       targetHealth.state === "ok"
@@ -64,7 +74,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
         : null;
     if (targetHealth.state === "ok") {
       const facts = knownFacts ?? (await loadSnapshotFacts(snapshotId));
-      lines.push(...(await checkTokenInUse(target, token, { ...facts, ...targetHealth, primary })));
+      lines.push(...(await checkTokenInUse(target, token, { ...facts, primary })));
       lines.push(...(await checkWriteRestriction(await clusters.getClient(clusterId), datacenter, token)));
     }
     const { restores, partialRestores } = await deps.running(clusterId, datacenter);
@@ -124,7 +134,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
   /** Runs right before sending, because a rollback has no preflight, and the servers may have another version now. */
   async function checkLoadable(
     target: PreflightTarget,
-    token: string | undefined,
+    { token, signal }: Pick<PreflightContext, "token" | "signal">,
     safetyOutline: ArchiveOutline | undefined,
   ): Promise<PreflightCheckResult[]> {
     const { snapshotId, clusterId, datacenter } = target;
@@ -138,7 +148,10 @@ export function createPreflightChecks(deps: PreflightDeps) {
       index,
       facts,
       snapshotVersion: resolveSnapshotVersion(facts.inspection, label),
-      ...resolveTargetVersion(await readTargetHealth(target, token), findLiveVersion(safetyOutline)),
+      targetVersion: await readTargetVersion(target, facts, Promise.resolve(safetyOutline), {
+        token,
+        signal,
+      }),
     });
   }
 
@@ -170,23 +183,33 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const question = { ...target, client: await clusters.getClient(target.clusterId), token: context.token };
     const servers = targetHealth.state === "ok" ? await readAnsweringServers(question) : [];
     context.signal.throwIfAborted();
+    let onLiveData: (live: ArchiveOutline | undefined) => void = () => undefined;
+    const liveData = new Promise<ArchiveOutline | undefined>((resolve) => {
+      onLiveData = resolve;
+    });
+    const targetVersion =
+      targetHealth.state === "ok"
+        ? readTargetVersion(target, facts, liveData, context)
+        : Promise.resolve(null);
     const archiveChecks = checkArchiveAndImpact(
       target,
       snapshot,
-      { current: targetHealth, isSecondary: primary !== null, facts },
+      { current: targetHealth, isSecondary: primary !== null, facts, onLiveData, targetVersion },
       context,
-    );
+    ).finally(() => onLiveData(undefined));
     // The contents are checked while Consul writes its snapshot, unless only that can tell the servers' version.
     const checkContents = async () => {
-      const liveVersion = explainUnreadVersion(targetHealth) && (await archiveChecks).liveVersion;
-      const contentQuestion = { snapshot, facts, current: targetHealth, servers, liveVersion };
+      const contentQuestion = {
+        snapshot,
+        facts,
+        current: targetHealth,
+        servers,
+        targetVersion: await targetVersion,
+      };
       lines.push(...(await checkSnapshot(target, contentQuestion, context)));
       context.onLines(sortChecksBySeverity(lines));
     };
-    const [{ liveBytes, liveVersion: _, ...findings }] = await settleAllThenThrowIfFailed([
-      archiveChecks,
-      checkContents(),
-    ]);
+    const [{ liveBytes, ...findings }] = await settleAllThenThrowIfFailed([archiveChecks, checkContents()]);
     // Checked last, because the copy of the live state is on the disk now.
     lines.push(await checkDiskSpace(target, liveBytes, targetHealth.state === "ok"));
     const { liveIndex } = findings;

@@ -1,14 +1,13 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { areServersOfOtherCluster, findOrigin } from "#core/inspect/origin/index.ts";
 import { extractServers, type RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { areServersOfOtherCluster, findOrigin } from "#core/restore/origin/index.ts";
 import { addSourceServerStatus } from "../copy/source-servers.ts";
 import { checkServiceAddresses, createSharedServersWarning } from "./address-checks.ts";
 import { checkDrillResult } from "./archive-state-checks.ts";
 import { checkSnapshotContents } from "./compatibility-checks.ts";
 import type { PreflightContext, PreflightDeps, PreflightTarget } from "./deps.ts";
-import { resolveTargetVersion } from "./last-known-version.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 import { resolveSnapshotVersion } from "./snapshot-version.ts";
 import { findVault } from "./vault.ts";
@@ -27,13 +26,13 @@ export function createSnapshotChecks(deps: PreflightDeps) {
       facts,
       current,
       servers,
-      liveVersion,
+      targetVersion,
     }: {
       snapshot: SnapshotDetail;
       facts: SnapshotFacts;
       current: DatacenterHealth;
       servers: RaftServers;
-      liveVersion: string | null;
+      targetVersion: string | null;
     },
     { token, signal }: PreflightContext,
   ) {
@@ -42,7 +41,7 @@ export function createSnapshotChecks(deps: PreflightDeps) {
     const index = await contents.loadIndex(await snapshots.findStoredArchive(snapshot.id));
     const versions = {
       snapshotVersion: resolveSnapshotVersion(facts.inspection, snapshot.consulVersion),
-      ...resolveTargetVersion(current, liveVersion),
+      targetVersion,
     };
     const formatLabel = createLabelerForClusters(await clusters.list());
     const { name: clusterName, addresses } = await clusters.get(clusterId);

@@ -14,7 +14,7 @@ const inspect = (versions: (string | null)[], types: number[] = []) =>
 
 it.each<[string, Inspection, string | null]>([
   ["is that of the oldest server", inspect(["1.21.4", "1.8.7", "1.10.0"], [peering]), "1.8.7"],
-  ["ignores a server that isn't in the catalog yet", inspect([null, "1.21.4"]), "1.21.4"],
+  ["is unknown while a server isn't in the catalog", inspect([null, "1.21.4"]), null],
   ["is unknown if the catalog has none of the servers", inspect([null, null]), null],
   [
     "is unknown while the catalog has the versions of a restored snapshot",
@@ -22,7 +22,7 @@ it.each<[string, Inspection, string | null]>([
     null,
   ],
 ])("the live version %s", (_, inspection, version) => {
-  expect(findLiveVersion({ inspection })).toBe(version);
+  expect(findLiveVersion(inspection)).toBe(version);
 });
 
 it.each<[string, Inspection, label: string | null, string | null]>([

@@ -15,6 +15,8 @@ export function resolveSnapshotVersion(inspection: Inspection, label: string | n
   );
 }
 
-/** The version that must be able to load a snapshot, from a snapshot of the target's live data. */
-export const findLiveVersion = (live: { inspection: Inspection } | undefined): string | null =>
-  live === undefined ? null : findOldestConsulVersion(listCurrentServerVersions(live.inspection));
+/** The version that must be able to load a snapshot, from a snapshot of the target's live data. null unless it names all. */
+export function findLiveVersion(live: Inspection): string | null {
+  const versions = listCurrentServerVersions(live);
+  return versions.length < live.servers.length ? null : findOldestConsulVersion(versions);
+}

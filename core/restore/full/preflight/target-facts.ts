@@ -58,7 +58,8 @@ export function createTargetFactsReader(deps: TargetFactsDeps) {
       leader,
       ...(leaderName !== undefined && { leaderName }),
       problem,
-      consulVersion,
+      // Without its servers, a check only repeats an earlier version.
+      consulVersion: current.servers === undefined ? null : consulVersion,
       serversTotal,
       serversHealthy,
       serversVoting: current.serversVoting,

@@ -1,10 +1,10 @@
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
 import type { ReportedPrimary } from "#core/engine/consul/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
-import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
 import type { TokenCheck } from "../contract.ts";
 import { checkAclAccess } from "./compatibility-checks.ts";
 import type { PreflightDeps, PreflightTarget } from "./deps.ts";
+import { readReportedVersion } from "./servers-version.ts";
 import {
   findAccessorBySecretFingerprint,
   hasValidToken,
@@ -21,7 +21,7 @@ export function createTokenChecks(deps: PreflightDeps) {
   async function checkTokenInUse(
     target: PreflightTarget,
     token: string | undefined,
-    facts: SnapshotFacts & Pick<DatacenterHealth, "consulVersion"> & { primary: ReportedPrimary },
+    facts: SnapshotFacts & { primary: ReportedPrimary },
   ) {
     const { datacenter, clusterId, snapshotId } = target;
     const client = await clusters.getClient(clusterId);
@@ -33,8 +33,9 @@ export function createTokenChecks(deps: PreflightDeps) {
     const hasToken = token !== undefined || (await clusters.get(clusterId)).hasToken;
     const accessorId = (await snapshots.openArchive(snapshotId).catch(nullIfExpected))?.tokenAccessorId;
     const hasPreviousToken = accessorId != null && (await hasValidToken(index, accessorId, clock.nowMs()));
+    const { version: targetVersion } = await readReportedVersion({ client, datacenter, token });
     return checkAclAccess(
-      { client, datacenter, token, index, facts, snapshotVersion, targetVersion: facts.consulVersion },
+      { client, datacenter, token, index, facts, snapshotVersion, targetVersion },
       { hasToken, hasPreviousToken, primary: facts.primary, computeFingerprint },
     );
   }

@@ -21,7 +21,7 @@ import {
   type PreflightCheckResult,
 } from "./check-result.ts";
 import { countLegacyRuleTokens, findUnsupportedData } from "./fields.ts";
-import { createUnknownVersionWarning, type UnreadVersion } from "./last-known-version.ts";
+import { createUnknownVersionBlocker } from "./servers-version.ts";
 import type { SnapshotFacts } from "./snapshot-facts.ts";
 
 export type VersionQuestion = {
@@ -30,15 +30,8 @@ export type VersionQuestion = {
   /** The version that wrote it. null: unknown. */
   snapshotVersion: string | null;
   targetVersion: string | null;
-  /** Set if `targetVersion` is unknown, or only the last known one. */
-  unreadVersion?: UnreadVersion | null;
   /** The version of the target with its edition. null: unknown. */
   serverBuild: string | null;
-};
-
-const unreadableVersion: UnreadVersion = {
-  cause: "Consul has reported no version that Snapkeep can read.",
-  remedy: "Run the checks again in a moment.",
 };
 
 export const hasEnterpriseRecords = ({ inspection, configKinds }: VersionQuestion["facts"]): boolean =>
@@ -81,8 +74,7 @@ export function checkConsulEdition({
 export async function checkConsulVersion(question: VersionQuestion): Promise<PreflightCheckResult> {
   const { snapshotVersion, targetVersion } = question;
   const target = parseConsulVersion(targetVersion);
-  if (target === null)
-    return createUnknownVersionWarning(snapshotVersion, question.unreadVersion ?? unreadableVersion);
+  if (target === null) return createUnknownVersionBlocker();
   const { types, configKinds } = question.facts;
   const { refused, doubtful, isOwn } = findUnknownRecords({
     types,

@@ -4,6 +4,7 @@ import { nullIfExpected } from "#core/kernel/errors.ts";
 
 import {
   type FailedRestoreComparison,
+  isProvenUnchanged,
   type RestoreComparison,
   type RestoreVerification,
   type RestoreVerificationInput,
@@ -188,7 +189,8 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
         : createNotComparedOutcome(row, result);
     }
     const { verdict, snapshot, safety } = result;
-    if (wasAlreadyProvenUnchanged(row) && verdict === "neither")
+    const isProof = verdict === "snapshot" || isProvenUnchanged(verdict, row.consulStatus);
+    if (wasAlreadyProvenUnchanged(row) && !isProof)
       return createStillUnchangedOutcome(row, `has ${verdictDataTexts[verdict]}`);
     const checkedAt = new Date(clock.nowMs());
     const outcome = toComparedOutcome(row, result);

@@ -1,7 +1,7 @@
 import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
+import { formatStoredLabel, redactHiddenOrigin } from "#core/inspect/origin/index.ts";
+import { describeOriginSource } from "#core/inspect/origin/names.ts";
 import { createJobOutcomeWriter } from "#core/platform/jobs/index.ts";
-import { formatStoredLabel, redactHiddenOrigin } from "#core/restore/origin/index.ts";
-import { describeOriginSource } from "#core/restore/origin/names.ts";
 import { findUnacceptedWarnings, formatWarningWithName } from "../preflight/check-result.ts";
 import { parseRestoreOrigin } from "../stored-origin.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";

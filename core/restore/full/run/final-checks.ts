@@ -17,9 +17,10 @@ const getPreflightId = ({ returnOf, preflightId }: RestoreRecord): string | null
 function assertNoNewProblems({ returnOf }: RestoreRecord, newProblems: readonly PreflightCheckView[]): void {
   if (newProblems.length === 0) return;
   const titles = newProblems.map(({ title, detail }) => `${title}. ${detail}`).join(" ");
+  const advice = newProblems.find(({ name }) => name === "version")?.todo;
   throw new AppError({
     code: "conflict",
-    userMessage: `${returnOf === null ? "The target has changed since the preflight" : "The target isn't ready for the rollback"}: ${titles}`,
+    userMessage: `${returnOf === null ? "The target has changed since the preflight" : "The target isn't ready for the rollback"}: ${titles}${advice ? ` ${advice}` : ""}`,
   });
 }
 
@@ -45,7 +46,12 @@ export async function assertServersCanLoad(
   const { safetyOutline } = job.progress;
   assertNoNewProblems(
     row,
-    await preflights.recheckLoadable(toTarget(row), getPreflightId(row), secrets.token, safetyOutline),
+    await preflights.recheckLoadable(
+      toTarget(row),
+      getPreflightId(row),
+      { token: secrets.token, signal: job.signal },
+      safetyOutline,
+    ),
   );
 }
 

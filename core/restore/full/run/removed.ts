@@ -3,10 +3,10 @@ import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { countRecordChanges } from "#core/engine/archive/changes/index.ts";
 import { runArchiveJobInThread } from "#core/engine/archive/thread/index.ts";
 import { lossKinds } from "#core/inspect/changes/names.ts";
+import { isCopyOrigin } from "#core/inspect/origin/names.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
-import { isCopyOrigin } from "#core/restore/origin/names.ts";
 import type { RemovedRecords } from "../contract.ts";
 import { isEmptyDatacenter } from "../preflight/empty-target.ts";
 import {

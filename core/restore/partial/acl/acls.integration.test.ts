@@ -212,14 +212,18 @@ it("a deleted role and auth method work again, for tokens and for logins", async
   expect(await snapshot.undo(again.id)).toMatchObject({ state: "undone-partial", counts: { applied: 1 } });
 });
 
-it("one of several auth methods comes back, or a warning says that Consul left it out of the snapshot", async () => {
+it("one of several auth methods comes back, or the plan says that Consul left it out of the snapshot", async () => {
   await acl.role("several");
   for (const name of ["method-a", "method-b"]) await acl.authMethod(name, "several");
   const snapshot = await take();
   await acl.remove("auth-method/method-b");
-  const { counts, warnings } = await snapshot.plan([one("acl-auth-method", "method-b")]);
+  const plan = await snapshot.plan([one("acl-auth-method", "method-b")]);
   const isLost = mayKeepOnlyOneAuthMethod(parseConsulVersion(fixture.consul.server.version));
-  expect([counts.create, warnings.map(({ name }) => name)]).toEqual(isLost ? [0, ["auth_methods"]] : [2, []]);
+  expect(plan).toMatchObject(
+    isLost
+      ? { state: "failed", outcomeText: expect.stringContaining("only the first auth method") }
+      : { counts: { create: 2 }, warnings: [] },
+  );
 });
 
 describe("deleted tokens", () => {
@@ -302,7 +306,7 @@ describe("deleted tokens", () => {
       await removeTokens(...tokens);
       const { id } = await words.plan([missing("acl-token")]);
       const held = await fixture.proxy.hold("answer", { method: "PUT", path: /^\/v1\/acl\/token\?/ });
-      await victim.execute("recoveries.apply", { id, reason: "a test" });
+      await victim.execute("recoveries.apply", { id, reason: "a test", accepted: ["deleted_tokens"] });
       await held.reached;
       await victim.kill();
       await fixture.proxy.clear();

@@ -5,6 +5,7 @@ import {
   isRateLimited,
   isRefusedBeforeWork,
   stripForwardingPrefix,
+  unexpectedResponseText,
 } from "#core/engine/consul/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
@@ -49,8 +50,9 @@ export function toConnectionFailureAnswer(error: unknown): KeyWriteAnswer {
   return isNeverConnected(error) ? { kind: "unsent", text } : { kind: "lost", text };
 }
 
-/** Interprets all statuses except 200 and 409. */
+/** Interprets a response that has no outcomes. */
 export function toErrorStatusAnswer({ status, text }: { status: number; text: string }): KeyWriteAnswer {
+  if (status === 200) return { kind: "lost", text: unexpectedResponseText };
   const message = toShortPrintableLine(text) || `Consul responded with ${status} and no message`;
   if (status === 413 || isNameRefused(message)) return { kind: "apart", text: message };
   const isRefusal =

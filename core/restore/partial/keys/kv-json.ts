@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { parseConsulResponse, parseJsonBody } from "#core/engine/consul/index.ts";
 
 /** The current state of a key in a datacenter. */
 export type LiveKvEntry = {
@@ -22,21 +23,17 @@ const entry = z.object({
 });
 
 /** Flags have 64 bits, which JSON.parse would round, so they are read as text. Quotes inside of strings are escaped. */
-const quoteFlags = (text: string): string => text.replace(/"Flags":\s*(\d+)/g, '"Flags":"$1"');
+const parseKvJson = (text: string): unknown =>
+  parseJsonBody(text.replace(/"Flags":\s*(\d+)/g, '"Flags":"$1"'));
 
 export function parseKvEntry(text: string): { key: string; live: LiveKvEntry } {
-  return toLive(entry.parse(JSON.parse(quoteFlags(text))));
+  return toLive(parseConsulResponse(entry, parseKvJson(text), "/v1/kv"));
 }
 
 function toLive(kv: z.output<typeof entry>): { key: string; live: LiveKvEntry } {
   const value = Buffer.from(kv.Value ?? "", "base64");
   const { ModifyIndex: index, Flags: flags, LockIndex: lockIndex } = kv;
   return { key: kv.Key, live: { index, flags, value, session: kv.Session ?? "", lockIndex } };
-}
-
-export function parseFirstKvEntry(text: string): LiveKvEntry | null {
-  const [kv] = z.array(entry).parse(JSON.parse(quoteFlags(text)));
-  return kv === undefined ? null : toLive(kv).live;
 }
 
 const answer = z.object({
@@ -50,13 +47,7 @@ export type TransactionAnswer = {
 
 /** Returns null if the text isn't a response to a transaction. */
 export function parseTransaction(text: string): TransactionAnswer | null {
-  let json: unknown;
-  try {
-    json = JSON.parse(quoteFlags(text));
-  } catch {
-    return null;
-  }
-  const parsed = answer.safeParse(json);
+  const parsed = answer.safeParse(parseKvJson(text));
   if (!parsed.success) return null;
   return {
     results: (parsed.data.Results ?? [])

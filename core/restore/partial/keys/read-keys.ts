@@ -7,7 +7,7 @@ import {
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { transactionOpsMax } from "../contract.ts";
 import { isKeyUsableInTransaction, isKeyUsableInUrlPath, isNameRefused, toKeyPath } from "./keys.ts";
-import { formatGetOperation, type LiveKvEntry, parseFirstKvEntry, parseTransaction } from "./kv-json.ts";
+import { formatGetOperation, type LiveKvEntry, parseKvEntry, parseTransaction } from "./kv-json.ts";
 
 /** The size of 64 values of Consul's default maximum in base64. */
 const answerBytesMax = 64 * 1024 * 1024;
@@ -43,8 +43,8 @@ export async function readLiveKeys(
 
 /**
  * A transaction of reads fails if a key is missing, and names it. It is repeated without that key. It also fails for a
- * refused name, without naming it, and if the names are too long together. Then both halves are read separately, until the refused key is left for
- * reading by path.
+ * refused name, without naming it, and if the names or the values are too large together. Then both halves are read
+ * separately, until a single key is left for reading by path.
  */
 async function readBatch(
   reading: PlanConnection,
@@ -56,14 +56,14 @@ async function readBatch(
   while (remaining.length > 0) {
     const body = `[${remaining.map(formatGetOperation).join(",")}]`;
     const path = `/v1/txn?dc=${encodeURIComponent(datacenter)}&consistent=`;
-    const response = await client.change(path, {
-      method: "PUT",
-      body,
-      token,
-      signal,
-      bytesMax: answerBytesMax,
-    });
-    if (response.status === 413 || (response.status === 400 && isNameRefused(response.text))) {
+    const response = await client
+      .change(path, { method: "PUT", body, token, signal, bytesMax: answerBytesMax })
+      .catch(nullIfTooLarge);
+    if (
+      response === null ||
+      response.status === 413 ||
+      (response.status === 400 && isNameRefused(response.text))
+    ) {
       const half = Math.ceil(remaining.length / 2);
       if (remaining.length === 1) return;
       await readBatch(reading, remaining.slice(0, half), readings);
@@ -92,6 +92,11 @@ async function readBatch(
   }
 }
 
+function nullIfTooLarge(error: unknown): null {
+  if (isAppError(error) && error.reason === "response_too_large") return null;
+  throw error;
+}
+
 async function readByPath(
   { client, datacenter, token, signal }: PlanConnection,
   key: Buffer,
@@ -100,7 +105,7 @@ async function readByPath(
   const times = { firstByteTimeoutMs: 10_000, idleTimeoutMs: 10_000 };
   try {
     const items = client.getItems(path, { token, signal, itemBytesMax: answerBytesMax, ...times });
-    for await (const text of items) return parseFirstKvEntry(`[${text}]`) ?? "absent";
+    for await (const text of items) return parseKvEntry(text).live;
     return "absent";
   } catch (error) {
     if (isPermissionDenied(error)) return "hidden";

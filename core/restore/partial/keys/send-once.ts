@@ -36,8 +36,7 @@ export async function sendKeysOnce(
 
 function toAnswer(chunk: readonly KeyChange[], response: { status: number; text: string }): KeyWriteAnswer {
   const answer = response.status === 200 || response.status === 409 ? parseTransaction(response.text) : null;
-  if (answer === null)
-    return toErrorStatusAnswer(response.status === 200 ? { ...response, status: 502 } : response);
+  if (answer === null) return toErrorStatusAnswer(response);
   if (response.status === 409) {
     const outcomes = answer.errors
       .map(({ at, what }) => {

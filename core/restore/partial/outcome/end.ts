@@ -1,9 +1,10 @@
+import { writeAuditEntryForSource } from "#core/inspect/origin/index.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { keyNamesLead } from "#core/platform/audit/names.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
-import { writeAuditEntryForSource } from "#core/restore/origin/index.ts";
 import { countWrites } from "../names.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { parsePlanItem } from "../plan-files/plan-item.ts";
@@ -22,6 +23,7 @@ export type PartialRestoreEndDeps = {
   store: PartialRestoreStore;
   files: PartialRestoreFiles;
   audit: AuditService;
+  clock: Clock;
 };
 type Ended = {
   row: PartialRestoreRecord;
@@ -35,7 +37,7 @@ const entryCharsMax = 2_000;
 
 /** Writes the outcome of an operation. */
 export async function buildPartialRestoreEnd(
-  { store, files, audit }: PartialRestoreEndDeps,
+  { store, files, audit, clock }: PartialRestoreEndDeps,
   ended: Ended,
 ): Promise<JobEnd> {
   const { row, outcome, facts, subject } = ended;
@@ -45,6 +47,7 @@ export async function buildPartialRestoreEnd(
   const hasWritten = state !== "planned" && state !== "failed";
   const isUndo = state === "undone" || state === "undone-partial";
   const hasSentData = subject.action === "recovery.apply" && facts.counts.applied + facts.counts.unknown > 0;
+  const needsSnapshot = hasSentData || (isUndo && facts.counts.undone + facts.counts.unknown > 0);
   const names = hasWritten ? await readAuditNames(files, ended, isUndo) : [];
   // The outcome has to be recorded even if the plan's files are gone.
   const keyNames = hasWritten ? await readItemNamesText(files, { row, facts, isUndo }).catch(() => "") : "";
@@ -63,7 +66,11 @@ export async function buildPartialRestoreEnd(
     outcome: outcome.audit,
     text: (isUndo ? text : `${text} ${facts.unacceptedText}`.trim()) + keyNames,
     row: async (tx) => {
-      await store.update(row.id, data, tx);
+      await store.update(
+        row.id,
+        needsSnapshot ? { ...data, snapshotDueAt: new Date(clock.nowMs()) } : data,
+        tx,
+      );
       if (hasSentData)
         await writeAuditEntryForSource(
           audit,

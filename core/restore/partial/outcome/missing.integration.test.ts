@@ -61,10 +61,26 @@ it("names a key that the plan has left out, also if the rest already matches", a
     expect(await restore([{ prefix: "shop/" }], token)).toMatchObject({ state: "partial", counts, missing });
 });
 
-it("fails if the snapshot has nothing of the selection", async () => {
-  const keyId = Buffer.from("shop/other").toString("base64url");
-  expect(await restore([{ prefix: "shpo/" }, { keyId }, resolver("z")])).toMatchObject({
+const absentItems = [
+  { prefix: "shpo/" },
+  { keyId: Buffer.from("shop/other").toString("base64url") },
+  resolver("z"),
+];
+
+it("creates no plan if the snapshot has nothing of the selection", async () => {
+  expect(await fixture.plan(absentItems)).toMatchObject({
     state: "failed",
+    canApply: false,
+    outcomeText: expect.stringContaining('Nothing in this snapshot matches "shop/other", "shpo/".'),
+  });
+  expect(await fixture.plan([{ kind: "prepared-query", onlyMissing: true }])).toMatchObject({
+    state: "failed",
+  });
+});
+
+it("names the part of the selection that the snapshot lacks", async () => {
+  expect(await restore([...absentItems, resolver("b")])).toMatchObject({
+    state: "partial",
     missing: { names: ["config-entry:service-resolver/z", "shop/other", "shpo/"] },
   });
 });

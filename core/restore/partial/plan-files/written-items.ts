@@ -1,18 +1,23 @@
 import type { PartialRestoreFiles } from "./files.ts";
 import { type PlanItem, parsePlanItem } from "./plan-item.ts";
-import { loadPlanResults } from "./results.ts";
+import { type ItemResult, loadPlanResults } from "./results.ts";
 
-export type WrittenItem = Pick<PlanItem, "id" | "kind">;
+export type WrittenItem = Pick<PlanItem, "id" | "kind"> &
+  Pick<ItemResult, "result" | "index"> & { isCreated: boolean };
 
-/**
- * The keys and records that had the snapshot's value after a partial restore, whether it wrote them or someone else
- * did.
- */
+/** The keys and records that a partial restore was to write, each with what became of it. */
 export async function* readWrittenItems(files: PartialRestoreFiles, id: string): AsyncGenerator<WrittenItem> {
   const results = await loadPlanResults(files, id);
   for await (const { text } of files.readLines(id, "items")) {
     const item = parsePlanItem(text);
-    const result = results.byItem.get(item.n)?.result;
-    if (item.want !== null && (result === "applied" || result === "matched")) yield item;
+    const result = results.byItem.get(item.n);
+    if (item.want !== null && result !== undefined)
+      yield {
+        id: item.id,
+        kind: item.kind,
+        result: result.result,
+        index: result.index,
+        isCreated: item.action === "create",
+      };
   }
 }

@@ -1,6 +1,7 @@
 import { mayKeepOnlyOneAuthMethod, oneAuthMethodText } from "#core/engine/archive/loadable/index.ts";
 import { formatAclTokenLabel, shortenTokenDescription } from "#core/engine/archive/names.ts";
 import { createUnknownAgentWarning, createVaultWarning, isVaultActive } from "#core/engine/consul/index.ts";
+import { createOriginWarning, type OriginContext } from "#core/inspect/origin/index.ts";
 import { parseConsulVersion } from "#core/kernel/consul/consul-version.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
@@ -9,7 +10,6 @@ import {
   createArchivedFactsCollector,
   createDatacenterNameWarning,
 } from "#core/restore/new-servers/index.ts";
-import { createOriginWarning, type OriginContext } from "#core/restore/origin/index.ts";
 import { type PlanWarning, warnedNamesMax } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import { getAclLinkIds } from "../records/acl.ts";

@@ -1,8 +1,8 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
-import { isAppError } from "#core/kernel/errors.ts";
+import type { OriginContext } from "#core/inspect/origin/index.ts";
+import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import type { OriginContext } from "#core/restore/origin/index.ts";
 import { countWrites, isAclKind, type PlanWarning } from "../contract.ts";
 import { isKeyUsableInTransaction, isKeyUsableInUrlPath, transactionValueBytesMax } from "../keys/keys.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
@@ -18,7 +18,7 @@ import { readSelectedSnapshotData, type SelectedSnapshotData } from "./plan-arch
 import { createPlanChangesTally } from "./plan-changes.ts";
 import { planDeletions } from "./plan-deletions.ts";
 import { type LiveKeys, readSelectedLiveKeys } from "./plan-live.ts";
-import { formatPlanNotes, type PlanNotes } from "./plan-notes.ts";
+import { formatPlanNotes, formatQuotedNames, type PlanNotes } from "./plan-notes.ts";
 import { type PlannedRecords, planRecords, type RecordSources } from "./plan-records.ts";
 import { findPlanWarnings } from "./plan-warnings.ts";
 
@@ -74,6 +74,7 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
       keys,
       records,
     });
+    assertSelectionMatches(choice, wanted, warnings);
     const listedChoiceBytes = warnings.some(({ folders }) => folders !== undefined)
       ? serializeListedChoice(choice)
       : null;
@@ -117,6 +118,23 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
     await items.abandon();
     throw isAppError(reading.signal.reason) ? reading.signal.reason : error;
   }
+}
+
+/** A plan without anything from the snapshot would tell a script that a restore has succeeded. */
+function assertSelectionMatches(
+  { deletions }: PlanChoice,
+  wanted: SelectedSnapshotData,
+  warnings: readonly PlanWarning[],
+): void {
+  const matchCount = wanted.keys.size + wanted.records.length + wanted.elsewhere.size;
+  if (matchCount + deletions.keys.length + deletions.configEntries.length > 0) return;
+  const names = [...wanted.absent.keys, ...wanted.absent.prefixes]
+    .filter((name) => name !== "")
+    .map(formatLatin1KeyLabel);
+  const selection = names.length === 0 ? "the selection" : formatQuotedNames(names);
+  const cause = warnings.find(({ name }) => name === "auth_methods")?.detail;
+  const userMessage = `Nothing in this snapshot matches ${selection}. ${cause ?? "Check the selection, or choose another snapshot."}`;
+  throw new AppError({ code: "invalid_input", userMessage });
 }
 
 /** What was selected but isn't in the plan, except locks, and what exists and was only wanted in case it is missing. */

@@ -289,6 +289,9 @@ it("shows Consul's message for rejected records, and leaves out records that a t
   const failed = await fixture.apply(plan.id);
   expect(failed).toMatchObject({ state: "failed", counts: { refused: 1, applied: 0 } });
   expect((await fixture.items(plan.id))[0]?.resultText).toMatch(/subset/);
-  const missing = await fixture.plan([{ kind: "acl-role", identity: "nobody" }]);
-  expect(missing.notes).toEqual(["1 record you selected isn't in the snapshot."]);
+  const missing = await fixture.plan([
+    { kind: "acl-role", identity: "nobody" },
+    { kind: "config-entry", identity: "service-splitter/web" },
+  ]);
+  expect(missing.notes).toContain("1 record you selected isn't in the snapshot.");
 });

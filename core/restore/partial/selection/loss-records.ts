@@ -22,7 +22,7 @@ export type StoredLossRecords = Datacenter & {
   intendedAcls: readonly { id: string; markedAt: Date | null }[];
   hasEnded: boolean;
   markedBy: string | null;
-  /** How many of its keys and records exist again. */
+  /** How many of its keys and records exist again, and aren't known to be right. */
   backCount: number;
   missing: ExactRecords | null;
 };
@@ -67,9 +67,9 @@ const olderNote = "The loss refers to another snapshot, so these values may be o
 const inexactNote =
   "Snapkeep doesn't know the exact records of this loss, so the plan includes everything that is missing in the selection. Check that none of it was deleted on purpose.";
 
-/** A loss only tracks names. A key that exists again may have an application's default instead of its old value. */
+/** A key that exists again may have an application's default instead of its old value. */
 const describeRewrittenRecords = (count: number): string =>
-  `The plan leaves out ${formatCountWithNoun(count, "key or record that was", "keys and records that were")} written again. Snapkeep hasn't compared the values, which may be an application's defaults. To check them, open the snapshot and choose Compare with now.`;
+  `The plan leaves out ${formatCountWithNoun(count, "key or record that was", "keys and records that were")} written again. The values may be an application's defaults. To check them, open the snapshot and choose Compare with now.`;
 
 function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords {
   const { hasEnded, missing, intendedAcls } = loss;

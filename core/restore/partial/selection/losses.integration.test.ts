@@ -24,7 +24,7 @@ const restoresOf = (snapshotId: string) => partialRestoreWords(() => snapkeep, s
 
 /** The selections of a snapshot's loss: those of `GET /losses`, and those that its page preselects. */
 async function selectionsOf(snapshotId: string) {
-  const loss = (await check()).losses.find(({ snapshot }) => snapshot.snapshotId === snapshotId);
+  const loss = (await check()).losses.find(({ snapshot }) => snapshot?.snapshotId === snapshotId);
   const { comesBack } = await snapkeep.execute("datacenters.pick", {
     clusterId,
     datacenter: "dc1",
@@ -192,7 +192,7 @@ it("a token comes back without the policies and roles whose deletion was marked 
   const earlyPlan = await restores.plan(ofUser);
   expect(earlyPlan.counts.create).toBe(4);
 
-  const [revoked] = (await stored()).losses.filter(({ snapshot }) => snapshot.snapshotId !== snapshotId);
+  const [revoked] = (await stored()).losses.filter(({ snapshot }) => snapshot?.snapshotId !== snapshotId);
   await snapkeep.execute("losses.markIntended", { id: revoked?.id ?? "", reason: "too wide" });
   await expect(restores.apply(earlyPlan.id)).rejects.toThrow("was marked as intended after this plan");
   const ofSnapshot = await restores.plan([{ kind: "acl-token", identity: job.AccessorID }]);

@@ -54,7 +54,7 @@ it.each([
 
   const losses = (await snapkeep.execute("losses.list", dc)).datacenters[0]?.losses ?? [];
   const selections = losses.flatMap((loss) =>
-    loss.snapshot.snapshotId === snapshotId ? loss.selections : [],
+    loss.snapshot?.snapshotId === snapshotId ? loss.selections : [],
   );
   const restores = partialRestoreWords(() => snapkeep, snapshotId);
   const plan = await restores.plan(selections);

@@ -154,8 +154,8 @@ it.each([
   expect(selection.safeParse({ kind: "acl-policy", ...more }).success).toBe(isValid);
 });
 
-it("the plan of a loss says that it doesn't compare what exists again", async () => {
+it("the plan of a loss says that it leaves out what exists again", async () => {
   expect((await choose({ backCount: 40 })).notes).toEqual([
-    expect.stringMatching(/leaves out 40 keys and records .* hasn't compared the values/),
+    expect.stringMatching(/leaves out 40 keys and records .* may be an application's defaults/),
   ]);
 });

@@ -64,10 +64,11 @@ beforeEach(async () => {
       before: null,
     })),
   ];
-  await files.replaceItems(
-    id,
-    items.map((item, n) => JSON.stringify({ n, ...common, ...item })),
-  );
+  const itemsFile = await files.openAppender(id, "items");
+  for (const [n, item] of items.entries())
+    itemsFile.add(Buffer.from(`${JSON.stringify({ n, ...common, ...item })}\n`));
+  await itemsFile.sync();
+  await itemsFile.close();
 });
 
 function run(name: "get" | "value" | "reveal", item = plain) {

@@ -146,7 +146,11 @@ describe("a cluster", () => {
     await deleteTree(fixture.target, "");
     const id = await guarded.plan([{ prefix: "" }]);
     const { execute } = fixture.snapkeep();
-    const asked = await execute("recoveries.request", { id, reason: "a test" });
+    const request = async (planId: string) => {
+      const accepted = (await fixture.get(planId)).warnings.map(({ name }) => name);
+      return execute("recoveries.request", { id: planId, reason: "a test", accepted });
+    };
+    const asked = await request(id);
     expect(asked.waiting).toBe(true);
     expect(await wordsOf(execute("approvals.agree", { id: asked.id }))).toMatch(
       /^forbidden: You can't approve your own/,
@@ -155,9 +159,7 @@ describe("a cluster", () => {
     await execute("approvals.agree", { id: asked.id }, bob);
     expect(await fixture.settled(id)).toMatchObject({ state: "applied", byName: "bob" });
     const small = await guarded.plan(selections);
-    expect(await wordsOf(execute("recoveries.request", { id: small, reason: "a test" }))).toBe(
-      "conflict: This partial restore needs no approval.",
-    );
+    expect(await wordsOf(request(small))).toBe("conflict: This partial restore needs no approval.");
   });
 
   it("that requires approvals since the plan was created rejects it, too", async () => {

@@ -6,9 +6,7 @@ import { clusterId, dc1, dc2, type Stage, waitForJob } from "./stage.ts";
 
 /** Names the cluster, and sets up all safeguards except the drills. */
 export async function protect({ act, runtime, webhookUrl, everyHours }: Stage, admin: Caller): Promise<void> {
-  const { clusters } = await act(admin, "clusters.list", {});
-  const addresses = clusters[0]?.addresses ?? [];
-  await act(admin, "clusters.update", { id: clusterId, name: "demo", addresses, objectiveFollows: true });
+  await act(admin, "clusters.update", { id: clusterId, name: "demo" });
   await waitForJob("both datacenters", async () => {
     await runtime.checkLive();
     const { datacenters } = await act(admin, "clusters.datacenters", {});

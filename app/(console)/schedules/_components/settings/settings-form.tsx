@@ -118,7 +118,7 @@ export function SettingsForm({ dc, part, schedules, retentions, drills, onClose,
       }
       hint={
         effect !== undefined &&
-        (effect.now.deleted > 0 || tab === "retention") && (
+        (effect.now.deleted + effect.now.held > 0 || tab === "retention") && (
           <RetentionEffectHint preview={effect} isChanged={hasNewRules} />
         )
       }

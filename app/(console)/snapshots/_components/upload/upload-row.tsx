@@ -11,7 +11,7 @@ import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
 import { formatBytes, formatRate } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
-import { describeOriginSource } from "#core/restore/origin/names.ts";
+import { describeOriginSource } from "#core/inspect/origin/names.ts";
 import { describeTransferTimeLeft } from "../../_lib/snapshot-text.ts";
 import { cancelOrRemoveUpload } from "../../_lib/upload-runner.ts";
 import { closeUploadDialog, isReadyToUpload, type UploadItem } from "../../_lib/upload-store.ts";

@@ -1,0 +1,19 @@
+// The safety snapshots of `snapkeep restore` have the data of an accident, so `latest --in` must recognize them.
+import { writeFile } from "node:fs/promises";
+import path from "node:path";
+import { isExistingPath } from "./archive-file.ts";
+
+export const safetyFilePrefix = "before-restore-";
+const markSuffix = ".is-safety";
+
+const hasSafetyName = (file: string): boolean => path.basename(file).startsWith(safetyFilePrefix);
+
+/** A safety snapshot with a name of the user's choice gets an empty file next to it. */
+export async function markAsSafetyFile(file: string): Promise<void> {
+  if (!hasSafetyName(file)) await writeFile(`${file}${markSuffix}`, "");
+}
+
+export const isSafetyMark = (file: string): boolean => file.endsWith(markSuffix);
+
+export const isSafetyFile = async (file: string): Promise<boolean> =>
+  hasSafetyName(file) || isExistingPath(`${file}${markSuffix}`);

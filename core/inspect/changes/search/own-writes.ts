@@ -1,0 +1,53 @@
+// Which records of a loss Snapkeep has written itself since the previous snapshot.
+import {
+  findStillMissing,
+  intersectKeys,
+  intersectMissing,
+  type MissingRecordSet,
+  mergeMissing,
+  subtractMissing,
+} from "../losses/missing.ts";
+import type { Observation, OwnWrittenNames } from "./observation.ts";
+
+/** A record can come back with a new ID, so only its type counts. A plan writes an item with its config entry. */
+export function selectWrittenRecords(
+  missing: MissingRecordSet,
+  written: OwnWrittenNames | null,
+): MissingRecordSet {
+  if (written === null) return mergeMissing([]);
+  const { keys, kinds } = written;
+  return intersectMissing(missing, {
+    ...missing,
+    keys: intersectKeys(missing.keys, keys),
+    records: missing.records.filter(
+      ({ kind, isItem }) => kinds.has(kind) || (isItem && kinds.has("config-entry")),
+    ),
+    shortfalls: missing.shortfalls.filter(({ kind }) => kinds.has(kind)),
+  });
+}
+
+/** Whether a snapshot of this time has keys of the loss with other values. */
+export const showsRewrittenKeys = ({ rewrittenPeriod }: MissingRecordSet, takenAt: Date | null): boolean =>
+  rewrittenPeriod !== undefined &&
+  takenAt !== null &&
+  takenAt.getTime() >= rewrittenPeriod.fromMs &&
+  takenAt.getTime() <= rewrittenPeriod.untilMs;
+
+/**
+ * Leaves out what Snapkeep has restored, from whichever snapshot the user chose. A snapshot with the other values doesn't
+ * count, or a rollback to an application's defaults would end their loss.
+ * @param returned the records of `missing` whose names exist again
+ */
+export async function excludeRestored(
+  returned: MissingRecordSet,
+  missing: MissingRecordSet,
+  { restore, base, baseInventory, partial }: Observation,
+): Promise<MissingRecordSet> {
+  let others = returned;
+  if (restore !== null && !showsRewrittenKeys(missing, base?.takenAt ?? null))
+    others = baseInventory === null ? mergeMissing([]) : (await findStillMissing(others, baseInventory)).left;
+  for (const written of partial.restores)
+    if (!showsRewrittenKeys(missing, written.takenAt))
+      others = subtractMissing(others, selectWrittenRecords(others, written));
+  return others;
+}

@@ -1,0 +1,238 @@
+import { expect, it } from "vitest";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { askConsul } from "#testing/consul-http.ts";
+import {
+  alerts,
+  call,
+  channel,
+  check,
+  checkTwice,
+  consul,
+  counts,
+  fill,
+  first,
+  letClockTick,
+  prepareLossFixture,
+  remove,
+  restore,
+  snapkeep,
+  stored,
+  take,
+} from "#testing/fixtures/loss-fixture.ts";
+import { partialRestoreWords, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
+import { restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { clusterId } from "#testing/runtime.ts";
+
+prepareLossFixture();
+
+const folder = "payments/limits/";
+const readPage = () => snapkeep.execute("datacenters.get", { clusterId, datacenter: "dc1" });
+const write = (value: string, count = 20, prefix = folder) =>
+  writeKeys(
+    consul.target(),
+    Array.from({ length: count }, (_, at) => ({ key: `${prefix}${at}`, value })),
+  );
+
+/** Runs the deletion check, and the snapshot that it asks for. */
+async function compare() {
+  await check();
+  await snapkeep.runtime.checkRemovals();
+  await snapkeep.waitForSnapshot((await snapkeep.listRows())[0]?.id ?? "");
+  return (await check()).losses;
+}
+
+async function loseToDefaults(count = 20) {
+  await remove(folder);
+  await checkTwice();
+  await write("default", count);
+  return (await compare())[0];
+}
+
+it("keeps a loss open over an application's defaults, and leads to their differences", async () => {
+  const usual = await channel("usual");
+  await remove(folder);
+  await checkTwice();
+  await usual();
+  await write("default");
+  expect((await check()).losses).toMatchObject([{ parts: [{ count: 20, existsAgain: "uncompared" }] }]);
+  expect((await readPage()).verdict).toMatchObject({ kind: "loss", actions: [{ kind: "take" }, {}, {}] });
+
+  expect(await compare()).toMatchObject([
+    { severity: "warning", selections: [], parts: [{ count: 20, existsAgain: "rewritten" }] },
+  ]);
+  expect(await readPage()).toMatchObject({
+    now: { title: "20 keys exist again with other values" },
+    verdict: {
+      tone: "warning",
+      headline: "dc1 lost payments/limits/: 20 keys exist again with other values",
+      actions: [
+        { kind: "link", href: `/comparisons?a=${first}&b=live&pattern=payments%2Flimits%2F` },
+        { kind: "intended", count: 20 },
+      ],
+    },
+  });
+  expect([await usual(), await alerts()]).toMatchObject([
+    [],
+    [{ detail: expect.stringMatching(/^20 keys exist again with other values/) }],
+  ]);
+  const snapshotCount = (await snapkeep.listRows()).length;
+  await compare();
+  expect(await snapkeep.listRows()).toHaveLength(snapshotCount);
+
+  await fill(folder, 20);
+  await take();
+  expect(await usual()).toMatchObject([{ type: "alarm.resolved", detail: "The records are back." }]);
+});
+
+it("restores only the absent keys with its button, and judges the rest by the usual thresholds", async () => {
+  await remove(folder);
+  await checkTwice();
+  await write("default", 3);
+  await take();
+  const [loss] = (await check()).losses;
+  expect((await readPage()).verdict).toMatchObject({
+    sentence: expect.stringContaining("3 keys exist again with other values."),
+    actions: [{ label: "Restore 17 keys…" }, { label: "Review differences…" }],
+  });
+  expect(await restore(loss)).toBe(17);
+  expect((await askConsul(consul.target(), "GET", `/v1/kv/${folder}0?raw`)).text).toBe("default");
+  expect((await check()).losses).toMatchObject([{ count: 3, severity: "notice", leads: false }]);
+});
+
+it("stays large while a wiped datacenter has defaults", async () => {
+  await take(4 * hourMs);
+  await remove("app/");
+  await checkTwice();
+  await write("default", 100, "app/");
+  expect(await compare()).toMatchObject([{ count: 100, severity: "critical" }]);
+  expect(await alerts()).toMatchObject([{ title: "dc1 in default has lost 100 of 180 keys." }]);
+});
+
+it("ends when Snapkeep restores the values, and reopens with the undo", async () => {
+  const loss = await loseToDefaults();
+  const { plan, apply, undo } = partialRestoreWords(() => snapkeep, first);
+  const { id } = await plan([{ prefix: folder }]);
+  await apply(id);
+  expect(await counts()).toEqual([]);
+  await take();
+  await check();
+  await undo(id);
+  expect(await compare()).toMatchObject([{ id: loss?.id, parts: [{ count: 20, existsAgain: "rewritten" }] }]);
+});
+
+it("ends with a full restore of older values, but not with one of the defaults", async () => {
+  await write("newer");
+  await take();
+  const loss = await loseToDefaults();
+  const withDefaults = await take();
+  letClockTick();
+  await restoreWords(() => snapkeep, first).restore();
+  expect(await counts()).toEqual([]);
+  await restoreWords(() => snapkeep, withDefaults).restore();
+  await take();
+  expect((await stored()).losses).toMatchObject([{ id: loss?.id, count: 20, severity: "warning" }]);
+});
+
+it("reopens when a rollback brings the defaults back", async () => {
+  const loss = await loseToDefaults();
+  await take();
+  letClockTick();
+  const restores = restoreWords(() => snapkeep, first);
+  const { id } = await restores.restore();
+  expect(await counts()).toEqual([]);
+  const input = { id, confirmDatacenter: "dc1", reason: "doubts" };
+  await restores.ended((await snapkeep.execute("restores.returnToSafety", input)).id);
+  await take();
+  expect((await stored()).losses).toMatchObject([{ id: loss?.id, count: 20, severity: "warning" }]);
+});
+
+it("ends when it is marked as intended", async () => {
+  const loss = await loseToDefaults();
+  await snapkeep.execute("losses.markIntended", { id: loss?.id ?? "", count: 20, reason: "New limits" });
+  await take();
+  expect(await counts()).toEqual([]);
+});
+
+it("reports the deletion of the other values as a loss of its own", async () => {
+  const loss = await loseToDefaults();
+  const latestId = await take();
+  await remove(folder);
+  const [later, earlier] = (await checkTwice()).losses;
+  expect([later?.snapshot?.snapshotId, earlier?.id]).toEqual([latestId, loss?.id]);
+  await restore(later);
+  expect(await compare()).toMatchObject([{ id: loss?.id, parts: [{ existsAgain: "rewritten" }] }]);
+});
+
+it.each<[string, number[], { before?: () => Promise<unknown>; after?: () => Promise<unknown> }]>([
+  ["ordinary keys", [20], {}],
+  ["keys that changed in one interval", [20], { before: () => take().then(() => write("1")) }],
+  [
+    "keys that changed in both intervals",
+    [],
+    {
+      async before() {
+        await write("1");
+        await take();
+        await write("2");
+      },
+    },
+  ],
+  [
+    "keys whose deploy a partial restore has undone",
+    [20],
+    {
+      async before() {
+        await write("bad");
+        await take();
+        const { plan, apply } = partialRestoreWords(() => snapkeep, first);
+        await apply((await plan([{ prefix: folder }])).id);
+      },
+    },
+  ],
+  [
+    "keys whose deploy a full restore has undone",
+    [20],
+    {
+      async before() {
+        await write("bad");
+        await take();
+        letClockTick();
+        await restoreWords(() => snapkeep, first).restore();
+      },
+    },
+  ],
+  ["Vault's storage", [], { before: () => call("PUT", "kv/payments/core/keyring", "x") }],
+  [
+    "a key that is a lock now",
+    [19],
+    {
+      async after() {
+        const { ID } = await call<{ ID: string }>("PUT", "session/create", {});
+        await call("PUT", `kv/${folder}0?acquire=${ID}`, "held");
+      },
+    },
+  ],
+])("compares or accepts the names of %s", async (_, left, { before, after }) => {
+  await before?.();
+  await take();
+  await remove(folder);
+  await checkTwice();
+  await write("other");
+  await after?.();
+  expect((await compare()).map(({ count }) => count)).toEqual(left);
+});
+
+it.each([
+  ["the deletion check", check, []],
+  ["a snapshot", () => take(minuteMs), [20]],
+])("sends nothing if %s catches a deploy that rewrites a folder", async (_, look, left) => {
+  const usual = await channel("usual");
+  await remove(folder);
+  await look();
+  await write("new");
+  await compare();
+  await checkTwice();
+  await take();
+  await snapkeep.runtime.checkRemovals();
+  expect([await counts(), await usual()]).toEqual([left, []]);
+});

@@ -1,0 +1,42 @@
+import type { AlertFinding, ConditionContext } from "./condition.ts";
+import { createLinkAction, destinationsLinkAction } from "./condition-text.ts";
+
+/** Finds what the settings file says, but isn't in effect, and the other way round. */
+export function findSettingsFileAlerts({ ask: { managed } }: ConditionContext): AlertFinding[] {
+  const doubt = managed.getSettingsFileWarning();
+  const { keptFields, refusedMoves } = managed.getDeviations();
+  const findings: AlertFinding[] = [];
+  if (doubt !== null)
+    findings.push({
+      content: {
+        severity: "warning",
+        title: "Part of the settings file has no effect.",
+        detail: `${doubt} Fix this when you next edit the file, or Snapkeep won't start.`,
+        action: createLinkAction("Schedules", "/schedules"),
+        canWait: true,
+      },
+    });
+  if (refusedMoves.length > 0)
+    findings.push({
+      id: "move",
+      content: {
+        severity: "warning",
+        title: "A new location in the settings file wasn't applied.",
+        detail: refusedMoves.join(" "),
+        action: destinationsLinkAction,
+        canWait: true,
+      },
+    });
+  if (keptFields.length > 0)
+    findings.push({
+      id: "kept",
+      content: {
+        severity: "notice",
+        title: "Some saved settings aren't in the settings file.",
+        detail: `These fields differ from their defaults. ${keptFields.join("; ")}. Add each field to its entry, with the value that you want.`,
+        action: createLinkAction("What to do", "/manual/settings#settings-from-a-file"),
+        canWait: true,
+      },
+    });
+  return findings;
+}

@@ -1,0 +1,29 @@
+import { z } from "zod";
+import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { upgradeLosses } from "#core/inspect/changes/index.ts";
+import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { convertOldShapes } from "./old-shapes.ts";
+
+type Deps = Parameters<typeof upgradeLosses>[0] & { db: Database; box: SecretBox };
+
+export const dataMigrationsSettingKey = "migrations.data";
+const storedNames = defineStoredJson("the finished migrations of stored data", z.array(z.string()));
+
+/** The names are stored. Each step can be repeated, because a crash can come before its name is written. */
+const steps: Record<string, (deps: Deps) => Promise<void>> = {
+  "losses in rows": upgradeLosses,
+  "old shapes": convertOldShapes,
+};
+
+/** Runs the migrations that SQL can't express, each once, so that reads only know today's shapes. */
+export async function migrateStoredData(deps: Deps): Promise<void> {
+  const { prisma } = deps.db;
+  const finishedNames = storedNames.readOr(await readSetting(prisma, dataMigrationsSettingKey), []);
+  for (const [name, migrate] of Object.entries(steps)) {
+    if (finishedNames.includes(name)) continue;
+    await migrate(deps);
+    finishedNames.push(name);
+    await writeSetting(prisma, dataMigrationsSettingKey, JSON.stringify(finishedNames));
+  }
+}

@@ -1,0 +1,37 @@
+import type { Env } from "#core/kernel/env.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import type { LocalRuntime } from "../commands/local.ts";
+import { checkEntries, findUnknownClusters } from "../settings-file/check-entries.ts";
+import { tryReadSettingsFile } from "../settings-file/read-settings-file.ts";
+import { isBeforeFirstStart } from "./check-settings.ts";
+import type { DoctorFinding } from "./finding.ts";
+
+const toFindings = (result: DoctorFinding["result"], texts: readonly string[]): DoctorFinding[] =>
+  texts.map((text) => ({ name: "settings file", result, text: ensureFullStop(text) }));
+
+/** The part of the check that needs no database. */
+export async function checkSettingsFile(env: Env): Promise<DoctorFinding[]> {
+  const file = env.SNAPKEEP_SETTINGS;
+  if (file === undefined) return [];
+  const read = tryReadSettingsFile(file);
+  const faults = [
+    ...("faults" in read ? read.faults : read.doubts),
+    ...(await checkEntries(read.rawSettings, env, isBeforeFirstStart(env))),
+  ];
+  return faults.length === 0
+    ? [{ name: "settings file", result: "pass", text: file }]
+    : toFindings("block", faults);
+}
+
+export async function compareSettingsFileWithDatabase(
+  env: Env,
+  local: LocalRuntime,
+): Promise<DoctorFinding[]> {
+  if (env.SNAPKEEP_SETTINGS === undefined) return [];
+  const read = tryReadSettingsFile(env.SNAPKEEP_SETTINGS);
+  const isSaved = async (name: string) => (await local.clusters.findIdByNameOrId(name)) !== null;
+  return [
+    ...toFindings("block", await findUnknownClusters(read.rawSettings, isSaved)),
+    ...toFindings("warning", "faults" in read ? [] : await local.listRefusedMoves(read)),
+  ];
+}

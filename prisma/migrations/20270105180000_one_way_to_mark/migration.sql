@@ -1,0 +1,1 @@
+UPDATE "Approval" SET "operation" = 'losses.markIntended' WHERE "operation" = 'removals.confirm';
