@@ -178,6 +178,7 @@ test("recurring deletions leave the page green, and a loss among them has the sa
   await page.keyboard.type("the search has moved");
   await press(page.getByRole("button", { name: "Mark as intended", exact: true }));
   await expect(parts.glyph).toHaveAttribute("data-tone", "good");
+  await expect(page.getByText(/marked the deletion of .* as intended/).first()).toBeVisible();
 });
 
 test("after all keys were deleted and a snapshot was taken, the page is red and offers the last complete snapshot", async () => {

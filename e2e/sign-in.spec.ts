@@ -173,6 +173,8 @@ test("a code is required after the password; each code and recovery code works o
   const codes = dialog.getByRole("list", { name: "Recovery codes" }).locator("code");
   await expect(codes).toHaveCount(10);
   const [recoveryCode] = (await codes.allTextContents()).map((code) => noteSecret(code));
+  // They are shown only once, so a slip of the finger must not close them.
+  await dialog.getByRole("button", { name: "Download" }).press("Escape");
   await dialog.getByRole("button", { name: "I have saved them" }).click();
   await signOut(tab);
 

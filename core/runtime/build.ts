@@ -125,7 +125,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const workers = createWorkers({ ...services, scheduler, reserve, openIntents, chainWatch, repeats });
   workers.start();
 
-  const sessions = createSessions({ access, audit, clock });
+  const sessions = createSessions({ access, audit, clock, log });
   const commands = createCommandCaller();
   let isStopping = false;
 

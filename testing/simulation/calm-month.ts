@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect } from "vitest";
 import { type Repeat, rebuildCronForRepeat } from "#app/_ui/timetable/repeats.ts";
-import { defaultBackupPlan } from "#app/(console)/schedules/_lib/default-schedules.ts";
+import { buildDefaultBackupPlan } from "#app/(console)/schedules/_lib/default-schedules.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { clusterId } from "../runtime.ts";
 import { isSoaking } from "../seed.ts";
@@ -43,7 +43,7 @@ async function liveThroughRun(world: BucketWorld, lateMinutes: number): Promise<
 
 /** A team accepts the setup's plan, chooses a preset after the first run, and returns to the plan a month later. */
 export async function liveCalmMonth(world: BucketWorld, repeat: Repeat): Promise<void> {
-  const { schedule, retention, drill } = defaultBackupPlan;
+  const { schedule, retention, drill } = buildDefaultBackupPlan("UTC");
   const save = (changes: Partial<typeof schedule> = {}) =>
     world.snapkeep.execute("schedules.save", { clusterId, ...schedule, ...changes, retention });
   const cluster = { id: clusterId, name: "default", addresses: [world.consulAddress] };
@@ -66,7 +66,7 @@ export async function liveCalmMonth(world: BucketWorld, repeat: Repeat): Promise
 
 /** A program takes a snapshot each day, with the API's objective of 24 hours. The clocks change on the last day. */
 export async function liveMonthWithoutSchedule(world: BucketWorld): Promise<void> {
-  await world.snapkeep.execute("retention.save", { clusterId, ...defaultBackupPlan.retention });
+  await world.snapkeep.execute("retention.save", { clusterId, ...buildDefaultBackupPlan("UTC").retention });
   for (const [day, { lateMinutes, restarts }] of chances(31).entries()) {
     if (restarts) await world.restart();
     const minutes = day % 2 === 0 ? lateMinutes : -lateMinutes;

@@ -12,7 +12,8 @@ type FrameProps = {
   children: ReactNode;
 };
 
-type FormDialogProps = Omit<FrameProps, "title"> & Pick<ModalProps, "title" | "fullScreen" | "yOffset">;
+type FormDialogProps = Omit<FrameProps, "title"> &
+  Pick<ModalProps, "title" | "fullScreen" | "yOffset" | "closeOnEscape">;
 
 /** A dialog around forms. A click outside doesn't close it, so nothing typed is lost. */
 export function FormDialog({ size = 480, ...frame }: FormDialogProps) {
@@ -21,14 +22,14 @@ export function FormDialog({ size = 480, ...frame }: FormDialogProps) {
 
 export type ActionDialogProps = ActionFormProps &
   FrameProps & {
-    /** Replaces the form after the action, for example with a secret that is shown once. */
+    /** Replaces the form after the action, for example with a secret that is shown once. Escape doesn't close it. */
     result?: ReactNode;
   };
 
 /** A dialog for one action, with a question or a form. */
 export function ActionDialog({ opened, title, size, result, ...form }: ActionDialogProps) {
   return (
-    <FormDialog opened={opened} onClose={form.onClose} title={title} size={size}>
+    <FormDialog opened={opened} onClose={form.onClose} title={title} size={size} closeOnEscape={!result}>
       {result ?? <ActionForm {...form} />}
     </FormDialog>
   );

@@ -77,6 +77,18 @@ it("other teams' writes to Consul write no backup between two snapshots", async 
   expect(listBackupFiles()).toEqual(filesBefore);
 });
 
+it("a program that only reads with its API token, such as Prometheus, writes no backup", async () => {
+  const { text } = await snapkeep.execute("tokens.create", { name: "reader", grants: [{ role: "viewer" }] });
+  await passTenMinutes();
+  const filesBefore = listBackupFiles();
+  for (let round = 0; round < 3; round += 1) {
+    await snapkeep.runtime.identifyCaller(new Headers({ authorization: `Bearer ${text}` }), "127.0.0.1");
+    await passTenMinutes();
+  }
+  expect(listBackupFiles()).toEqual(filesBefore);
+  expect((await snapkeep.execute("tokens.list", {})).tokens[0]?.lastUsedBy).toBe("127.0.0.1");
+});
+
 it("a destination that was emptied meanwhile gets its backup again", async () => {
   rmSync(path.join(disk, "snapkeep-database"), { recursive: true });
   await passTenMinutes();

@@ -3,10 +3,12 @@
 import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { Origin } from "./contract.ts";
 
+export const describeUnnamedSource = ({ kind }: Pick<Origin, "kind">): string =>
+  kind === "unknown" ? "a file of unknown origin" : "another datacenter";
+
 /** What follows "data from" if a snapshot isn't the target's own, such as `production/dc1`. */
 export function describeOriginSource({ kind, source }: Origin, formatLabel: DatacenterLabeler): string {
-  if (kind === "unknown") return "a file of unknown origin";
-  if (source === null) return "another datacenter";
+  if (kind === "unknown" || source === null) return describeUnnamedSource({ kind });
   const { clusterName, datacenter } = source;
   if (datacenter === null) return clusterName === "" ? "another datacenter" : clusterName;
   return formatLabel({ ...source, datacenter });

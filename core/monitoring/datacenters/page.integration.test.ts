@@ -96,6 +96,7 @@ describe("the page of a datacenter", () => {
     const { verdict, now, pickedId } = await look();
     expect(verdict).toMatchObject({ kind: "loss", tone: "warning", headline: "dc1 lost payments/routes/" });
     expect([verdict.actions[0]?.label, now.title]).toEqual(["Restore 30 keys…", "30 keys are missing"]);
+    expect(verdict.actions.at(-1)?.label).toBe("Mark as intended…");
     expect((await timeline()).rows[0]).toMatchObject({
       kind: "loss",
       detail: "30 keys",

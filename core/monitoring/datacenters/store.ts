@@ -154,6 +154,7 @@ export function createDatacenterStore(db: Database) {
           firstByteSentAt: true,
           snapshotTakenAt: true,
           returnOf: true,
+          originJson: true,
           byName: true,
           approvedByName: true,
           reason: true,

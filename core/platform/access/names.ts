@@ -33,3 +33,8 @@ export const buildSetupLink = (baseUrl: string, token: string): string =>
 /** Follows "Two-factor authentication is required." Many providers don't report it even if the user has used it. */
 export const describeUnreportedTwoFactor = (provider: string): string =>
   `${provider} didn't report it for this session. Sign in there with two-factor authentication. If you already did, ask an administrator to record in the sign-in policy that ${provider} enforces it.`;
+
+/** The audit log can't be divided by cluster, so an auditor of one cluster would only be a viewer. */
+export const isRoleOnlyForAllClusters = (role: string): boolean => role === "auditor";
+export const limitedAuditorText =
+  "An auditor can only read the audit log with a role for all clusters. Give the role for all clusters, or choose viewer";

@@ -128,13 +128,15 @@ function createSignInQueries(db: Database) {
 
     listSessions: (userId: string, now: Date, tx: Tx = db.prisma) =>
       tx.session.findMany({ where: { userId, expiresAt: { gt: now } }, orderBy: { createdAt: "desc" } }),
-    /** @param exceptId a session to keep. @returns the number of ended sessions */
-    endSessions: async (userId: string, exceptId: string | null, tx: Tx = db.prisma) =>
-      (
-        await tx.session.deleteMany({
-          where: { userId, ...(exceptId === null ? {} : { NOT: { id: exceptId } }) },
-        })
-      ).count,
+    /**
+     * Also ends the sign-ins that wait for their code, which the sign-in library stores with the user's ID as their value.
+     * @param exceptId a session to keep. @returns the number of ended sessions
+     */
+    async endSessions(userId: string, exceptId: string | null, tx: Tx = db.prisma): Promise<number> {
+      await tx.verification.deleteMany({ where: { value: userId } });
+      const where = { userId, ...(exceptId === null ? {} : { NOT: { id: exceptId } }) };
+      return (await tx.session.deleteMany({ where })).count;
+    },
     endSession: async (userId: string, id: string, tx: Tx = db.prisma) =>
       (await tx.session.deleteMany({ where: { userId, id } })).count === 1,
     findSession: (id: string, tx: Tx = db.prisma) => tx.session.findUnique({ where: { id } }),

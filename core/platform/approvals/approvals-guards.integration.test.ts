@@ -30,12 +30,11 @@ const asked: ApprovalChangeRequest = {
   state: "1",
 };
 const copies = { operation: "copies.save" };
-type Account = Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">;
+type Account = Pick<UserView, "id" | "grants" | "disabledAt">;
 const account = (id = "bob", role: Role = "administrator", scope: Scope = everywhere): Account => ({
   id,
   grants: [{ role, ...scope }],
   disabledAt: null,
-  mustChangePassword: false,
 });
 
 let fixture: ApprovalFixture;
@@ -107,13 +106,6 @@ describe("a change", () => {
     ["doesn't wait for its own user", account("ada"), ada, {}, false],
     ["doesn't wait for the creator of its token", account("ada"), tokenOf("ada"), {}, false],
     ["doesn't wait for a disabled user", { ...account(), disabledAt: at(0).toISOString() }, ada, {}, false],
-    [
-      "doesn't wait for a user who has never signed in",
-      { ...account(), mustChangePassword: true },
-      ada,
-      {},
-      false,
-    ],
     ["doesn't wait for a user without the permission", account("bob", "restorer"), ada, {}, false],
     ["doesn't wait for a user of another datacenter", account("bob", "administrator", dc2), ada, {}, false],
     ["to a destination waits for a user of all clusters", account(), ada, copies, true],

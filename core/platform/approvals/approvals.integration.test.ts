@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { refusal } from "#testing/refusal.ts";
 import {
@@ -9,7 +8,6 @@ import {
   startRuntime,
   systemCaller,
   type TestRuntime,
-  testRequest,
   type UserCaller,
 } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
@@ -93,19 +91,11 @@ describe("approvals themselves", () => {
     const off = { ...one, restoreApproval: "none" as const };
     expect(await snapkeep.execute("clusters.update", off, ada)).toMatchObject({ restoreApproval: "none" });
 
-    // A user who never signed in may not be real, so they don't count as an approver.
-    const { id, password } = await snapkeep.execute("people.create", {
+    // A one-time password must not help, because an administrator can give the other one a new one at any time.
+    const { id } = await snapkeep.execute("people.create", {
       name: "carol",
       grants: [{ role: "administrator" }],
     });
-    const another = await guarded("with-carol");
-    await snapkeep.execute("clusters.remove", { id: another.id }, ada);
-    const signIn = {
-      username: "carol",
-      password: password ?? "",
-      newPassword: noteSecret("a pass phrase of her own"),
-    };
-    await snapkeep.runtime.sessions.signIn(signIn, new Headers(), testRequest());
 
     const { id: clusterId, ...rest } = await guarded("guarded");
     const change = { ...rest, id: clusterId, restoreApproval: "none" as const };

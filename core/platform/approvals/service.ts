@@ -67,7 +67,7 @@ export function createApprovalService(deps: {
   clusters: Pick<ClusterService, "readNames" | "get">;
   box: SecretBox;
   clock: Clock;
-  listUsers: () => Promise<Pick<UserView, "id" | "grants" | "disabledAt" | "mustChangePassword">[]>;
+  listUsers: () => Promise<Pick<UserView, "id" | "grants" | "disabledAt">[]>;
   /** The permission that an operation requires. */
   getRequiredPermission: (operation: string) => Permission;
   /** @returns null if the plan of a partial restore is gone or was used. */
@@ -112,7 +112,10 @@ export function createApprovalService(deps: {
     return verdict?.allowed === false ? verdict.reason : null;
   }
 
-  /** Whether a change that needs approval waits for it. Users who have never signed in can't give it. */
+  /**
+   * Whether a change that needs approval waits for it. A user with a one-time password counts as an approver, or
+   * resetting that user's password would be enough to act without approval.
+   */
   async function mustWaitForApprover(
     change: RequestTarget & Pick<ApprovalChangeRequest, "skipWithoutApprover">,
     caller: Caller,
@@ -120,10 +123,9 @@ export function createApprovalService(deps: {
     if (change.skipWithoutApprover !== true) return true;
     const { permission, places: scopes } = getRequiredAccess(change);
     return (await deps.listUsers()).some(
-      ({ id, grants, disabledAt, mustChangePassword }) =>
+      ({ id, grants, disabledAt }) =>
         id !== findCallerUserId(caller) &&
         disabledAt === null &&
-        !mustChangePassword &&
         evaluateAccess({ grants }, permission, scopes).allowed,
     );
   }

@@ -145,6 +145,8 @@ export const auditPage = z.object({
   totalIsExact: z.boolean(),
   /** The number of matches before this page, for "Rows 101 to 200 of 312"; at most `countMax`. */
   offset: z.number(),
+  /** If nothing matches: the words of `q` that no entry has. Without them, there can be matches. */
+  unmatchedWords: z.array(z.string()),
   /** The number of entries in the log, without the filter and without archived ones. */
   all: z.number(),
   nextCursor: z.string().nullable(),

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { grantSchema, grantsSchema } from "#core/platform/access/contract.ts";
+import { grantSchema, newGrantsSchema } from "#core/platform/access/contract.ts";
 import { lifeDaysMax } from "./names.ts";
 
 export * from "./names.ts";
@@ -9,7 +9,7 @@ export const createTokenInput = z.object({
     .string()
     .trim()
     .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,59}$/, "Use 1 to 60 letters, digits, dots, dashes or underscores"),
-  grants: grantsSchema.min(1, "Select a role"),
+  grants: newGrantsSchema.min(1, "Select a role"),
   /** The days until it expires. null: never. */
   lifeDays: z.coerce.number().int().min(1).max(lifeDaysMax).nullable().default(90),
 });

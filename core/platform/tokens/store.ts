@@ -1,5 +1,5 @@
 import type { ApiToken } from "#core/engine/db/generated/client.ts";
-import type { Database, Tx } from "#core/engine/db/index.ts";
+import { countRowAsBookkeeping, type Database, type Tx } from "#core/engine/db/index.ts";
 
 export type TokenRow = ApiToken;
 
@@ -18,7 +18,10 @@ export function createTokenStore(db: Database) {
     revoke: (id: string, revokedAt: Date, tx: Tx) =>
       tx.apiToken.update({ where: { id }, data: { revokedAt } }),
     recordUse: (id: string, lastUsedAt: Date, lastUsedBy: string) =>
-      prisma.apiToken.update({ where: { id }, data: { lastUsedAt, lastUsedBy } }),
+      db.transaction(async (tx) => {
+        await tx.apiToken.update({ where: { id }, data: { lastUsedAt, lastUsedBy } });
+        countRowAsBookkeeping(db);
+      }),
     recordUnservedRequest: (id: string, unservedAt: Date, unservedRequest: string) =>
       prisma.apiToken.update({ where: { id }, data: { unservedAt, unservedRequest } }),
   };

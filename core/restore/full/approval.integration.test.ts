@@ -251,6 +251,11 @@ describe("if a cluster's restores need an approval", () => {
     await approve(other, bob);
     await ended(other);
     aheadMs = 3_600_000;
+    // The page says so before its form.
+    expect(await snapkeep.execute("restores.get", { id: other })).toMatchObject({
+      canReturn: false,
+      whyNoReturn: expect.stringContaining("require approval"),
+    });
     expect(await refusal(snapkeep.execute("restores.returnToSafety", { ...back, id: other }, ada))).toMatch(
       /^conflict: Monitoring has ended, and restores in this cluster require approval\./,
     );

@@ -178,6 +178,8 @@ export const restoreRow = z.object({
   approvedByName: z.string().nullable(),
   startedAt: z.string(),
   finishedAt: z.string().nullable(),
+  /** Without the wait for approval. null until it has ended, and if it was never approved. */
+  durationMs: z.number().nullable(),
   bytesSent: z.number(),
   bytesTotal: z.number(),
   /** The answer of `PUT /v1/snapshot`; null when none came. */

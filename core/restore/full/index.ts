@@ -5,5 +5,7 @@ export { createPreflightChecks } from "./preflight/preflight.ts";
 export { createPreflightService } from "./preflights.ts";
 export { parseOpenRepairs } from "./repairs/service.ts";
 export type { RestoreAnnouncement } from "./run/deps.ts";
+export { describeFullRestore } from "./sentence.ts";
 export { createRestoreService, type RestoreService } from "./service.ts";
 export { createRestoreStore, type RestoreRecord, type RestoreStore } from "./store.ts";
+export { parseRestoreOrigin } from "./stored-origin.ts";

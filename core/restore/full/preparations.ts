@@ -77,12 +77,12 @@ export function createRestoreJobPreparer(deps: Deps) {
     return { id: created.id, start: jobs.createStarter(created, secrets) };
   }
 
-  /** Whether a rollback needs no further approval: during the monitoring, and for as long if the outcome is unknown. */
-  async function mayRollBackWithoutApproval(restore: RestoreRecord, clusterId: string): Promise<boolean> {
+  /** The approval of a restore covers its rollback during the monitoring, and for as long if the outcome is unknown. */
+  async function isRollbackApprovalNeeded(restore: RestoreRecord): Promise<boolean> {
     const isWatched = restore.phase === "watching" && (restore.watchUntil?.getTime() ?? 0) > clock.nowMs();
     const sinceEndMs = Math.abs(clock.nowMs() - (restore.finishedAt?.getTime() ?? 0));
     const isOpen = restore.state === "unknown" && sinceEndMs <= deps.watchMs;
-    return isWatched || isOpen || !(await needsApproval(clusterId));
+    return !isWatched && !isOpen && restore.clusterId !== null && needsApproval(restore.clusterId);
   }
 
   return {
@@ -92,10 +92,9 @@ export function createRestoreJobPreparer(deps: Deps) {
     request: (input: z.output<typeof startRestoreInput>, by: Requester, tx: Tx) =>
       prepareRestoreOrRequest(input, by, true, tx),
 
-    /**
-     * A rollback: restores the safety snapshot of a restore into the same datacenter. The approval of the restore also
-     * covers its rollback during the monitoring.
-     */
+    isRollbackApprovalNeeded,
+
+    /** A rollback: restores the safety snapshot of a restore into the same datacenter. */
     async prepareRollback(
       input: z.output<typeof rollbackInput>,
       by: Requester,
@@ -108,15 +107,12 @@ export function createRestoreJobPreparer(deps: Deps) {
       const parts = {
         sentLater: await store.findLaterRestoreKind(restore, tx),
         isOtherConsul: await wereClusterAddressesReplaced(clusters, restore),
+        needsApproval: await isRollbackApprovalNeeded(restore),
         nowMs: clock.nowMs(),
       };
       const obstacle = findRollbackObstacle(restore, await findSafetySnapshot(restore), parts);
       if (obstacle !== null || safetySnapshotId === null || clusterId === null)
         throw createConflictError(obstacle ?? "This restore can't be rolled back.");
-      if (!(await mayRollBackWithoutApproval(restore, clusterId)))
-        throw createConflictError(
-          "Monitoring has ended, and restores in this cluster require approval. Request a restore of the safety snapshot.",
-        );
       await newRows.assertNoOtherWriter(clusterId, datacenter, tx);
       const { reason, withoutSafetyReason } = input;
       assertMaySkipSafety(withoutSafetyReason, await checkMaySkipSafety(deps, restore, []));

@@ -44,6 +44,18 @@ const toIsoOrNull = (date: Date | null): string | null => date?.toISOString() ??
 
 type RowParts = { isRolledBack: boolean; reach: Reach };
 
+function computeDurationMs({
+  state,
+  approvalExpiresAt,
+  approvedAt,
+  startedAt,
+  finishedAt,
+}: RestoreRecord): number | null {
+  const runSince = approvalExpiresAt === null ? startedAt : approvedAt;
+  if (runSince === null || finishedAt === null || state === "declined" || state === "expired") return null;
+  return finishedAt.getTime() - runSince.getTime();
+}
+
 export function toRestoreRow(
   row: RestoreRecord,
   live: RestoreProgress | null,
@@ -55,6 +67,7 @@ export function toRestoreRow(
     snapshotDatacenter: redactHiddenDatacenter(row, origin, reach),
     origin: redactHiddenOrigin(origin, reach),
     isRolledBack,
+    durationMs: computeDurationMs(row),
     phase: live?.phase ?? row.phase,
     bytesSent: live !== null && live.bytesSent > 0 ? live.bytesSent : row.bytesSent,
     watchUntil: row.phase === "watching" ? row.watchUntil : null,
@@ -71,6 +84,8 @@ export type RestoreDetailParts = RowParts & {
   sentLater: SentLater;
   /** The cluster no longer has the addresses of this restore. */
   isOtherConsul: boolean;
+  /** The restore's approval no longer covers its rollback. */
+  needsApproval: boolean;
   withoutSafety: WithoutSafety;
   authMethods: SavedAuthMethods | null;
   /** The checks of its preflight. */
@@ -220,7 +235,7 @@ export function computeMsSinceSent({ firstByteSentAt }: RestoreRecord, nowMs: nu
 export function findRollbackObstacle(
   row: RestoreRecord,
   safety: SnapshotDetail | null,
-  { sentLater, isOtherConsul, nowMs }: SinceThen,
+  { sentLater, isOtherConsul, needsApproval, nowMs }: SinceThen & Pick<RestoreDetailParts, "needsApproval">,
 ): string | null {
   if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so there is nothing to roll back.";
   if (row.state === "running" || row.state === "interrupted" || row.state === "waiting")
@@ -234,6 +249,8 @@ export function findRollbackObstacle(
     return "Another restore has run since then. Start a new restore of the safety snapshot to review the impact first.";
   if (isOtherConsul)
     return `${otherConsulText}. Start a new restore of the safety snapshot to review the impact first.`;
+  if (needsApproval)
+    return "Monitoring has ended, and restores in this cluster require approval. Request a restore of the safety snapshot.";
   if (computeMsSinceSent(row, nowMs) <= rollbackForMs) return null;
   return "This restore is more than a day old. Start a new restore of the safety snapshot to review the impact first.";
 }

@@ -103,6 +103,19 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     restore.returnOf === null ? restore : loadOriginalRestore(await loadRecord(restore.returnOf));
   const findSafetySnapshot = async ({ safetySnapshotId }: RestoreRecord) =>
     safetySnapshotId === null ? null : snapshots.get(safetySnapshotId).catch(nullIfExpected);
+  const { isRollbackApprovalNeeded, ...preparer } = createRestoreJobPreparer({
+    snapshots,
+    clusters,
+    store,
+    watchMs,
+    clock,
+    runner,
+    jobs,
+    newRows,
+    loadRecord,
+    findSafetySnapshot,
+    findRepeatedRequest: approvals.findRepeatedRequest,
+  });
 
   return {
     loadRecord,
@@ -153,6 +166,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         returns: await store.listRollbacks(id),
         sentLater: await store.findLaterRestoreKind(restore),
         isOtherConsul: await wereClusterAddressesReplaced(clusters, restore),
+        needsApproval: await isRollbackApprovalNeeded(restore),
         withoutSafety: await checkMaySkipSafety(deps, restore, []),
         authMethods: await authMethods.readSaved(restore),
         lines,
@@ -172,19 +186,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     /** Takes too long for a transaction. @throws AppError `invalid_input`. */
     assertTokenAfter: newRows.assertNewTokenInSnapshot,
-    ...createRestoreJobPreparer({
-      snapshots,
-      clusters,
-      store,
-      watchMs,
-      clock,
-      runner,
-      jobs,
-      newRows,
-      loadRecord,
-      findSafetySnapshot,
-      findRepeatedRequest: approvals.findRepeatedRequest,
-    }),
+    ...preparer,
 
     async approve(id: string, approver: Caller, tx: Tx): Promise<PreparedJob> {
       jobs.assertNotStopping();

@@ -1,5 +1,6 @@
 import { createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
+import type { Logger } from "#core/kernel/logger.ts";
 import type { AuditedAction, Caller, RequestContext } from "#core/kernel/operations/operation.ts";
 import { parseInput } from "#core/kernel/operations/parse-input.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
@@ -25,7 +26,12 @@ const refusalCodes = ["unauthenticated", "forbidden", "rate_limited"];
  * Signing in and out. These aren't operations, because there is no user yet whose permission could be checked. They are
  * recorded like all others.
  */
-export function createSessions(deps: { access: AccessService; audit: AuditService; clock: Clock }) {
+export function createSessions(deps: {
+  access: AccessService;
+  audit: AuditService;
+  clock: Clock;
+  log: Logger;
+}) {
   const { access, audit } = deps;
   const refusalRows = createRefusalEntryLimiter(deps.clock);
   const createSubject = (
@@ -158,10 +164,16 @@ export function createSessions(deps: { access: AccessService; audit: AuditServic
         await audit.write(about, "ok");
         return { to: toSafeNextPath(outcome.next), setCookies };
       }
-      const problem = describeProviderProblem(outcome.problem, name);
+      const problem =
+        outcome.error === null
+          ? describeProviderProblem(outcome.problem, name)
+          : `The sign-in with ${name} failed. ${outcome.error}`;
       const problemText = outcome.who === null ? problem : `${outcome.who}: ${problem}`;
       const words = refusalRows.countAndGetDetailToLog(request.address, problemText);
-      if (words !== null) await audit.write(about, "denied", words);
+      if (words !== null) {
+        if (outcome.error !== null) deps.log.warn(problemText);
+        await audit.write(about, "denied", words);
+      }
       return { to: `/sign-in?problem=${outcome.problem}`, setCookies };
     },
 

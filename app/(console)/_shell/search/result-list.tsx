@@ -48,6 +48,8 @@ const docsSearchQuery = (q: string) => ({
 
 export const toOptionId = (list: string, at: number): string => `${list}-${at}`;
 
+const scrollIntoList = (option: HTMLElement | null): void => option?.scrollIntoView({ block: "nearest" });
+
 /** The search results while the user types. */
 export function GlobalSearchResults({ id, typed, at, onFinds, onChoose }: Props) {
   const { data } = useQuery(datacentersQuery);
@@ -101,6 +103,7 @@ export function GlobalSearchResults({ id, typed, at, onFinds, onChoose }: Props)
             id={toOptionId(id, index)}
             role="option"
             aria-selected={index === at}
+            ref={index === at ? scrollIntoList : undefined}
             className={`${popup.item} ${css.find}`}
             // Prevents the field from losing the focus, which would close the list.
             onMouseDown={(event) => event.preventDefault()}

@@ -5,6 +5,7 @@ import { useId, useRef } from "react";
 import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { Role } from "#core/platform/access/contract.ts";
+import { isRoleOnlyForAllClusters } from "#core/platform/access/names.ts";
 import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-text.ts";
 import { type GrantableScopesByRole, roleNames, roleTexts } from "../_lib/role-names.ts";
 import { type ClusterScopes, useClustersWithDatacenters } from "../_lib/use-scopes.ts";
@@ -117,6 +118,7 @@ function chooseAllowedScope(role: Role, scope: string, grantable: GrantableScope
 }
 
 function mayGrant(role: Role, scope: string, grantable: GrantableScopesByRole | undefined): boolean {
+  if (isRoleOnlyForAllClusters(role) && parseScopeOption(scope).clusterId !== null) return false;
   const scopes = grantable?.[role];
   if (scopes === undefined || scopes === null) return true;
   return scopes.some((grantableScope) => isRoleValidInScope(grantableScope, parseScopeOption(scope)));

@@ -21,7 +21,13 @@ const steps = { password: 0, scan: 1, codes: 2 } as const;
 export function SetUpAppDialog({ name, opened, onClose }: Props) {
   const [step, setStep] = useState<Step>({ at: "password" });
   return (
-    <FormDialog opened={opened} onClose={onClose} title="Set up authenticator app" size={560}>
+    <FormDialog
+      opened={opened}
+      onClose={onClose}
+      title="Set up authenticator app"
+      size={560}
+      closeOnEscape={step.at !== "codes"}
+    >
       <div className="stack" style={{ gap: 16 }}>
         <Stepper steps={["Password", "Scan and confirm", "Recovery codes"]} active={steps[step.at]} />
         {step.at === "password" && (

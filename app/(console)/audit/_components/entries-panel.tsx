@@ -7,6 +7,7 @@ import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { formatOrList } from "#core/kernel/text/format-text.ts";
 import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
 import css from "./entries.module.css";
 import { EntriesTable } from "./entries-table.tsx";
@@ -26,7 +27,8 @@ export function EntriesPanel({ page, stale, url, onClear }: Props) {
   const area = useRef<HTMLElement>(null);
   useEntryRowShortcuts(area, url.open);
   if (page === undefined) return <EntriesSkeleton />;
-  if (page.rows.length === 0) return <NoRows url={url} onClear={onClear} />;
+  if (page.rows.length === 0)
+    return <NoRows url={url} unmatchedWords={page.unmatchedWords} onClear={onClear} />;
   const rows = {
     rows: url.showsBeginnings ? page.rows : page.rows.filter(hasNoLaterResultEntry),
     stale,
@@ -44,7 +46,11 @@ export function EntriesPanel({ page, stale, url, onClear }: Props) {
 /** An action has an entry before and one after it. By default, only the later one is shown, which has both times. */
 const hasNoLaterResultEntry = ({ endedBy }: AuditRow): boolean => endedBy === null;
 
-function NoRows({ url, onClear }: { url: AuditUrl; onClear: () => void }) {
+function NoRows({
+  url,
+  unmatchedWords,
+  onClear,
+}: Pick<Props, "url" | "onClear"> & Pick<AuditPage, "unmatchedWords">) {
   if (!url.filtered) {
     return (
       <Panel>
@@ -54,6 +60,7 @@ function NoRows({ url, onClear }: { url: AuditUrl; onClear: () => void }) {
       </Panel>
     );
   }
+  const quotedWords = formatOrList(unmatchedWords.map((word) => `“${word}”`));
   return (
     <Panel>
       <Empty
@@ -61,8 +68,11 @@ function NoRows({ url, onClear }: { url: AuditUrl; onClear: () => void }) {
         picture={false}
         actions={<Button onClick={onClear}>Clear filters</Button>}
       >
-        Try different filters. Archived entries are not searched. For who had access in a period, which days
-        had no snapshot, or how copies are protected, create an evidence report.
+        {unmatchedWords.length === 0
+          ? "Try different filters."
+          : `No entry has ${quotedWords}. Search without that, and use the Time filter for a period.`}{" "}
+        Archived entries are not searched. For who had access in a period, which days had no snapshot, or how
+        copies are protected, create an evidence report.
       </Empty>
     </Panel>
   );

@@ -41,6 +41,7 @@ const page = (change: Partial<AuditPage> = {}): AuditPage => ({
   total: 3,
   totalIsExact: true,
   offset: 0,
+  unmatchedWords: [],
   all: 40,
   nextCursor: null,
   previousCursor: null,

@@ -163,12 +163,15 @@ function formatStateTitle(row: Row): string {
     case "applying":
       return `Restoring to ${datacenter}`;
     case "applied":
+      if (counts.delete > 0 && counts.create + counts.update === 0)
+        return `${formatSelectedItemCount(row, counts.delete)} deleted in ${datacenter}`;
       if (counts.delete > 0)
         return `${formatSelectedItemCount(row, counts.create + counts.update)} restored and ${formatNumber(counts.delete)} deleted in ${datacenter}`;
       return countWrites(counts) === 0
         ? `Nothing to restore${counts.unchanged > 0 ? ": everything already matched" : ""}`
         : `${formatSelectedItemCount(row, counts.applied + counts.matched)} restored in ${datacenter}`;
     case "partial":
+      if (counts.applied + counts.matched === 0) return "Nothing was written";
       return `Only ${formatSelectedItemCount(row, counts.applied + counts.matched)} ${counts.delete > 0 ? "restored or deleted" : "restored"}`;
     case "failed":
       return "Nothing was written";
@@ -179,7 +182,9 @@ function formatStateTitle(row: Row): string {
     case "undone":
       return `${formatSelectedItemCount(row, counts.undone)} undone in ${datacenter}`;
     case "undone-partial":
-      return `Only ${formatSelectedItemCount(row, counts.undone)} undone`;
+      return counts.undone === 0
+        ? "Nothing was undone"
+        : `Only ${formatSelectedItemCount(row, counts.undone)} undone`;
     default:
       return state satisfies never;
   }

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { pickChangedParts, type RetentionDraft, toSettingsDraft } from "./settings-draft.ts";
 
-const unsaved = toSettingsDraft({ schedule: null, retention: null, drill: null });
+const unsaved = toSettingsDraft({ schedule: null, retention: null, drill: null }, "UTC");
 const withRules = (rules: Partial<RetentionDraft>) => ({
   ...unsaved,
   retention: { ...unsaved.retention, ...rules },

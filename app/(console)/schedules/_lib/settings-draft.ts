@@ -5,7 +5,7 @@ import { usualRules } from "#core/backup/retention/names.ts";
 import type { SaveScheduleInput, Schedule } from "#core/backup/schedules/contract.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
-import { hourlySnapshots, weeklyDrills } from "./default-schedules.ts";
+import { hourlySnapshotsCron, weeklyDrillsCron } from "./default-schedules.ts";
 
 /** A datacenter, or with null all datacenters of a cluster. */
 export type ScheduleSettingsTarget = { clusterId: string; datacenter: string | null };
@@ -24,16 +24,26 @@ export const findEffectiveSetting = <Entry extends ScheduleSettingsTarget>(
 ): Entry | null =>
   findApplicableSetting(entries, { clusterId: target.clusterId, datacenter: target.datacenter ?? "" });
 
-/** The values of the form. A part that was never saved has the usual values, and is off. */
-export function toSettingsDraft({ schedule, retention, drill }: SavedSettings): SettingsDraft {
+/**
+ * The values of the form. A part that was never saved has the usual values, and is off. Its time zone is that of a saved
+ * part, or else the browser's.
+ */
+export function toSettingsDraft(
+  { schedule, retention, drill }: SavedSettings,
+  browserZone: string,
+): SettingsDraft {
+  const newZone = (schedule ?? retention ?? drill)?.timeZone ?? browserZone;
   const { last, hourly, daily, weekly, monthly, yearly, leastDays } = retention ?? usualRules;
   const rules = { last, hourly, daily, weekly, monthly, yearly, leastDays };
-  const { cron, timeZone } = drill ?? weeklyDrills;
+  const { cron, timeZone } = drill ?? { cron: weeklyDrillsCron, timeZone: newZone };
   return {
-    schedule: schedule === null ? { ...hourlySnapshots, enabled: false } : toScheduleDraft(schedule),
+    schedule:
+      schedule === null
+        ? { cron: hourlySnapshotsCron, timeZone: newZone, enabled: false }
+        : toScheduleDraft(schedule),
     retention: {
       ...rules,
-      timeZone: (retention ?? schedule)?.timeZone ?? "UTC",
+      timeZone: retention?.timeZone ?? newZone,
       enabled: retention?.enabled ?? false,
     },
     drill: { cron, timeZone, enabled: drill?.enabled ?? false },

@@ -7,7 +7,7 @@ import {
   withSharedTimeZone,
 } from "./settings-draft.ts";
 
-const unsaved = toSettingsDraft({ schedule: null, retention: null, drill: null });
+const unsaved = toSettingsDraft({ schedule: null, retention: null, drill: null }, "UTC");
 const inBerlin = { ...unsaved, schedule: { ...unsaved.schedule, enabled: true, timeZone: "Europe/Berlin" } };
 const mixed = { ...inBerlin, drill: { ...unsaved.drill, enabled: true } };
 
@@ -26,4 +26,9 @@ it("the shared time zone saves no part that is unchanged, off or locked", () => 
   expect(pickChangedParts(mixed, withSharedTimeZone(mixed, ["drill"], "Asia/Tokyo"), null)).toEqual({
     drill: { ...mixed.drill, timeZone: "Asia/Tokyo" },
   });
+});
+
+it("a new schedule, its retention and its drills start in the browser's time zone", () => {
+  const draft = toSettingsDraft({ schedule: null, retention: null, drill: null }, "Asia/Tokyo");
+  expect(Object.values(draft).map(({ timeZone }) => timeZone)).toEqual(Array(3).fill("Asia/Tokyo"));
 });

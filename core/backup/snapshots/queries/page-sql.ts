@@ -44,6 +44,7 @@ const searchedColumns = [
   { column: "clusterName", isNullable: false },
   { column: "byName", isNullable: false },
   { column: "failureText", isNullable: true },
+  { column: "leaderName", isNullable: true },
 ];
 
 /** The condition for the rows that match a filter and are within reach. */
@@ -73,17 +74,17 @@ function buildTextSearchSql(dialect: SqlDialect, q: string): SnapshotSql {
   const digits = q.replace(/,/g, "");
   const checksum = q.replace(/\s/g, "");
   const file = findDownloadName(q);
+  const like = `${dialect.like} ? ESCAPE '!'`;
+  const literalText = q.replace(/[%_!]/g, "!$&");
   return joinSqlWithOr([
     ...(file === null
       ? []
       : [snapshotSql(`"takenAt" >= ? AND "takenAt" < ? AND "fileName" = ?`, ...file.takenIn, file.fileName)]),
-    snapshotSql(`${dialect.joined(...searchedColumns)} ${dialect.like} ?`, `%${q}%`),
+    snapshotSql(`${dialect.joined(...searchedColumns)} ${like}`, `%${literalText}%`),
     // Users search for the name that the list shows.
     ...(q.toLowerCase() === lossCheckLabel.toLowerCase() ? [snapshotSql(`"byName" = ?`, lossCheckName)] : []),
-    snapshotSql(`"id" ${dialect.like} ?`, `${q}%`),
-    ...(/^[0-9a-f]+$/i.test(checksum)
-      ? [snapshotSql(`"archiveSha256" ${dialect.like} ?`, `${checksum}%`)]
-      : []),
+    snapshotSql(`"id" ${like}`, `${literalText}%`),
+    ...(/^[0-9a-f]+$/i.test(checksum) ? [snapshotSql(`"archiveSha256" ${like}`, `${checksum}%`)] : []),
     ...(/^\d{1,15}$/.test(digits) ? [snapshotSql(`"raftIndex" = ?`, Number(digits))] : []),
   ]);
 }

@@ -23,11 +23,17 @@ describe("a glob", () => {
     );
   });
 
-  it("treats the character after a backslash literally", () => {
+  it("treats a wildcard or backslash after a backslash literally", () => {
     expect(matches("a\\*", "a*b")).toBe(true);
     expect(matches("a\\*", "aab")).toBe(false);
     expect(matches("\\\\*", "\\x")).toBe(true);
     expect(parseGlob("a\\?b*").head.toString()).toBe("a?b");
+  });
+
+  it("treats any other backslash as text", () => {
+    expect(matches("win\\path", "win\\path")).toBe(true);
+    expect(matches("*\\pa?h", "win\\path")).toBe(true);
+    expect(matches("win\\path", "winpath")).toBe(false);
   });
 
   it("rejects long patterns, and is fast for near matches", () => {

@@ -43,13 +43,11 @@ function describeAbsentRecords(loss: Loss, situation: DatacenterSituation): Loss
   const absentParts = selectAbsentParts(loss.parts);
   const what = formatLossCounts(absentParts);
   const seenMs = situation.nowMs - Date.parse(loss.firstSeenAt);
-  const restoreActions = listRestoreActions(loss);
   const count = absentParts.reduce((sum, part) => sum + part.count, 0);
   const isOneKind = new Set(absentParts.map(({ kind }) => kind)).size === 1;
   const existing = describeExistingKeys(loss.parts);
   const subject =
     isOneKind && count > 2 && existing === "" ? `All ${what} are` : `The missing data (${what}) is`;
-  const otherAction = loss.tokenCheck === "running" ? takeSnapshotAction : createMarkIntendedAction(loss);
   return {
     label: `Lost ${formatLossCounts(loss.parts)}`,
     headline: buildPhrase(`${situation.name} lost `, buildLossPhrase(loss)),
@@ -62,7 +60,10 @@ function describeAbsentRecords(loss: Loss, situation: DatacenterSituation): Loss
       ensureFullStop(existing),
       `Detected ${seenMs < minuteMs ? "less than a minute" : formatElapsedTime(seenMs)} ago.`,
     ],
-    actions: restoreActions.length > 0 ? restoreActions : [otherAction],
+    actions: [
+      ...listRestoreActions(loss),
+      loss.tokenCheck === "running" ? takeSnapshotAction : createMarkIntendedAction(loss),
+    ],
   };
 }
 

@@ -2,15 +2,18 @@ import { isFoundCopy } from "#core/backup/snapshots/index.ts";
 import {
   describeExistingKeys,
   formatLossCounts,
+  type ListedLoss,
   type Loss,
   selectAbsentParts,
 } from "#core/inspect/changes/contract.ts";
+import { describeUnnamedSource } from "#core/inspect/origin/names.ts";
 import { insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { parseRestoreNote } from "#core/kernel/text/restore-note.ts";
 import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
+import { describeFullRestore, parseRestoreOrigin } from "#core/restore/full/index.ts";
 import type { PlannedSelection } from "#core/restore/partial/contract.ts";
 import {
   chooseAppliedTense,
@@ -194,6 +197,22 @@ export function buildEndedLossRow(loss: Loss): TimelineRow {
   };
 }
 
+/** Says who has marked a loss as intended, and why. */
+export const buildMarkedLossRow = (loss: ListedLoss): TimelineRow =>
+  createTimelineRow({
+    id: `marked:${loss.id}`,
+    kind: "removed",
+    at: loss.endedAt ?? loss.firstSeenAt,
+    title: buildPhrase(
+      `${loss.intended?.byName} marked the deletion of `,
+      loss.parts.length === 0
+        ? formatCountWithNoun(loss.count, "record")
+        : buildLossPhrase(loss.original ?? loss),
+      " as intended",
+    ),
+    detail: loss.intended?.reason ?? "",
+  });
+
 /** The period before a snapshot that couldn't be compared with the previous one. */
 export const buildUncheckedRow = ({ id, takenAt }: { id: string; takenAt: Date }): TimelineRow =>
   createTimelineRow({
@@ -239,31 +258,40 @@ export function buildDrillRow({ id, state, startedAt, byName, trigger }: DrillEn
   });
 }
 
+/** Empty where the sentence's verb says it. */
 const restoreStateTexts: Record<RestoreEntry["state"], string> = {
-  waiting: "is waiting for approval",
-  running: "is in progress",
-  interrupted: "was interrupted",
-  succeeded: "succeeded",
-  refused: "was rejected",
+  waiting: "waiting for approval",
+  running: "",
+  interrupted: "interrupted",
+  succeeded: "",
+  refused: "rejected by Consul",
   failed: "failed",
-  unknown: "has an unknown outcome",
-  cancelled: "was cancelled",
-  declined: "was declined",
-  expired: "wasn't approved in time",
+  unknown: "outcome unknown",
+  cancelled: "cancelled",
+  declined: "declined",
+  expired: "not approved in time",
 };
 
 export function buildRestoreRow(restore: RestoreEntry, nowMs: number): TimelineRow {
-  const to =
-    restore.snapshotTakenAt === null ? "" : ` to ${formatUtcShort(restore.snapshotTakenAt.getTime(), nowMs)}`;
+  const { snapshotTakenAt, approvedByName } = restore;
+  const time = snapshotTakenAt === null ? "" : formatUtcShort(snapshotTakenAt.getTime(), nowMs);
+  const origin = parseRestoreOrigin(restore);
+  // Whoever can see this timeline can't always see the other datacenter.
+  const source = origin === null || origin.kind === "same" ? null : describeUnnamedSource(origin);
   return createTimelineRow({
     id: restore.id,
     kind: "restore",
     at: restore.firstByteSentAt ?? restore.startedAt,
     href: `/restores/${restore.id}`,
     title: buildPhrase(
-      `${restore.returnOf === null ? "Restore" : "Rollback"}${to} ${restore.isRolledBack ? "was rolled back" : restoreStateTexts[restore.state]}`,
+      `${restore.byName} ${describeFullRestore(restore, time, source)}`,
+      restore.isRolledBack ? " (rolled back later)" : "",
     ),
-    detail: `Requested by ${restore.byName}${restore.approvedByName === null ? "" : `, approved by ${restore.approvedByName}`}${restore.reason === "" ? "" : `: ${restore.reason}`}`,
+    detail: joinWithCommas(
+      restoreStateTexts[restore.state],
+      approvedByName !== null && restore.state !== "declined" && `approved by ${approvedByName}`,
+      restore.reason,
+    ),
   });
 }
 
@@ -319,7 +347,7 @@ function buildPartialRestoreTitle(partialRestore: PartialRestoreEntry): Phrase {
     selected.length > 1 ? " from " : isFolder ? " in " : ": ",
     joinPhraseList(selected, namedMax),
   );
-  return state === "applied" && facts.counts.delete === 0
+  return state === "applied" && facts.counts.delete === 0 && facts.counts.applied > 0
     ? buildPhrase(`${byName} restored ${formatCountWithNoun(facts.counts.applied, noun)}`, what)
     : buildPhrase(`Partial restore by ${byName}${undoText}`, what);
 }

@@ -27,6 +27,7 @@ import {
   buildDrillRow,
   buildEndedLossRow,
   buildLossRow,
+  buildMarkedLossRow,
   buildPartialRestoreRow,
   buildRestoreRow,
   buildSnapshotRow,
@@ -40,7 +41,7 @@ const scannedMax = 1_000;
 
 type Deps = {
   store: DatacenterStore;
-  losses: Pick<LossService, "listEndedBeforeSnapshot" | "readState">;
+  losses: Pick<LossService, "listEndedBeforeSnapshot" | "listMarked" | "readState">;
   outages: Pick<OutageService, "listWithPossibleDataLoss">;
   goodAmong: (ids: string[]) => Promise<ReadonlySet<string>>;
   clock: Clock;
@@ -116,6 +117,7 @@ export function createTimelineReader(
     return [
       ...(await store.listAlerts(dc, period, take)).map((alert) => buildAlertRow(alert, label, nowMs)),
       ...(await losses.listEndedBeforeSnapshot(dc, period, take)).map(buildEndedLossRow),
+      ...(await losses.listMarked(dc, period, take)).map(buildMarkedLossRow),
       ...(await store.listDrills(dc, period, take)).map(buildDrillRow),
       ...(await store.listRestores(dc, period, take)).map((restore) => buildRestoreRow(restore, nowMs)),
       ...(await store.listPartialRestores(dc, period, take)).map(buildPartialRestoreRow),

@@ -59,6 +59,7 @@ describe("the identity provider's settings", () => {
       { SNAPKEEP_OIDC_ROLES: "sre=root" },
       /SNAPKEEP_OIDC_ROLES has an unknown role "root"\. Use backup, viewer/,
     ],
+    [{ SNAPKEEP_OIDC_ROLES: "audit=auditor@prod" }, /has audit=auditor@prod\. An auditor can only read/],
     [{ SNAPKEEP_OIDC_DEFAULT_ROLE: "Viewer" }, /SNAPKEEP_OIDC_DEFAULT_ROLE has an unknown role/],
   ])("%j is refused at the start, by the variable's name", (more, words) => {
     expect(refusal(more)).toMatch(words);

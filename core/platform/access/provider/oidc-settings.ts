@@ -1,6 +1,6 @@
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { type Role, roles } from "../contract.ts";
+import { isRoleOnlyForAllClusters, limitedAuditorText, type Role, roles } from "../contract.ts";
 
 /** The role for a group of the identity provider. */
 export type GroupRole = {
@@ -76,6 +76,8 @@ function parseGroupRole(text: string): GroupRole {
   const [role = "", scope] = splitOnce(text.slice(at + 1).trim(), "@");
   if (group === "" || scope === "")
     throw createSettingError("SNAPKEEP_OIDC_ROLES", `must have the form group=role: ${text}`);
+  if (scope !== undefined && isRoleOnlyForAllClusters(role))
+    throw createSettingError("SNAPKEEP_OIDC_ROLES", `has ${text}. ${limitedAuditorText}`);
   const [cluster = null, datacenter = null] = scope === undefined ? [] : splitOnce(scope, "/");
   return { group, role: parseRole(role, "SNAPKEEP_OIDC_ROLES"), cluster, datacenter };
 }

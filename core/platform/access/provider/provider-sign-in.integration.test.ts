@@ -316,7 +316,23 @@ describe("users of the identity provider are rejected", () => {
     const state = new URL(url).searchParams.get("state") ?? "";
     const query = new URLSearchParams({ code: "made-up", state, iss: okta.issuer });
     expect(await finish(query.toString(), browser)).toMatchObject({ problem: "refused" });
-    expect(await signIn("nobody-of-that-name")).toMatchObject({ problem: "refused" });
+    expect(await signIn("nobody-of-that-name")).toMatchObject({
+      problem: "refused",
+      error: expect.stringContaining("access_denied"),
+    });
+  });
+
+  it("with the provider's reason if it doesn't accept the client's secret", async () => {
+    await fixture.remove();
+    fixture = await openAccess({
+      baseUrl,
+      oidc: settings({ clientSecret: "an-expired-secret" }),
+      findCluster,
+    });
+    const outcome = await signIn("grace");
+    expect(outcome).toMatchObject({ problem: "refused", error: expect.stringContaining("invalid_client") });
+    expect(JSON.stringify(outcome)).not.toContain("an-expired-secret");
+    await nobodyCameIn();
   });
 });
 

@@ -26,6 +26,7 @@ import {
   isAllowedDomain,
   resolveGroupGrants,
 } from "./provider-claims.ts";
+import { describeProviderError } from "./provider-error.ts";
 import { buildProviderAuthParams, hasTwoFactorClaim, resolveAuthTime } from "./provider-proof.ts";
 
 /** A sign-in with the provider in progress. `granted`: the roles of the user's groups, until the account is known. */
@@ -51,7 +52,8 @@ const exchangeMs = 20_000;
 
 export type ProviderOutcome =
   | { caller: UserCaller; setCookies: string[]; next: string }
-  | { problem: ProviderProblem; who: string | null; setCookies: string[] };
+  /** `error`: what the provider or the sign-in library said. It is for administrators, and not for the user. */
+  | { problem: ProviderProblem; who: string | null; error: string | null; setCookies: string[] };
 
 /** Signs in with the identity provider: the redirect there, and the callback. */
 export function createProviderSignIn(deps: {
@@ -201,6 +203,7 @@ export function createProviderSignIn(deps: {
 
     /** @param query the provider's callback parameters: the code and the state, or an error. */
     async finish(query: string, headers: Headers, address: string): Promise<ProviderOutcome> {
+      let firstError: string | null = null;
       const attempt: ProviderAttempt = {
         method: settings.name,
         address,
@@ -210,6 +213,9 @@ export function createProviderSignIn(deps: {
         who: null,
         refusal: null,
         admit: admitUserAndSyncRoles,
+        noteLibraryError(message, cause) {
+          firstError ??= [message, describeProviderError(cause)].filter(Boolean).join(": ");
+        },
       };
       const url = new URL(`${providerCallbackPath}?${query}`, deps.baseUrl);
       const request = new Request(url, { headers: toAuthLibraryHeaders(headers, address, "state") });
@@ -221,7 +227,12 @@ export function createProviderSignIn(deps: {
       const caller = await deps.authenticate(new Headers({ cookie: toCookieHeader(setCookies) }));
       if (caller !== null && attempt.problem === null)
         return { caller, setCookies, next: toSafeNextPath(target) };
-      return { problem: attempt.problem ?? toProviderProblem(answer, target), who: attempt.who, setCookies };
+      const { who } = attempt;
+      if (attempt.problem !== null) return { problem: attempt.problem, who, error: null, setCookies };
+      const parameters = Object.fromEntries(new URLSearchParams(target.split("?")[1]));
+      const problem = answer === null ? "unreachable" : toProviderProblem(parameters.error);
+      const error = problem === "refused" ? (firstError ?? describeProviderError(parameters)) : null;
+      return { problem, who, error, setCookies };
     },
   };
 }
@@ -232,11 +243,7 @@ async function awaitWithTimeout(work: Promise<Response>): Promise<Response | nul
 }
 
 /** The library reports errors as a code in its redirect URL. */
-function toProviderProblem(answer: Response | null, target: string): ProviderProblem {
-  if (answer === null) return "unreachable";
-  const code = URL.canParse(target, "http://x.invalid")
-    ? new URL(target, "http://x.invalid").searchParams.get("error")
-    : null;
+function toProviderProblem(code: string | undefined): ProviderProblem {
   if (code?.startsWith("state_") || code === "please_restart_the_process") return "expired";
   return code === "provider_not_found" || code === "oauth_provider_not_found" ? "unreachable" : "refused";
 }

@@ -12,6 +12,8 @@ export type SignInAttempt = {
   admit(userId: string): Promise<AppError | null>;
   /** Why no session started. */
   refusal: AppError | null;
+  /** Receives the errors that the sign-in library only logs, such as the identity provider's response. */
+  noteLibraryError?: (message: string, cause: unknown) => void;
 };
 
 /**

@@ -101,7 +101,10 @@ export function createAuth(deps: {
     secret: deps.secret,
     baseURL: deps.baseUrl,
     telemetry: { enabled: false },
-    logger: { disabled: true },
+    logger: {
+      level: "error",
+      log: (_, message, cause) => getCurrentSignInAttempt()?.noteLibraryError?.(message, cause),
+    },
     // Snapkeep counts by account and address for all entry points. The library would only count its own path.
     rateLimit: { enabled: false },
     emailAndPassword: {

@@ -81,6 +81,13 @@ it.each<[string, string, SignIn]>([
   ["a wrong code", "unauthenticated", withCode((app) => ({ code: app.code(9) }))],
   ["a code of a user who was just disabled", "forbidden", withCode(nextCode, disable)],
   [
+    "a code of a user who was just signed out everywhere, as by a new password",
+    "unauthenticated",
+    withCode(nextCode, (r) => r.access.own.store.endSessions(r.ada, null)),
+  ],
+  ["a code after a password reset", "unauthenticated", withCode(nextCode, (r) => r.resetPassword("ada"))],
+  ["a code after another user's password reset", "done", withCode(nextCode, (r) => r.resetPassword("bob"))],
+  [
     "a code of an app that was just removed",
     "unauthenticated",
     withCode(nextCode, (r) => r.prisma.twoFactor.deleteMany()),
@@ -99,6 +106,7 @@ it.each<[string, string, SignIn]>([
   ["a removed passkey", "unauthenticated", withPasskey({}, (r) => r.prisma.passkey.deleteMany())],
   ["a cloned passkey", "unauthenticated", withClonedPasskey],
   ["a passkey of a disabled user", "forbidden", withPasskey({}, disable)],
+  ["a passkey after a password reset", "forbidden", withPasskey({}, (r) => r.resetPassword("ada"))],
 ])("a sign-in with %s ends with %s", async (_, outcome, signIn) => {
   const r = await newFixture();
   await r.prisma.session.deleteMany();

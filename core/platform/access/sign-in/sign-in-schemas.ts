@@ -74,7 +74,7 @@ export function describeProviderProblem(problem: ProviderProblem, provider: stri
     case "unreachable":
       return `${provider} is not responding. Local accounts still work.`;
     case "refused":
-      return `${provider} did not confirm your identity. Try again.`;
+      return `${provider} did not confirm your identity. If that happens again, ask your Snapkeep administrator, who finds the reason in the audit log.`;
     default:
       return problem satisfies never;
   }

@@ -200,10 +200,14 @@ export function createLocalSignIn(deps: {
       return finalizeSession(answer.getSetCookie(), address, input.newPassword);
     },
 
-    /** @throws AppError `unauthenticated` if the passkey is unknown or its response is invalid. */
+    /**
+     * @throws AppError `unauthenticated` if the passkey is unknown or its response is invalid, `forbidden` until the
+     * user has replaced a one-time password.
+     */
     async signInWithPasskey(response: unknown, headers: Headers, address: string): Promise<SignInAnswer> {
       const markSucceeded = throttle.countAttemptOrThrow("passkey", address, true);
       const { userId } = await passkeys.finishSignIn(response);
+      if (await passwords.mustChangeOrThrowIfExpired(userId)) throw createPasswordWasResetError();
       const attempt = createAttempt("passkey", address);
       const { response: started, headers: answer } = await withSignInAttempt(attempt, () =>
         auth.api.startSession({
@@ -243,6 +247,12 @@ const createWrongCodeError = ({ recoveryCode }: CodeAttempt) =>
     code: "unauthenticated",
     field: "code",
     userMessage: recoveryCode === undefined ? wrongCodeText : wrongRecoveryCodeText,
+  });
+const createPasswordWasResetError = () =>
+  new AppError({
+    code: "forbidden",
+    userMessage:
+      "Your password was reset. Sign in with the one-time password from your administrator, and choose a new one. Then your passkey works again.",
   });
 const createExpiredSignInError = () =>
   new AppError({

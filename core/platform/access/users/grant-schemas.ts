@@ -1,5 +1,11 @@
 import { z } from "zod";
-import { passwordCharsMax, passwordCharsMin, roles } from "../names.ts";
+import {
+  isRoleOnlyForAllClusters,
+  limitedAuditorText,
+  passwordCharsMax,
+  passwordCharsMin,
+  roles,
+} from "../names.ts";
 
 export const idSchema = z.string().min(1).max(60);
 
@@ -14,6 +20,12 @@ export const grantsSchema = z
   .refine((grants) => grants.every((grant) => grant.clusterId !== null || grant.datacenter === null), {
     message: "Select the cluster of the datacenter",
   });
+
+/** The roles that a user or an API token can be given. */
+export const newGrantsSchema = grantsSchema.refine(
+  (grants) => grants.every(({ role, clusterId }) => clusterId === null || !isRoleOnlyForAllClusters(role)),
+  { message: limitedAuditorText },
+);
 
 export const usernameSchema = z
   .string()

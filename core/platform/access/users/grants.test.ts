@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { createUserInput, setGrantsInput } from "../contract.ts";
 import { parseGrants, toGrantsJson } from "./grants.ts";
 
 const operator = { role: "operator", clusterId: "c-1", datacenter: "dc1" };
@@ -19,4 +20,14 @@ it.each([
   JSON.stringify([operator, { ...operator, clusterId: null }]),
 ])("damaged ones grant nothing: %s", (json) => {
   expect(parseGrants(json)).toEqual([]);
+});
+
+it.each([
+  [{}, true],
+  [{ clusterId: "c-1" }, false],
+  [{ clusterId: "c-1", datacenter: "dc1" }, false],
+])("an auditor's role for %j can be given: %s", (scope, isAccepted) => {
+  const grants = [operator, { role: "auditor", ...scope }];
+  expect(createUserInput.safeParse({ name: "eve", grants }).success).toBe(isAccepted);
+  expect(setGrantsInput.safeParse({ id: "u-1", grants }).success).toBe(isAccepted);
 });

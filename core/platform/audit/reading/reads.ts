@@ -12,7 +12,7 @@ import {
   countMax,
   firstPreviousHash,
 } from "../contract.ts";
-import { needsSearch, searchAuditLog } from "../search/search.ts";
+import { findUnmatchedWords, needsSearch, searchAuditLog } from "../search/search.ts";
 import type { AuditStore } from "../store.ts";
 import { listAuditClusters, loadEntryClusterLookup } from "./clusters.ts";
 import {
@@ -63,7 +63,10 @@ type Detail = Omit<
   correlated: AuditEntry[];
 };
 type PageRequest = { cursor: AuditCursor | null; direction: "older" | "newer"; limit: number };
-type RowPage = Pick<AuditPage, "total" | "totalIsExact" | "offset"> & { rows: StoredRow[]; more: boolean };
+type RowPage = Pick<AuditPage, "total" | "totalIsExact" | "offset" | "unmatchedWords"> & {
+  rows: StoredRow[];
+  more: boolean;
+};
 
 export type AuditReads = ReturnType<typeof createAuditReads>;
 
@@ -137,6 +140,7 @@ export function createAuditReads(store: AuditStore) {
       total: Math.min(matching, countMax),
       totalIsExact: checkedCount <= countMax,
       offset: Math.min(before, countMax),
+      unmatchedWords: [],
     };
   }
 
@@ -156,7 +160,12 @@ export function createAuditReads(store: AuditStore) {
       bound,
       ...pageRequest,
     });
-    return { ...pageFacts, rows: await store.queryRows(buildRowsByEntrySql(dialect, entries)) };
+    const unmatchedWords = pageFacts.total === 0 ? await findUnmatchedWords(store, filter, names) : [];
+    return {
+      ...pageFacts,
+      unmatchedWords,
+      rows: await store.queryRows(buildRowsByEntrySql(dialect, entries)),
+    };
   }
 
   async function loadClustersAndOutcomes(
@@ -203,6 +212,7 @@ export function createAuditReads(store: AuditStore) {
         total: rowPage.total,
         totalIsExact: rowPage.totalIsExact,
         offset: rowPage.offset,
+        unmatchedWords: rowPage.unmatchedWords,
         all: logSize,
         nextCursor: last !== undefined && hasOlder ? toCursorText(toAuditCursor(last)) : null,
         previousCursor: first !== undefined && hasNewer ? toCursorText(toAuditCursor(first)) : null,

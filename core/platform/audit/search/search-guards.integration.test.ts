@@ -121,3 +121,14 @@ it("a user's name finds what her API token did, but not another user's token of 
   expect(await list({ actor: "carol" })).toEqual([]);
   expect(await fixture.audit.listTokens()).toContainEqual({ id: "k-5", name: "nightly", creator: "carol" });
 });
+
+it.each<[AuditListInput, string[]]>([
+  [{ q: "who downloaded production today?" }, ["today"]],
+  [{ q: "grace downloaded production" }, ["grace"]],
+  [{ q: "who downloaded production?" }, []],
+  [{ q: "denied", outcome: "ok" }, []],
+  [{ q: "revealed signed in" }, []],
+  [{ clusterId: "c-404" }, []],
+])("the search %j names %j as the words that no entry has", async (input, words) => {
+  expect((await fixture.audit.list(auditListInput.parse(input))).unmatchedWords).toEqual(words);
+});

@@ -77,6 +77,27 @@ export async function searchAuditLog(
   };
 }
 
+/** The parts of the text that no entry has, whatever the other filters are. They explain an empty result. */
+export async function findUnmatchedWords(
+  store: AuditStore,
+  { q = "" }: AuditQueryFilter,
+  names: SearchableNames,
+): Promise<string[]> {
+  const [low, high] = await store.queryJson<[number | null, number | null]>(
+    buildEntryRangeSql(store.dialect, {}),
+  );
+  if (low === null || high === null) return [];
+  const terms = await resolveTypedTerms(store, { q }, names);
+  const unmatchedWords: string[] = [];
+  for (const term of terms) {
+    const isOpen = term === terms.at(-1) && parseSearchTerms(q).isOpen;
+    const phrase = store.onDatabase.buildFullTextQuery([term], {}, isOpen);
+    const matches = await store.onDatabase.findMatches(store.queryJson, phrase, { low, high }, "older", 1);
+    if (matches.length === 0) unmatchedWords.push(term.text.replace(/[?!.,]+$/, ""));
+  }
+  return unmatchedWords;
+}
+
 /** Only the search table knows the cluster of every entry. */
 export const needsSearch = ({ q = "", clusterId = "" }: AuditQueryFilter): boolean =>
   q !== "" || clusterId !== "";

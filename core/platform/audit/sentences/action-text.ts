@@ -159,7 +159,7 @@ export const auditActionTexts: Readonly<Record<string, WordingSource>> = {
       ? "end the expired request to restore {restore}"
       : "ask for approval to restore {restore}",
   "restore.run": ({ target }) =>
-    / \(rollback of \S+\)$/.test(target) ? "roll back {rollback}" : "restore {restore}",
+    / \(rollback of \S+\)$/.test(target) ? "roll back {rollback}" : "restore everything in {restore}",
   "restore.save_token": "set a new ACL token after the restore of {restore}",
   "restore.send": "send data from {route} in a restore",
   "retention.kept": "list the snapshots that are kept beyond the rules",

@@ -20,14 +20,7 @@ export function RestoreFactsPanel({ row }: { row: RestoreDetail }) {
     ...(source === null ? [] : [{ label: "Data from", value: source }]),
     { label: "Target", value: formatDatacenterLabel(row) },
     { label: "Started", value: <Time at={row.startedAt} /> },
-    ...(row.finishedAt === null
-      ? []
-      : [
-          {
-            label: "Duration",
-            value: formatDuration(Date.parse(row.finishedAt) - Date.parse(row.startedAt)),
-          },
-        ]),
+    ...(row.durationMs === null ? [] : [{ label: "Duration", value: formatDuration(row.durationMs) }]),
     { label: "Accepted warnings", value: describeAcceptedWarnings(row.accepted) },
     ...(row.folded.length === 0
       ? []

@@ -11,6 +11,7 @@ import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
+import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { restoreDetailQuery } from "../../queries.ts";
 
 const RollbackDialog = lazyDialog(() =>
@@ -37,6 +38,11 @@ export function RollbackOffer({ row }: { row: RestoreDetail }) {
         {row.returnOf === null ? "Roll back…" : "Reverse this rollback…"}
       </GuardedButton>
       <span className="fs12 t3">{row.whyNoReturn ?? "Rollback is available for 24 hours."}</span>
+      {!row.canReturn && !row.isRolledBack && safety.state === "verified" && (
+        <Link className="link" href={buildNewRestoreHref({ ...row, snapshotId: safety.id })}>
+          Review a restore of the safety snapshot…
+        </Link>
+      )}
       {rollbackId !== undefined && (
         <Link className="link" href={`/restores/${rollbackId}`}>
           Open the rollback

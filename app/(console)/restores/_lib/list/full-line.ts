@@ -4,25 +4,12 @@ import { formatTimeLeft } from "#app/_ui/restores/job-text.ts";
 import { rolledBackBadge, toRestoreBadge } from "#app/_ui/restores/restore-text.ts";
 import { formatDuration } from "#app/_ui/text/format.ts";
 import type { Times } from "#app/_ui/text/times.ts";
-import { formatVerb, type Tense } from "#core/kernel/text/restore-verbs.ts";
-import type { RestoreRow, RestoreState } from "#core/restore/full/contract.ts";
+import type { RestoreRow } from "#core/restore/full/contract.ts";
+import { describeFullRestore } from "#core/restore/full/sentence.ts";
 import type { RestoreLine } from "./restore-line.ts";
 
-const tenses = {
-  waiting: "asked",
-  declined: "asked",
-  expired: "asked",
-  running: "running",
-  succeeded: "done",
-  interrupted: "tried",
-  refused: "tried",
-  failed: "tried",
-  unknown: "tried",
-  cancelled: "tried",
-} as const satisfies Record<RestoreState, Tense>;
-
 export function toFullRestoreLine(row: RestoreRow, times: Times, nowMs: number): RestoreLine {
-  const { startedAt, finishedAt, snapshotTakenAt, approvedByName } = row;
+  const { startedAt, durationMs, snapshotTakenAt, approvedByName } = row;
   const state = row.isRolledBack ? rolledBackBadge : toRestoreBadge(row.state);
   const approval = approvedByName === null ? "" : `Approved by ${approvedByName}`;
   const timeLeft = formatTimeLeft(row.watchUntil, nowMs);
@@ -43,7 +30,7 @@ export function toFullRestoreLine(row: RestoreRow, times: Times, nowMs: number):
       snapshotTakenAt === null ? "" : `Snapshot: ${times.title(snapshotTakenAt)}`,
       approval,
       monitoring,
-      finishedAt === null ? "" : `Took ${formatDuration(Date.parse(finishedAt) - Date.parse(startedAt))}`,
+      durationMs === null ? "" : `Took ${formatDuration(durationMs)}`,
     ],
   };
 }
@@ -54,9 +41,5 @@ function describeAction(row: RestoreRow, times: Times): string {
   const date =
     takenAt === null || times.dayKey(takenAt) === times.dayKey(startedAt) ? "" : `${times.date(takenAt)} `;
   const time = takenAt === null ? "" : `${date}${times.minute(takenAt)}`;
-  if (row.returnOf !== null)
-    return `${formatVerb("roll back", tenses[row.state])} to the ${time && `${time} `}safety snapshot`;
-  const source = describeForeignSource(row.origin);
-  const point = source === null ? time && ` to ${time}` : ` from ${source}${time && ` at ${time}`}`;
-  return `${formatVerb("restore", tenses[row.state])} everything${point}`;
+  return describeFullRestore(row, time, describeForeignSource(row.origin));
 }

@@ -6,6 +6,7 @@ import { useCan } from "#app/_client/session/use-viewer.ts";
 import { type SettingsPart, settingsParts } from "#app/_client/url/settings-url.ts";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { useZoneChoice } from "#app/_ui/text/zone-choice.ts";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
 import { saveScheduleRetentionAndDrills } from "../../_lib/save-settings.ts";
 import { fetchSchedulesAndRetentions, type SavedLists } from "../../_lib/saved-lists.ts";
@@ -55,12 +56,16 @@ export function SettingsForm({ dc, part, schedules, retentions, drills, onClose,
   if (opened === null && (typedZone !== null || Object.keys(typed).length > 0)) setOpened(lists);
 
   const target = isWhole ? { ...dc, datacenter: null } : dc;
+  const browserZone = useZoneChoice().own ?? "UTC";
   const toSavedDraft = (saved: SavedLists) =>
-    toSettingsDraft({
-      schedule: findEffectiveSetting(saved.schedules, target),
-      retention: findEffectiveSetting(saved.retentions, target),
-      drill: findEffectiveSetting(saved.drills, dc),
-    });
+    toSettingsDraft(
+      {
+        schedule: findEffectiveSetting(saved.schedules, target),
+        retention: findEffectiveSetting(saved.retentions, target),
+        drill: findEffectiveSetting(saved.drills, dc),
+      },
+      browserZone,
+    );
   const before = toSavedDraft(lists);
   const suggested = request.turnsOn ? { ...before, [part]: { ...before[part], enabled: true } } : before;
   const whyLocked = {

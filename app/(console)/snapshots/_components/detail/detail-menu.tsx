@@ -2,6 +2,7 @@
 
 import {
   IconCopy,
+  IconFlask2,
   IconGitCompare,
   IconPencil,
   IconPinned,
@@ -23,9 +24,9 @@ import { buildNewCopyHref } from "#core/restore/full/names.ts";
 import { useCopyRestoreBlocker } from "../../_lib/use-copy-restore-blocker.ts";
 import { usePinSnapshot } from "../../_lib/use-snapshot-actions.tsx";
 
-type Props = { row: SnapshotDetail; onNote: () => void; onDelete: () => void };
+type Props = { row: SnapshotDetail; onDrill: () => void; onNote: () => void; onDelete: () => void };
 
-export function DetailMenu({ row, onNote, onDelete }: Props) {
+export function DetailMenu({ row, onDrill, onNote, onDelete }: Props) {
   const decide = useAccessDecider();
   const pin = usePinSnapshot();
   const whyNoCopy = useCopyRestoreBlocker(row);
@@ -52,6 +53,12 @@ export function DetailMenu({ row, onNote, onDelete }: Props) {
       icon: IconCopy,
       href: buildNewCopyHref(row.id),
       disabledReason: explainDisabled("restore.run", whyNoCopy),
+    },
+    {
+      label: "Run drill…",
+      icon: IconFlask2,
+      onSelect: onDrill,
+      disabledReason: explainDisabled("drill.run", explainNoArchive(row)),
     },
     {
       label: row.pinned ? "Unpin" : "Pin",

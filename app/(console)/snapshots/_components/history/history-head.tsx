@@ -16,7 +16,7 @@ type Props = {
   quietTake: boolean;
 };
 
-/** On a phone, the top bar shows the title, and the button is at the bottom. */
+/** On a phone, the top bar shows the title, and the buttons are at the bottom. */
 export function HistoryHead({ page, wide, quietTake }: Props) {
   if (!wide) return <h1 className="sr-only">Snapshots</h1>;
   return (
@@ -26,13 +26,7 @@ export function HistoryHead({ page, wide, quietTake }: Props) {
         sub={page === undefined ? undefined : describeStoredSnapshots(page)}
         actions={
           <>
-            <GuardedButton
-              permission="snapshot.upload"
-              leftSection={<IconUpload aria-hidden />}
-              onClick={openUploadDialog}
-            >
-              Upload
-            </GuardedButton>
+            <UploadButton />
             <TakeButton primary={!quietTake} />
           </>
         }
@@ -41,12 +35,25 @@ export function HistoryHead({ page, wide, quietTake }: Props) {
   );
 }
 
-/** The button on a phone, above the tabs. */
+/** The buttons on a phone, above the tabs. */
 export function TakeBar() {
   return (
     <div className={classes.bar}>
+      <UploadButton />
       <TakeButton primary />
     </div>
+  );
+}
+
+function UploadButton() {
+  return (
+    <GuardedButton
+      permission="snapshot.upload"
+      leftSection={<IconUpload aria-hidden />}
+      onClick={openUploadDialog}
+    >
+      Upload
+    </GuardedButton>
   );
 }
 

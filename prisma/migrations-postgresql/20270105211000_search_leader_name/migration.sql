@@ -1,0 +1,2 @@
+-- Only SQLite has an index for the search.
+SELECT 1;
