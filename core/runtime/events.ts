@@ -42,6 +42,8 @@ const topicsByTable: Record<TableName | "AuditAppend", readonly ChangeTopic[]> =
   SnapshotAges: [],
   SnapshotBackground: [],
   OffHostRecord: [],
+  PastLoss: [],
+  SafeguardRecord: [],
   Outage: ["datacenters", "retention"],
   Passkey: ["account"],
   Recovery: ["recoveries"],

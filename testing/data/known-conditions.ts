@@ -10,7 +10,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
   copyStore: { listDestinations: async () => [] },
   listingTimes: { hasSucceeded: () => true },
   approvalStore: { list: async () => [] },
-  audit: { feeds: { listFailures: () => [], has: () => true } },
+  audit: { listChainBreaks: async () => [], feeds: { listFailures: () => [], has: () => true } },
   clusters: { list: async () => [] },
   drillStore: {
     findEnabledSchedule: async () => ({ cron: "0 4 * * 1", enabled: true }),

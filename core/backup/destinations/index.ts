@@ -1,6 +1,5 @@
 export { createCopier } from "./copying/copier.ts";
 export { parseCopyName, toSafeFolderName } from "./copying/object-name.ts";
-export { createOffHostRecorder } from "./coverage/off-host-recorder.ts";
 export { createDrivers, type Drivers } from "./drivers.ts";
 export { assertAgeRecipient, parseDestinationKeys, withNewIdentity } from "./encryption/keys.ts";
 export { toCopyRetention } from "./expiry/destination-rules.ts";
@@ -12,7 +11,6 @@ export { fingerprintDataFolder, readMarker } from "./ownership/marker.ts";
 export { assertNoOverlap } from "./ownership/no-overlap.ts";
 export { createOwnership } from "./ownership/ownership.ts";
 export { createFoundFileStore } from "./queries/found-file-store.ts";
-export { createOffHostRecordStore } from "./queries/off-host-record-store.ts";
 export { createDestinationService, type DestinationService } from "./service.ts";
 export { type CopyStore, createCopyStore, type DestinationRecord } from "./store.ts";
 export { isOnHold } from "./views.ts";

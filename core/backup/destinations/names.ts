@@ -1,7 +1,6 @@
 // Lists, without zod: the browser imports these.
 
 import { hourMs } from "#core/kernel/time/durations.ts";
-import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
 
 /** `gone`: it no longer exists. `unreadable`: it exists, but the destination keeps refusing to return it. */
 export const badCopyStates = ["damaged", "gone", "unreadable"] as const;
@@ -102,18 +101,3 @@ export const destinationPatienceMs = 5_000;
 
 /** The setting with the time of the latest backup of Snapkeep's database in a destination. */
 export const toBackupSettingKey = (id: string): string => `backup:${id}`;
-
-/** How long Snapkeep remembers that a snapshot had an off-host copy: a year's report, and a month to create it. */
-export const offHostRecordsKeptDays = 400;
-
-/**
- * Until when an off-host copy is recent: while its snapshot is the latest one, and otherwise within the RPO. The
- * console and the evidence report both use this rule.
- * @param nextSnapshotMs when the next good snapshot was taken. null: there is none.
- */
-export const computeCopyExpiryMs = (
-  takenAtMs: number,
-  nextSnapshotMs: number | null,
-  rpoMinutes: number,
-): number =>
-  Math.max(nextSnapshotMs ?? Number.POSITIVE_INFINITY, takenAtMs + computeOverdueAgeMs(rpoMinutes));

@@ -5,7 +5,7 @@ import { minuteMs } from "#core/kernel/time/durations.ts";
 import { startConsulServer, waitForServerVersions } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 
 let disk: string;
@@ -78,7 +78,11 @@ it("other teams' writes to Consul write no backup between two snapshots", async 
 });
 
 it("a program that only reads with its API token, such as Prometheus, writes no backup", async () => {
-  const { text } = await snapkeep.execute("tokens.create", { name: "reader", grants: [{ role: "viewer" }] });
+  const { text } = await snapkeep.execute(
+    "tokens.create",
+    { name: "reader", grants: [{ role: "viewer" }] },
+    systemCaller,
+  );
   await passTenMinutes();
   const filesBefore = listBackupFiles();
   for (let round = 0; round < 3; round += 1) {

@@ -1,5 +1,6 @@
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { createChangeGuards } from "#core/kernel/operations/change-guards.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
@@ -24,6 +25,32 @@ export function createSnapshotEdits(deps: {
 }) {
   const { store, mountCheck, clock, requireRow } = deps;
   const { addChangeGuard, assertChangeAllowed } = createChangeGuards();
+  const { inTurn } = createTurns();
+
+  /**
+   * Marks the row as `deleting` before the archive is removed. After a crash or a failure in between, the cleanup
+   * finishes the deletion, and no row is left without an archive.
+   * @throws AppError `conflict` if it is pinned or in progress.
+   */
+  async function markAndRemove(id: string): Promise<SnapshotRecord> {
+    const snapshot = await requireRow(id);
+    if (snapshot.pinned)
+      throw new AppError({
+        code: "conflict",
+        userMessage: "This snapshot is pinned. Unpin it first.",
+      });
+    await assertChangeAllowed(id);
+    // Otherwise, the row would be deleted, and the archive would return with the folder.
+    await mountCheck.assertMounted();
+    if (!(await store.markDeleting(id))) {
+      throw new AppError({
+        code: "conflict",
+        userMessage: "The snapshot was pinned in the meantime or is still running. Nothing was deleted.",
+      });
+    }
+    await deps.deletion.removeSnapshot(id);
+    return snapshot;
+  }
 
   return {
     addChangeGuard,
@@ -42,30 +69,8 @@ export function createSnapshotEdits(deps: {
 
     setNote: (id: string, note: string, tx: Tx) => store.update(id, { note }, tx),
 
-    /**
-     * Marks the row as `deleting` before the archive is removed. After a crash or a failure in between, the cleanup
-     * finishes the deletion, and no row is left without an archive.
-     * @throws AppError `conflict` if it is pinned or in progress.
-     */
-    async remove(id: string): Promise<SnapshotRecord> {
-      const snapshot = await requireRow(id);
-      if (snapshot.pinned)
-        throw new AppError({
-          code: "conflict",
-          userMessage: "This snapshot is pinned. Unpin it first.",
-        });
-      await assertChangeAllowed(id);
-      // Otherwise, the row would be deleted, and the archive would return with the folder.
-      await mountCheck.assertMounted();
-      if (!(await store.markDeleting(id))) {
-        throw new AppError({
-          code: "conflict",
-          userMessage: "The snapshot was pinned in the meantime or is still running. Nothing was deleted.",
-        });
-      }
-      await deps.deletion.removeSnapshot(id);
-      return snapshot;
-    },
+    /** Of two requests at the same moment, the second finds no snapshot, so that the log has one deletion. */
+    remove: (id: string): Promise<SnapshotRecord> => inTurn(() => markAndRemove(id), id),
 
     /**
      * Removes a local archive with a verified copy. Opening it downloads it again.

@@ -5,11 +5,11 @@ import { writeSetting } from "./settings.ts";
 const bookkeepingRows = new WeakMap<Database["prisma"], number>();
 
 /**
- * Marks one written row as no reason for a backup: it changes although nothing happens, and a restored database can do
+ * Marks a written row as no reason for a backup: it changes although nothing happens, and a restored database can do
  * without the change. Call it in the transaction of the write, so that `readChangeMark` can't see one without the other.
  */
-export function countRowAsBookkeeping(db: Database): void {
-  bookkeepingRows.set(db.prisma, (bookkeepingRows.get(db.prisma) ?? 0) + 1);
+export function countRowAsBookkeeping(db: Database, rowCount = 1): void {
+  bookkeepingRows.set(db.prisma, (bookkeepingRows.get(db.prisma) ?? 0) + rowCount);
 }
 
 /** Writes a setting that is only bookkeeping. @param tx the open transaction, if there is one. */

@@ -3,6 +3,7 @@ export const workerNames = [
   "alerts",
   "archive checks",
   "audit anchors",
+  "safeguards",
   "audit chain",
   "audit feed",
   "comparison cleanup",

@@ -2,21 +2,21 @@ import type { CalendarPeriod, EvidenceReport } from "./contract.ts";
 import { type AnswerResult, type ExceptionKind, type QuestionName, questionNames } from "./names.ts";
 
 type Figures = Pick<EvidenceReport, "verdict" | "exceptions" | "datacenters" | "manualDeletions" | "chain">;
-/** Whether the database no longer has all of the period's alerts, or all of its audit entries. */
-export type MissingHistory = { alerts: boolean; entries: boolean };
+/** Whether Snapkeep didn't exist in the period, no longer has all of its alerts, or lacks some of its audit entries. */
+export type MissingHistory = { all: boolean; alerts: boolean; entries: boolean };
 
+/** The first three questions only have the exceptions that their line of the calendar shows. */
 export const questionsByException: Record<ExceptionKind, QuestionName> = {
   chain: "audit-log",
   "no-snapshot": "snapshots",
   objective: "snapshots",
   losses: "incidents",
   damaged: "incidents",
-  restores: "proofs",
-  rollbacks: "proofs",
-  drills: "proofs",
-  unproven: "proofs",
+  restores: "incidents",
+  rollbacks: "incidents",
+  drills: "incidents",
   alerts: "incidents",
-  runs: "snapshots",
+  runs: "incidents",
   "off-host": "off-host",
   "proof-gap": "proofs",
 };
@@ -41,8 +41,8 @@ export function answerQuestions(figures: Figures, missing: MissingHistory): Evid
     snapshots: hasDatacenters ? "met" : "unknown",
     "off-host": hasDatacenters ? judgeRow("offHost") : "unknown",
     proofs: hasDatacenters ? judgeRow("proofs") : "unknown",
-    incidents: missing.alerts ? "unknown" : "met",
-    deletions: manualDeletions.length > 0 ? "review" : missing.entries ? "unknown" : "met",
+    incidents: missing.all || missing.alerts ? "unknown" : "met",
+    deletions: manualDeletions.length > 0 ? "review" : missing.all || missing.entries ? "unknown" : "met",
     "audit-log": chain.archivesElsewhere > 0 ? "unknown" : "met",
   };
   return questionNames.map((question) => ({

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
-import { type AuditOutcome, auditEdit, type ChainReport } from "#core/platform/audit/contract.ts";
+import { type AuditOutcome, auditEdit, type ChainReport, chainBreak } from "#core/platform/audit/contract.ts";
 import type { DrillState } from "#core/restore/drills/names.ts";
 import type { RestoreState } from "#core/restore/full/names.ts";
 import { answerResults, exceptionKinds, questionNames } from "./names.ts";
@@ -155,26 +155,23 @@ export const evidenceReport = z.object({
         offHost: z.array(calendarPeriod),
         proofs: z.array(calendarPeriod),
       }),
-      offHost: z.object({
-        /** When the latest snapshot with a recorded off-host copy was taken. */
-        lastTakenAt: at.nullable(),
-        /** The change that had left no enabled destination when the last exception began. */
-        stop: z
-          .object({
-            at,
-            byName: z.string(),
-            entry: z.number(),
-            destination: z.string(),
-            action: z.enum(["disabled", "removed", "changed"]),
-          })
-          .nullable(),
-      }),
+      /** The end of the last time in the period at which a recent off-host copy is on record. */
+      offHost: z.object({ lastRecentAt: at.nullable() }),
+      /** When the console showed one of the other three safeguards as missing. These are no exceptions. */
+      missingSafeguards: z.array(
+        z.object({
+          name: z.enum(["schedule", "retention", "notified"]),
+          from: at,
+          until: at,
+          minutes: z.number(),
+        }),
+      ),
       /** Passed drills and successful restores of the datacenter's snapshots. The last one can be before the period. */
       proof: z.object({
         provenAt: z.array(at),
         lastAt: at.nullable(),
-        /** How long a proof lasted at the end of the period. */
-        limitDays: z.number(),
+        /** How long a proof lasted at the end of the period. null: that isn't recorded. */
+        limitDays: z.number().nullable(),
         longestGapDays: z.number(),
       }),
       /** Snapshots deleted in this period, by user, API token or part of Snapkeep. */
@@ -211,8 +208,14 @@ export const evidenceReport = z.object({
       ),
     }),
   ),
-  /** Losses of records that raised an alert, and who marked one as intended. An alert can close before the records are back. */
-  losses: z.array(alert.extend({ intended: z.array(z.object({ byName: z.string(), reason: z.string() })) })),
+  /** The losses of records that were open in the period, except for small ones, and who marked one as intended. */
+  losses: z.array(
+    alert.extend({
+      /** As of today. `unknown`: Snapkeep stopped following it while it was open, or only has its alert. */
+      outcome: z.enum(["back", "intended", "missing", "unknown"]),
+      intended: z.array(z.object({ byName: z.string(), reason: z.string() })),
+    }),
+  ),
   /** Critical alerts other than losses. Repeats share a row, from the first start to the last end, with the last title. */
   criticalAlerts: z.array(alert.extend({ condition: z.string(), count: z.number() })),
   /** The safeguards that are marked as not needed now. */
@@ -342,6 +345,8 @@ export const evidenceReport = z.object({
     lastEntry: z.number().nullable(),
     head: z.string().nullable(),
     checkedAt: at,
+    /** The breaks that checks have found since the period began, even if the entries are whole again. */
+    breaks: z.array(chainBreak),
   }),
 });
 export type EvidenceReport = z.infer<typeof evidenceReport>;

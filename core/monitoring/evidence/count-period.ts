@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { computeRestoreDurationMs } from "#core/restore/full/index.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { addGoodTime } from "./good-snapshot-times.ts";
 import { createManualDeletions, type ManualDeletions } from "./manual-deletions.ts";
 import { listPartialRestores } from "./partial-restores.ts";
-import { addSnapshotOrCopy } from "./recent-times.ts";
-import { listRpoSpans } from "./rpo-periods.ts";
+import { addSnapshotSpan, listRpoSpans } from "./rpo-periods.ts";
 import { allTime, type ReportSpan, type ScopeFilter, splitIntoTimeSlices } from "./slices.ts";
-import type { EvidenceStore, RunGroup, SnapshotRow } from "./store.ts";
+import type { EvidenceStore, GoodSnapshotRow, RunGroup, SnapshotRow } from "./store.ts";
 import {
   addDeletion,
   addRuns,
@@ -52,28 +52,13 @@ export async function tallyPeriodPerDatacenter(
 const isWithin = (at: string | null, { from, until }: ReportSpan): boolean =>
   at !== null && Date.parse(at) >= from.getTime() && Date.parse(at) < until.getTime();
 
-/** A good snapshot, or its off-host copy. */
-type TimedEvent = {
-  clusterId: string | null;
-  datacenter: string | null;
-  ms: number;
-  /** null: this is the snapshot itself. */
-  copiedMs: number | null;
-};
-
-type TimedRow = readonly [
-  clusterId: string | null,
-  datacenter: string | null,
-  takenAt: string,
-  copiedAt?: string,
-];
-
-const toTimedEvent = ([clusterId, datacenter, takenAt, copiedAt]: TimedRow): TimedEvent => ({
+const toTimedEvent = ([clusterId, datacenter, takenAt]: Readonly<GoodSnapshotRow>) => ({
   clusterId,
   datacenter,
   ms: Date.parse(takenAt),
-  copiedMs: copiedAt === undefined ? null : Date.parse(copiedAt),
 });
+/** A good snapshot. */
+type TimedEvent = ReturnType<typeof toTimedEvent>;
 
 /**
  * Reads snapshots. A good snapshot is known from its comparison with the previous one, which outlives it, or
@@ -100,9 +85,7 @@ async function countSnapshots({ store, span, scope, tallies }: PeriodQuery): Pro
   for await (const { slice, stored, good } of readSnapshots(store, span, scope)) {
     addRunGroups(tallies, await store.countRuns(slice, scope));
     countStoredSnapshots(tallies, stored, span);
-    const copies = (await store.listOffHostCopies(slice, scope)).map(toTimedEvent);
-    // The sort is stable, so a copy follows its snapshot.
-    const events = waiting.concat(good, copies).sort((a, b) => a.ms - b.ms);
+    const events = waiting.concat(good).sort((a, b) => a.ms - b.ms);
     // A run can finish after the slice in which it was due.
     waiting = events.splice(events.findLastIndex(({ ms }) => ms < slice.until.getTime()) + 1);
     countEvents(tallies, events);
@@ -131,12 +114,11 @@ function countStoredSnapshots(
 }
 
 function countEvents(tallies: DatacenterTallies, events: readonly TimedEvent[]): void {
-  for (const { clusterId, datacenter, ms, copiedMs } of events) {
-    const tally =
-      copiedMs === null ? tallies.findOrCreate(clusterId, datacenter) : tallies.find(clusterId, datacenter);
-    if (!tally) continue;
-    if (copiedMs === null) addGoodTime(tally.good, ms);
-    addSnapshotOrCopy(tally.recent, ms, copiedMs);
+  for (const { clusterId, datacenter, ms } of events) {
+    const tally = tallies.findOrCreate(clusterId, datacenter);
+    if (tally === null) continue;
+    addGoodTime(tally.good, ms);
+    addSnapshotSpan(tally.recent, ms);
   }
 }
 
@@ -171,8 +153,12 @@ async function countDeletions(
   const others: EvidenceReport["deletedOthers"] = [];
   for await (const slice of splitIntoTimeSlices(span, store.ends.entries)) {
     const rows = (await store.listDeletions(slice, scope)).sort((a, b) => a[4] - b[4]);
+    // Earlier versions logged both of two requests that arrived at the same moment.
+    const deletedIds = new Set<string | null>();
     for (const row of rows) {
       const [clusterId, datacenter, byName, id, , action] = row;
+      if (action === "snapshot.delete" && id !== null && deletedIds.has(id)) continue;
+      if (action === "snapshot.delete") deletedIds.add(id);
       manualDeletions.add(row);
       if (action === "snapshot.delete")
         addDeletion(tallies.findOrCreate(clusterId, datacenter)?.deleted ?? others, byName, id ?? "");
@@ -214,7 +200,7 @@ async function collectDrillsAndRestores({ store, span, scope, tallies }: PeriodQ
         at: row.startedAt.toISOString(),
         state: row.state,
         byName: row.byName,
-        durationMs: row.finishedAt === null ? null : row.finishedAt.getTime() - row.startedAt.getTime(),
+        durationMs: computeRestoreDurationMs(row),
         records: toRecordCounts(storedVerdict.readOr(row.verdictJson, {}).snapshot),
         text: row.outcomeText,
         reason: row.reason,

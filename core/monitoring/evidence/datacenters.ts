@@ -7,7 +7,7 @@ import { describeCron } from "#core/kernel/time/cron.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { findApplicableSetting } from "#core/platform/clusters/names.ts";
 import { judgeCalendar } from "./calendar.ts";
-import type { loadCalendarFactsReader } from "./calendar-facts.ts";
+import { loadCalendarFactsReader } from "./calendar-facts.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { readLastGoodTimes, tallyPeriodPerDatacenter } from "./count-period.ts";
 import { computeCoverage } from "./coverage.ts";
@@ -24,7 +24,6 @@ type ReportScope = {
   known: readonly Known[];
   /** The audit entries of all time about adding and removing clusters and datacenters. */
   clusterEntries: readonly AuditRow[];
-  readCalendarFacts: Awaited<ReturnType<typeof loadCalendarFactsReader>>;
 };
 
 /**
@@ -32,7 +31,8 @@ type ReportScope = {
  * @param end the end of the period, or now if it isn't over.
  */
 export async function gatherDatacenters(store: EvidenceStore, reportScope: ReportScope, end: Date) {
-  const { span, scope, clusters, known, clusterEntries, readCalendarFacts } = reportScope;
+  const { span, scope, clusters, known, clusterEntries } = reportScope;
+  const readCalendarFacts = await loadCalendarFactsReader(store);
   const { getSettings, listCopies } = await readSettings(store, clusters, end);
   const { tallies, objectiveHistory, ...deletions } = await tallyPeriodPerDatacenter(
     store,
@@ -72,7 +72,6 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
       end,
     );
     const { mayBeNew, snapshots, judged, ...covered } = coverage;
-    const clusterAddedAt = addition ?? createdAt;
     const settings = getSettings(tally);
     const figures: Datacenter = {
       clusterName: cluster?.name ?? tally.clusterName ?? clusterRemovals[0]?.target ?? clusterId,
@@ -83,7 +82,7 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
       ...judgeRpoPeriods(objectiveHistory[toScopeKey(tally)] ?? [], settings.objectiveMinutes, judged),
       runs: summarizeRuns(tally),
       snapshots: { ...snapshots, checked: tally.checked, corrupt: tally.corrupt },
-      ...judgeCalendar(await readCalendarFacts(tally, { coverage, lastEarlierSnapshot, clusterAddedAt })),
+      ...judgeCalendar(await readCalendarFacts(tally, coverage, lastEarlierSnapshot)),
       deleted: tally.deleted,
       drills: tally.drills,
       restores: tally.restores,

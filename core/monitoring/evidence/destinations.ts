@@ -2,8 +2,8 @@ import { type DestinationRecord, type Drivers, isOnHold } from "#core/backup/des
 import type { SharedLoss } from "#core/backup/destinations/names.ts";
 import { type DriverConfig, formatDestinationLocation } from "#core/engine/storage/contract.ts";
 import { sortByName } from "#core/kernel/text/compare-names.ts";
+import { parseChanges } from "#core/platform/audit/index.ts";
 import type { EvidenceReport } from "./contract.ts";
-import { findDisabledTime } from "./setting-history.ts";
 import { isInScope, type ScopeFilter } from "./slices.ts";
 import type { AuditRow, EvidenceStore } from "./store.ts";
 
@@ -13,8 +13,7 @@ export type DestinationSources = {
   detectSharedLoss: (destination: DestinationRecord) => Promise<SharedLoss | null>;
 };
 type Listed = EvidenceReport["destinations"][number];
-export type KnownDestination = DestinationRecord &
-  Pick<Listed, "location" | "isOffHost" | "isEncrypted" | "lock">;
+type KnownDestination = DestinationRecord & Pick<Listed, "location" | "isOffHost" | "isEncrypted" | "lock">;
 
 /** Today's destinations. Of their settings, only the location that the audit log shows leaves this function. */
 export async function readDestinations({ store, drivers, detectSharedLoss }: DestinationSources) {
@@ -51,12 +50,12 @@ export async function listDestinationProtection(
   destinations: readonly KnownDestination[],
   context: {
     scope: ScopeFilter;
-    settingEntries: readonly AuditRow[];
+    destinationEntries: readonly AuditRow[];
     clusterNames: ReadonlyMap<string, string>;
     now: Date;
   },
 ): Promise<Listed[]> {
-  const { scope, settingEntries, clusterNames, now } = context;
+  const { scope, destinationEntries, clusterNames, now } = context;
   const rows: Listed[] = [];
   for (const destination of destinations) {
     const { id, name, clusterId, datacenter, enabled, location, isOffHost, isEncrypted, lock } = destination;
@@ -72,7 +71,7 @@ export async function listDestinationProtection(
           ? isOnHold(destination)
             ? destination.heldSince
             : null
-          : findDisabledTime(settingEntries, id)
+          : findDisabledTime(destinationEntries, id)
         )?.toISOString() ?? null,
       isOffHost,
       isEncrypted,
@@ -82,3 +81,10 @@ export async function listDestinationProtection(
   }
   return rows;
 }
+
+/** When a destination was last disabled. null: the log doesn't have that entry. */
+const findDisabledTime = (entries: readonly AuditRow[], destinationId: string): Date | null =>
+  entries.findLast(({ targetId, changesJson }) => {
+    const changes = targetId === destinationId ? parseChanges(changesJson) : null;
+    return changes?.before?.enabled === true && changes.after?.enabled === false;
+  })?.at ?? null;

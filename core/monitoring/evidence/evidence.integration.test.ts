@@ -364,7 +364,7 @@ it("the log, the lists and the timeline name the same users as the report", asyn
   const timeline = await snapkeep.execute("datacenters.timeline", dc);
   const listRowTexts = (kind: string) =>
     timeline.rows.filter((row) => row.kind === kind).map((row) => JSON.stringify(row));
-  const approved = expect.stringMatching(/by ada.*approved by bob/);
+  const approved = expect.stringMatching(/ada restored everything.*approved by bob/);
   expect(listRowTexts("restore")).toEqual([approved]);
   expect(listRowTexts("partialRestore")).toEqual([
     expect.stringContaining("bob undid"),

@@ -7,16 +7,15 @@ const passed = { state: "passed" };
 const dc1 = { clusterName: "prod", datacenter: "dc1" };
 const healthy = {
   ...dc1,
-  objectives: [{ isMet: true }],
   snapshots,
   runs,
   copies: [],
   drills: [passed],
   restores: [],
   partialRestores: [],
-  calendar: { offHost: [], proofs: [] },
+  calendar: { snapshots: [], offHost: [], proofs: [] },
 };
-const withPeriod = (row: "offHost" | "proofs", state: string) => ({
+const withPeriod = (row: "snapshots" | "offHost" | "proofs", state: string) => ({
   calendar: { ...healthy.calendar, [row]: [{ state }] },
 });
 const restore = (state: string, rollbackOf: string | null = null) => ({ restores: [{ state, rollbackOf }] });
@@ -26,7 +25,7 @@ function expectExceptions(change: object, kinds: string[]): void {
     datacenters: [healthy],
     losses: [],
     criticalAlerts: [],
-    chain: { state: "intact" },
+    chain: { state: "intact", breaks: [] },
     ...change,
   };
   const { verdict, exceptions } = judgeReportPeriod(figures as Parameters<typeof judgeReportPeriod>[0]);
@@ -37,8 +36,8 @@ function expectExceptions(change: object, kinds: string[]): void {
 it.each<[string, string[], object]>([
   ["a passed drill", [], {}],
   ["a successful restore instead", [], { drills: [], ...restore("succeeded") }],
-  ["only a cancelled restore", ["unproven"], { drills: [], ...restore("cancelled") }],
-  ["only a cancelled drill", ["unproven"], { drills: [{ state: "cancelled" }] }],
+  ["a cancelled restore", [], restore("cancelled")],
+  ["no drill, while an earlier one still counts", [], { drills: [] }],
   ["a failed drill", ["drills"], { drills: [passed, { state: "failed" }] }],
   ["a drill that differs", ["drills"], { drills: [passed, { state: "differs" }] }],
   ["a failed restore", ["restores"], restore("failed")],
@@ -48,12 +47,7 @@ it.each<[string, string[], object]>([
   ["a failed partial restore", ["restores"], { partialRestores: [{ outcome: "failed" }] }],
   ["a rollback", ["rollbacks"], restore("succeeded", "r-1")],
   ["no good snapshot", ["no-snapshot"], { snapshots: { ...snapshots, good: 0, daysWithout: [{}] } }],
-  ["a long gap", ["objective"], { objectives: [{ isMet: false }, { isMet: true }] }],
-  [
-    "no known RPO and a day without a snapshot",
-    ["objective"],
-    { objectives: [], snapshots: { ...snapshots, daysWithout: [{}] } },
-  ],
+  ["a long gap", ["objective"], withPeriod("snapshots", "exception")],
   ["a damaged archive", ["damaged"], { snapshots: { ...snapshots, corrupt: 1 } }],
   ["a damaged copy", ["damaged"], { copies: [{ bad: 1 }] }],
   ["a failed run", ["runs"], { runs: { ...runs, failed: 1 } }],
@@ -70,9 +64,14 @@ it.each<[string, string[], object]>([
 });
 
 it.each<[string, string[], object]>([
-  ["a broken audit log", ["chain"], { chain: { state: "broken" } }],
-  ["an unreadable audit log", ["chain"], { chain: { state: "unchecked" } }],
-  ["a loss", ["losses"], { losses: [dc1] }],
+  ["a broken audit log", ["chain"], { chain: { state: "broken", breaks: [] } }],
+  ["an unreadable audit log", ["chain"], { chain: { state: "unchecked", breaks: [] } }],
+  [
+    "a break that was repaired",
+    ["chain"],
+    { chain: { state: "intact", breaks: [{ entry: 1, foundAt: "" }] } },
+  ],
+  ["a loss", ["losses"], { losses: [{ ...dc1, outcome: "back" }] }],
   ["a critical alert", ["alerts"], { criticalAlerts: [{ ...dc1, count: 1 }] }],
 ])("a period with %s has the exceptions %j", (_, kinds, change) => {
   expectExceptions(change, kinds);

@@ -1,4 +1,5 @@
-import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { formatAndList, formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { type ExceptionKind, exceptionKinds } from "./names.ts";
 
@@ -26,23 +27,42 @@ const countPerDatacenter =
 /** A datacenter that was removed before the period is only listed for its deletions. */
 const wasCovered = ({ snapshots }: Datacenter): boolean => snapshots.good + snapshots.daysWithout.length > 0;
 
-/** If no RPO is known, a day without a snapshot counts. */
-export const hasMissedRpo = ({ objectives, snapshots }: Datacenter): boolean =>
-  objectives.length === 0 ? snapshots.daysWithout.length > 0 : objectives.some(({ isMet }) => !isMet);
-
-export const hasProvenRestore = ({ drills, restores }: Datacenter): boolean =>
-  drills.some(({ state }) => state === "passed") || restores.some(({ state }) => state === "succeeded");
+export const hasMissedRpo = ({ calendar }: Datacenter): boolean => calendar.snapshots.length > 0;
 
 /** Requests that were declined or withdrawn are no faults. */
 const failedStates = ["failed", "refused", "unknown", "interrupted"];
 
+function describeChainFault({ state, breaks: [firstBreak] }: Figures["chain"]): string {
+  if (state === "broken") return "is broken";
+  if (firstBreak === undefined) return "couldn't be checked";
+  return `was broken at entry ${formatCount(firstBreak.entry)} on ${firstBreak.foundAt.slice(0, 10)}`;
+}
+
+/** `the data came back`, or `in 2, the data came back and in 1, data is still missing`. */
+function describeLossOutcomes(losses: Figures["losses"]): string {
+  const texts = {
+    back: "the data came back",
+    intended: "the deletion was intended",
+    missing: "data is still missing",
+    unknown: "it is unknown whether the data came back",
+  };
+  const groups = [...groupBy(losses, ({ outcome }) => outcome)];
+  return formatAndList(
+    groups.map(([outcome, { length }]) =>
+      groups.length === 1 ? texts[outcome] : `in ${formatCount(length)}, ${texts[outcome]}`,
+    ),
+  );
+}
+
 const rules: Record<ExceptionKind, Rule> = {
   chain: {
     find: ({ chain }) => [
-      { name: "Snapkeep", count: Number(chain.state === "broken" || chain.state === "unchecked") },
+      {
+        name: "Snapkeep",
+        count: Number(chain.breaks.length > 0 || chain.state === "broken" || chain.state === "unchecked"),
+      },
     ],
-    text: (_, { chain }) =>
-      `The hash chain of the audit log ${chain.state === "broken" ? "is broken" : "couldn't be checked"}.`,
+    text: (_, { chain }) => `The hash chain of the audit log ${describeChainFault(chain)}.`,
   },
   "no-snapshot": {
     find: countPerDatacenter((datacenter) => wasCovered(datacenter) && datacenter.snapshots.good === 0),
@@ -54,7 +74,8 @@ const rules: Record<ExceptionKind, Rule> = {
   },
   losses: {
     find: ({ losses }) => losses.map((loss) => ({ name: formatExceptionScope(loss), count: 1 })),
-    text: (count) => `${formatCountWithNoun(count, "loss", "losses")} of records raised an alert.`,
+    text: (count, { losses }) =>
+      `There ${count === 1 ? "was" : "were"} ${formatCountWithNoun(count, "loss", "losses")} of records: ${describeLossOutcomes(losses)}.`,
   },
   damaged: {
     find: countPerDatacenter(({ snapshots, copies }) =>
@@ -84,11 +105,6 @@ const rules: Record<ExceptionKind, Rule> = {
       ({ drills }) => drills.filter(({ state }) => state === "failed" || state === "differs").length,
     ),
     text: (count) => `${formatCountWithNoun(count, "restore drill")} failed or found differences.`,
-  },
-  unproven: {
-    find: countPerDatacenter((datacenter) => datacenter.snapshots.good > 0 && !hasProvenRestore(datacenter)),
-    text: (count) =>
-      `${formatCountWithNoun(count, "datacenter")} had no passed drill and no successful restore.`,
   },
   alerts: {
     find: ({ criticalAlerts }) =>

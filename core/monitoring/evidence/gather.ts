@@ -2,7 +2,12 @@ import type { z } from "zod";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { actorKinds, type ChainReport, type SentenceFacts } from "#core/platform/audit/contract.ts";
+import {
+  actorKinds,
+  type ChainBreak,
+  type ChainReport,
+  type SentenceFacts,
+} from "#core/platform/audit/contract.ts";
 import {
   type ApprovalLookup,
   formatAuditSentence,
@@ -11,9 +16,8 @@ import {
 } from "#core/platform/audit/index.ts";
 import { listAccounts } from "./accounts.ts";
 import { rolesActions, rulesActions } from "./actions.ts";
-import { gatherAlerts } from "./alerts.ts";
+import { type AlertSources, gatherAlerts } from "./alerts.ts";
 import { answerQuestions } from "./answers.ts";
-import { type CalendarSources, loadCalendarFactsReader } from "./calendar-facts.ts";
 import type { EvidenceReport, evidenceInput } from "./contract.ts";
 import { gatherDatacenters } from "./datacenters.ts";
 import { type DestinationSources, listDestinationProtection, readDestinations } from "./destinations.ts";
@@ -29,15 +33,19 @@ import {
 } from "./holders.ts";
 import { formatEvidenceLabel } from "./labels.ts";
 import { findMissingHistory, listReportLimitations } from "./limitations.ts";
-import { settingActions } from "./setting-history.ts";
 import { allTime, isInScope, type ReportSpan, type ScopeFilter } from "./slices.ts";
 import type { AuditRow, EvidenceStore } from "./store.ts";
 
 export type EvidenceSources = HolderSources &
-  CalendarSources &
+  AlertSources &
   DestinationSources & {
     /** The known datacenters, also those without any snapshot. */
     datacenters: () => Promise<readonly Datacenter[]>;
+    /** The safeguards of a cluster that are marked as not needed. */
+    listNotNeededSafeguards: (
+      clusterId: string,
+    ) => Promise<Omit<EvidenceReport["notNeeded"][number], "clusterName">[]>;
+    listChainBreaks: () => Promise<readonly ChainBreak[]>;
     verify: () => Promise<ChainReport>;
     readInstallTime: () => Promise<string | null>;
     version: string;
@@ -57,7 +65,7 @@ export async function gatherEvidence(
   const span = { from, until: until < allTime.until ? until : allTime.until };
   const end = until < now ? until : now;
   const scope = { clusterId: input.clusterId, datacenter: input.datacenter };
-  const { clusterEntries, settingEntries, roleEntries, removals } = await readHistoryEntries(store);
+  const { clusterEntries, destinationEntries, roleEntries, removals } = await readHistoryEntries(store);
   const clusters = await sources.clusters.list();
   const allClusters = [
     ...removals.map(({ targetId, target }) => ({ id: targetId ?? "", name: target })),
@@ -66,33 +74,28 @@ export async function gatherEvidence(
   const destinations = await readDestinations(sources);
   const names = { clusters: toNamesById(allClusters), destinations: toNamesById(destinations) };
   const firstRecordTimes = await store.readFirstRecordTimes();
-  const readCalendarFacts = await loadCalendarFactsReader(sources, {
-    settingEntries,
-    destinations,
-    loggedSince: firstRecordTimes.entry,
-    now,
-  });
   const reportScope = {
     span,
     scope,
     clusters,
     known: await sources.datacenters(),
     clusterEntries,
-    readCalendarFacts,
   };
   const { perhapsNew, manualDeletions, ...counted } = await gatherDatacenters(store, reportScope, end);
   const accounts = await readAccounts(sources, roleEntries, removals);
   const { assumed, ...access } = summarizeAccess(accounts, { from, until: end });
   const { state, archivesElsewhere, lastEntry, head, checkedAt } = await sources.verify();
+  // A break that was found after the period can be in one of its entries.
+  const breaks = (await sources.listChainBreaks()).filter(({ foundAt }) => new Date(foundAt) >= from);
   const changes = (await store.listAuditEntries(rulesActions, span)).filter((row) => isInScope(row, scope));
   const findApproval = await store.loadApprovals(changes);
   const figures = {
     ...counted,
-    ...(await gatherAlerts(store, span, scope)),
+    ...(await gatherAlerts(sources, span, scope)),
     manualDeletions: await manualDeletions.list(store, names),
     changes: changes.map((row) => toChange(row, findApproval)),
     ...access,
-    chain: { state, archivesElsewhere, lastEntry, head, checkedAt },
+    chain: { state, archivesElsewhere, lastEntry, head, checkedAt, breaks },
   };
   const recordedPeriods = {
     ...firstRecordTimes,
@@ -112,12 +115,12 @@ export async function gatherEvidence(
     reviewer: input.reviewer,
     note: input.note,
     ...judgement,
-    answers: answerQuestions({ ...figures, ...judgement }, findMissingHistory(recordedPeriods, from, now)),
+    answers: answerQuestions({ ...figures, ...judgement }, findMissingHistory(recordedPeriods, span, now)),
     gaps: listReportLimitations(recordedPeriods, span, now),
     ...figures,
     destinations: await listDestinationProtection(store, destinations, {
       scope,
-      settingEntries,
+      destinationEntries,
       clusterNames: names.clusters,
       now,
     }),
@@ -147,7 +150,7 @@ const toNamesById = (rows: readonly { id: string; name: string }[]) =>
 /** Goes through the whole log only once for all that also needs the time before the period. */
 async function readHistoryEntries(store: EvidenceStore) {
   const entries = await store.listAuditEntries(
-    [...clusterActions, ...settingActions, ...rolesActions],
+    [...clusterActions, "destination.set", ...rolesActions],
     allTime,
   );
   const filterEntries = (actions: readonly string[]) =>
@@ -155,7 +158,7 @@ async function readHistoryEntries(store: EvidenceStore) {
   return {
     clusterEntries: filterEntries(clusterActions),
     removals: filterEntries(["cluster.remove"]),
-    settingEntries: filterEntries(settingActions),
+    destinationEntries: filterEntries(["destination.set"]),
     roleEntries: filterEntries(rolesActions),
   };
 }

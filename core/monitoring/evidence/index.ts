@@ -1,2 +1,3 @@
+export { recordEarlierProofs } from "./earlier-proofs.ts";
 export { createEvidenceOperations } from "./operations.ts";
 export { createEvidenceStore } from "./store.ts";

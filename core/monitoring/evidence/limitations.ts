@@ -1,5 +1,6 @@
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { MissingHistory } from "./answers.ts";
+import { evidenceKeptDays } from "./names.ts";
 import type { ReportSpan } from "./slices.ts";
 
 type RecordedPeriods = {
@@ -12,20 +13,19 @@ type RecordedPeriods = {
   assumed: readonly string[];
 };
 
-/** As in `core/monitoring/alerts/alert-checker.ts`. */
-const alertsKeptDays = 400;
 const formatDay = (date: Date): string => date.toISOString().slice(0, 10);
 
-const getAlertsCutoff = (now: Date): Date => new Date(now.getTime() - alertsKeptDays * dayMs);
+const getAlertsCutoff = (now: Date): Date => new Date(now.getTime() - evidenceKeptDays * dayMs);
 
 /** Which history of a period the database no longer has. */
 export function findMissingHistory(
   { entry, installedAt }: Pick<RecordedPeriods, "entry" | "installedAt">,
-  from: Date,
+  { from, until }: ReportSpan,
   now: Date,
 ): MissingHistory {
   const alertsSince = getAlertsCutoff(now);
   return {
+    all: from > now || (installedAt !== null && new Date(installedAt) >= until),
     entries: entry !== null && entry > from,
     alerts: alertsSince > from && alertsSince > new Date(installedAt ?? from),
   };
@@ -39,7 +39,7 @@ export function listReportLimitations(
 ): string[] {
   const { entry, run, perhapsNew, assumed } = periods;
   const installed = new Date(periods.installedAt ?? from);
-  const missing = findMissingHistory(periods, from, now);
+  const missing = findMissingHistory(periods, { from, until }, now);
   return [
     formatDay(installed) > formatDay(from) && `Snapkeep was first used on ${formatDay(installed)}.`,
     entry !== null &&
@@ -50,7 +50,7 @@ export function listReportLimitations(
       run > from &&
       `Scheduled runs are recorded since ${formatDay(run)}. Earlier snapshots may not be counted if they were deleted.`,
     missing.alerts &&
-      `Losses and alerts that ended before ${formatDay(getAlertsCutoff(now))} are no longer recorded.`,
+      `Alerts and states of safeguards that ended before ${formatDay(getAlertsCutoff(now))} are no longer recorded.`,
     until > now && "The period isn't over yet.",
     perhapsNew.length > 0 &&
       `Snapkeep doesn't record when a datacenter joined its cluster. These datacenters have no earlier good snapshot, so they may not have existed yet on their first days without a snapshot: ${perhapsNew.join(", ")}.`,

@@ -1,5 +1,10 @@
 // Lists and rules, without zod: the browser imports these.
 
+/** How long Snapkeep keeps what only reports need: a year's report, and a month to create it. */
+export const evidenceKeptDays = 400;
+/** The time that a new datacenter has to get its first off-host copy. */
+export const firstCopyDays = 7;
+
 /** Programs read these names and their order, so new ones go to the end. */
 export const exceptionKinds = [
   "chain",
@@ -10,7 +15,6 @@ export const exceptionKinds = [
   "restores",
   "rollbacks",
   "drills",
-  "unproven",
   "alerts",
   "runs",
   "off-host",

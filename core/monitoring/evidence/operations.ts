@@ -20,7 +20,12 @@ function formatFileName(
   return `${["backup-evidence", ...limits.map(toSafeFolderName), from, "to", to].join("-")}.${format}`;
 }
 
-export function createEvidenceOperations(deps: EvidenceSources & { clock: Clock }) {
+export function createEvidenceOperations(
+  deps: EvidenceSources & {
+    clock: Clock /** Only the server has it. It brings the records up to date. */;
+    recordSafeguards?: () => Promise<void>;
+  },
+) {
   const readReportPeriod = async (requestedDays: Parameters<typeof resolveReportPeriod>[0]) =>
     resolveReportPeriod(requestedDays, await deps.readInstallTime(), deps.clock.nowMs());
   return {
@@ -46,6 +51,7 @@ export function createEvidenceOperations(deps: EvidenceSources & { clock: Clock 
       judge: ({ sha256 }) => ({ outcome: "ok", detail: `SHA-256 ${sha256}` }),
       run: async ({ caller }, rawInput) => {
         const input = { ...rawInput, ...(await readReportPeriod(rawInput)) };
+        await deps.recordSafeguards?.();
         const now = new Date(deps.clock.nowMs());
         const evidence = await gatherEvidence(deps, input, { madeBy: caller.name, now });
         const content =

@@ -1,5 +1,7 @@
 import { beforeEach, expect, it } from "vitest";
 import type { Prisma } from "#core/engine/db/generated/client.ts";
+import { createLossStore } from "#core/inspect/changes/index.ts";
+import { mergeMissing, toMissingJson } from "#core/inspect/changes/losses/missing.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { createAuditService } from "#core/platform/audit/index.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
@@ -133,7 +135,10 @@ it.each([
   ["another cluster", false, { clusterId: "other" }],
 ])("the report of a datacenter has a critical alert about %s: %s", async (_, isListed, change) => {
   await fixture.addAlert(change);
-  expect((await gatherAlerts(store, span, dc1)).criticalAlerts).toHaveLength(Number(isListed));
+  expect(
+    (await gatherAlerts({ store, listLosses: createLossStore(fixture.db).listForReports }, span, dc1))
+      .criticalAlerts,
+  ).toHaveLength(Number(isListed));
 });
 
 it.each<[string, boolean, Partial<Prisma.AlarmCreateManyInput>, "ok" | "denied"]>([
@@ -152,9 +157,56 @@ it.each<[string, boolean, Partial<Prisma.AlarmCreateManyInput>, "ok" | "denied"]
     outcome,
   );
   await fixture.addAlert({ condition: "loss", key: `c/dc1/loss/${id}`, ...change });
-  const { losses } = await gatherAlerts(store, span, {});
+  const { losses } = await gatherAlerts(
+    { store, listLosses: createLossStore(fixture.db).listForReports },
+    span,
+    {},
+  );
   expect(losses[0]?.intended).toHaveLength(Number(isIntended));
 });
+
+const unconfirmed = { isSeenTwice: false, endedAt: daysAgo(29) };
+const withRecords = (isBackByName: boolean) => ({
+  missingJson: toMissingJson({ ...mergeMissing([]), isBackByName }),
+});
+
+it.each<[string, Partial<Prisma.LossCreateManyInput>, string[], string[]]>([
+  ["is open", {}, ["missing"], ["unknown"]],
+  ["has ended", { endedAt: daysAgo(29) }, ["back"], ["back"]],
+  ["was marked as intended", { endedAt: daysAgo(29), markedBy: "ada" }, ["intended"], ["intended"]],
+  ["was restored before its alert", { ...unconfirmed, ...withRecords(false) }, ["back"], ["back"]],
+  ["a deploy wrote again before its alert", { ...unconfirmed, ...withRecords(true) }, [], []],
+  ["is too small for the status", { level: "small" }, [], []],
+  ["ended before the period", { startedAt: daysAgo(50), endedAt: daysAgo(45) }, [], []],
+  ["is of another datacenter", { datacenter: "dc2" }, [], []],
+])(
+  "a loss that %s is listed from its own row, also after that has expired",
+  async (_, change, outcomes, laterOutcomes) => {
+    const lossStore = createLossStore(fixture.db);
+    const at = daysAgo(30);
+    const row = {
+      ...dc1,
+      id: "m-1",
+      clusterName: "prod",
+      level: "warning",
+      isSeenTwice: true,
+      startedAt: at,
+      grewAt: at,
+      seenAt: at,
+    } as const;
+    await fixture.db.prisma.pastLoss.deleteMany();
+    await fixture.db.prisma.loss.create({ data: { ...row, ...change } });
+    if (outcomes.length > 0 && change.isSeenTwice !== false)
+      await fixture.addAlert({ condition: "loss", key: "c/dc1/loss/m-1" });
+    const listOutcomes = async () =>
+      (await gatherAlerts({ store, listLosses: lossStore.listForReports }, span, dc1)).losses.map(
+        ({ outcome }) => outcome,
+      );
+    expect(await listOutcomes()).toEqual(outcomes);
+    await lossStore.removeExpired(daysAgo(0), daysAgo(0));
+    expect([await fixture.db.prisma.loss.count(), await listOutcomes()]).toEqual([0, laterOutcomes]);
+  },
+);
 
 it("a good snapshot counts by its own row if its summary isn't used as a reference", async () => {
   await fixture.addSnapshots({ s: {} });

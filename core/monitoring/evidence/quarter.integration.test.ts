@@ -28,6 +28,8 @@ let snapkeep: TestRuntime;
 let good: Awaited<ReturnType<typeof addCluster>>;
 let bad: typeof good;
 let pinnedId: string;
+/** What 1.10 would have recorded in the first 20 days. */
+const firstCopies: { id: string; at: string }[] = [];
 
 const start = async (dataFolder?: string) =>
   startRuntime({
@@ -90,12 +92,14 @@ beforeAll(async () => {
     await snapkeep.runtime.sweep();
     if (day % 30 === 0) await runDrill(goodId);
     if (day === 0) await runDrill(badId);
+    if (day <= 20) firstCopies.push({ id: goodId, at: new Date(clock.nowMs()).toISOString() });
     if (day === 4) pinnedId = (await snapkeep.execute("snapshots.pin", { id: badId, pinned: true })).id;
     if (day === 10) await snapkeep.execute("copies.saveDestination", { ...bad.destination, enabled: false });
     if (day === 40) {
       await snapkeep.execute("snapshots.pin", { id: pinnedId, pinned: false }, operator);
       await snapkeep.execute("snapshots.delete", { id: pinnedId }, operator);
     }
+    await snapkeep.runtime.watch();
     if (day === 70) break;
     passedMs += 2 * dayMs;
     monotonicMs += 2 * dayMs;
@@ -129,10 +133,11 @@ it("the other has the two exceptions that its page shows as missing safeguards",
   const { facts: safeguards } = await snapkeep.execute("datacenters.get", bad.dc);
   const missingNames = safeguards.filter(({ state }) => state === "gap").map(({ name }) => name);
   expect(missingNames).toEqual(expect.arrayContaining(["copy", "drill"]));
-  const { calendar, offHost } = datacenters[0] ?? expect.unreachable();
-  const firstDays = [calendar.offHost, calendar.proofs].map((periods) => periods.at(-1)?.from.slice(0, 10));
-  expect(firstDays).toEqual([formatDay(12), formatDay(35)]);
-  expect(offHost.stop).toMatchObject({ byName: "ada", action: "disabled", destination: "far-bad" });
+  const { calendar } = datacenters[0] ?? expect.unreachable();
+  const firstDays = [calendar.offHost, calendar.proofs].map((periods) =>
+    periods.find(({ state }) => state === "exception")?.from.slice(0, 10),
+  );
+  expect(firstDays).toEqual([formatDay(14), formatDay(36)]);
   expect(destinations).toMatchObject([
     { state: "disabled", stateSince: expect.stringContaining(formatDay(10)) },
   ]);
@@ -163,18 +168,41 @@ it("a report for one cluster leaves out the changes to another one", async () =>
   expect(await listActions(bad.dc)).not.toContain("retention.set");
 });
 
-it("after an upgrade, the remaining copies are filled in, and the time of expired ones is unknown", async () => {
+it("three days between two drills are met, because the earlier drill still counts", async () => {
+  const report = await readReport({ ...good.dc, from: formatDay(10), to: formatDay(12) });
+  expect([report.verdict, report.datacenters[0]?.calendar.proofs]).toEqual(["passed", []]);
+  const { content } = await createFile({ ...good.dc, from: formatDay(10), to: formatDay(12) });
+  expect(content).toContain("a proof from before the period still counted");
+});
+
+it("a month before the installation is unknown, apart from the audit log", async () => {
+  const results = await readResults({ from: formatDay(-40), to: formatDay(-10) });
+  expect(Object.keys(results).filter((question) => results[question] !== "unknown")).toEqual(["audit-log"]);
+});
+
+it("after an upgrade, first copies and drills prove their time, and the rest is unknown", async () => {
   const { dataFolder } = snapkeep;
   await snapkeep.stop();
-  await askRecords(dataFolder, `DELETE FROM "OffHostRecord"`);
-  await askRecords(dataFolder, `DELETE FROM "Setting" WHERE "key" = 'copies.offHostRecordsSince'`);
+  await askRecords(dataFolder, `DELETE FROM "SafeguardRecord"`);
+  await askRecords(dataFolder, `DELETE FROM "Setting" WHERE "key" = 'migrations.data'`);
+  for (const { id, at } of firstCopies) {
+    const time = at.replace("Z", "+00:00");
+    await askRecords(
+      dataFolder,
+      `INSERT INTO "OffHostRecord" VALUES ('${id}', '${good.dc.clusterId}', 'dc1', '${time}', '${time}')`,
+    );
+  }
   snapkeep = await start(dataFolder);
-  await snapkeep.runtime.copy();
   const { verdict, datacenters } = await readReport(good.dc);
-  expect([verdict, await readResults(good.dc)]).toMatchObject(["passed", { "off-host": "unknown" }]);
-  const periods = datacenters[0]?.calendar.offHost ?? [];
-  expect(periods.at(-1)).toMatchObject({ state: "unknown" });
-  expect(periods.at(-1)?.until.localeCompare(formatDay(69))).toBe(-1);
-  // The audit log proves that no destination was enabled.
-  expect(await readResults(bad.dc)).toMatchObject({ "off-host": "exception" });
+  expect([verdict, await readResults(good.dc)]).toMatchObject([
+    "passed",
+    { "off-host": "unknown", proofs: "met" },
+  ]);
+  expect(datacenters[0]?.calendar.offHost).toMatchObject([
+    { state: "unknown", from: expect.stringContaining(formatDay(22)) },
+  ]);
+  expect(await readResults({ ...bad.dc, to: formatDay(69) })).toMatchObject({
+    "off-host": "unknown",
+    proofs: "unknown",
+  });
 });

@@ -3,9 +3,11 @@ import { minuteMs } from "#core/kernel/time/durations.ts";
 import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
 import type { EvidenceReport } from "./contract.ts";
 import type { SnapshotCoverage } from "./coverage.ts";
-import type { RpoSpan } from "./recent-times.ts";
-import { always } from "./time-spans.ts";
+import { always, appendSpan, type TimeSpan } from "./time-spans.ts";
 
+export type RpoSpan = TimeSpan & { minutes: number };
+/** When a datacenter had a recent snapshot. It grows with the gaps, not with the snapshots. `rpos` cover all time, or none. */
+export type RecentTimes = { rpos: readonly RpoSpan[]; withSnapshot: TimeSpan[] };
 type RpoResults = Pick<EvidenceReport["datacenters"][number], "objectives" | "objectiveAssumedUntil">;
 
 /** A new datacenter gets its first record with its first health check, a moment after its cluster was added. */
@@ -56,4 +58,18 @@ export function judgeRpoPeriods(
   const recordedMs = records[0]?.sinceMs ?? endMs;
   const isAssumed = objectives.length > 0 && recordedMs > sinceMs + firstCheckMs;
   return { objectives, objectiveAssumedUntil: isAssumed ? new Date(recordedMs).toISOString() : null };
+}
+
+/** Counts the time for which a snapshot is within the RPO. @param sinceMs when it begins to count. */
+export function addSnapshotSpan(
+  { rpos, withSnapshot }: RecentTimes,
+  takenMs: number,
+  sinceMs = takenMs,
+): void {
+  for (const { fromMs, untilMs, minutes } of rpos)
+    appendSpan(
+      withSnapshot,
+      Math.max(fromMs, sinceMs),
+      Math.min(untilMs, takenMs + computeOverdueAgeMs(minutes)),
+    );
 }

@@ -41,14 +41,13 @@ export type SnapshotRow = [
   checkedAt: string | null,
   isOnlyRecord: boolean,
 ];
-type GoodSnapshotRow = [...Where, takenAt: string];
+export type GoodSnapshotRow = [...Where, takenAt: string];
 type CopyRow = [
   ...Where,
   destinationId: string,
   state: ColumnTypes["Copy"]["state"],
   checkedAt: string | null,
 ];
-type OffHostRow = [...Where, takenAt: string, copiedAt: string];
 /** The last three are null if Snapkeep itself did it. */
 export type DeletionRow = [
   ...Where,
@@ -220,10 +219,6 @@ export function createEvidenceStore(db: Database) {
       ['"destinationId"', '"state"', toJsonTimeSql("checkedAt")],
       `${unindexed('"state"')} IN ('good', 'damaged', 'gone', 'unreadable')`,
     ),
-    listOffHostCopies: createSliceReader<OffHostRow>("OffHostRecord", "takenAt", [
-      toJsonTimeSql("takenAt"),
-      toJsonTimeSql("copiedAt"),
-    ]),
     /** Also the changes of pins. */
     listDeletions: createSliceReader<DeletionRow>(
       "AuditEntry",

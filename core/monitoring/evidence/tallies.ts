@@ -1,6 +1,6 @@
 import type { EvidenceReport } from "./contract.ts";
 import { createEmptyGoodTimes, type GoodTimes } from "./good-snapshot-times.ts";
-import { createRecentTimes, type RecentTimes, type RpoSpan } from "./recent-times.ts";
+import type { RecentTimes, RpoSpan } from "./rpo-periods.ts";
 import type { RunGroup } from "./store.ts";
 
 type Datacenter = EvidenceReport["datacenters"][number];
@@ -67,7 +67,7 @@ const createEmptyTally = (clusterId: string, datacenter: string, rpos: RpoSpan[]
   datacenter,
   clusterName: null,
   good: createEmptyGoodTimes(rpos.slice(1).map(({ fromMs }) => fromMs)),
-  recent: createRecentTimes(rpos),
+  recent: { rpos, withSnapshot: [] },
   checked: 0,
   corrupt: 0,
   runs: { due: 0, done: 0, late: 0, failed: 0, stale: 0, missed: 0, skipped: 0 },

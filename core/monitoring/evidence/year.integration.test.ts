@@ -114,10 +114,8 @@ it("counts each run and each snapshot once, and finds the day without one", asyn
   expect(exceptions.map(({ kind, where }) => [kind, where[0]?.name, where[0]?.count])).toEqual([
     ["objective", "dc2 in old", 1],
     ["losses", "dc2 in old", 1],
-    ["unproven", "dc1 in old", 1],
     ["alerts", "dc2 in old", 2],
     ["runs", "dc2 in old", 24],
-    ["proof-gap", "dc1 in old", 1],
   ]);
 });
 

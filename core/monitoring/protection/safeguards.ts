@@ -1,10 +1,10 @@
-import { computeCopyExpiryMs } from "#core/backup/destinations/names.ts";
 import { describeKeepRules } from "#core/backup/retention/names.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { describeCron } from "#core/kernel/time/cron.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { channelKindLabels } from "#core/monitoring/channels/names.ts";
+import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
 import { computeProofLimitDays } from "#core/restore/drills/index.ts";
 import type { NotNeededMark, Safeguard } from "./contract.ts";
 import { type SafeguardFormName, type SafeguardName, safeguardNames } from "./names.ts";
@@ -33,7 +33,10 @@ type SafeguardContent = {
   detail?: string;
   at?: Date | undefined;
   action?: NonNullable<Safeguard["action"]>;
+  /** Until when it stays met, even if nothing more happens. */
+  holdsUntilMs?: number;
 };
+export type JudgedSafeguard = Safeguard & Pick<SafeguardContent, "holdsUntilMs">;
 
 const createLinkFactory =
   (href: string, permission: Permission) => (label: string, form?: SafeguardFormName) =>
@@ -91,10 +94,9 @@ function judgeCopySafeguard({ destinations }: Protection, state: SafeguardActivi
     const { takenAt, destinationName } = latestOffHost;
     const isLatest = lastGood !== null && takenAt.getTime() >= Date.parse(lastGood.takenAt);
     const common = { detail: destinationName, at: takenAt };
-    // Only whether there is a later snapshot matters now, and not when it was taken.
-    const nextSnapshotMs = isLatest ? null : takenAt.getTime();
-    return nowMs <= computeCopyExpiryMs(takenAt.getTime(), nextSnapshotMs, state.objectiveMinutes)
-      ? { title: "Off-host copy", short: destinationName, ...common }
+    const holdsUntilMs = takenAt.getTime() + computeOverdueAgeMs(state.objectiveMinutes);
+    return isLatest || nowMs <= holdsUntilMs
+      ? { title: "Off-host copy", short: destinationName, ...common, holdsUntilMs }
       : {
           title: "The off-host copy is too old",
           short: "Too old",
@@ -146,8 +148,9 @@ function judgeDrillSafeguard(
   if (lastProven === null) return { title: "No successful restore test yet", short: "Never", action };
   const at = new Date(lastProven.at);
   const limitDays = computeProofLimitDays(drillSchedule);
-  return nowMs - at.getTime() <= limitDays * dayMs
-    ? { title: "Restore proven", short: "", at }
+  const holdsUntilMs = at.getTime() + limitDays * dayMs;
+  return nowMs <= holdsUntilMs
+    ? { title: "Restore proven", short: "", at, holdsUntilMs }
     : { title: `No successful restore test in ${limitDays} days`, short: "", at, action };
 }
 
@@ -226,12 +229,19 @@ export function judgeSafeguards(
   protection: Protection,
   state: SafeguardActivity,
   marks: Partial<Record<SafeguardName, NotNeededMark>>,
-): Safeguard[] {
+): JudgedSafeguard[] {
   return safeguardNames.map((name) => {
-    const { title, short, detail = "", at, action = null } = safeguardJudges[name](protection, state);
+    const {
+      title,
+      short,
+      detail = "",
+      at,
+      action = null,
+      ...validity
+    } = safeguardJudges[name](protection, state);
     const notNeeded = action === null ? null : (marks[name] ?? null);
     const gap = notNeeded === null ? "gap" : "not_needed";
     const words = { title, short, detail, at: at?.toISOString() ?? null };
-    return { name, state: action === null ? "ok" : gap, ...words, action, notNeeded };
+    return { name, state: action === null ? "ok" : gap, ...words, action, notNeeded, ...validity };
   });
 }

@@ -1,7 +1,7 @@
 import { type CopyStore, type DestinationRecord, isOnHold } from "#core/backup/destinations/index.ts";
 import type { SharedLoss } from "#core/backup/destinations/names.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { type Datacenter, pickScope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { NotNeededMark, Safeguard } from "./contract.ts";
 import type { SafeguardName } from "./names.ts";
@@ -50,36 +50,45 @@ export function createProtectionService(deps: {
     return { offHostIds: new Set(offHost.map(({ id }) => id)), latest };
   }
 
+  /**
+   * The five safeguards of each datacenter, in the order of `statuses`. The number of queries doesn't depend on theirs. A
+   * datacenter whose cluster was just removed has none.
+   */
+  async function judgeDatacenters(statuses: readonly Status[]) {
+    const now = new Date(clock.nowMs());
+    const settings = await deps.readSettings();
+    const protectedDatacenters = statuses.map((status) => ({
+      status,
+      protection: resolveProtection(settings, status),
+    }));
+    const scheduled = protectedDatacenters
+      .map(({ status: { datacenter }, protection }) =>
+        protection?.schedule?.enabled ? { scheduleId: protection.schedule.id, datacenter } : null,
+      )
+      .filter((entry) => entry !== null);
+    const runs = new Map((await store.listLatestRuns(scheduled, now)).map((run) => [toScopeKey(run), run]));
+    const lastDeliveries = await store.readLastDeliveries(settings.channels.map(({ id }) => id));
+    const { offHostIds, latest } = await readLatestOffHostCopies(protectedDatacenters, now);
+    const marks = await store.readMarks();
+    return protectedDatacenters.map(({ status, protection }) => {
+      const latestActivity = {
+        latestRun: runs.get(toScopeKey(status)) ?? null,
+        latestOffHost: latest.get(toScopeKey(status)) ?? null,
+      };
+      const state = { ...status, ...latestActivity, nowMs: now.getTime(), offHostIds, lastDeliveries };
+      const safeguards =
+        protection === null ? [] : judgeSafeguards(protection, state, marks[status.clusterId] ?? {});
+      return { ...pickScope(status), safeguards, drillSchedule: protection?.drillSchedule ?? null };
+    });
+  }
+
   return {
-    /**
-     * The five safeguards of each datacenter, in the order of `statuses`. The number of queries doesn't depend on theirs. A
-     * datacenter whose cluster was just removed has none.
-     */
-    async readSafeguards(statuses: readonly Status[]): Promise<Safeguard[][]> {
-      const now = new Date(clock.nowMs());
-      const settings = await deps.readSettings();
-      const protectedDatacenters = statuses.map((status) => ({
-        status,
-        protection: resolveProtection(settings, status),
-      }));
-      const scheduled = protectedDatacenters
-        .map(({ status: { datacenter }, protection }) =>
-          protection?.schedule?.enabled ? { scheduleId: protection.schedule.id, datacenter } : null,
-        )
-        .filter((entry) => entry !== null);
-      const runs = new Map((await store.listLatestRuns(scheduled, now)).map((run) => [toScopeKey(run), run]));
-      const lastDeliveries = await store.readLastDeliveries(settings.channels.map(({ id }) => id));
-      const { offHostIds, latest } = await readLatestOffHostCopies(protectedDatacenters, now);
-      const marks = await store.readMarks();
-      return protectedDatacenters.map(({ status, protection }) => {
-        const latestActivity = {
-          latestRun: runs.get(toScopeKey(status)) ?? null,
-          latestOffHost: latest.get(toScopeKey(status)) ?? null,
-        };
-        const state = { ...status, ...latestActivity, nowMs: now.getTime(), offHostIds, lastDeliveries };
-        return protection === null ? [] : judgeSafeguards(protection, state, marks[status.clusterId] ?? {});
-      });
-    },
+    judgeDatacenters,
+    /** The same for pages. */
+    readSafeguards: async (statuses: readonly Status[]): Promise<Safeguard[][]> =>
+      (await judgeDatacenters(statuses)).map(({ safeguards }) =>
+        safeguards.map(({ holdsUntilMs: _, ...safeguard }) => safeguard),
+      ),
 
     /** @param by null: the safeguard is needed again. @returns whether it was marked before. */
     async setNotNeededMark(

@@ -195,6 +195,10 @@ export const brokenEntry = z.object({
 });
 export type BrokenEntry = z.infer<typeof brokenEntry>;
 
+/** A break that a check has found. It stays on record, even if the entry is put back. */
+export const chainBreak = brokenEntry.extend({ foundAt: z.string() });
+export type ChainBreak = z.infer<typeof chainBreak>;
+
 export const chainReport = z.object({
   /** `unchecked`: no break was found, but a part of the log couldn't be read. */
   state: z.enum(["intact", "broken", "empty", "unchecked"]),

@@ -211,8 +211,11 @@ function createMaintenanceOperations({ audit, issueTicket }: AuditOperationDeps)
       audit: "act",
       auditAction: "audit.verify",
       target: getWholeLogTarget,
-      judge: ({ readError }) =>
-        readError === null ? { outcome: "ok" } : { outcome: "failed", detail: readError },
+      judge({ broken, readError }) {
+        const detail =
+          broken === null ? readError : `The hash chain is broken at entry ${broken.entry}. ${broken.words}`;
+        return detail === null ? { outcome: "ok" } : { outcome: "failed", detail };
+      },
       run: () => audit.verify(),
     }),
     "audit.export": defineOperation({

@@ -6,6 +6,7 @@ import type { AuditedAction, Caller } from "#core/kernel/operations/operation.ts
 import { createStoppingError, isAbandoned } from "#core/kernel/rounds.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { createApprovalReader } from "./approvals/approvals.ts";
+import { listChainBreaks, noteChainBreak } from "./chain/breaks.ts";
 import { createChainSigners, type EarlierKey } from "./chain/canonical.ts";
 import { upgradeChainAndCheckEnd } from "./chain/prepare.ts";
 import { verifyAuditChain } from "./chain/verify.ts";
@@ -125,6 +126,7 @@ export function createAuditService(deps: AuditDeps) {
     readFacets,
     readActivity,
     listClusters: () => listAuditClusters(store),
+    listChainBreaks: () => listChainBreaks(store),
     listTokens: () => listAuditTokens(store),
     readMentions: (entries: readonly AuditEntry[]) => readMentions(store, entries),
     approvals: createApprovalReader(db),
@@ -196,6 +198,10 @@ export function createAuditService(deps: AuditDeps) {
           signal,
         });
         nextCheckMs = clock.monotonicMs() + restPerCheck * lastReport.durationMs;
+        if (lastReport.broken !== null)
+          await noteChainBreak(store, lastReport.broken, lastReport.checkedAt).catch((error: unknown) =>
+            log.error({ err: error }, "break of the hash chain could not be saved"),
+          );
         return lastReport;
       }).finally(() => {
         verifying = null;

@@ -4,6 +4,7 @@ export { createRestoreOperations } from "./operations.ts";
 export { createPreflightChecks } from "./preflight/preflight.ts";
 export { createPreflightService } from "./preflights.ts";
 export { parseOpenRepairs } from "./repairs/service.ts";
+export { computeRestoreDurationMs } from "./rows.ts";
 export type { RestoreAnnouncement } from "./run/deps.ts";
 export { describeFullRestore } from "./sentence.ts";
 export { createRestoreService, type RestoreService } from "./service.ts";

@@ -44,7 +44,8 @@ const toIsoOrNull = (date: Date | null): string | null => date?.toISOString() ??
 
 type RowParts = { isRolledBack: boolean; reach: Reach };
 
-function computeDurationMs({
+/** Without the wait for approval. */
+export function computeRestoreDurationMs({
   state,
   approvalExpiresAt,
   approvedAt,
@@ -67,7 +68,7 @@ export function toRestoreRow(
     snapshotDatacenter: redactHiddenDatacenter(row, origin, reach),
     origin: redactHiddenOrigin(origin, reach),
     isRolledBack,
-    durationMs: computeDurationMs(row),
+    durationMs: computeRestoreDurationMs(row),
     phase: live?.phase ?? row.phase,
     bytesSent: live !== null && live.bytesSent > 0 ? live.bytesSent : row.bytesSent,
     watchUntil: row.phase === "watching" ? row.watchUntil : null,

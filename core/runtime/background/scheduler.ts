@@ -1,8 +1,4 @@
-import {
-  createCopier,
-  createOffHostRecorder,
-  createOffHostRecordStore,
-} from "#core/backup/destinations/index.ts";
+import { createCopier } from "#core/backup/destinations/index.ts";
 import { createSweep } from "#core/backup/retention/index.ts";
 import { createScheduleRunner } from "#core/backup/schedules/index.ts";
 import { createLossFollowUpWorker } from "#core/inspect/changes/index.ts";
@@ -133,11 +129,6 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     log,
     store: copyStore,
     foundStore,
-    offHostRecorder: createOffHostRecorder({
-      store: createOffHostRecordStore(services.db),
-      detectSharedLoss: services.detectSharedLoss,
-      clock,
-    }),
     hasSeveralHosts: options.lease !== undefined,
     remove: (id) =>
       execute("snapshots.delete", createSystemCaller("destination"), { id }, createSystemRequest()),
@@ -216,8 +207,9 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
       await copier.runRound();
       await copier.idle();
     },
-    /** Checks for problems and sends notifications now. Runs every minute. */
+    /** Records the safeguards, checks for problems and sends notifications now. Runs every minute. */
     async watch(): Promise<void> {
+      await services.safeguardRecorder.recordStates();
       await alertChecks.runRound();
       await alertChecks.idle();
     },

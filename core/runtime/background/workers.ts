@@ -30,6 +30,7 @@ export function createWorkers(deps: Deps) {
     // These start jobs, so they stop before the jobs do.
     [
       scheduler.alertChecks,
+      deps.safeguardRecorder,
       deps.outages,
       scheduler.copier,
       deps.summarizer,

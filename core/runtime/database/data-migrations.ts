@@ -3,6 +3,7 @@ import { type Database, readSetting, writeSetting } from "#core/engine/db/index.
 import { upgradeLosses } from "#core/inspect/changes/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { recordEarlierProofs } from "#core/monitoring/evidence/index.ts";
 import { convertOldShapes } from "./old-shapes.ts";
 
 type Deps = Parameters<typeof upgradeLosses>[0] & { db: Database; box: SecretBox };
@@ -14,6 +15,7 @@ const storedNames = defineStoredJson("the finished migrations of stored data", z
 const steps: Record<string, (deps: Deps) => Promise<void>> = {
   "losses in rows": upgradeLosses,
   "old shapes": convertOldShapes,
+  "safeguard records": recordEarlierProofs,
 };
 
 /** Runs the migrations that SQL can't express, each once, so that reads only know today's shapes. */

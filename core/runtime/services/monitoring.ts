@@ -6,7 +6,12 @@ import {
   createSystemStatusReader,
 } from "#core/monitoring/alerts/index.ts";
 import { createDatacenterService, createDatacenterStore } from "#core/monitoring/datacenters/index.ts";
-import { createProtectionService, createProtectionStore } from "#core/monitoring/protection/index.ts";
+import {
+  createProtectionService,
+  createProtectionStore,
+  createSafeguardRecorder,
+  createSafeguardRecordStore,
+} from "#core/monitoring/protection/index.ts";
 import type { FindSnapshotToRestore } from "#core/restore/full/index.ts";
 import { createProxyWatch } from "../api/proxy-watch.ts";
 import type { DatabaseBackupServices } from "./database-backups.ts";
@@ -45,6 +50,14 @@ export function wireMonitoring(deps: Deps) {
     store: createProtectionStore(db),
     copyStore,
   });
+  const safeguardRecorder = createSafeguardRecorder({
+    store: createSafeguardRecordStore(db),
+    protection,
+    health,
+    snapshots,
+    clock,
+    log,
+  });
   const supervisor = createSupervisor({ clock, log });
   const alerts = createAlertService({
     deliveries,
@@ -79,5 +92,5 @@ export function wireMonitoring(deps: Deps) {
     findPreviousSnapshot: createSnapshotSequence({ store: changeStore, snapshots, health })
       .findPreviousSnapshot,
   });
-  return { proxy, supervisor, facts, protection, alerts, silences, datacenters };
+  return { proxy, supervisor, facts, protection, safeguardRecorder, alerts, silences, datacenters };
 }

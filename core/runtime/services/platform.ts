@@ -1,6 +1,7 @@
 import { isIPv6 } from "node:net";
 import path from "node:path";
 import type { Database } from "#core/engine/db/index.ts";
+import { createLossStore } from "#core/inspect/changes/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { createSecretFileReader } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -13,7 +14,6 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { postJson } from "#core/monitoring/channels/index.ts";
 import { createEvidenceStore } from "#core/monitoring/evidence/index.ts";
 import { createProtectionStore } from "#core/monitoring/protection/index.ts";
-import { safeguardLabels } from "#core/monitoring/protection/names.ts";
 import { createAccessService, readOidcSettings } from "#core/platform/access/index.ts";
 import { createAuditService, createSystemSubject } from "#core/platform/audit/index.ts";
 import {
@@ -112,7 +112,8 @@ export function createPlatformServices({
     access,
     tokens,
     listNotNeededSafeguards: createProtectionStore(db).listNotNeededSafeguards,
-    safeguardLabels,
+    listLosses: createLossStore(db).listForReports,
+    listChainBreaks: audit.listChainBreaks,
     readInstallTime: audit.readFirstEntryTime,
     verify: audit.verify,
     version,

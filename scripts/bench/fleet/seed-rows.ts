@@ -121,7 +121,6 @@ export async function createRows({ prisma, dialect }: Database) {
       const change = await prisma.snapshotChange.findUniqueOrThrow({ where: { id: real.id } });
       const before = { beforeId: `h."before" || p."suffix"`, beforeAt: `h."beforeAt"` };
       await add("SnapshotChange", slots, { id, ...where, takenAt: at, ...before }, change);
-      await add("OffHostRecord", slots, { id, ...where, takenAt: at, copiedAt: at });
     },
     async addDeletions(slots: readonly Slot[]): Promise<void> {
       await add("Deletion", slots, { id, at: `h."deletedAt"` });

@@ -8,13 +8,11 @@ import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { createOffHostRecorder } from "../coverage/off-host-recorder.ts";
 import { createListingTimes } from "../listing/listing-times.ts";
 import { claimMs } from "../ownership/claims.ts";
 import { type DestinationMarker, markerName, writeMarker } from "../ownership/marker.ts";
 import { createOwnership } from "../ownership/ownership.ts";
 import { createFoundFileStore } from "../queries/found-file-store.ts";
-import { createOffHostRecordStore } from "../queries/off-host-record-store.ts";
 import { createCopier } from "./copier.ts";
 
 type Fixture = Awaited<ReturnType<typeof openFixture>>;
@@ -54,11 +52,6 @@ async function openFixture({ isRehearsal = false } = {}) {
     ownership,
     listingTimes,
     hasSeveralHosts: false,
-    offHostRecorder: createOffHostRecorder({
-      store: createOffHostRecordStore(db),
-      detectSharedLoss: async () => null,
-      clock,
-    }),
     contents: { openForSinglePass: async () => null },
     remove: fixture.snapshots.remove,
     foundStore: createFoundFileStore(db),

@@ -11,7 +11,6 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
-import type { OffHostRecorder } from "../coverage/off-host-recorder.ts";
 import type { Drivers } from "../drivers.ts";
 import { createCopyRetention } from "../expiry/copy-retention.ts";
 import { createLocks } from "../expiry/locks.ts";
@@ -42,7 +41,6 @@ export type CopierDeps = ListingDeps &
     contents: { openForSinglePass(id: string, signal: AbortSignal | null): Promise<ContentsIndex | null> };
     retention: Pick<RetentionService, "loadKeepReasons" | "findEffectiveRules">;
     hasSeveralHosts: boolean;
-    offHostRecorder: OffHostRecorder;
     clock: SeenClock;
   };
 
@@ -50,7 +48,7 @@ export type CopierDeps = ListingDeps &
 export function createCopier(deps: CopierDeps) {
   const { audit, clock, log } = deps;
   const { contents, deletion, drivers, hasSeveralHosts, listingTimes } = deps;
-  const { loadLossHoldFinder, offHostRecorder, oldDatabase, ownership, snapshots, store } = deps;
+  const { loadLossHoldFinder, oldDatabase, ownership, snapshots, store } = deps;
   const stopping = new AbortController();
   const locks = createLocks(deps);
   const checks = createCopyChecks({ store, deletion, snapshots, audit, clock, log, locks });
@@ -132,7 +130,6 @@ export function createCopier(deps: CopierDeps) {
         queueCopies(deps, destination).then(writeCopiesIfUsable),
       );
       await writeCopiesIfUsable();
-      await offHostRecorder.recordNewCopies(destination);
       // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
       const isStillUsable =
         canWrite && !stopping.signal.aborted && (await checkUsableAndNoteFailure(destination, driver));
@@ -224,10 +221,7 @@ export function createCopier(deps: CopierDeps) {
       await waitAtMost(repaired, destinationPatienceMs);
     }
     await listing.dropLost();
-    await offHostRecorder.beginAndExpireRecords();
     for (const destination of await store.listDestinations()) {
-      // A destination that is disabled or unreachable still has the copies from before.
-      await offHostRecorder.recordNewCopies(destination);
       // A crash or a failed write can leave a copy in progress that nothing works on.
       if (!destinationJobs.isBusy(destination.id)) await store.requeueInterruptedCopies(destination.id);
       if (!destination.enabled) await store.holdIfChecksOverdue(destination, getNow());

@@ -1,3 +1,4 @@
+import { rm } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
 import { noRules } from "#core/backup/retention/names.ts";
 import type { RemovableDriver } from "#core/engine/storage/index.ts";
@@ -289,6 +290,13 @@ describe("a copy that can't be deleted", () => {
     [
       "doesn't count as good after a stop, because it may be gone",
       stopMeanwhile,
+      { state: "expired", copiedAt: daysAgo(30) },
+    ],
+    [
+      "isn't missed later if the failure came after the deletion",
+      (r) => {
+        r.hooks.beforeDeletion = (name) => rm(r.copyFile(name)).then(() => Promise.reject(new Error("busy")));
+      },
       { state: "expired", copiedAt: daysAgo(30) },
     ],
     [

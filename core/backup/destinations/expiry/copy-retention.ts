@@ -191,6 +191,12 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     const { version } = (await store.find(id)) ?? copy;
     const lock = await locks.readLockColumns(driver, { ...copy, version }).catch(() => null);
     const isLocked = (lock?.lockedUntil?.getTime() ?? 0) > clock.nowMs();
+    // The failure can have come after the deletion. Unless the copy is seen to exist, it stays claimed, and is deleted again.
+    if (!isLocked && !(await checkCopyExists(driver, copy.objectName, version)))
+      return log.warn(
+        { copy: id, text: failure.userMessage },
+        "deletion of an expired copy was not confirmed",
+      );
     const text = isLocked ? "The copy has expired, but someone extended its lock." : failure.userMessage;
     const retryFields = isLocked
       ? {}
@@ -205,6 +211,12 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     /** Call it after snapshots were deleted. */
     scheduleCheck: () => upToDate.clear(),
   };
+}
+
+async function checkCopyExists(driver: Driver, objectName: string, version: string | null): Promise<boolean> {
+  const source = await driver.open(objectName, version).catch(() => null);
+  source?.on("error", () => undefined).destroy();
+  return source !== null;
 }
 
 const toIds = (copies: readonly { id: string }[]): string[] => copies.map(({ id }) => id);

@@ -13,7 +13,7 @@ const anyBytes = 256;
 const oneCharacter = 257;
 
 /**
- * `*` matches any bytes, including "/", and `?` matches one character. `\` escapes `*`, `?` and itself, and is
+ * `*` matches any bytes, including "/", and `?` matches one character. `\` escapes `*`, `?`, a space and itself, and is
  * otherwise text, as in `win\path`. The pattern must match the whole key. Without `*` and `?`, it is a prefix. Case-sensitive.
  *
  * @throws ContentsQueryError if it has more than 512 characters
@@ -44,7 +44,7 @@ function toCodes(pattern: string): number[] {
     } else if (character === "?") {
       codes.push(oneCharacter);
     } else {
-      const isEscaped = character === "\\" && /^[*?\\]$/.test(characters[i + 1] ?? "");
+      const isEscaped = character === "\\" && /^[*?\\\s]$/.test(characters[i + 1] ?? "");
       if (isEscaped) i += 1;
       codes.push(...Buffer.from(characters[i] ?? "", "utf8"));
     }

@@ -102,7 +102,7 @@ it.each<[string, number, LossChange]>([
     await store.transaction((tx) =>
       store.markIntended(loss, { markedBy: "ada", reason: "" }, fixture.services.clock, tx),
     );
-    await store.removeExpired(at(1));
+    await store.removeExpired(at(1), at(1));
     expect((await store.findLostRecords("m-2"))?.intendedAcls).toHaveLength(count);
     expect(await fixture.prisma.loss.count({ where: { id: "m-1" } })).toBe(Math.min(count, 1));
   },

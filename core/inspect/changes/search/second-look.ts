@@ -48,7 +48,7 @@ export function createLossFollowUpWorker(deps: {
   const secondLookSinceMs = new Map<string, number>();
 
   async function runRound(): Promise<void> {
-    await store.removeExpired(new Date(clock.seenMs() - lossKeptMs));
+    await store.removeExpired(new Date(clock.seenMs() - lossKeptMs), new Date(clock.nowMs()));
     await deps.takeSnapshotsAfterRestores((dc) => takeAndSearch(dc, afterRestoreName));
     await answerOpenQuestions();
     const since = new Date(clock.nowMs() - hourMs);

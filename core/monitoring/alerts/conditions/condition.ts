@@ -57,7 +57,9 @@ export type ConditionContext = SystemStatus & {
     copyStore: { listDestinations: () => Promise<readonly DestinationRecord[]> };
     listingTimes: Pick<ReturnType<typeof createListingTimes>, "hasSucceeded">;
     approvalStore: Pick<ApprovalStore, "list">;
-    audit: { feeds: Pick<AuditService["feeds"], "listFailures" | "has"> };
+    audit: Pick<AuditService, "listChainBreaks"> & {
+      feeds: Pick<AuditService["feeds"], "listFailures" | "has">;
+    };
     clusters: Pick<ClusterService, "list">;
     health: Pick<HealthMonitor, "hasCompared" | "getAddressSides">;
     growth: Pick<GrowthDetector, "findLargestRecordType" | "findSteadyGrowth">;

@@ -14,6 +14,7 @@ import {
 import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
 import { buildPendingChangeHref } from "../names.ts";
 import { findAddressAlerts } from "./address-alerts.ts";
+import { findChainBreaks } from "./audit-chain-alerts.ts";
 import { findAuditFeedProblems } from "./audit-feed-alerts.ts";
 import type { AlertFinding, ConditionKind } from "./condition.ts";
 import {
@@ -363,6 +364,12 @@ export const alertConditions = {
     label: "Audit entries not sent",
     seenWith: "audit.read",
     find: findAuditFeedProblems,
+  },
+  "audit-chain": {
+    label: "Audit log changed",
+    seenWith: "audit.read",
+    remindsForMs: dayMs,
+    find: findChainBreaks,
   },
   exposure: {
     label: "Unencrypted or misplaced backups",

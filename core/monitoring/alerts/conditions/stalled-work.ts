@@ -20,6 +20,7 @@ const taskTexts: Record<WorkerName, string> = {
   "open repairs": "check whether restores still need a repair",
   "restore requests": "close expired requests for a restore",
   "audit feed": "send audit entries to your SIEM",
+  safeguards: "record its safeguards for evidence reports",
   "audit chain": "verify and archive the audit log",
   "audit anchors": "anchor the audit log",
   "refusal summaries": "write repeated denials to the audit log",

@@ -325,6 +325,16 @@ const table: Record<ConditionName, Row[]> = {
       ends: diskEnds,
     },
   ],
+  "audit-chain": [
+    {
+      fault: asked("audit", {
+        listChainBreaks: async () => [{ entry: 7, kind: "changed", words: "", foundAt: ago(1) }],
+      }),
+      ends: {
+        "30 days have passed": [asked("audit", { listChainBreaks: async () => [] }), "closes after 30 days"],
+      },
+    },
+  ],
   "audit-feed": [
     {
       fault: asked("audit", { feeds: { listFailures: () => [{ name: "siem", fault: { since: ago(1) } }] } }),

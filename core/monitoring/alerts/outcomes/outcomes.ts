@@ -1,5 +1,6 @@
 import type { RestoreRecord } from "#core/restore/full/index.ts";
 import { judgeAddressOutcome } from "../conditions/address-alerts.ts";
+import { chainAlertDays } from "../conditions/audit-chain-alerts.ts";
 import type { AlertOutcome, AlertOutcomeRule, ConditionContext, OpenAlert } from "../conditions/condition.ts";
 import type { ConditionName } from "../conditions/find-conditions.ts";
 import { judgeLossOutcome } from "../conditions/loss-alerts.ts";
@@ -92,6 +93,9 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
     ask.audit.feeds.has(key.slice("audit-feed/".length))
       ? "works"
       : { why: "The receiver was removed from Snapkeep's settings." },
+  "audit-chain": () => ({
+    why: `This alert closes after ${chainAlertDays} days. Evidence reports still list the break.`,
+  }),
   exposure: judgeExposureOutcome,
   certificate: resolveAlways,
   token: judgeTokenOutcome,

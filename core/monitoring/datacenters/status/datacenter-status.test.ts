@@ -156,11 +156,13 @@ it("offers the plan of a loss, and after it a full restore if nodes are lost", (
       snapshotId: "s-1",
       selections: [...missingKeysPart.selections, ...missingPolicyPart.selections],
     },
+    expect.objectContaining({ label: "Mark as intended…" }),
   ]);
   const nodes: MissingPart = { ...missingPolicyPart, kind: "node", count: 12, selections: [] };
   expect(of(missingKeysPart, nodes).actions.map(({ label }) => label)).toEqual([
     "Restore 30 keys…",
     "Restore everything…",
+    "Mark as intended…",
   ]);
   const describeLoss = (commonFolder: string | null, ...parts: MissingPart[]): string =>
     judgeDatacenterStatus(withLiveState({ losses: [{ ...createTestLoss(...parts), folder: commonFolder }] }))

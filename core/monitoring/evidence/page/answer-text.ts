@@ -1,10 +1,9 @@
 import { formatAndList, formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { judgePeriods, questionsByException } from "../answers.ts";
-import { firstCopyDays } from "../calendar.ts";
 import type { EvidenceReport } from "../contract.ts";
 import { hasMissedRpo } from "../exceptions.ts";
 import { formatEvidenceLabel, relabelExceptions } from "../labels.ts";
-import type { AnswerResult, ExceptionKind, QuestionName } from "../names.ts";
+import { type AnswerResult, type ExceptionKind, firstCopyDays, type QuestionName } from "../names.ts";
 import {
   filterPeriods,
   formatLength,
@@ -16,6 +15,10 @@ import {
 } from "./parts.ts";
 
 // The sentences below the six questions. Each names at most one datacenter and counts the others, so that they fit.
+
+/** The worst come first, and the calendar shows the rest. */
+const calendarSentencesMax = 2;
+const incidentSentencesMax = 3;
 
 export const formatShortLabel = (dc: { clusterName: string; datacenter: string | null }): string =>
   shortenName(formatEvidenceLabel(dc));
@@ -58,8 +61,8 @@ function describeSnapshots(evidence: EvidenceReport): string[] {
   const runCount = sumCounts(evidence.datacenters, ({ runs }) => runs.done);
   const runsText =
     runCount === 0
-      ? "No scheduled run has finished"
-      : `${formatCountWithNoun(runCount, "scheduled run")} produced a good snapshot, and none failed`;
+      ? "No scheduled run has produced a good snapshot"
+      : `${formatCountWithNoun(runCount, "scheduled run")} produced a good snapshot`;
   return [`${subject} met the recovery point objective (RPO) at all times. ${runsText}.`];
 }
 
@@ -74,22 +77,20 @@ const measureState = (
   state: "exception" | "unknown",
 ): number => sumMinutes(filterPeriods(periods, state));
 
+function splitUnknown(datacenters: readonly ReportDatacenter[], row: "offHost" | "proofs") {
+  const unrecorded = datacenters.filter(({ calendar }) => measureState(calendar[row], "unknown") > 0);
+  return { unrecorded, recentlyAdded: datacenters.filter((dc) => !unrecorded.includes(dc)) };
+}
+
 function describeOffHostCopies(evidence: EvidenceReport): string[] {
   const listWith = groupByResult(evidence, "offHost");
   const missing = listWith("exception");
-  const unrecorded = listWith("unknown").filter(
-    ({ calendar }) => measureState(calendar.offHost, "unknown") > 0,
-  );
-  const recentlyAdded = listWith("unknown").filter((dc) => !unrecorded.includes(dc));
+  const { unrecorded, recentlyAdded } = splitUnknown(listWith("unknown"), "offHost");
   const formatLongest = (datacenters: readonly ReportDatacenter[], state: "exception" | "unknown"): string =>
     `${datacenters.length > 1 ? "up to " : ""}${formatLength(Math.max(...datacenters.map(({ calendar }) => measureState(calendar.offHost, state))))}`;
-  const stop = missing.length === 1 ? missing[0]?.offHost.stop : null;
-  const stopText = stop
-    ? `, after ${shortenName(stop.byName)} ${stop.action} its destination on ${formatReportDay(stop.at)}`
-    : "";
   return [
     missing.length > 0 &&
-      `${nameOrCount(missing)} had no recent off-host copy for ${formatLongest(missing, "exception")}${stopText}.`,
+      `${nameOrCount(missing)} had no recent off-host copy for ${formatLongest(missing, "exception")}.`,
     unrecorded.length > 0 &&
       `For ${nameOrCount(unrecorded)}, off-host copies are unknown for ${formatLongest(unrecorded, "unknown")}.`,
     recentlyAdded.length > 0 &&
@@ -97,7 +98,9 @@ function describeOffHostCopies(evidence: EvidenceReport): string[] {
     listWith("not-needed").length > 0 &&
       `For ${nameOrCount(listWith("not-needed"))}, a missing off-host copy was marked as not needed.`,
     listWith("met").length > 0 && describeMetCopies(listWith("met")),
-  ].filter((sentence) => sentence !== false);
+  ]
+    .filter((sentence) => sentence !== false)
+    .slice(0, calendarSentencesMax);
 }
 
 function describeMetCopies(datacenters: readonly ReportDatacenter[]): string {
@@ -115,27 +118,36 @@ function describeProofs(evidence: EvidenceReport): string[] {
   const describeGap = (): string => {
     const overdue = listWith("exception");
     const limits = [...new Set(overdue.map(({ proof }) => proof.limitDays))];
-    const limitText = limits.length === 1 ? `, against a limit of ${limits[0]} days` : "";
+    const limitText =
+      limits.length === 1 && limits[0] !== null ? `, against a limit of ${limits[0]} days` : "";
     return `${nameOrCount(overdue)} went ${overdue.length > 1 ? "up to" : "about"} ${formatLongestGap(overdue)} without a passed drill or a restore${limitText}.`;
   };
   const exceptions = describeExceptions(evidence, "proofs", { "proof-gap": describeGap });
-  if (exceptions.length > 1) return exceptions;
+  const { unrecorded, recentlyAdded } = splitUnknown(listWith("unknown"), "proofs");
+  const provenEarlier = listWith("met").filter(({ proof }) => proof.provenAt.length === 0);
   const proven = listWith("met").filter(({ proof }) => proof.provenAt.length > 0);
   const proofCount = sumCounts(proven, ({ proof }) => proof.provenAt.length);
   return [
     ...exceptions,
-    exceptions.length === 0 &&
-      listWith("unknown").length > 0 &&
-      `${nameOrCount(listWith("unknown"))} had no proof yet, but a new datacenter gets time for that.`,
+    unrecorded.length > 0 && `For ${nameOrCount(unrecorded)}, a part of the period has no records.`,
+    recentlyAdded.length > 0 &&
+      `${nameOrCount(recentlyAdded)} had no proof yet, but a new datacenter gets time for that.`,
+    provenEarlier.length > 0 &&
+      `For ${nameOrCount(provenEarlier)}, a proof from before the period still counted.`,
     listWith("not-needed").length > 0 &&
       `For ${nameOrCount(listWith("not-needed"))}, regular drills were marked as not needed.`,
     proven.length > 0 &&
       `${nameOrCount(proven)} had ${formatCountWithNoun(proofCount, "passed drill or restore", "passed drills or restores")}, and never went more than ${formatLongestGap(proven)} without one.`,
-  ].filter((sentence) => sentence !== false);
+  ]
+    .filter((sentence) => sentence !== false)
+    .slice(0, calendarSentencesMax);
 }
 
 function describeIncidents(evidence: EvidenceReport, result: AnswerResult): string[] {
   const exceptions = describeExceptions(evidence, "incidents");
+  const moreCount = exceptions.length - incidentSentencesMax;
+  if (moreCount > 1)
+    return [...exceptions.slice(0, incidentSentencesMax), `The next page has ${moreCount} more.`];
   if (exceptions.length > 0) return exceptions;
   const unchecked = evidence.destinations.filter(
     ({ state, copies }) => state !== "enabled" && copies.good > 0,
@@ -143,7 +155,7 @@ function describeIncidents(evidence: EvidenceReport, result: AnswerResult): stri
   return [
     result === "unknown"
       ? "Snapkeep no longer has the alerts of the whole period. None that it still has is a loss or critical."
-      : "No loss raised an alert, and no alert was critical.",
+      : "There was no loss or critical alert, and no run, drill or restore failed.",
     `Nothing is known to be damaged today${unchecked.length === 0 ? "" : `, but the copies in ${formatCountWithNoun(unchecked.length, "destination")} aren't being checked`}.`,
   ];
 }
@@ -202,9 +214,8 @@ export function describeAnswer(
   evidence: EvidenceReport,
   { question, result }: EvidenceReport["answers"][number],
 ): string {
-  const isAboutDatacenters = ["snapshots", "off-host", "proofs"].includes(question);
   const hasNoDatacenter = evidence.datacenters.every(({ calendar }) => calendar.from >= calendar.until);
-  return isAboutDatacenters && hasNoDatacenter && result !== "exception"
+  return question !== "audit-log" && hasNoDatacenter && result === "unknown"
     ? "No datacenter is recorded in this period."
     : describers[question](evidence, result).join(" ");
 }

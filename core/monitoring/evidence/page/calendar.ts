@@ -85,7 +85,7 @@ function toLanes({ manualDeletions }: EvidenceReport, datacenters: readonly Repo
     {
       name: "Off-host copy",
       summary: single === undefined ? countMet("offHost") : summarizeCopies(single),
-      ...toLane("offHost", single?.offHost.lastTakenAt === null ? "Missing from" : "Too old from"),
+      ...toLane("offHost", single?.offHost.lastRecentAt === null ? "Missing from" : "Too old from"),
     },
     {
       name: "Restore proven",
@@ -101,7 +101,9 @@ function summarizeCopies({ calendar, offHost }: ReportDatacenter): string {
   const unknownMinutes = sumMinutes(filterPeriods(calendar.offHost, "unknown"));
   if (unknownMinutes > 0 && judgePeriods(calendar.offHost, calendar.until) === "unknown")
     return `${formatLength(unknownMinutes)} unknown`;
-  return offHost.lastTakenAt === null ? "None on record" : `Last on ${formatReportDay(offHost.lastTakenAt)}`;
+  return offHost.lastRecentAt === null
+    ? "None on record"
+    : `Last on ${formatReportDay(offHost.lastRecentAt)}`;
 }
 
 function summarizeProofs({ calendar, drills, proof }: ReportDatacenter): string {

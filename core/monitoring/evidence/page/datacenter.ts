@@ -1,3 +1,4 @@
+import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import type { CalendarPeriod, EvidenceReport } from "../contract.ts";
@@ -16,7 +17,6 @@ import {
   renderTimeCell,
   renderWithDetail,
   sumCounts,
-  sumMinutes,
 } from "./parts.ts";
 
 type Sentence = string | Markup | false;
@@ -31,6 +31,7 @@ export function renderDatacenterSection(dc: ReportDatacenter, marks: EvidenceRep
     ["Snapshots", describeSnapshots(dc)],
     ["Off-host copy", describeOffHostCopies(dc)],
     ["Restore proven", describeProofs(dc)],
+    ["Other safeguards", describeMissingSafeguards(dc)],
     ["Archives and copies", describeArchives(dc)],
     ["Deleted", describeDeleted(dc.deleted)],
   ];
@@ -87,7 +88,6 @@ function describeSnapshots({
   ];
 }
 
-/** `Unknown for 3 days: from … to …, and from … to the end.` */
 function describePeriods(
   title: string,
   periods: readonly CalendarPeriod[],
@@ -96,33 +96,38 @@ function describePeriods(
 ): Sentence {
   const matching = filterPeriods(periods, state);
   if (matching.length === 0) return false;
-  const ranges = matching
+  const text = formatPeriods(title, matching, calendarEnd);
+  return state === "exception" ? renderProblem(text) : text;
+}
+
+/** `Unknown for 3 days, from … to …, from … to the end.` */
+function formatPeriods(
+  title: string,
+  periods: readonly Omit<CalendarPeriod, "state">[],
+  calendarEnd: string,
+): string {
+  const ranges = periods
     .slice(0, listedPeriodsMax)
     .map(
       ({ from, until }) =>
         `from ${formatReportTime(from)} to ${until === calendarEnd ? "the end" : formatReportTime(until)}`,
     );
   const rest =
-    matching.length > listedPeriodsMax
-      ? `, and ${formatCountWithNoun(matching.length - listedPeriodsMax, "more time")}`
+    periods.length > listedPeriodsMax
+      ? `, and ${formatCountWithNoun(periods.length - listedPeriodsMax, "more time")}`
       : "";
-  const text = `${title} for ${formatLength(sumMinutes(matching))}, ${ranges.join(", ")}${rest}.`;
-  return state === "exception" ? renderProblem(text) : text;
+  return `${title} for ${formatLength(sumCounts(periods, ({ minutes }) => minutes))}, ${ranges.join(", ")}${rest}.`;
 }
 
-function describeOffHostCopies({ calendar, offHost: { lastTakenAt, stop } }: ReportDatacenter): Sentence[] {
+function describeOffHostCopies({ calendar, offHost: { lastRecentAt } }: ReportDatacenter): Sentence[] {
   const { offHost: periods, from, until } = calendar;
   return [
     periods.length === 0 && from < until && "A recent copy existed at all times.",
     describePeriods("Missing or too old", periods, "exception", until),
-    stop !== null &&
-      `${stop.byName} ${stop.action} the last enabled destination, ${stop.destination}, on ${formatReportDay(stop.at)} (entry ${stop.entry}).`,
     describePeriods("Unknown", periods, "unknown", until),
     describePeriods("Marked as not needed", periods, "not-needed", until),
     describePeriods("Missing while the datacenter was new,", periods, "new", until),
-    lastTakenAt === null
-      ? "No off-host copy is on record."
-      : `The last copied snapshot is from ${formatReportTime(lastTakenAt)}.`,
+    lastRecentAt === null && "No recent off-host copy is on record.",
   ];
 }
 
@@ -134,6 +139,7 @@ function describeProofs({ calendar, proof, drills }: ReportDatacenter): Sentence
   );
   return [
     describePeriods("Overdue", calendar.proofs, "exception", calendar.until),
+    describePeriods("Unknown", calendar.proofs, "unknown", calendar.until),
     describePeriods("Marked as not needed", calendar.proofs, "not-needed", calendar.until),
     drills.length === 0
       ? "No drill ran."
@@ -141,9 +147,22 @@ function describeProofs({ calendar, proof, drills }: ReportDatacenter): Sentence
     proof.lastAt === null
       ? "No restore has been proven."
       : `The last proof is from ${formatReportTime(proof.lastAt)}.`,
-    `A proof counts for ${proof.limitDays} days.`,
+    proof.limitDays !== null && `A proof counts for ${proof.limitDays} days.`,
     renderWithDetail("", passedTexts.join(" · ")),
   ];
+}
+
+const missingSafeguardTitles = {
+  schedule: "The schedule was missing, off or failing",
+  retention: "Retention was off",
+  notified: "Critical alerts lacked a working channel",
+};
+
+function describeMissingSafeguards({ missingSafeguards, calendar }: ReportDatacenter): Sentence[] {
+  if (missingSafeguards.length === 0) return ["No other safeguard is recorded as missing."];
+  return [...groupBy(missingSafeguards, ({ name }) => name)].map(([name, periods]) =>
+    formatPeriods(missingSafeguardTitles[name], periods, calendar.until),
+  );
 }
 
 function describeArchives({ snapshots, copies }: ReportDatacenter): Sentence[] {

@@ -11,7 +11,7 @@ import {
   renderWithDetail,
 } from "./parts.ts";
 
-type Alert = Omit<EvidenceReport["losses"][number], "intended">;
+type Alert = Omit<EvidenceReport["losses"][number], "intended" | "outcome">;
 
 const toAlertCells = (alert: Alert): ReportCell[] => [
   formatEvidenceLabel(alert),
@@ -22,18 +22,27 @@ const toTimeCells = ({ since, endedAt }: Alert): ReportCell[] => [
   endedAt === null ? "still active" : renderTimeCell(endedAt),
 ];
 
+function describeLossOutcome({ outcome, intended }: EvidenceReport["losses"][number]): string {
+  const marks = intended.map(({ byName, reason }) => `by ${byName}${reason === "" ? "" : `: ${reason}`}`);
+  return {
+    back: "the data came back",
+    intended: `marked as intended ${marks.join("; ")}`,
+    missing: "data is still missing",
+    unknown: "unknown",
+  }[outcome];
+}
+
 export function renderAlertsSections({ losses, criticalAlerts }: EvidenceReport): Markup {
   const lossSection = renderTableSection({
     title: "Losses",
-    heads: ["Datacenter", "Alert", "Raised", "Closed", "Marked as intended"],
+    heads: ["Datacenter", "Loss", "Detected", "Ended", "Result"],
     rows: losses.map((loss) => [
       ...toAlertCells(loss),
-      ...toTimeCells(loss),
-      loss.intended
-        .map(({ byName, reason }) => `by ${byName}${reason === "" ? "" : `: ${reason}`}`)
-        .join("; ") || "no",
+      renderTimeCell(loss.since),
+      loss.endedAt === null ? "—" : renderTimeCell(loss.endedAt),
+      describeLossOutcome(loss),
     ]),
-    empty: "No loss of records raised an alert.",
+    empty: "No loss of records is recorded.",
   });
   const alertSection = renderTableSection({
     title: "Other critical alerts",

@@ -1,9 +1,8 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import { firstCopyDays } from "../calendar.ts";
 import type { EvidenceReport } from "../contract.ts";
 import { formatReportScope, relabelExceptions } from "../labels.ts";
-import { type AnswerResult, answerResults } from "../names.ts";
+import { type AnswerResult, answerResults, firstCopyDays } from "../names.ts";
 import { renderAccountsSection, renderDisclosuresSection } from "./access.ts";
 import { createReportLaneRenderer, firstPageStripsMax, renderStrip } from "./calendar.ts";
 import { renderDatacenterSection } from "./datacenter.ts";
@@ -107,7 +106,7 @@ function renderLimitsSection({ gaps, datacenters }: EvidenceReport): Markup {
     ...gaps,
     ...(hasUnknownCopies
       ? [
-          "Snapkeep remembers expired copies since version 1.10, and for 400 days. An earlier time that no remaining copy proves is unknown, unless no destination was enabled.",
+          "Snapkeep records its safeguards while it runs, since version 2.0, and keeps those records for 400 days. Any other time is unknown, unless a recorded copy, a drill or a restore covers it.",
         ]
       : []),
     `Each moment is judged by the RPO that applied then, with a margin of 10%, up to 90 minutes. An off-host copy is recent within the RPO, and while its snapshot is the latest one. A new datacenter gets ${firstCopyDays} days for its first copy, and as long as a proof counts for its first drill.`,

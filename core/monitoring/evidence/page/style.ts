@@ -43,7 +43,7 @@ thead th{color:var(--text-3);font-size:11px;line-height:14px;font-weight:400;ver
 @page{size:A4;margin:14mm 15mm 16mm;@bottom-left{content:${toCssString(footer)};font:9px ${font};color:#5F6877}@bottom-right{content:"Page " counter(page) " of " counter(pages);font:9px ${font};color:#5F6877}}
 @media print{:root{--bad:#8F1B17;--bad-soft:#fff;--text-2:#2B323D;--text-3:#454E5C}html{background:none}body{font-size:11px;line-height:15px}.sheet{max-width:none;margin:0;padding:0;border:0}.t{overflow:visible}
 .first{break-after:page}.verdict.verdict{margin:10px 1px 4px;padding-block:7px;border:1.5px solid var(--text-2);background:none}.verdict.exception{border-color:var(--bad)}.verdict.met{border-color:var(--good)}
-.checks td{padding-block:4px}.checks b{font-size:12px}.first .axis,.first h2.near{margin-top:10px}.rest h2{margin-top:16px}.facts>*{padding-block:2px}.rest :is(th,td){padding-block:3px}}
+h1{font-size:17px;line-height:22px}.checks td{padding-block:3px}.checks b{font-size:12px}.first .axis,.first h2.near{margin-top:10px}.rest h2{margin-top:16px}.facts>*{padding-block:2px}.rest :is(th,td){padding-block:3px}}
 `);
 
 /** The icon of each result, by its name. */

@@ -29,12 +29,12 @@ const questions: Record<QuestionName, { text: string; topic: string; clauses: re
       clauses: ["A1.3", "8.13", "12(2)", "4.2.6"],
     },
     incidents: {
-      text: "Were there losses, damage or critical alerts?",
+      text: "Was the period free of losses, damage and failures?",
       topic: "incidents",
       clauses: ["A1.2", "8.13", null, "4.2.3"],
     },
     deletions: {
-      text: "Did anyone delete snapshots early?",
+      text: "Was it free of manual deletions?",
       topic: "deleted snapshots",
       clauses: ["A1.2", "8.13", null, null],
     },

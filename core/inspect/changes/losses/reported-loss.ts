@@ -1,0 +1,50 @@
+import { formatLossCounts } from "../names.ts";
+import { getLargestLossParts, type StoredLoss, type TrackedLoss, wasLargeLoss } from "./loss.ts";
+import { describeLostCounts } from "./loss-text.ts";
+
+/** What an evidence report says about a loss. It has no names of keys. */
+export type ReportedLoss = Pick<
+  StoredLoss,
+  | "id"
+  | "clusterId"
+  | "clusterName"
+  | "datacenter"
+  | "startedAt"
+  | "endedAt"
+  | "markedBy"
+  | "reason"
+  | "alertKey"
+> & {
+  text: string;
+  /** When Snapkeep stopped following it. null: it still does. */
+  followedUntil: Date | null;
+};
+
+/** Keys that a deploy has deleted and written again before the second look were no loss. Keys that a user restored were. */
+export const isReportedLoss = (loss: TrackedLoss): boolean =>
+  loss.level !== "small" &&
+  (loss.isSeenTwice ||
+    loss.endedAt === null ||
+    loss.markedBy !== null ||
+    loss.restoredBy !== null ||
+    loss.missing?.isBackByName === false ||
+    wasLargeLoss(loss));
+
+export function toReportedLoss(loss: StoredLoss): ReportedLoss {
+  const { id, clusterId, clusterName, datacenter, startedAt, endedAt, markedBy, reason, alertKey } = loss;
+  const text =
+    formatLossCounts(getLargestLossParts(loss)) || describeLostCounts(loss.lostCounts) || "records";
+  return {
+    id,
+    clusterId,
+    clusterName,
+    datacenter,
+    startedAt,
+    endedAt,
+    markedBy,
+    reason,
+    alertKey,
+    text,
+    followedUntil: null,
+  };
+}
