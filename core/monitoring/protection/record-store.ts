@@ -1,9 +1,9 @@
-import type { SafeguardRecord } from "#core/engine/db/generated/client.ts";
-import { countRowAsBookkeeping, type Database } from "#core/engine/db/index.ts";
+import { countRowAsBookkeeping, type Database, type Tx } from "#core/engine/db/index.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
 import type { SafeguardName } from "./names.ts";
 
+type SafeguardRecord = Awaited<ReturnType<Tx["safeguardRecord"]["findFirstOrThrow"]>>;
 export type NewSafeguardRecord = Omit<SafeguardRecord, "id">;
 export type SafeguardRecordEnd = Pick<SafeguardRecord, "id" | "untilAt">;
 export type SafeguardRecordStore = ReturnType<typeof createSafeguardRecordStore>;

@@ -276,7 +276,7 @@ export function buildRestoreRow(restore: RestoreEntry, nowMs: number): TimelineR
   const { snapshotTakenAt, approvedByName } = restore;
   const time = snapshotTakenAt === null ? "" : formatUtcShort(snapshotTakenAt.getTime(), nowMs);
   const origin = parseRestoreOrigin(restore);
-  // Whoever can see this timeline can't always see the other datacenter.
+  // A user who can see this timeline can't always see the other datacenter.
   const source = origin === null || origin.kind === "same" ? null : describeUnnamedSource(origin);
   return createTimelineRow({
     id: restore.id,

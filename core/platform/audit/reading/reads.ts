@@ -12,7 +12,7 @@ import {
   countMax,
   firstPreviousHash,
 } from "../contract.ts";
-import { findUnmatchedWords, needsSearch, searchAuditLog } from "../search/search.ts";
+import { findUnmatchedTerms, needsSearch, searchAuditLog } from "../search/search.ts";
 import type { AuditStore } from "../store.ts";
 import { listAuditClusters, loadEntryClusterLookup } from "./clusters.ts";
 import {
@@ -160,7 +160,7 @@ export function createAuditReads(store: AuditStore) {
       bound,
       ...pageRequest,
     });
-    const unmatchedWords = pageFacts.total === 0 ? await findUnmatchedWords(store, filter, names) : [];
+    const unmatchedWords = pageFacts.total === 0 ? await findUnmatchedTerms(store, filter, names) : [];
     return {
       ...pageFacts,
       unmatchedWords,

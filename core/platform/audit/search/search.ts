@@ -78,7 +78,7 @@ export async function searchAuditLog(
 }
 
 /** The parts of the text that no entry has, whatever the other filters are. They explain an empty result. */
-export async function findUnmatchedWords(
+export async function findUnmatchedTerms(
   store: AuditStore,
   { q = "" }: AuditQueryFilter,
   names: SearchableNames,
