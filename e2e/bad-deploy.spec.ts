@@ -119,10 +119,7 @@ test("a bad deploy is undone with only the keyboard, and a hotfix and a deselect
   clicks = 0;
 
   await page.goto("/");
-  await tabTo(parts.timeline.getByLabel("Find a key or folder"));
-  await page.keyboard.insertText("api/");
-  await page.keyboard.press("Enter");
-  await tabTo(parts.timeline.getByRole("radio", { name: /Changed between/ }));
+  await tabTo(parts.timeline.getByRole("radio").first());
   await expect(parts.picked.getByRole("link", { name: "Review and undo…" })).toBeHidden();
   await page.keyboard.press("Space");
   await tabTo(parts.picked.getByRole("link", { name: "Review and undo…" }));
@@ -131,7 +128,7 @@ test("a bad deploy is undone with only the keyboard, and a hotfix and a deselect
   await expect(line("api/host, Changed")).toHaveAttribute("aria-selected", "true");
   await expect(line("api/zone, Changed")).toHaveAttribute("aria-checked", "false");
   await tabTo(tree);
-  await page.keyboard.press("ArrowDown");
+  for (const key of ["ArrowUp", "Space", "ArrowDown", "ArrowDown"]) await page.keyboard.press(key);
   await expect(value).toContainText(/api\/port.*Removed: bad.*Added: good/);
   await page.keyboard.press("Space");
   await tabTo(page.getByRole("button", { name: "Restore 2 keys…" }), "Shift+Tab");
@@ -203,13 +200,11 @@ test("a folder includes its subfolders, and a selection stays after a reload, an
   await writeAll("good");
   const snapshotId = await takeCompared(page, "with the store");
   await writeAll("bad");
-  const storeId = Buffer.from("store/").toString("base64url");
-  await page.goto(`/comparisons?a=${snapshotId}&b=live&within=prefix:${storeId}`);
+  await page.goto(`/comparisons?a=${snapshotId}&b=live`);
   const { checkbox } = findDifferences(page);
   const restoreButton = page.getByRole("button", { name: /^Restore( \d+ keys?)?…$/ });
-  await checkbox("store/").uncheck();
   await expect(restoreButton).toHaveText("Restore…");
-  await checkbox("store/").check();
+  await expect(() => checkbox("store/").check()).toPass();
   await checkbox("store/cart/ttl").uncheck();
   await expect(restoreButton).toHaveText("Restore 4 keys…");
 
@@ -218,7 +213,7 @@ test("a folder includes its subfolders, and a selection stays after a reload, an
   await expect(checkbox("store/cart/ttl")).not.toBeChecked();
   const storedText = await page.evaluate(() => JSON.stringify([{ ...sessionStorage }, { ...localStorage }]));
   expect(storedText).toContain("snapkeep.compare.selection");
-  expect(storedText).not.toMatch(new RegExp(`store|cart|${storeId}`));
+  expect(storedText).not.toMatch(/store|cart/);
 
   // This key takes the ID of another one.
   await writeKey(consul.target(), "store/a", "new");
@@ -247,14 +242,13 @@ test("a folder includes its subfolders, and a selection stays after a reload, an
   await expectGoodLooks(page, "a selection that could not be kept");
 });
 
-test("comparing again doesn't preselect a hotfix or a new difference", async () => {
+test("comparing again doesn't select a hotfix or a new difference", async () => {
   const write = (key: string, value: string) => writeKey(consul.target(), `mail/${key}`, value);
   for (const key of ["host", "port", "user"]) await write(key, "good");
   const snapshotId = await takeCompared(page, "with mail");
   for (const key of ["host", "port"]) await write(key, "bad");
-  await page.goto(
-    `/comparisons?a=${snapshotId}&b=live&within=prefix:${Buffer.from("mail/").toString("base64url")}`,
-  );
+  await page.goto(`/comparisons?a=${snapshotId}&b=live`);
+  await expect(() => findDifferences(page).checkbox("mail/").check()).toPass();
   await expect(page.getByRole("button", { name: "Restore 2 keys…" })).toBeVisible();
   for (const key of ["port", "user"]) await write(key, "hotfix");
   await chooseAction(page, "Compare again");

@@ -81,6 +81,7 @@ test("two snapshots are selected in the history and compared, and exactly the ch
   await expect(page).toHaveURL(new RegExp(`/comparisons\\?a=${a}&b=${b}`));
 
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^\d+ differences between .+ and .+/);
+  await expect(page.getByText(/^\d+ other types are identical/)).toBeVisible();
   await search(page).fill(`${root}/`);
   await expect(options(page)).toHaveCount(5);
   await expect(option(page, "/new, Added")).toBeVisible();
@@ -89,7 +90,6 @@ test("two snapshots are selected in the history and compared, and exactly the ch
   await expect(option(page, "/payment_key, Changed").getByRole("img", { name: "Redacted" })).toBeVisible();
   await expect(option(page, "/logo, Changed")).toBeVisible();
   await expect(option(page, "same")).toHaveCount(0);
-  await expect(page.getByText(/^\d+ other types are identical/)).toBeVisible();
   await expect(page.getByRole("main").getByRole("checkbox")).toHaveCount(0);
   await expect(await moreAction(page, "Restore everything…")).toHaveAttribute(
     "href",
@@ -249,6 +249,19 @@ test("the export is JSON of the same differences, without a secret in it", async
   for (const name of ["limits", "payment_key", "gone", "new"])
     expect(text).toContain(`${root}/config/${name}`);
   expect(text).not.toContain(`${root}/config/same`);
+});
+
+test("a search for a folder limits the counts and the export to that folder", async ({ page }) => {
+  await openPair(page);
+  await search(page).fill(`${root}/img`);
+  await expect(page.getByRole("heading", { level: 1 })).toContainText(`1 difference in ${root}/img/ between`);
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Export this folder's diff" }).click(),
+  ]);
+  const exported = JSON.parse(readFileSync(await download.path(), "utf8"));
+  expect(exported).toMatchObject({ folder: `${root}/img/`, differences: [{ label: `${root}/img/logo` }] });
+  expect(exported).not.toHaveProperty("summary");
 });
 
 test("a snapshot compared with itself has no differences", async ({ page }) => {

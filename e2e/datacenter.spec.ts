@@ -134,16 +134,6 @@ test("overwritten values are compared on request, and are restored from the hist
   await differences.line("shop/items/0, Changed").click();
   await expect(differences.value).toContainText(/Removed: second.*Added: first/);
   await expect(page.getByRole("button", { name: "Restore 1 key…" })).toBeVisible();
-
-  // A change that includes a restore preselects nothing, so this one gets two snapshots of its own.
-  await takeCompared(page, "after the restore");
-  await writeKey(consul.target(), "shop/items/0", "third");
-  await takeCompared(page, "overwritten");
-  await page.goto("/?key=shop%2Fitems%2F");
-  await parts.timeline.getByRole("radio").first().click();
-  await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
-  await page.getByRole("button", { name: "Restore 1 key…" }).click();
-  await expect(page.getByRole("heading", { name: "1 key to update" })).toBeVisible();
 });
 
 test("recurring deletions leave the page green, and a loss among them has the same count everywhere", async () => {

@@ -54,7 +54,6 @@ test("the history of a key is accessible and fits the screen", async ({ page }) 
   await page.keyboard.press("Enter");
   await expect(timeline).toContainText(/snapshots searched/);
   await timeline.getByRole("radio", { name: /Deleted between/ }).check();
-  await expect(partsOf(page).picked.getByRole("link", { name: "Review and undo…" })).toBeVisible();
   await expectGoodLooks(page, "the history of a key");
 });
 

@@ -92,17 +92,13 @@ test("the page opens with the latest snapshot, and only shows its change once th
 
 test("a snapshot with the writes of several teams preselects nothing, and each of its lines only filters", async () => {
   await page.goto("/");
-  await selectRow(/3 keys changed in search\//);
-  await expect(findRow(/3 keys changed in search\/, security\/smtp\/ and 1 more/)).toContainText(
+  await selectRow(/1 key changed in search\//);
+  await expect(findRow(/1 key changed in search\/, 1 in security\/smtp\/, 1 in shop\/cart\//)).toContainText(
     /Latest\s*After/,
   );
   await expect(findRow(/“deploy 414”/)).toContainText("Before");
   await expect(parts.timeline).toContainText(
     "with only background writes in heartbeats/, cursors/ and 1 more",
-  );
-  await expect(parts.picked.getByRole("link", { name: "Review and undo…" })).not.toHaveAttribute(
-    "href",
-    /within/,
   );
   await parts.picked.getByRole("button", { name: /4 background writes/ }).click();
   await expect(parts.picked.getByRole("link", { name: "shop/beats/a Changed" })).toBeVisible();
@@ -138,29 +134,14 @@ test("a row stays selected while a slow browser hasn't applied the new address",
   await expect(findRow(/“deploy 414”/).getByRole("radio")).toBeChecked();
   await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
   await expect(page).toHaveURL(new RegExp(`a=${ids.before}&.*changedIn=${ids.deploy}`));
-  await expect(page.getByRole("heading", { level: 1 })).toContainText("3 keys changed in shop/");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("1 key changed in shop/");
 });
 
 test("a search only filters the comparison with now", async () => {
-  await page.goto(`/?key=shop/cart/&snapshot=${ids.before}`);
+  await page.goto(`/?key=shop/car&snapshot=${ids.before}`);
   await parts.picked.getByRole("link", { name: "Compare with now" }).click();
-  await expect(findDifferences(page).search).toHaveValue("shop/cart/");
+  await expect(findDifferences(page).search).toHaveValue("shop/car");
   await expect(page.getByText("Select what to restore")).toBeVisible();
-});
-
-test("a folder's history says what each snapshot changed, and asks which of several changes to undo", async () => {
-  await page.goto("/?key=shop/cart/");
-  const rows = findRow(/Changed between.*shop\/cart\/limit changed/);
-  await expect(rows).toHaveCount(2);
-  await expect(page.getByText("To undo a change, select its row.")).toBeVisible();
-  await expect(parts.picked.getByRole("link", { name: "Review and undo…" })).toBeHidden();
-  await expectGoodLooks(page, "a folder's history", [phone, laptop]);
-  await rows.last().getByRole("radio").click();
-  await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
-  await expect(findDifferences(page).line("shop/cart/limit, Changed")).toHaveAttribute(
-    "aria-checked",
-    "false",
-  );
 });
 
 test("on a phone, nothing starts selected, and a tap opens the change as a sheet", async () => {
@@ -175,12 +156,12 @@ test("on a phone, nothing starts selected, and a tap opens the change as a sheet
   await expect(parts.picked).toBeHidden();
 });
 
-test("an undo starts with the change's own keys, and folds all other differences", async () => {
+test("an undo starts with the change's own keys, and folds its background and all other differences", async () => {
   await page.goto(`/?snapshot=${ids.deploy}&row=${ids.deploy}`);
   await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
   const { readLines, line, checkbox, tree } = findDifferences(page);
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(
-    /^Undo “3 keys changed in shop\/” \(.*\d\d:\d\d\)$/,
+    /^Undo “1 key changed in shop\/, 1 in shop\/cart\/, 1 in shop\/gateway\/” \(.*\d\d:\d\d\)$/,
   );
   await expect
     .poll(readLines)
@@ -191,18 +172,38 @@ test("an undo starts with the change's own keys, and folds all other differences
       "shop/app.ini, Changed",
       "Written again since, 1",
       "shop/cart/limit, Changed",
-      "Other differences, 6",
+      "Background, and written again since, 4",
+      "Other differences, 2",
     ]);
   await expect(tree.getByRole("treeitem", { checked: true })).toHaveCount(0);
   await expectGoodLooks(page, "the undo of a change", [phone, laptop]);
   await checkbox("Other differences").check();
-  await expect(page.getByRole("button", { name: "Restore 6 keys…" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Restore 2 keys…" })).toBeVisible();
   await expect(line("Changed or deleted")).toHaveAttribute("aria-checked", "false");
   for (const key of ["End", "Space", "ArrowRight"]) await tree.press(key);
   await expect(line("Other differences")).toHaveAttribute("aria-expanded", "true");
-  await expect(line("cursors/mail, Changed")).toHaveAttribute("aria-checked", "false");
-  await line("Other differences").click();
+  await expect(line("search/limit, Changed")).toHaveAttribute("aria-checked", "false");
   await expect(line("cursors/mail, Changed")).toBeHidden();
+  await line("Background, and written again since").click();
+  await expect(line("cursors/mail, Changed")).toBeVisible();
+  await line("Other differences").click();
+  await expect(line("search/limit, Changed")).toBeHidden();
+});
+
+test("a snapshot inside a folded row can be undone, too", async () => {
+  await page.goto("/");
+  await parts.timeline
+    .getByRole("button", { name: /with only background writes/ })
+    .first()
+    .click();
+  await findRow(/Only background writes/)
+    .getByRole("radio")
+    .nth(1)
+    .click();
+  await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^Undo the .* change$/);
+  await findDifferences(page).checkbox("Background, and written again since").check();
+  await expect(page.getByRole("button", { name: "Restore 4 keys…" })).toBeVisible();
 });
 
 test("a deploy of three keys is undone with six clicks and a reason, and its hotfix stays", async () => {
@@ -210,7 +211,7 @@ test("a deploy of three keys is undone with six clicks and a reason, and its hot
   await page.exposeFunction("countClick", () => clicks++);
   await page.addInitScript("addEventListener('pointerdown', () => countClick(), true)");
   await page.goto("/");
-  await selectRow(/3 keys changed in shop\//);
+  await selectRow(/1 key changed in shop\//);
   const everything = parts.picked.getByRole("link", { name: "Restore everything…" });
   await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${ids.deploy}`);
   await expect(findRow(/before deploy 414/)).toContainText(/Only background writes.*Before/);
@@ -246,17 +247,6 @@ test("the snapshot after that undo warns of reverting it", async () => {
   await expect(page.getByText("Select what to restore")).toBeVisible();
 });
 
-test("the history of its folder preselects nothing", async () => {
-  await page.goto("/?key=shop/");
-  await parts.timeline.getByRole("radio").first().click();
-  await expect(parts.picked).toContainText("A restore ran between these snapshots.");
-  const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
-  await expectGoodLooks(page, "a restore in a folder's history", [laptop]);
-  await undo.click();
-  await expect(findDifferences(page).line("shop/app.ini, Changed")).toBeVisible();
-  await expect(page.getByText("Select what to restore")).toBeVisible();
-});
-
 test("a change outlives its snapshots, and is then compared with the nearest earlier one", async () => {
   await write(["shop/app.ini"], "bad");
   await takeCompared(page, "bad again");
@@ -277,7 +267,7 @@ test("a change outlives its snapshots, and is then compared with the nearest ear
 
   await send(page, "delete", `/snapshots/${ids.deploy}`, {});
   await page.goto("/");
-  await selectRow(/3 keys changed in shop\/.*snapshot is gone/);
+  await selectRow(/1 key changed in shop\/.*snapshot is gone/);
   await expect(parts.picked).toContainText("shop/gateway/timeout");
   await expect(parts.picked.getByText("Restore everything…")).toBeHidden();
   await undo.click();

@@ -1,3 +1,4 @@
+import type { ConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import { createDifferenceService } from "#core/restore/differences/index.ts";
 import type { Base, CommonBase, TestIntervals } from "./base.ts";
 import { wireDatabaseBackups } from "./services/database-backups.ts";
@@ -12,7 +13,7 @@ import { wireSnapshots } from "./services/snapshots.ts";
 export type Services = ReturnType<typeof createServices>;
 
 /** Creates the services of all features, lower layers first. This starts no background work. */
-export function createServices(base: Base, options: TestIntervals) {
+export function createServices(base: Base, limits: ConcurrencyLimiter, options: TestIntervals) {
   const withBackup = { ...base, ...createBackupServices(base, options) };
   const databaseBackups = wireDatabaseBackups(withBackup, options);
   const notifications = wireNotifications(withBackup);
@@ -32,6 +33,7 @@ export function createServices(base: Base, options: TestIntervals) {
       snapshots,
       outages,
       findSummarizedChange,
+      limits,
       listOwnWrites: (dc, since) => ownWrites.listWrites(dc, since, new Date(clock.nowMs())),
     }),
     tickets: base.access.tickets,

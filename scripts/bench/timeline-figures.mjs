@@ -5,7 +5,6 @@ import { toBaselineFigure, withComparedStages } from "./baseline.mjs";
 import { alternate, writeKeys } from "./rounds.mjs";
 import { formatSeconds, toRow } from "./statistics.mjs";
 
-/** With the deploy's folder, that is as many as a summary names. */
 const folderCount = 999;
 const heartbeats = Array.from({ length: folderCount }, (_, number) => `workers/w-${number}/beat`);
 const deployedKeys = ["limit", "pool", "timeout"].map((name) => `shop/${name}`);
@@ -16,16 +15,19 @@ const loadsPerRound = 10;
 const pauseCpuMsMax = 300;
 const dc = { clusterId: "c-environment", datacenter: "dc1" };
 
-const toLetters = (number) => String(number).replace(/\d/g, (digit) => "abcdefghij"[digit]);
-/** For the longest pause. By the sort of change: the key in one of the folders of a summary with a certain age. */
+/** For the longest pause: the groups of a summary with a certain age, each with one key. */
 const layouts = {
-  heartbeats: { changed: (_age, number) => `workers/w-${number}/beat` },
-  "first-level folders": { changed: (_age, number) => `worker-${number}/beat` },
-  "job folders": {
-    added: (age, number) => `jobs/${age}-${number}/status`,
-    removed: (age, number) => `jobs/${age + 1}-${number}/status`,
+  heartbeats: { change: "changed", scope: "key", formatName: (_age, number) => `workers/w-${number}/beat` },
+  "first-level folders": {
+    change: "changed",
+    scope: "key",
+    formatName: (_age, number) => `worker-${number}/beat`,
   },
-  "job folders without digits": { added: (age, number) => `jobs/${toLetters(`${age}-${number}`)}/status` },
+  "new first-level folders": {
+    change: "added",
+    scope: "folder",
+    formatName: (age, number) => [`job-${age}-${number}/`, "status"],
+  },
 };
 const formatId = (age) => `s-earlier${String(age).padStart(5, "0")}`;
 
@@ -74,18 +76,15 @@ async function measurePauses(stage, step) {
   return figures;
 }
 
-async function replaceSummaries(stage, layout) {
+async function replaceSummaries(stage, { change, scope, formatName }) {
   const db = await openDatabase(stage);
   const update = db.prepare('UPDATE "SnapshotChange" SET "kindsJson" = ?, "writesJson" = ? WHERE id = ?');
   db.transaction(() => {
     deleteVerdicts(db);
     for (let age = 1; age <= earlierSnapshots; age++) {
-      const counts = { kind: "kv" };
-      const writes = { changed: [], added: [], removed: [] };
-      for (const [change, formatKey] of Object.entries(layout)) {
-        counts[change] = 1_000;
-        writes[change] = [[1, Array.from({ length: 1_000 }, (_, number) => formatKey(age, number))]];
-      }
+      const counts = { kind: "kv", [change]: 1_000 };
+      const names = Array.from({ length: 1_000 }, (_, number) => formatName(age, number));
+      const writes = { groups: [[change, scope, 1, names]] };
       update.run(JSON.stringify([counts]), JSON.stringify(writes), formatId(age));
     }
   }).immediate();

@@ -13,6 +13,8 @@ import {
 
 export type MadeUpChanges = {
   keys?: Iterable<readonly [name: string, change: ChangeType]>;
+  /** The keys that a day-old snapshot already had. By default, the overwritten ones. */
+  oldKeys?: readonly string[];
   records?: readonly ({ kind: RecordKind } & Partial<Record<ChangeType, number>>)[];
 };
 
@@ -23,11 +25,25 @@ export const listKeys = (pattern: string, count: number, change: ChangeType = "c
     change,
   ]);
 
+const listFolders = (key: string): string[] =>
+  [...key.matchAll(/\//g)].map(({ index }) => key.slice(0, index + 1));
+
 /** The stored columns of a summary with these changes, counted as in a real comparison. */
-export function buildSummaryColumns({ keys = [], records = [] }: MadeUpChanges) {
-  const tally = createKeyChangeTally();
+export function buildSummaryColumns({ keys: changedKeys = [], oldKeys, records = [] }: MadeUpChanges) {
+  const keys = [...changedKeys];
+  const oldNames = new Set(
+    oldKeys ?? keys.filter(([, change]) => change === "changed").map(([name]) => name),
+  );
+  const oldFolders = new Set([...oldNames].flatMap(listFolders));
+  const tally = createKeyChangeTally({
+    isOld: (key) => oldNames.has(key.toString()),
+    findHomeFolder(key) {
+      const folders = listFolders(key.toString());
+      return Buffer.from(folders.findLast((folder) => oldFolders.has(folder)) ?? folders[0] ?? "");
+    },
+  });
   const counts = { kind: "kv", added: 0, changed: 0, removed: 0 };
-  const sorted = [...keys].map(([name, change]) => ({ key: Buffer.from(name), change }));
+  const sorted = keys.map(([name, change]) => ({ key: Buffer.from(name), change }));
   for (const { key, change } of sorted.sort((a, b) => a.key.compare(b.key))) {
     tally.add(change, key, 0, key.length);
     counts[change] += 1;
@@ -39,7 +55,7 @@ export const toSummaryColumns = (summary: Omit<ChangeSummary, "kinds"> & { kinds
   kindsJson: JSON.stringify(summary.kinds),
   mostlyInJson: JSON.stringify(summary.mostlyIn),
   removedFromJson: JSON.stringify(summary.removedFrom),
-  writesJson: JSON.stringify(summary.writes),
+  writesJson: JSON.stringify({ groups: summary.groups }),
 });
 
 /**

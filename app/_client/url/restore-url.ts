@@ -4,7 +4,7 @@ import { withQuery } from "./with-query.ts";
 
 /**
  * Compare with now: compares a snapshot with a datacenter, by default its own, and lists what can be restored from it.
- * @param focus the change that the user came from. Only `within` and lost writes preselect. `pattern` and `kind` filter the list.
+ * @param focus the change that the user came from. Only lost writes are preselected. `pattern` and `kind` filter the list.
  */
 export const buildDifferencesHref = (
   snapshotId: string,

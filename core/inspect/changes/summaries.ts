@@ -35,7 +35,7 @@ const emptySummary: ChangeSummary = {
   kinds: [],
   mostlyIn: [],
   removedFrom: [],
-  writes: { changed: [], added: [], removed: [] },
+  groups: [],
 };
 
 export type SummariesDeps = {
@@ -85,6 +85,15 @@ export function createSummaryWorker(deps: SummariesDeps) {
 
   const { isOutOfSequence, findPreviousSnapshot } = createSnapshotSequence(deps);
 
+  /** The latest snapshot that is a day older, or else the oldest. null: it has no index that can be used. */
+  async function openDayOldIndex(snapshot: UncomparedSnapshot) {
+    const takenAt = new Date(snapshot.takenAt.getTime() - dayMs);
+    const dayOld =
+      (await findPreviousSnapshot({ ...snapshot, takenAt })) ?? (await store.findOldestGood(snapshot));
+    if (dayOld === null || (await isOutOfSequence(dayOld.id))) return null;
+    return contents.openForSinglePass(dayOld.id, null).catch(() => null);
+  }
+
   /** @returns false: an index isn't there. */
   async function compareAndSaveSummary(snapshot: UncomparedSnapshot): Promise<boolean> {
     if (await isOutOfSequence(snapshot.id)) {
@@ -99,8 +108,13 @@ export function createSummaryWorker(deps: SummariesDeps) {
     if (after === null) return false;
     // After a restore of Snapkeep, the earlier index is gone. The counts still say what is usual.
     const isCompared = before !== null || earlier === null;
-    const { kinds, mostlyIn, removedFrom, writes } = isCompared
-      ? await summarizeChanges(before, after)
+    const { kinds, mostlyIn, removedFrom, groups } = isCompared
+      ? await summarizeChanges(
+          before,
+          after,
+          "values",
+          before && ((await openDayOldIndex(snapshot)) ?? before),
+        )
       : emptySummary;
     const { mode, state, archiveBytes } = await snapshots.get(snapshot.id);
     const cluster = await clusters.get(snapshot.clusterId).catch(() => null);
@@ -120,7 +134,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
       kindsJson: toKindsJson(kinds),
       mostlyInJson: JSON.stringify(mostlyIn),
       removedFromJson: JSON.stringify(removedFrom),
-      writesJson: JSON.stringify(writes),
+      writesJson: JSON.stringify({ groups }),
     };
     const totals = { ...sumChanges(kinds), isFirst: before === null };
     await db.transaction(async (tx) => {

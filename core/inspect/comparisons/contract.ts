@@ -151,4 +151,8 @@ export const revealDifferenceInput = keyInput.extend({
 });
 
 /** A single-use URL for a JSON stream with the redactions of the page: `{"url": …}`. */
+export const exportDifferencesInput = comparisonRef.extend({
+  /** Only the keys in this folder, which has its final slash. */
+  folder: z.string().max(2_000).endsWith("/").optional(),
+});
 export const comparisonExportTicket = z.object({ url: z.string(), expiresAt: z.string() });

@@ -1,5 +1,7 @@
 import type { z } from "zod";
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import { hasKeyPrefix } from "#core/engine/archive/contents-index/index.ts";
+import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService, Disclosure } from "#core/inspect/contents/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -174,9 +176,12 @@ export function createComparisonService(deps: ComparisonDeps) {
       };
     },
 
-    /** Every difference as a row, in order, churn left out; for an export. */
-    async *streamRows(id: string) {
-      for await (const line of streamLines(id)) yield toDifferenceRow(line);
+    /** Every difference as a row, or only the keys of one folder, in order, churn left out; for an export. */
+    async *streamRows(id: string, folder?: string) {
+      const isExported = ({ kind, id: keyId }: DifferenceLine): boolean =>
+        folder === undefined ||
+        (kind === "kv" && hasKeyPrefix(Buffer.from(keyId, "base64url"), Buffer.from(folder)));
+      for await (const line of streamLines(id)) if (isExported(line)) yield toDifferenceRow(line);
     },
     streamLines,
     /** The same for any two archives, without keeping a comparison. @throws AppError `archive_invalid` */

@@ -3,7 +3,7 @@ import { findRecordOwner, type RecordFields } from "#core/engine/archive/index.t
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { ChangeLookup } from "./change-lookup.ts";
 import type { DifferenceGroup, DifferenceSelection, LeftOutReason } from "./contract.ts";
-import { createSelectionFocus, formatWithinParameter, isPreselected, parseWithinFilter } from "./focus.ts";
+import { createLaterChangesFocus, isPreselected } from "./focus.ts";
 import { createFolderGrouper } from "./folders.ts";
 import { findLeftOutReason } from "./left-out.ts";
 import { createItemBitmap, encodeItemBitmap, listItemIds } from "./names.ts";
@@ -57,13 +57,6 @@ it.each<[string, LeftOutReason | null, Partial<DifferenceLine> & { fields?: Reco
   expect(findLeftOutReason(line, { vaults: ["safe/"], owner })).toBe(reason);
 });
 
-const within = formatWithinParameter(
-  [
-    { keyId: keyId("app/"), isFolder: true },
-    { keyId: keyId("motd"), isFolder: false },
-  ],
-  ["kv", "config-entry", "prepared-query", "acl-policy"],
-);
 const later = new Map<string, ReturnType<ChangeLookup>>([
   [keyId("app/password"), "changed"],
   [keyId("web/url"), "changed"],
@@ -73,25 +66,18 @@ const later = new Map<string, ReturnType<ChangeLookup>>([
 const laterChangeOf: ChangeLookup = ({ id }, identityNow) => later.get(identityNow ?? id) ?? null;
 
 it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
-  ["a changed key of the folder", true, {}],
-  ["a removed key of the folder", true, { change: "removed" }],
-  ["an added key of the folder", false, { change: "added" }],
-  ["a key that has changed again", false, { id: keyId("app/password") }],
-  ["a key of another folder", false, { id: keyId("apps/url") }],
-  ["a named key", true, { id: keyId("motd") }],
-  ["a key that only starts with that name", false, { id: keyId("motd2") }],
+  ["a changed key", true, {}],
+  ["a removed key", true, { change: "removed" }],
+  ["an added key", false, { change: "added" }],
   ["a config entry", true, { kind: "config-entry" }],
   ["a config entry with a newer source", false, { kind: "config-entry", deletesItems: true }],
-  ["a query that was created again later", false, { kind: "prepared-query", identityNow: "newer-query" }],
-  ["a record of another type", false, { kind: "intention" }],
   ["a changed policy", false, { kind: "acl-policy" }],
   ["a removed policy", false, { kind: "acl-policy", change: "removed" }],
-])("%s is preselected: %s", (_, expected, more) => {
+])("%s is preselected as a lost write: %s, and never in an undo", (_, expected, more) => {
   const one = { ...changedKey, identityNow: null, deletesItems: false, ...more };
-  expect(isPreselected(one, one, createSelectionFocus(parseWithinFilter(within), laterChangeOf))).toBe(
-    expected,
-  );
-  expect(isPreselected(one, one, createSelectionFocus(parseWithinFilter(), laterChangeOf))).toBe(false);
+  const focus = createLaterChangesFocus(laterChangeOf);
+  expect(isPreselected(one, one, { ...focus, isMeant: () => true })).toBe(expected);
+  expect(isPreselected(one, one, focus)).toBe(false);
 });
 
 it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
@@ -105,17 +91,8 @@ it.each<[string, boolean, Partial<DifferenceLine & RecordFacts>]>([
   ["a key that was deleted later", false, { id: keyId("app/new"), change: "removed" }],
 ])("%s stands apart as rewritten: %s", (_, isRewritten, more) => {
   const line = { ...changedKey, ...more };
-  const fate = createSelectionFocus(parseWithinFilter(within), laterChangeOf).classifyDifference(
-    line,
-    line.identityNow,
-  );
+  const fate = createLaterChangesFocus(laterChangeOf).classifyDifference(line, line.identityNow);
   expect(fate).toBe(isRewritten ? "rewritten" : undefined);
-});
-
-it("says how to name a folder, instead of selecting something else", () => {
-  for (const text of ["app/", "prefix:app/", "PREFIX:"])
-    expect(() => parseWithinFilter(text)).toThrow("base64url");
-  expect(parseWithinFilter(` prefix:${keyId("app/")} , `)("kv", keyId("app/url"))).toBe(true);
 });
 
 const group = (id: number, action: DifferenceGroup["action"], items: number[]): DifferenceGroup => ({
@@ -203,9 +180,4 @@ it("keeps the list short if each key has its own folder", () => {
   const folders = createFolderGrouper();
   for (const key of keys) folders.registerKeyFolders(key);
   expect(new Set(keys.map(folders.getGroupTitle)).size).toBe(101);
-});
-
-it("a focus with too many parts is refused", () => {
-  expect(parseWithinFilter("kind:intention,".repeat(200))("intention", "web")).toBe(true);
-  expect(() => parseWithinFilter("kind:intention,".repeat(201))).toThrow("at most 200");
 });

@@ -14,7 +14,6 @@ import { differs, isPartOf, judgePlan, namesIn } from "#testing/fixtures/plan-ju
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { isSoaking } from "#testing/seed.ts";
 import { waitFor } from "#testing/wait-for.ts";
-import { formatWithinParameter } from "./focus.ts";
 
 const dc = { clusterId, datacenter: "dc1" };
 const names = [...recordWriters.keys()];
@@ -167,26 +166,15 @@ async function restoreDifferences(scene: Scene): Promise<void> {
   const { snapkeep, good, bad, now, planCase, isTicked } = scene;
   const { id } = await snapkeep.execute("comparisons.start", { a: { snapshotId: good.id }, b: dc });
   await waitFor("the comparison", async () => (await snapkeep.execute("comparisons.get", { id })).summary);
-  const folder = { keyId: Buffer.from("app/").toString("base64url"), isFolder: true };
-  const request = {
-    id,
-    changedIn: bad.id,
-    within: formatWithinParameter([folder], ["config-entry", "intention", "acl-policy"]),
-  };
+  const request = { id, changedIn: bad.id };
   const { groups } = await snapkeep.execute("comparisons.restorable", request);
-  const all = groups.flatMap(({ items, isPreselected, fate }) =>
-    items.map((item) => ({ ...item, isPreselected, fate })),
-  );
+  const all = groups.flatMap(({ items, fate }) => items.map((item) => ({ ...item, fate })));
   const namesOf = (items: typeof all) => items.flatMap(({ label }) => namesIn(label)).sort();
 
-  const undoesChange = (record: string): boolean =>
-    differs(good.state, bad.state, record) &&
-    !differs(bad.state, now.state, record) &&
-    Object.keys(now.state).every((name) => !isPartOf(name, record) || name in good.state);
-  const meant = unique(Object.keys(good.state).map(recordOf)).filter(
-    (record) => /^(?:app|\w+-\w+)\//.test(record) && undoesChange(record),
-  );
-  expect(namesOf(all.filter(({ isPreselected }) => isPreselected)), "preselected").toEqual(meant);
+  expect(
+    groups.filter(({ isPreselected }) => isPreselected),
+    "preselected",
+  ).toEqual([]);
   const isHotfix = (key: string): boolean =>
     key in now.state && (key in good.state || key in bad.state) && differs(bad.state, now.state, key);
   const keysOf = (items: typeof all) => namesOf(items).filter((name) => /^(?:app|team)\//.test(name));
@@ -194,7 +182,7 @@ async function restoreDifferences(scene: Scene): Promise<void> {
     keysOf(all).filter(isHotfix),
   );
 
-  const ticked = all.filter(({ isPreselected }, at) => isPreselected || isTicked(at));
+  const ticked = all.filter((_, at) => isTicked(at));
   const rewritten = await scene.writeWhileListed();
   const atPlan = await read();
   const plan = await snapkeep.execute("recoveries.planDifferences", {

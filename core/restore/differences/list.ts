@@ -1,6 +1,7 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
+import { getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList } from "./contract.ts";
@@ -19,6 +20,17 @@ export const differenceLabelCharsMax = 200;
 const itemsPerGroupMax = 100;
 const itemsMax = 3_000;
 const firstKeysMax = 5;
+const deepestFoldersMax = 100;
+
+/** Each folder of a change gets its own checkbox. Empty for other records, and once there are too many folders. */
+function createDeepestFolderFinder() {
+  const folders = new Set<string>();
+  return (line: DifferenceLine): string => {
+    const folder = line.kind === "kv" ? getDeepestFolder(decodeDifferenceKey(line)) : "";
+    if (folders.size < deepestFoldersMax) folders.add(folder);
+    return folders.has(folder) ? folder : "";
+  };
+}
 
 /**
  * Gives each difference its group. The list, its rows and the plan all use it, so a plan has exactly what the list has
@@ -26,6 +38,7 @@ const firstKeysMax = 5;
  */
 export function createDifferenceGrouper(survey: DifferenceSurvey, focus: DifferenceFocusRules) {
   const groups = new Map<string, GroupHead>();
+  const findOwnFolder = createDeepestFolderFinder();
   let id = 0;
   return (compared: DifferenceLine): SortedDifference | null => {
     const facts = survey.records.get(toKindAndIdentity(compared.kind, compared.id));
@@ -47,7 +60,7 @@ export function createDifferenceGrouper(survey: DifferenceSurvey, focus: Differe
       };
     }
     const action = line.change === "added" ? "delete" : "restore";
-    const title = findGroupTitle(line, survey);
+    const title = (relation === "own" && findOwnFolder(line)) || findGroupTitle(line, survey);
     const isMeant = isPreselected(line, facts, focus);
     const name = `${action} ${isMeant} ${fate} ${relation} ${title}`;
     const group = groups.get(name) ?? {
@@ -57,7 +70,7 @@ export function createDifferenceGrouper(survey: DifferenceSurvey, focus: Differe
       isPreselected: isMeant,
       ...(fate && { fate }),
       ...(relation && { relation }),
-      title: toShortPrintableLine(title, differenceLabelCharsMax),
+      title,
     };
     groups.set(name, group);
     id += 1;
@@ -130,6 +143,7 @@ export async function toDifferenceList(
     const { id, line } = difference;
     const group: DifferenceGroup = groups[difference.group.id] ?? {
       ...difference.group,
+      title: toShortPrintableLine(difference.group.title, differenceLabelCharsMax),
       removed: 0,
       changed: 0,
       added: 0,

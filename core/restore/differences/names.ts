@@ -1,13 +1,5 @@
 // What the page and the server both have to know about a list of differences, without zod: the browser imports it.
 
-/** The innermost folder that contains both a folder and a name. */
-export function findCommonFolder(folder: string, name: string): string {
-  if (name.startsWith(folder)) return folder;
-  let length = 0;
-  while (folder[length] === name[length]) length += 1;
-  return folder.slice(0, folder.slice(0, length).lastIndexOf("/") + 1);
-}
-
 /** The first and the last ID of each run of consecutive items. */
 export type ItemRanges = readonly (readonly [number, number])[];
 

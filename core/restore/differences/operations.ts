@@ -54,7 +54,7 @@ export function createDifferenceOperations(deps: {
       output: differenceList,
       ...reading,
       target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
-      run: (_, input) => differences.list(input),
+      run: ({ caller }, input) => differences.list(input, caller),
     }),
     "comparisons.outline": defineOperation({
       api: ["GET /comparisons/{id}/outline", "Count the differences by folder, with the first rows of each"],
@@ -62,7 +62,7 @@ export function createDifferenceOperations(deps: {
       output: differenceOutline,
       ...reading,
       target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
-      run: (_, input) => differences.readOutline(input),
+      run: ({ caller }, input) => differences.readOutline(input, caller),
     }),
     "comparisons.folderRows": defineOperation({
       api: ["GET /comparisons/{id}/outline/rows", "List up to 500 differences in a folder of the outline"],
@@ -70,7 +70,7 @@ export function createDifferenceOperations(deps: {
       output: folderRows,
       ...reading,
       target: (_, input) => toComparisonTarget(comparisons.get(input.id)),
-      run: (_, input) => differences.readFolderRows(input),
+      run: ({ caller }, input) => differences.readFolderRows(input, caller),
     }),
     "comparisons.matchItems": defineOperation({
       input: matchItemsInput,
@@ -82,7 +82,7 @@ export function createDifferenceOperations(deps: {
         const { scopes } = toComparisonTarget(comparisons.get(input.earlierId));
         return { ...target, scopes: [...target.scopes, ...scopes] };
       },
-      run: (_, input) => differences.matchItems(input),
+      run: ({ caller }, input) => differences.matchItems(input, caller),
     }),
     "recoveries.planDifferences": defineOperation({
       api: [
@@ -110,13 +110,13 @@ export function createDifferenceOperations(deps: {
         // The plan also reveals what side B contains.
         return { ...target, scopes: [...target.scopes, ...compared.scopes] };
       },
-      before: async (input) => {
+      before: async (input, caller) => {
         await snapshots.refreshArchiveState(requireSideASnapshotId(input.id));
         // Creating the list inside the transaction would block other writers.
-        await differences.list(input);
+        await differences.list(input, caller);
       },
       run: async (context, input) => {
-        const selected = await differences.resolveSelection(input);
+        const selected = await differences.resolveSelection(input, context.caller);
         const request = { ...input, ...selected, snapshotId: requireSideASnapshotId(input.id) };
         return startJobAfterCommit(
           context,

@@ -3,6 +3,7 @@ import { formatKindTitle } from "#core/engine/archive/names.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { createDifferenceMatcher, toDifferenceRow } from "#core/inspect/comparisons/index.ts";
 import { parsePrefixPattern, toSubstringPattern } from "#core/inspect/contents/names.ts";
+import { findCommonFolder, getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { toKindAndIdentity } from "#core/restore/partial/index.ts";
 import type {
@@ -14,8 +15,7 @@ import type {
   OutlineRow,
 } from "./contract.ts";
 import { decodeDifferenceKey } from "./left-out.ts";
-import { differenceLabelCharsMax, findGroupTitle } from "./list.ts";
-import { findCommonFolder } from "./names.ts";
+import { differenceLabelCharsMax } from "./list.ts";
 import type { DifferencePlacement, DifferencePlacer } from "./placement.ts";
 import type { DifferenceSurvey } from "./survey.ts";
 
@@ -33,13 +33,28 @@ const firstRowsMax = 100;
 const outlineRows = 1_000;
 const pageRows = 500;
 const pathCharsMax = 500;
+const finalSlash = /\/\**$/;
 
 const findLabel = ({ kind, id }: DifferenceLine, { records }: DifferenceSurvey): string =>
   records.get(toKindAndIdentity(kind, id))?.label ?? id;
 
+/** `shop/` for `shop`, `shop/` and `shop/*`. */
+const toFolderPattern = (pattern: string): string => `${pattern.replace(finalSlash, "")}/`;
+
+/** null: the pattern has wildcards or is empty. */
+function parseFolderPattern(pattern: string): string | null {
+  const folderPattern = toFolderPattern(pattern);
+  if (pattern === "" || /[*?]/.test(folderPattern.replace(/\\./gs, ""))) return null;
+  return folderPattern.replace(/\\(.)/gs, "$1");
+}
+
 /** @throws AppError `invalid_input` */
 function createFilter({ kind, changes, pattern = "", keyMatch }: Filter, survey: DifferenceSurvey) {
-  const keyPattern = keyMatch === "inside" ? toSubstringPattern(pattern) : pattern;
+  const keyPattern = {
+    folder: toFolderPattern(pattern),
+    start: pattern,
+    inside: toSubstringPattern(pattern),
+  }[keyMatch];
   const matchesKey = createDifferenceMatcher({ kind: "kv", changes, pattern: keyPattern, churn: true });
   const matchesRecord = createDifferenceMatcher({ kind: "node", changes, pattern, churn: true });
   return (line: DifferenceLine): boolean => {
@@ -80,20 +95,15 @@ function toRow({ line, itemId, identityNow }: DifferencePlacement, survey: Diffe
 }
 
 /** The paths of a folder that only has this key so far. Titles such as "Other folders" have none. */
-function findPaths(
-  line: DifferenceLine,
-  survey: DifferenceSurvey,
-): Pick<OutlineFolder, "path" | "sharedPath"> {
-  const title = findGroupTitle(line, survey);
+function findPaths({ line, title }: DifferencePlacement): Pick<OutlineFolder, "path" | "sharedPath"> {
   if (line.kind !== "kv" || !title.endsWith("/")) return {};
   const key = decodeDifferenceKey(line).slice(0, pathCharsMax);
-  return { path: title.slice(0, pathCharsMax), sharedPath: key.slice(0, key.lastIndexOf("/") + 1) };
+  return { path: title.slice(0, pathCharsMax), sharedPath: getDeepestFolder(key) };
 }
 
 function createFolder(
   id: string,
   { section, groupId, reason, relation, title, line }: DifferencePlacement,
-  survey: DifferenceSurvey,
 ): OutlineFolder {
   return {
     id,
@@ -103,7 +113,6 @@ function createFolder(
     ...(relation !== undefined && { relation }),
     kind: line.kind,
     title: toShortPrintableLine(title, differenceLabelCharsMax),
-    ...(section !== "churn" && findPaths(line, survey)),
     size: 0,
     count: 0,
     changes: { removed: 0, changed: 0, added: 0, touched: 0 },
@@ -112,14 +121,28 @@ function createFolder(
   };
 }
 
-/** Counts the differences by folder, and lists the first ones of each. @param open starts a pass over them. */
+/**
+ * Counts the differences by folder, and lists the first ones of each.
+ * @param open starts a pass over them.
+ * @param lookUpName also knows a folder in which nothing differs, whose neighbours must not take its place.
+ */
 export async function readDifferenceOutline(
   open: () => Promise<OutlineSource>,
   { keyMatch, ...filter }: OutlineRequest,
+  lookUpName: (name: string) => Promise<{ hasKey: boolean; hasFolder: boolean }>,
 ): Promise<DifferenceOutline> {
   if (keyMatch !== "auto") return countByFolder(await open(), { ...filter, keyMatch });
+  const { pattern = "" } = filter;
+  const keyFolder = parseFolderPattern(pattern);
+  if (keyFolder !== null && (filter.kind ?? "kv") === "kv") {
+    const { hasKey, hasFolder } = await lookUpName(keyFolder.slice(0, -1));
+    if (!hasKey || finalSlash.test(pattern)) {
+      const folderOutline = await countByFolder(await open(), { ...filter, keyMatch: "folder" });
+      if (hasFolder || folderOutline.kinds.some(({ kind }) => kind === "kv")) return folderOutline;
+    }
+  }
   const outline = await countByFolder(await open(), { ...filter, keyMatch: "start" });
-  const isPrefix = Boolean(parsePrefixPattern(filter.pattern ?? ""));
+  const isPrefix = Boolean(parsePrefixPattern(pattern));
   if (!isPrefix || outline.folders.some(({ kind }) => kind === "kv")) return outline;
   return countByFolder(await open(), { ...filter, keyMatch: "inside" });
 }
@@ -129,6 +152,11 @@ async function countByFolder(
   filter: Filter,
 ): Promise<DifferenceOutline> {
   const matches = createFilter(filter, survey);
+  const keyFolder = filter.keyMatch === "folder" ? parseFolderPattern(filter.pattern ?? "") : null;
+  const isCounted =
+    keyFolder === null
+      ? () => true
+      : createFilter({ pattern: filter.pattern, keyMatch: "folder", churn: true }, survey);
   const findFolderId = createFolderIdAssigner();
   const folders = new Map<string, OutlineFolder>();
   const kinds = new Map<string, DifferenceOutline["kinds"][number]>();
@@ -138,17 +166,19 @@ async function countByFolder(
     if (placement === null) continue;
     const { line, section, itemId } = placement;
     const id = findFolderId(placement);
+    if (!isCounted(line)) continue;
     counts[section === "churn" ? "churn" : "total"] += 1;
     if (section === "churn" && !filter.churn) continue;
     const kind = kinds.get(line.kind) ?? { kind: line.kind, title: formatKindTitle(line), count: 0 };
     kinds.set(line.kind, kind);
     kind.count += 1;
-    const folder = folders.get(id) ?? createFolder(id, placement, survey);
+    const folder = folders.get(id) ?? createFolder(id, placement);
     folders.set(id, folder);
     folder.size += 1;
+    if (!matches(line)) continue;
+    if (folder.count === 0 && section !== "churn") Object.assign(folder, findPaths(placement));
     if (folder.sharedPath !== undefined)
       folder.sharedPath = findCommonFolder(folder.sharedPath, decodeDifferenceKey(line));
-    if (!matches(line)) continue;
     folder.count += 1;
     folder.changes[line.change] += 1;
     if (itemId !== undefined) folder.itemIds.push(itemId);
@@ -160,6 +190,7 @@ async function countByFolder(
   return {
     ...counts,
     keyMatch: filter.keyMatch,
+    ...(keyFolder !== null && { keyFolder }),
     kinds: sortKeysFirst([...kinds.values()]),
     folders: sortKeysFirst(matching),
   };

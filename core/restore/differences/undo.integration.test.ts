@@ -1,13 +1,13 @@
 import { expect, it, onTestFinished } from "vitest";
+import { concurrencyLimits } from "#core/kernel/operations/limits.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { call, consul, prepareLossFixture, remove, snapkeep, take } from "#testing/fixtures/loss-fixture.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
-import { clusterId } from "#testing/runtime.ts";
+import { administrator, clusterId } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import type { DifferenceFocus, DifferenceGroup } from "./contract.ts";
-import { formatWithinPart } from "./focus.ts";
 import { listItemIds } from "./names.ts";
 
 prepareLossFixture();
@@ -21,7 +21,6 @@ const write = (keys: readonly string[], value: string) =>
 const writeEntry = (Name: string, Protocol: string) =>
   call("PUT", "config", { Kind: "service-defaults", Name, Protocol });
 const deleteSnapshot = (id: string) => snapkeep.execute("snapshots.delete", { id });
-const toPrefix = (folder: string) => formatWithinPart("prefix", Buffer.from(folder).toString("base64url"));
 
 let beat = 0;
 async function beatAndTake(): Promise<string> {
@@ -82,17 +81,71 @@ it("tells a change's own keys from hotfixes, heartbeats and later writes, and pr
   expect(listNames(isRestoredAsLeft)).toEqual(inApp("old", "size", "ttl"));
   expect(listNames((group) => isAsLeft(group) && group.action === "delete")).toEqual(inApp("flag"));
   expect(listNames(({ fate }) => fate === "rewritten")).toEqual(inApp("dropped", "pool", "revived", "tuned"));
-  expect(listNames(({ relation }) => relation === undefined)).toEqual([
-    "beats/a",
-    "beats/b",
-    password,
-    `${app}later`,
-  ]);
+  expect(listNames(({ relation }) => relation === undefined)).toEqual([password, `${app}later`]);
   expect(listNames(({ isPreselected }) => isPreselected)).toEqual([]);
+  expect(listNames(({ relation }) => relation === "background")).toEqual(["beats/a", "beats/b"]);
+});
 
-  const typed = await openUndo(before, { changedIn: after, within: toPrefix("beats/") });
-  expect(typed.listNames(({ isPreselected }) => isPreselected)).toEqual(["beats/a", "beats/b"]);
-  expect(typed.groups.filter(({ isPreselected }) => isPreselected).every(isAsLeft)).toBe(true);
+it("a change with only background writes can be undone, and its hotfixes are marked", async () => {
+  let before = "";
+  for (let count = 0; count < 14; count += 1) before = await beatAndTake();
+  const after = await beatAndTake();
+  await write(["beats/b"], "hotfix");
+  const { listNames, change, plan, restores } = await openUndo(before, { changedIn: after });
+  expect(change).toMatchObject({ title: "", whyUnknown: null });
+  const isBackground = ({ relation }: DifferenceGroup) => relation === "background";
+  expect(listNames((group) => isBackground(group) && group.fate === "rewritten")).toEqual(["beats/b"]);
+  await restores.apply((await plan((group) => isBackground(group) && group.fate === undefined)).id);
+  expect(await readKey(consul.target(), "beats/a")).toBe(`${beat - 1}`);
+  expect(await readKey(consul.target(), "beats/b")).toBe("hotfix");
+});
+
+it("the list of an undo counts as one comparison while it is built, however many requests wait for it", async () => {
+  const { before, after } = await playDeploy();
+  const { id } = (await openUndo(before, {})).request;
+  const list = () => snapkeep.execute("comparisons.restorable", { id, view: "undo", changedIn: after });
+  const releaseSlots = Array.from({ length: concurrencyLimits.comparison.each }, () =>
+    snapkeep.runtime.limits.acquireSlot("comparison", administrator.userId),
+  );
+  onTestFinished(() => releaseSlots.forEach((releaseSlot) => void releaseSlot()));
+  await expect(list()).rejects.toMatchObject({ code: "rate_limited" });
+  releaseSlots[0]?.();
+  await expect(Promise.all([list(), list(), list()])).resolves.toHaveLength(3);
+  expect(() => snapkeep.runtime.limits.acquireSlot("comparison", administrator.userId)()).not.toThrow();
+});
+
+it("each deepest folder of a change is a group, and a search for one counts only its keys", async () => {
+  const keys = [...inApp("ttl", "size", "db/pool"), "config/prod/shop-admin/url", password];
+  await write([...keys, "config/prod/billing-old/url", "config/prod/mail/from"], "good");
+  const before = await take();
+  await write([...keys, "config/prod/mail-relay/host"], "bad");
+  const { groups, request } = await openUndo(before, { changedIn: await take() });
+  expect(groups.map(({ title }) => title.replace("config/prod/", "")).sort()).toEqual([
+    "billing/",
+    "mail-relay/",
+    "shop-admin/",
+    "shop/",
+    "shop/db/",
+  ]);
+
+  const { id } = request;
+  const search = (pattern: string) =>
+    snapkeep.execute("comparisons.outline", { id, pattern, keyMatch: "auto" });
+  for (const pattern of ["config/prod/shop", app, `${app}*`])
+    expect(await search(pattern)).toMatchObject({
+      keyFolder: app,
+      total: 3,
+      kinds: [{ count: 3 }],
+      folders: [{ sharedPath: app, size: 3, count: 3 }],
+    });
+  expect(await search("config/prod/mail")).toMatchObject({ keyFolder: "config/prod/mail/", total: 0 });
+  expect(await search("config/prod/sho")).toMatchObject({
+    keyMatch: "start",
+    total: 6,
+    folders: [{ count: 4 }],
+  });
+  const { key } = await snapkeep.execute("datacenters.timeline", { ...dc, key: "config/prod/shop" });
+  expect(key).toMatchObject({ folder: app });
 });
 
 it("the plan names the added keys that stay, and writes only what was selected", async () => {
@@ -178,14 +231,6 @@ it.each([
     expect((await plan(({ action }) => action === "restore")).notes).toEqual([]);
   },
 );
-
-it("without the snapshot of the change, even a named folder isn't preselected", async () => {
-  const { before, after } = await playDeploy();
-  await take();
-  await deleteSnapshot(after);
-  const { listNames } = await openUndo(before, { changedIn: after, within: toPrefix(app) });
-  expect(listNames(({ isPreselected }) => isPreselected)).toEqual([]);
-});
 
 it("a list that starts from another snapshot calls no key the change's own", async () => {
   const { earlier, after } = await playDeploy();

@@ -1,4 +1,5 @@
 import { formatSnapshotAuditLabel } from "#core/backup/snapshots/index.ts";
+import { exportDifferencesInput } from "#core/inspect/comparisons/contract.ts";
 import { exportFolderInput } from "#core/inspect/contents/contract.ts";
 import { type ContentsService, formatFolderLabel } from "#core/inspect/contents/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
@@ -18,6 +19,7 @@ import {
 } from "./ticket-redeemer.ts";
 
 const storedExport = defineStoredJson("the filter of an export", exportInput);
+const storedDifferences = defineStoredJson("the folder of exported differences", exportDifferencesInput);
 const storedFolder = defineStoredJson("the folder of a download", exportFolderInput);
 
 /** A text that is sent in parts. */
@@ -59,7 +61,8 @@ export function createExportStreams(
 
     /** The results of a comparison, as parts of one JSON text. @throws AppError `ticket_invalid` or `not_found`. */
     async exportDifferences(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
-      const { objectId, correlationId } = await redeem("export", text, caller, request);
+      const { objectId, correlationId, contextJson } = await redeem("export", text, caller, request);
+      const { folder } = storedDifferences.read(contextJson);
       const target = { id: objectId, label: objectId, scopes: await loadTicketScopes("export", objectId) };
       const auditSubject = createTicketSubject(
         "snapshot.exportDifferences",
@@ -77,8 +80,9 @@ export function createExportStreams(
         contentType: "application/json; charset=utf-8",
         fileName: "differences.json",
         pieces: streamDifferencesJson(
-          JSON.stringify({ a, b, summary }).slice(0, -1),
-          comparisons.streamRows(objectId),
+          // The summary counts the whole datacenter.
+          JSON.stringify(folder === undefined ? { a, b, summary } : { a, b, folder }).slice(0, -1),
+          comparisons.streamRows(objectId, folder),
         ),
         // The export was recorded when the ticket was created, so only a failure is added.
         finished: async (sentBytes, complete) =>

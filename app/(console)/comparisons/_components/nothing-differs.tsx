@@ -31,9 +31,7 @@ export function NothingDiffers({ comparison, hidden, onChange }: Props) {
           <>
             <Earlier
               comparison={comparison}
-              onPick={(a) =>
-                onChange({ a, id: null, key: null, changedIn: null, within: null, view: null }, "push")
-              }
+              onPick={(a) => onChange({ a, id: null, key: null, changedIn: null, view: null }, "push")}
             />
             {hidden > 0 && <Button onClick={() => onChange({ churn: true }, "push")}>Show churn</Button>}
           </>

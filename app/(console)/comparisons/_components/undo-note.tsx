@@ -11,10 +11,10 @@ export function UndoNote({ list: { change, groups } }: { list: DifferenceList })
       </Note>
     );
   }
-  if (groups.some(({ relation }) => relation === "own")) return null;
+  if (groups.some(({ relation }) => relation !== undefined)) return null;
   return (
     <Note title="Nothing of this change is left to select.">
-      What it wrote is back as it was, counts as background writes, or can't be restored here.
+      What it wrote is back as it was, or can't be restored here.
     </Note>
   );
 }

@@ -47,11 +47,6 @@ const sectionTitles = {
   hotfix: "Written again since the change",
 };
 const keys = names.map((name, n) => ({ name, fate: fates[n % fates.length] ?? "changed" }));
-const preselectedFolders = ["shop/cart/", "apps/app-1/"];
-const preselectedNames = keys
-  .filter(({ fate }) => sectionTitles[fate] === "Deleted or changed")
-  .map(({ name }) => name)
-  .filter((name) => preselectedFolders.some((folder) => name.startsWith(folder)));
 
 let fixture: PartialRestoreFixture;
 let focus: DifferenceFocus;
@@ -64,8 +59,7 @@ beforeAll(async () => {
   );
   await deleteTree(fixture.target, "");
   await writeKeys(fixture.target, toWrites("bad", "changed", "added", "hotfix"));
-  const within = preselectedFolders.map((folder) => `prefix:${Buffer.from(folder).toString("base64url")}`);
-  focus = { within: within.join(","), changedIn: (await fixture.snapkeep().take()).id };
+  focus = { changedIn: (await fixture.snapkeep().take()).id };
   await writeKeys(fixture.target, toWrites("hotfix", "hotfix"));
 });
 afterAll(() => fixture?.close());
@@ -151,9 +145,6 @@ function listNamesBelow(entries: readonly DifferenceListEntry[], position: numbe
 
 it("a plan has exactly the ticked rows, after any clicks and filters", async () => {
   const list = await compareWithNow();
-  expect(countSelectedDifferences(createPreselectedChoice(list.groups), list.groups)).toBe(
-    preselectedNames.length,
-  );
   const views: { filter: Filter; entries: DifferenceListEntry[] }[] = [];
   for (const filter of filters) views.push({ filter, entries: await list.readEntries(filter) });
   // Few lines are folders, so a click chooses the type of its line first.
@@ -168,7 +159,7 @@ it("a plan has exactly the ticked rows, after any clicks and filters", async () 
   await fc.assert(
     fc.asyncProperty(clicks, async (steps) => {
       let choice = createPreselectedChoice(list.groups);
-      const ticked = new Set(preselectedNames);
+      const ticked = new Set<string>();
       for (const { view, type, line } of steps) {
         const { filter = {}, entries = [] } = views[view] ?? {};
         const candidates = entries.filter((candidate) => candidate.type === type);
@@ -194,13 +185,12 @@ it("a plan has exactly the ticked rows, after any clicks and filters", async () 
 it("the next comparison keeps the selected rows that weren't written since, and selects no others", async () => {
   const earlier = await compareWithNow();
   let choice = createPreselectedChoice(earlier.groups);
-  const ticked = new Set(preselectedNames);
-  // The first pattern deselects rows, and the second one selects deleted, changed and added keys.
-  for (const pattern of ["shop/cart/key-39", "shop-old/"]) {
+  const ticked = new Set<string>();
+  for (const pattern of ["shop/cart/", "shop-old/"]) {
     const rows = (await earlier.readEntries({ pattern })).filter((entry) => entry.type === "row");
-    for (const entry of rows.filter(({ row }) => ticked.has(row.label) === (pattern !== "shop-old/"))) {
+    for (const entry of rows) {
       choice = toggleItems(choice, listEntryItemIds(entry));
-      if (!ticked.delete(entry.row.label)) ticked.add(entry.row.label);
+      ticked.add(entry.row.label);
     }
   }
   const findTicked = (folder: string, wanted: string, nth = 0): string =>

@@ -53,7 +53,19 @@ it("a top folder stands above its subfolders and its own keys, but not above tho
   ]);
 });
 
-it("a folder that is only partly preselected is one line, named after what all its keys share", () => {
+it("the checkbox of a folder has its subfolders at any depth, and not its neighbours", () => {
+  const paths = ["shop/", "shop/db/", "billing/"].map((path) => `config/prod/${path}`);
+  expect(drawList(paths.map((path, at) => createFolder(path, [at + 1])))).toEqual([
+    "section: 1,2,3",
+    "  config/prod/: 1,2,3",
+    "    config/prod/shop/: 1,2",
+    "      config/prod/shop/db/2: 2",
+    "      config/prod/shop/1: 1",
+    "    config/prod/billing/3: 3",
+  ]);
+});
+
+it("a folder with several groups is one line, named after what all its keys share", () => {
   expect(
     drawList([createFolder("apps/", [2], "apps/web/dev/"), createFolder("apps/", [1], "apps/web/prod/")]),
   ).toEqual(["section: 2,1", "  apps/web/: 2,1", "    apps/web/dev/2: 2", "    apps/web/prod/1: 1"]);

@@ -1,11 +1,10 @@
 import { groupBy } from "#core/kernel/collections/group-by.ts";
-import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
+import { findCommonFolder, getDeepestFolder, getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import type { OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
-import { findCommonFolder } from "#core/restore/differences/names.ts";
 import { countSelectedItems, type DifferenceChoice, listMatchingItemIds } from "./difference-choice.ts";
 import type { DifferenceListSection } from "./sections.ts";
 
-/** A folder or record type in one section. The server splits it if only some of its rows are preselected. */
+/** A folder or record type in one section. The server can split it into several groups. */
 export type ListedFolder = {
   id: string;
   title: string;
@@ -42,26 +41,35 @@ function toListedFolder(parts: readonly OutlineFolder[]): ListedFolder {
   return { id, title: path || title, path, parts, ownParts: parts, subfolders: [] };
 }
 
-/** The folders of a section. Those with the same top folder stand below it, before its own keys. */
-export function arrangeFolders(folders: readonly OutlineFolder[]): ListedFolder[] {
-  const byTop = groupBy(folders, ({ kind, title, path }) => getTopFolder(path ?? "") || `${kind} ${title}`);
-  return [...byTop].map(([top, parts]) => {
-    const byPath = groupBy(parts, ({ path }) => path);
+/**
+ * The folders of a section. Those inside another one stand below it, before its own keys.
+ * @param parentPath the folder that has all of them
+ */
+export function arrangeFolders(folders: readonly OutlineFolder[], parentPath = ""): ListedFolder[] {
+  const byNextLevel = groupBy(
+    folders,
+    ({ kind, title, path = "" }) => getTopFolder(path.slice(parentPath.length)) || `${kind} ${title}`,
+  );
+  return [...byNextLevel.values()].map((parts) => {
     const folder = toListedFolder(parts);
-    if (byPath.size === 1) return folder;
-    const ownParts = byPath.get(top) ?? [];
-    byPath.delete(top);
+    const commonPath = parts.map(({ path = "" }) => getDeepestFolder(path)).reduce(findCommonFolder);
+    const isOwn = ({ path = "" }: OutlineFolder): boolean => getDeepestFolder(path) === commonPath;
+    if (parts.every(isOwn)) return folder;
     return {
       ...folder,
-      id: `${folder.id}-top`,
-      ownParts,
-      subfolders: [...byPath.values()].map(toListedFolder),
+      id: `${folder.id}-top-${commonPath.length}`,
+      ownParts: parts.filter(isOwn),
+      subfolders: arrangeFolders(
+        parts.filter((part) => !isOwn(part)),
+        commonPath,
+      ),
     };
   });
 }
 
 /** It doesn't depend on the filter, so that the section stays open. */
-export const foldableSectionId = "section-foldable";
+export const toFoldableSectionId = ({ title }: DifferenceListSection): string =>
+  `section-${title.replace(/\W+/g, "-")}`;
 
 /** Flattens the sections. A folder with one difference is only that row, so that a key never hides behind it. */
 export function toDifferenceEntries(
@@ -99,7 +107,7 @@ export function toDifferenceEntries(
     const isUnfolded = !section.isFoldable || isSectionOpen(section);
     entries.push(
       section.isFoldable
-        ? { ...line, id: foldableSectionId, isOpen: isUnfolded }
+        ? { ...line, id: toFoldableSectionId(section), isOpen: isUnfolded }
         : { ...line, id: `section-${number}` },
     );
     if (!isUnfolded) continue;

@@ -42,8 +42,7 @@ export const compareParams = {
   keyKind: textParam,
   /** Whether two snapshots are listed for a restore. A comparison with the live data always is. */
   restore: offParam,
-  /** The change or search that the user came from, as in `DifferenceFocus`. */
-  within: textParam,
+  /** The change that the user came from, as in `DifferenceFocus`. */
   changedIn: textParam,
   /** Lists the writes that the datacenter has lost by going back in time, or the change `changedIn` for an undo. */
   view: createEnumParam(["lost", "undo"]),
@@ -64,7 +63,6 @@ export type CompareParams = {
   key: string | null;
   keyKind: string | null;
   restore: boolean;
-  within: string | null;
   changedIn: string | null;
   view: "lost" | "undo" | null;
 };
@@ -85,13 +83,12 @@ export function createCompareParams(
     key: null,
     keyKind: null,
     restore: false,
-    within: null,
     changedIn: null,
     view: null,
   };
 }
 
-export function toDifferenceFocus({ within, changedIn, view }: CompareParams): DifferenceFocus {
+export function toDifferenceFocus({ changedIn, view }: CompareParams): DifferenceFocus {
   if (view === "lost") return { view };
-  return { ...(within !== null && { within }), ...(changedIn ? { changedIn, ...(view && { view }) } : {}) };
+  return changedIn ? { changedIn, ...(view && { view }) } : {};
 }

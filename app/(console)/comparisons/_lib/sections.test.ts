@@ -8,32 +8,6 @@ const createGroup = (kind: DifferenceGroup["kind"], isPreselected: boolean): Dif
   isPreselected,
 });
 
-it.each([
-  [{ within: "kind:config-entry", changedIn: "s-2" }, true, true],
-  [{ changedIn: "s-2" }, false, false],
-  [{}, true, false],
-])(
-  "the focus %j with a preselection (%s) warns of other teams' writes: %s",
-  (focus, isPreselected, warns) => {
-    const [first] = toGroupSections([createGroup("config-entry", isPreselected)], focus, "");
-    expect(first?.hint.includes("other teams")).toBe(warns);
-  },
-);
-
-it.each([
-  ["", [createGroup("kv", false)], /^$/],
-  [
-    "kind:config-entry",
-    [createGroup("config-entry", true), createGroup("kv", false)],
-    /other teams.*other keys/,
-  ],
-  ["prefix:YS8", [createGroup("kv", true), createGroup("kv", false)], /other teams.*other keys/],
-  ["prefix:YS8", [createGroup("kv", false)], /^Nothing is preselected/],
-  ["prefix:YS8", [createGroup("kv", true)], /other teams' writes.$/],
-])("the list of a change within %j says which keys aren't preselected (%#)", (within, groups, hint) => {
-  expect(toGroupSections(groups, { within, changedIn: "s-2" }, "")[0]?.hint).toMatch(hint);
-});
-
 it("rewritten and added keys are outside the first section, whose checkbox selects all of its rows", () => {
   const groups: DifferenceGroup[] = [
     { ...createGroup("kv", false), id: 0 },
@@ -75,12 +49,14 @@ it("an undo has each folder in one section, with the change's own first, and fol
     "added-hotfix/": { relation: "own", fate: "rewritten", action: "delete" },
     "added/": { relation: "own", action: "delete" },
     "changed/": { relation: "own" },
+    "jobs/": { relation: "background", action: "delete" },
+    "beats/": { relation: "background", fate: "rewritten" },
   });
   folders.push(
     createFolder("locks/", { section: "leftOut" }),
     createFolder("vault/", { section: "leftOut", relation: "own" }),
   );
-  const sections = toUndoSections(folders, groups, { changedIn: "s-2" });
+  const sections = toUndoSections(folders, groups);
   expect(
     sections.map((section) => `${section.title}: ${section.folders.map(({ title }) => title).join(" ")}`),
   ).toEqual([
@@ -88,9 +64,11 @@ it("an undo has each folder in one section, with the change's own first, and fol
     "Added: added/",
     "Written again since: hotfix/ added-hotfix/",
     "Can't be restored here: vault/",
+    "Background writes: jobs/",
+    "Background, and written again since: beats/",
     "Other differences: later/ later-added/ locks/",
   ]);
-  expect(sections.filter(({ isFoldable }) => isFoldable)).toEqual([sections.at(-1)]);
+  expect(sections.filter(({ isFoldable }) => isFoldable)).toEqual(sections.slice(-3));
 });
 
 it("without the change's snapshots, its folders come first in the usual sections", () => {

@@ -10,26 +10,10 @@ export type DifferenceListSection = {
   title: string;
   hint: string;
   folders: readonly OutlineFolder[];
-  /** Only the other differences of an undo fold. */
+  /** Only in an undo, for what stands behind the change's own keys. */
   isFoldable?: boolean;
 };
 type GroupSection = { title: string; hint: string; groups: readonly DifferenceGroup[] };
-
-/** Snapshots don't say who wrote a record, so only the user can tell an accident from other writes of that time. */
-function describePreselection(
-  groups: readonly DifferenceGroup[],
-  { within, changedIn }: DifferenceFocus,
-): string {
-  if (!within) return "";
-  const hasPreselection = groups.some(({ isPreselected }) => isPreselected);
-  if (changedIn === undefined)
-    return hasPreselection ? "What you searched for is preselected." : "Nothing here matches your search.";
-  if (!hasPreselection)
-    return "Nothing is preselected. Select deletions, ACL records and records that changed again later yourself.";
-  const hasOtherKeys = groups.some(({ kind, isPreselected }) => kind === "kv" && !isPreselected);
-  // A change can reach further than what the user has picked of it, and restoring half of it must not look complete.
-  return `Preselected, but may include other teams' writes.${hasOtherKeys ? " Check whether you need any of the other keys, too." : ""}`;
-}
 
 const lostSections = {
   preselected: { title: "Lost, and not written since", hint: "" },
@@ -74,7 +58,7 @@ export function toGroupSections(
   return [
     {
       title: "Deleted or changed",
-      hint: describePreselection(filterGroupsByAction("restore"), focus),
+      hint: "",
       groups: filterGroupsByAction("restore"),
     },
     {
@@ -103,15 +87,15 @@ const plainTitles = {
   churn: "Churn",
 };
 
-/** The preselected folders come first, and then those of the change. */
+/** The folders of the change come first. */
 function listGroupFolders(
   folders: readonly OutlineFolder[],
   groups: readonly DifferenceGroup[],
 ): OutlineFolder[] {
   const ranks = new Map<number | undefined, number>(
-    groups.map(({ id, isPreselected, relation }) => [id, isPreselected ? 0 : relation === undefined ? 2 : 1]),
+    groups.map(({ id, relation }) => [id, relation === undefined ? 1 : 0]),
   );
-  return [0, 1, 2].flatMap((rank) => folders.filter(({ groupId }) => ranks.get(groupId) === rank));
+  return [0, 1].flatMap((rank) => folders.filter(({ groupId }) => ranks.get(groupId) === rank));
 }
 
 const hasRows = ({ folders }: DifferenceListSection): boolean => folders.length > 0;
@@ -138,28 +122,29 @@ export function toDifferenceSections(
 export const findKnownChange = (list: DifferenceList | undefined): DifferenceList["change"] =>
   list?.change?.whyUnknown === null ? list.change : undefined;
 
-/** The sections of a known change: first its own keys, and then all other differences. */
+/** The sections of a known change: its own keys, its background writes, and then all other differences. */
 export function toUndoSections(
   folders: readonly OutlineFolder[],
   groups: readonly DifferenceGroup[],
-  focus: DifferenceFocus,
 ): DifferenceListSection[] {
   const ownGroups = groups.filter(({ relation }) => relation === "own");
   const filterGroupsByAction = (action: DifferenceGroup["action"]) =>
     ownGroups.filter((group) => group.action === action && group.fate === undefined);
-  const restoredGroups = filterGroupsByAction("restore");
-  const otherGroupIds = new Set(groups.filter(({ relation }) => relation !== "own").map(({ id }) => id));
+  const listBackgroundFolders = (fate: DifferenceGroup["fate"]) =>
+    listGroupFolders(
+      folders,
+      groups.filter((group) => group.relation === "background" && group.fate === fate),
+    );
+  const otherGroupIds = new Set(groups.filter(({ relation }) => relation === undefined).map(({ id }) => id));
   const isOther = ({ section, groupId = -1, relation }: OutlineFolder): boolean =>
-    section === "leftOut" ? relation !== "own" : otherGroupIds.has(groupId);
+    section === "leftOut" ? relation === undefined : otherGroupIds.has(groupId);
   const ownSections = toDifferenceSections(
     folders.filter((folder) => !isOther(folder) && folder.section !== "churn"),
     [
       {
         title: "Changed or deleted",
-        hint:
-          describePreselection(restoredGroups, focus) ||
-          "May include other teams' writes from the same time.",
-        groups: restoredGroups,
+        hint: "May include other teams' writes from the same time.",
+        groups: filterGroupsByAction("restore"),
       },
       {
         title: "Added",
@@ -176,8 +161,20 @@ export function toUndoSections(
   return [
     ...ownSections,
     {
+      title: "Background writes",
+      hint: "Part of this change, but most snapshots have such writes.",
+      folders: listBackgroundFolders(undefined),
+      isFoldable: true,
+    },
+    {
+      title: "Background, and written again since",
+      hint: "May be a heartbeat or a hotfix. The undo discards the newer write.",
+      folders: listBackgroundFolders("rewritten"),
+      isFoldable: true,
+    },
+    {
       title: "Other differences",
-      hint: "Background writes and later changes.",
+      hint: "Later changes.",
       folders: folders.filter(isOther),
       isFoldable: true,
     },

@@ -7,7 +7,7 @@ type Side = { snapshotId: string; takenAt: string; isKept: boolean };
 export type Undo = {
   before: Side;
   after: Side | null;
-  focus: DifferenceFocus & { pattern?: string };
+  focus: DifferenceFocus;
   note: string;
 };
 
@@ -26,29 +26,17 @@ function findSummaryUndo(change: NonNullable<ChangeDetails["change"]>): Undo {
 
 /**
  * @param change the summary of the selected snapshot
- * @param row the selected step of a folder's history, or a loss
+ * @param row the selected loss
  * @param picked the snapshot of the rail's lower part
  * @returns null if the selection has nothing to undo
  */
 export function findUndo(
   change: ChangeDetails["change"],
   row: TimelineRow | null,
-  searched: string,
   picked: { id: string; takenAt: string } | undefined,
 ): Undo | null {
-  if (change !== null) return change.lineCount === 0 ? null : findSummaryUndo(change);
-  if (row?.change?.before != null) {
-    const { snapshotId, before } = row.change;
-    const note = row.undoWarning ?? "";
-    // A search for `s` names no folder, and covers those of several teams.
-    const preselects = searched.includes("/") && note === "";
-    return {
-      before: { ...before, isKept: true },
-      after: { snapshotId, takenAt: row.at, isKept: true },
-      focus: { ...toUndoFocus(snapshotId), ...(preselects ? row.focus : { pattern: searched }) },
-      note,
-    };
-  }
+  if (change !== null)
+    return change.lineCount + change.background.count === 0 ? null : findSummaryUndo(change);
   if (row?.kind !== "removed" || picked === undefined) return null;
   const note = "The deleted records exist again, but an application may have written its defaults there.";
   return {

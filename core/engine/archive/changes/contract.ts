@@ -40,10 +40,22 @@ export type MissingKeyGroup<Source> = KeyPath & {
 export type LastingRecordCounts = Readonly<Record<string, number>>;
 
 /**
- * Pairs of a number of keys and the two-level folders with that many, most first. A folder with one such key has that
- * key's name instead. Names have one character for each byte (latin1).
+ * What a group of changed keys has. `key`: one overwritten old key. `oldKeys`: more than 20 of them in one folder. `folder`:
+ * other keys directly in their home folder (see `OldKeys`). `subfolders`: the keys below it.
  */
-export type FoldersByCount = readonly (readonly [count: number, names: readonly string[]])[];
+export const keyGroupScopes = ["key", "oldKeys", "folder", "subfolders"] as const;
+export type KeyGroupScope = (typeof keyGroupScopes)[number];
+
+/**
+ * The groups with `count` keys each, by the name of their key or home folder. A pair also has what follows that name in
+ * the group's only key, or in the innermost folder with all its keys. Names have one character for each byte (latin1).
+ */
+export type PackedKeyGroups = readonly (readonly [
+  change: ChangeType,
+  scope: KeyGroupScope,
+  count: number,
+  names: readonly (string | readonly [name: string, rest: string])[],
+])[];
 
 export type ChangeSummary = {
   /** The types that exist in either snapshot. */
@@ -52,6 +64,6 @@ export type ChangeSummary = {
   readonly mostlyIn: readonly PathChanges[];
   /** The folders or keys with removals: at most 20, which cover all of them. */
   readonly removedFrom: readonly PathChanges[];
-  /** For each sort of change, the 1,000 folders with the most keys. `kinds` also counts the rest. */
-  readonly writes: Readonly<Record<ChangeType, FoldersByCount>>;
+  /** The 2,000 groups with the most keys. `kinds` also counts the rest. */
+  readonly groups: PackedKeyGroups;
 };

@@ -1,50 +1,30 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { classifyKindChurn } from "../compare/contract.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { type RecordKind, recordKinds } from "../records/visitor.ts";
-import type { ChangeCounts, ChangeSummary, ChangeType, FoldersByCount } from "./contract.ts";
-import { createFolderTally, type TalliedFolder } from "./folder-tally.ts";
+import type { ChangeCounts, ChangeSummary, ChangeType } from "./contract.ts";
+import { createGroupTally } from "./group-tally.ts";
 import { compareIndexedKeys, type KeyChangeBasis } from "./key-changes.ts";
+import { type OldKeys, readOldKeys } from "./old-keys.ts";
 import { createPathTally } from "./path-tally.ts";
 import { countRecordChanges } from "./record-changes.ts";
 
 const noChanges: ChangeCounts = { added: 0, changed: 0, removed: 0, churn: 0 };
-const foldersKept = 1_000;
-/** Every summary is kept for more than a year, so a longer key only has its folder's name. */
-const namedKeyBytesMax = 200;
-
-function groupFoldersByCount(folders: readonly TalliedFolder[]): FoldersByCount {
-  const pickName = ({ name, count, firstKeys: [key = name] }: TalliedFolder) =>
-    count === 1 && key.length <= namedKeyBytesMax ? key : name;
-  return [...groupBy(folders.slice(0, foldersKept), ({ count }) => count)].map(([count, group]) => [
-    count,
-    group.map(pickName),
-  ]);
-}
 
 /** Collects the changed keys of a summary, which must come in byte order. */
-export function createKeyChangeTally() {
+export function createKeyChangeTally(oldKeys: OldKeys) {
   const changedPaths = createPathTally();
   const removed = createPathTally();
-  const written = {
-    changed: createFolderTally(1),
-    added: createFolderTally(1),
-    removed: createFolderTally(1),
-  };
+  const groups = createGroupTally(oldKeys);
   return {
     add(change: ChangeType, keys: Buffer, start: number, end: number): void {
       changedPaths.add(change, keys, start, end);
       if (change === "removed") removed.add(change, keys, start, end);
-      written[change].add(keys.subarray(start, end));
+      groups.add(change, keys.subarray(start, end));
     },
     summarize: (): Omit<ChangeSummary, "kinds"> => ({
       mostlyIn: changedPaths.listMostChangedPaths(3, 0.8),
       removedFrom: removed.listMostChangedPaths(20, 1),
-      writes: {
-        changed: groupFoldersByCount(written.changed.listBusiestFirst()),
-        added: groupFoldersByCount(written.added.listBusiestFirst()),
-        removed: groupFoldersByCount(written.removed.listBusiestFirst()),
-      },
+      groups: groups.listBusiestGroups(),
     }),
   };
 }
@@ -53,14 +33,16 @@ export function createKeyChangeTally() {
  * Finds the changes between two snapshots of a datacenter from the indexes of their contents, without reading an
  * archive.
  * @param before null: `after` is the first snapshot, and only its records are counted
+ * @param dayOld the snapshot whose keys count as old
  * @throws ContentsIndexError if an index is damaged: create it again from the archive
  */
 export async function summarizeChanges(
   before: ContentsIndex | null,
   after: ContentsIndex,
   basis: KeyChangeBasis = "values",
+  dayOld: ContentsIndex | null = before,
 ): Promise<ChangeSummary> {
-  const keyChanges = createKeyChangeTally();
+  const keyChanges = createKeyChangeTally(await readOldKeys((dayOld ?? after).kv, after.kv));
   const countKindChanges = async (kind: RecordKind): Promise<ChangeCounts> => {
     // Sessions, coordinates and similar records change all the time.
     if (before === null || classifyKindChurn(kind) !== "none") return noChanges;

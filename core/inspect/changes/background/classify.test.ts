@@ -24,25 +24,25 @@ const listForeground = (summary: SummaryChanges, history: SummaryChanges[]) =>
 const shop = (count: number) => ({ keys: listKeys("shop/cart/", count) });
 
 it.each<[string, SummaryChanges[], boolean]>([
-  ["twelve of twelve, with half as many", repeat(12, shop(3)), true],
-  ["eleven of eleven", repeat(11, shop(6)), false],
-  ["less than half as many", repeat(12, shop(2)), false],
-  ["13 of 25", [...repeat(13, shop(6)), ...repeat(12, {}, { from: 20 })], true],
-  ["13 of 26", [...repeat(13, shop(6)), ...repeat(13, {}, { from: 20 })], false],
-  ["a daily snapshot with a deploy, for a month", repeat(30, shop(6), { from: 24, every: 24 }), false],
-  ["only later summaries", repeat(20, shop(6), { from: -20 }), false],
-  ["a neighbouring folder", repeat(20, { keys: listKeys("shop/beats/", 6) }), false],
-  ["additions in the folder", repeat(20, { keys: listKeys("shop/cart/", 6, "added") }), false],
-  ["summaries of another format", repeat(12, shop(6), { columns: { writesJson: null } }), false],
+  ["twelve of twelve, with half as many", repeat(12, shop(30)), true],
+  ["eleven of eleven", repeat(11, shop(60)), false],
+  ["less than half as many", repeat(12, shop(29)), false],
+  ["13 of 25", [...repeat(13, shop(60)), ...repeat(12, {}, { from: 20 })], true],
+  ["13 of 26", [...repeat(13, shop(60)), ...repeat(13, {}, { from: 20 })], false],
+  ["a daily snapshot with a deploy, for a month", repeat(30, shop(60), { from: 24, every: 24 }), false],
+  ["only later summaries", repeat(20, shop(60), { from: -20 }), false],
+  ["a neighbouring folder", repeat(20, { keys: listKeys("shop/beats/", 60) }), false],
+  ["additions in the folder", repeat(20, { keys: listKeys("shop/cart/", 60, "added") }), false],
+  ["summaries without groups", repeat(12, shop(60), { columns: { writesJson: null } }), false],
   [
-    "twelve, beside more of another format",
-    [...repeat(12, shop(6)), ...repeat(30, {}, { from: 20, columns: { writesJson: null } })],
+    "twelve, beside more without groups",
+    [...repeat(12, shop(60)), ...repeat(30, {}, { from: 20, columns: { writesJson: null } })],
     true,
   ],
-  ["twelve, of which one is more than a week old", repeat(12, shop(6), { from: 158 }), false],
-])("six overwrites after %s are background: $2", (_, history, isBackground) => {
-  expect(listForeground(summarize(0, shop(6)), history)).toEqual(
-    isBackground ? [] : ["6 changed shop/cart/"],
+  ["twelve, of which one is more than a week old", repeat(12, shop(60), { from: 158 }), false],
+])("sixty overwrites after %s are background: $2", (_, history, isBackground) => {
+  expect(listForeground(summarize(0, shop(60)), history)).toEqual(
+    isBackground ? [] : ["60 changed shop/cart/"],
   );
 });
 
@@ -55,26 +55,18 @@ it("300 folders of heartbeats don't push out one overwritten key, or an added on
   ]);
 });
 
-it("never calls the keys beyond 1,000 folders background", () => {
-  const beats = { keys: listKeys("hosts/h{n}/seen", 1_020) };
+it("never calls the keys beyond 2,000 groups background", () => {
+  const beats = { keys: listKeys("hosts/h{n}/seen", 2_020) };
   expect(listForeground(summarize(0, beats), repeat(12, beats))).toEqual(["20 changed kv"]);
 });
 
-it("treats the keys beyond the three paths of 1.8 as one more group", () => {
-  const keys = ["a/", "b/", "c/"].flatMap((folder) => listKeys(folder, 20));
-  const columns = { writesJson: null };
-  const withRest = { keys: [...keys, ...listKeys("d/", 1)] };
-  const old = summarize(0, withRest, columns);
-  expect(listForeground(old, repeat(12, { keys }, { columns }))).toEqual(["1 changed kv"]);
-  expect(listForeground(old, repeat(12, withRest, { columns }))).toEqual([]);
-});
-
-it("judges the deletions in summaries of 1.9 by the two-level folders of their paths", () => {
-  const columns = { writesJson: '{"changed":[],"added":[]}' };
-  const deleteBatch = (name: string) => ({ keys: listKeys(`queue/done/${name}/`, 4, "removed") });
-  const summary = summarize(0, deleteBatch("b"), columns);
-  expect(listForeground(summary, repeat(11, deleteBatch("a"), { columns }))).toHaveLength(4);
-  expect(listForeground(summary, repeat(12, deleteBatch("a"), { columns }))).toEqual([]);
+it.each([
+  ["1.8", null],
+  ["1.9", '{"changed":[[30,["shop/cart/"]]],"added":[]}'],
+  ["1.10", '{"changed":[[30,["shop/cart/"]]],"added":[],"removed":[]}'],
+])("shows all keys in a summary of %s", (_, writesJson) => {
+  const history = [...repeat(12, shop(30)), ...repeat(12, shop(30), { from: 20, columns: { writesJson } })];
+  expect(listForeground(summarize(0, shop(30), { writesJson }), history)).toEqual(["30 changed shop/cart/"]);
 });
 
 it("has the same rule for additions, deletions and other records, and Consul's own are always background", () => {
@@ -93,31 +85,32 @@ it("has the same rule for additions, deletions and other records, and Consul's o
 const overwrite = (...names: string[]): MadeUpChanges => ({ keys: names.map((name) => [name, "changed"]) });
 
 it.each([
-  ["jobs/1041/status", "jobs/977/status", true],
-  ["jobs/3fa85f64/status", "jobs/ab1cd2/status", true],
-  ["hosts/web-7/seen", "hosts/db_1/seen", true],
-  ["beats/web-7", "beats/web-8", true],
-  ["jobs/1041/status", "jobs/1041/owner", false],
-  ["apps/k8s/port", "apps/s3/port", false],
-  ["apps/2fa/port", "apps/v2/port", false],
-  ["apps/café1/port", "apps/café2/port", false],
-  ["app-11/port", "app-12/port", false],
-  ["jobs/1041/status", "jobs/#/status", false],
+  ["service/pg/status", "service/pg/status", true],
   ["service/pg/status", "service/pg/config", false],
-])("after twelve writes to %s, one to %s is background: %s", (usual, name, isBackground) => {
+  ["config/eu-west-1/port", "config/eu-west-2/port", false],
+  ["config/prod/billing/seen", "config/prod/shop/seen", false],
+])("after twelve writes to the old key %s, one to %s is background: %s", (usual, name, isBackground) => {
   expect(listForeground(summarize(0, overwrite(name)), repeat(12, overwrite(usual)))).toHaveLength(
     isBackground ? 0 : 1,
   );
 });
 
+const add = (name: string): MadeUpChanges => ({ keys: [[name, "added"]], oldKeys: ["app/config/port"] });
+
 it.each([
-  ["jobs/1041/status", 47, true],
-  ["jobs/1041/status", 48, false],
-  ["jobs/#/status", 12, false],
-])("%s in twelve summaries, beside %i without it, is background: %s", (name, others, isBackground) => {
-  const history = [...repeat(12, overwrite(name)), ...repeat(others, {}, { from: 20 })];
-  expect(listForeground(summarize(0, overwrite(name)), history)).toHaveLength(isBackground ? 0 : 1);
-});
+  ["app/abc/status", "app/xyz/status", 47, true],
+  ["app/abc/status", "app/xyz/status", 48, false],
+  ["app/abc/status", "app/flag", 0, false],
+  ["app/abc/status", "app/config/flag", 0, false],
+  ["app/abc", "app/xyz", 11, true],
+  ["app/abc", "app/xyz", 12, false],
+])(
+  "after adding %s twelve times, adding %s beside %i quiet summaries is background: %s",
+  (usual, name, others, isBackground) => {
+    const history = [...repeat(12, add(usual)), ...repeat(others, {}, { from: 20 })];
+    expect(listForeground(summarize(0, add(name)), history)).toHaveLength(isBackground ? 0 : 1);
+  },
+);
 
 it.each([
   ["service", true],
@@ -128,9 +121,10 @@ it.each([
   expect(listForeground(summarize(0, changes), history)).toHaveLength(isBackground ? 0 : 1);
 });
 
-it("a single key is background if its folder is, but not a folder because of one key", () => {
-  expect(listForeground(summarize(0, shop(1)), repeat(12, shop(3)))).toEqual([]);
-  expect(listForeground(summarize(0, shop(2)), repeat(12, shop(1)))).toEqual(["2 changed shop/cart/"]);
+it("up to 20 old keys of a folder are judged one by one, and more together", () => {
+  expect(listForeground(summarize(0, shop(20)), repeat(12, shop(19)))).toEqual(["1 changed shop/cart/k19"]);
+  expect(listForeground(summarize(0, shop(22)), repeat(12, shop(21)))).toEqual([]);
+  expect(listForeground(summarize(0, shop(1)), repeat(12, shop(21)))).toEqual(["1 changed shop/cart/k0"]);
 });
 
 it("names a deletion by what is gone, unless that has background deletions", () => {
@@ -140,9 +134,8 @@ it("names a deletion by what is gone, unless that has background deletions", () 
   expect(list(remove("config/prod/shop/", 5))).toEqual(["5 removed config/prod/shop/"]);
   expect(list(remove("jobs/{n}/status", 1_200))).toEqual(["1200 removed jobs/"]);
   const jobs = remove("app/{n}/status", 40);
-  expect(list([...jobs, ...remove("app/config/", 2)], repeat(12, { keys: jobs }))).toEqual([
-    "2 removed app/config/",
-  ]);
+  const deploy = summarize(0, { keys: [...jobs, ...remove("app/config/", 2)], oldKeys: ["app/config/port"] });
+  expect(listForeground(deploy, repeat(12, { keys: jobs }))).toEqual(["2 removed app/config/"]);
 });
 
 it("keeps deleted keys before the later record types, because lines of the same size have that order", () => {

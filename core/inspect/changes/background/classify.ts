@@ -14,8 +14,8 @@ const isOverlapping = (a: CountedChange, b: CountedChange): boolean =>
 const isKeyDeletion = ({ kind, change }: CountedChange): boolean => kind === "kv" && change === "removed";
 
 /**
- * The rule counts in two-level folders, but a deletion is better named by what is gone, such as `config/prod/shop/` or
- * all of `jobs/`. So such a path replaces its folders, unless it has background writes, too.
+ * A deletion is better named by what is gone, such as `config/prod/shop/` and `config/prod/mail/`, than by its groups. So
+ * such a path replaces its groups, unless it has background writes, too.
  */
 function nameDeletedPaths(
   { foreground, background }: ClassifiedChanges,

@@ -1,4 +1,9 @@
-import { type ChangeType, changeTypes, type KindChanges } from "#core/engine/archive/changes/index.ts";
+import {
+  type ChangeType,
+  changeTypes,
+  type KindChanges,
+  type PackedKeyGroups,
+} from "#core/engine/archive/changes/index.ts";
 import type { RecordKind } from "#core/engine/archive/contract.ts";
 import type { PathChange } from "../contract.ts";
 import { parseKindChanges, parsePathChanges, parseWrites } from "../rows.ts";
@@ -15,15 +20,16 @@ export type CountedChange = {
   scope: "key" | "folder" | "prefix" | "kind" | "unnamed";
   /** One character for each byte (latin1). Empty for `kind` and `unnamed`. */
   name: string;
+  /** The group whose past says whether these keys are background writes. Summaries up to 1.10 have none. */
+  group?: { id: string; isInSubfolders: boolean };
 };
 
 /** A summary as a list that counts each of its changes once. */
 export type SummaryChanges = {
   id: string;
   takenAt: string;
-  /** 1: up to 1.8, with the three busiest paths. 2: 1.9, with the folders of overwrites and additions. 3: also of deletions. */
-  format: 1 | 2 | 3;
-  /** Stored verdicts refer to positions in this list. If its order changes, a migration has to delete them. */
+  hasGroups: boolean;
+  /** Stored verdicts refer to positions in this list, so its order must stay. */
   changes: CountedChange[];
   /** The deletions once more, in at most 20 paths of any depth. */
   deletedPaths: CountedChange[];
@@ -57,10 +63,26 @@ function chooseScope(name: string): CountedChange["scope"] {
   return name.indexOf("/") === name.length - 1 ? "folder" : "prefix";
 }
 
+function listGroupChanges(groups: PackedKeyGroups, change: ChangeType): CountedChange[] {
+  const groupChanges: CountedChange[] = [];
+  for (const [, groupScope, count, names] of groups.filter(([groupChange]) => groupChange === change))
+    for (const packedName of names) {
+      const [groupName, rest] = typeof packedName === "string" ? [packedName, ""] : packedName;
+      const name = groupName + rest;
+      const isInSubfolders = groupScope === "subfolders";
+      const isKey = count === 1 && (groupScope === "key" || rest !== "");
+      const scope = isKey ? "key" : isInSubfolders ? "prefix" : "folder";
+      const group = { id: `${change} ${groupScope} ${groupName}`, isInSubfolders };
+      groupChanges.push({ kind: "kv", change, count, scope, name, group });
+    }
+  return groupChanges;
+}
+
 export function parseSummaryChanges(summary: StoredSummary): SummaryChanges {
   const writes = parseWrites(summary.writesJson);
   const deletedPaths = listPathChanges(summary.removedFromJson, "removed");
   const listNamed = (change: ChangeType): CountedChange[] => {
+    if (writes !== null && "groups" in writes) return listGroupChanges(writes.groups, change);
     const folders = writes?.[change];
     if (folders === undefined)
       return change === "removed" ? deletedPaths : listPathChanges(summary.mostlyInJson, change);
@@ -80,8 +102,8 @@ export function parseSummaryChanges(summary: StoredSummary): SummaryChanges {
       changeTypes.map((change) => listOfKind(counts, change)),
     ),
   );
-  const format = writes === null ? 1 : writes.removed === undefined ? 2 : 3;
-  return { id: summary.id, takenAt: summary.takenAt.toISOString(), format, changes, deletedPaths };
+  const hasGroups = writes !== null && "groups" in writes;
+  return { id: summary.id, takenAt: summary.takenAt.toISOString(), hasGroups, changes, deletedPaths };
 }
 
 /** Adds the keys that `namedChanges` lacks of a total. */

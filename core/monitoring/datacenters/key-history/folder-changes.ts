@@ -9,7 +9,7 @@ function isStraddling({ scope, name }: CountedChange, prefix: string): boolean {
 
 /**
  * The changes of a summary whose keys start with the searched text.
- * @returns an empty list if the summary doesn't count them on their own, because it only has two levels of folders
+ * @returns an empty list if the summary doesn't count them on their own
  */
 export function selectFolderChanges(changes: readonly CountedChange[], searched: string): CountedChange[] {
   const prefix = Buffer.from(searched).toString("latin1");

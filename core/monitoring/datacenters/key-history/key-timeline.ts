@@ -11,12 +11,11 @@ import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatByteSize, formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcShort, formatUtcTimeOfDay } from "#core/kernel/text/time-text.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
-import { formatWithinParameter } from "#core/restore/differences/index.ts";
 import type { KeyVersionList, Phrase, TimelinePage, TimelineRow, timelineInput } from "../contract.ts";
 import { buildPhrase, joinSentencePhrases, joinSentences, toNamePhrase, toPlainText } from "../phrase.ts";
 import type { DatacenterStore } from "../store.ts";
 import { describeChanges } from "../timeline/change-text.ts";
-import { describeIncludedRestore } from "../timeline/preselection.ts";
+import { describeIncludedRestore } from "../timeline/included-restore.ts";
 import { createTimelineRow } from "../timeline/timeline-rows.ts";
 import { selectFolderChanges } from "./folder-changes.ts";
 import { isAnyKeyPresent, type KeyPresence, readKeyPresence } from "./key-presence.ts";
@@ -39,9 +38,6 @@ function formatTimeSpan(from: string, to: string, nowMs: number): string {
   const formatTime = truncateToMinute(from) === truncateToMinute(to) ? formatUtcTimeOfDay : undefined;
   return `between ${formatUtcShort(from, nowMs, formatTime)} and ${formatUtcShort(to, nowMs, formatTime)}`;
 }
-
-const toPreselection = ({ kind, keyId }: KeyHistory): string =>
-  formatWithinParameter([{ keyId, isFolder: kind === "folder" }]);
 
 export const toStepRowId = ({ change, snapshotId }: HistoryStep): string => `${change}:${snapshotId}`;
 
@@ -74,7 +70,7 @@ function buildStepRow(
     kind: change === "first" ? "added" : change,
     at: takenAt,
     snapshotId: (before ?? step).snapshotId,
-    ...(before !== null && { focus: { changedIn: step.snapshotId, within: toPreselection(history) } }),
+    ...(before !== null && { changedIn: step.snapshotId }),
     ...(undoWarning !== null && { undoWarning }),
     title,
     change: { snapshotId: step.snapshotId, before, title, isQuiet: before === null },
@@ -150,12 +146,20 @@ export function createKeyTimelineReader({ store, contents, changes, losses, cloc
     );
   }
 
+  /** `shop` means the folder `shop/`, and not also `shop-admin/`, unless a key has that name. */
+  async function readNamedHistory(dc: Datacenter, name: string) {
+    const history = await contents.readKeyHistory({ ...dc, name });
+    if (history.kind === "key" || history.last === null || name.endsWith("/")) return { name, history };
+    const folderHistory = await contents.readKeyHistory({ ...dc, name: `${name}/` });
+    return folderHistory.last === null ? { name, history } : { name: `${name}/`, history: folderHistory };
+  }
+
   return async function readKeyTimeline(
     { clusterId, datacenter }: z.output<typeof timelineInput>,
-    name: string,
+    searched: string,
   ): Promise<TimelinePage> {
     const dc = { clusterId, datacenter };
-    const history = await contents.readKeyHistory({ ...dc, name });
+    const { name, history } = await readNamedHistory(dc, searched);
     const isUnknown = history.last === null;
     const search = { q: name.trim().slice(0, searchCharsMax), limit: similarMax };
     const similar = isUnknown && search.q !== "" ? await changes.findKeys(search, [dc]) : null;
@@ -190,7 +194,7 @@ export function createKeyTimelineReader({ store, contents, changes, losses, cloc
         text: toPlainText(textParts),
         textParts,
         snapshotId,
-        focus: { within: toPreselection(history) },
+        folder: name.endsWith("/") && !isUnknown ? name : null,
         similar: similar?.rows.map(({ text }) => text) ?? [],
         versions: buildKeyVersions(history, nowMs),
       },

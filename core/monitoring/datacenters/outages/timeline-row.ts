@@ -32,6 +32,6 @@ export function buildLostWritesRow(
           title: buildPhrase("The datacenter also went back behind an earlier snapshot"),
           detail: describeLostWritesProof(proof),
         }),
-    ...(keptIds.has(snapshotId ?? "") && { snapshotId, focus: { view: "lost" } }),
+    ...(keptIds.has(snapshotId ?? "") && { snapshotId }),
   });
 }

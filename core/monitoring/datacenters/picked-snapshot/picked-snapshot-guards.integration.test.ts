@@ -98,13 +98,13 @@ describe("with a deletion check", () => {
 
   it("the row of a change picks the snapshot before it, and names the one after it", async () => {
     const [row] = (await timeline("team-1/")).rows;
-    expect(row).toMatchObject({ kind: "changed", snapshotId: ids.full, focus: { changedIn: ids.latest } });
+    expect(row).toMatchObject({ kind: "changed", snapshotId: ids.full, changedIn: ids.latest });
   });
 
-  it("a change in many folders preselects nothing", async () => {
+  it("a change in many folders names the first two", async () => {
     const row = (await timeline("")).rows.find(({ kind }) => kind === "changed");
-    expect(toPlainText(row?.title ?? [])).toBe("21 keys changed in team-0/, team-1/ and 19 more");
-    expect(row?.focus).toEqual({ changedIn: ids.latest, within: "" });
+    expect(toPlainText(row?.title ?? [])).toBe("1 key changed in team-0/, 1 in team-1/, 19 elsewhere");
+    expect(row?.changedIn).toBe(ids.latest);
   });
 
   it("a key that is missing isn't overwritten if an application writes it first", async () => {

@@ -47,7 +47,7 @@ it.each([
   ["restores", 0, { removalId: "r-1" }],
 ])("heartbeats that are imported later from %s make %i writes background", async (_, count, columns) => {
   const { readChange, addHeartbeats } = await prepareDeploy();
-  expect(await readChange()).toMatchObject({ lineCount: 2, within: "" });
+  expect(await readChange()).toMatchObject({ lineCount: 2 });
   await addHeartbeats(columns);
   expect((await readChange())?.background.count).toBe(count);
 });
@@ -101,12 +101,11 @@ it.each<[string, boolean, "addRestore" | "addPartialRestore", object]>([
   ["a restore of another datacenter", false, "addPartialRestore", { appliedAt: between, datacenter: "dc2" }],
   ["a restore before both snapshots", false, "addPartialRestore", { appliedAt: daysAgo(7) }],
   ["a restore after both snapshots", false, "addPartialRestore", { appliedAt: daysAgo(0.5) }],
-])("with %s, a change may be a repair and preselects nothing: %s", async (_, mayBeRepair, add, columns) => {
+])("with %s, a change may be a repair: %s", async (_, mayBeRepair, add, columns) => {
   const { fixture, readChange } = await prepareDeploy({ keys: listKeys("shop/", 2) });
   await fixture[add](columns);
   const change = await readChange();
   expect(change?.mayBeRepair).toBe(mayBeRepair);
-  expect([change?.within === "", change?.lines[0]?.within === ""]).toEqual([mayBeRepair, mayBeRepair]);
 });
 
 it("lists four lines at first, and on request all of them and the background", async () => {

@@ -18,7 +18,7 @@ async function prepareHeartbeats(earlierCount: number) {
       takenAt: daysAgo(days),
       beforeId: "before",
       beforeAt: daysAgo(20),
-      ...buildSummaryColumns({ keys: listKeys(folder, 3) }),
+      ...buildSummaryColumns({ keys: listKeys(folder, 30) }),
     });
   await put("latest", 1);
   for (let at = 0; at < earlierCount; at += 1) await put(`beat-${at}`, 2 + at / 4);
@@ -65,8 +65,19 @@ it("replaces an unreadable verdict", async () => {
   await prisma.snapshotBackground.create({ data: { id: "latest", verdictJson: "{" } });
   expect(await readForeground()).toEqual(["beats/"]);
   expect(await prisma.snapshotBackground.findMany()).toEqual([
-    { id: "latest", verdictJson: '{"foreground":[0],"background":[]}' },
+    { id: "latest", verdictJson: '{"rule":2,"foreground":[0],"background":[]}' },
   ]);
+});
+
+it.each([
+  ["1.10 stays", {}, []],
+  ["this rule stays", { rule: 2 }, []],
+  ["another rule is replaced", { rule: 3 }, ["beats/"]],
+])("a verdict of %s", async (_, version, foreground) => {
+  const { prisma, readForeground } = await prepareHeartbeats(0);
+  const verdictJson = JSON.stringify({ ...version, foreground: [], background: [] });
+  await prisma.snapshotBackground.create({ data: { id: "latest", verdictJson } });
+  expect(await readForeground()).toEqual(foreground);
 });
 
 it("still answers if the verdicts can't be saved", async () => {

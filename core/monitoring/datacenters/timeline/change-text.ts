@@ -3,10 +3,11 @@ import { formatKindTitle } from "#core/engine/archive/names.ts";
 import { formatLossCounts, lossKinds } from "#core/inspect/changes/contract.ts";
 import type { CountedChange } from "#core/inspect/changes/index.ts";
 import { groupBy } from "#core/kernel/collections/group-by.ts";
+import { findCommonFolder, getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { Phrase } from "../contract.ts";
 import { buildPhrase, joinPhraseList, toNamePhrase } from "../phrase.ts";
-import { type BackgroundTotal, sortLargestFirst, toFirstLevel } from "./change-digests.ts";
+import { type BackgroundTotal, sortLargestFirst } from "./change-digests.ts";
 
 const namedMax = 2;
 const verbs = { changed: "changed", added: "added", removed: "deleted" } as const;
@@ -31,38 +32,51 @@ export const formatChangeCounts = (changes: readonly CountedChange[], noun?: str
     )
     .join(", ");
 
-/** The innermost folder that contains all these names, or else the first name. */
-function findFolderOrFirstName(names: readonly string[]): string {
-  const [first = ""] = names;
-  const levels = first.match(/[^/]*\//g) ?? [];
-  const folders = levels.map((_, at) => levels.slice(0, at + 1).join(""));
-  return folders.findLast((folder) => names.every((name) => name.startsWith(folder))) ?? first;
-}
+/** The changes of each deepest folder and record type, the largest first. A key without a folder stands for itself. */
+export const groupByDeepestFolder = (changes: readonly CountedChange[]) =>
+  sortLargestFirst(
+    [...groupBy(changes, ({ kind, name }) => `${kind} ${getDeepestFolder(name) || name}`).values()].map(
+      (group) => ({ group, folder: getDeepestFolder(group[0]?.name ?? ""), count: sumCounts(group) }),
+    ),
+  );
 
+/** `3 keys changed in config/prod/shop/, 1 in config/prod/billing/`. A third part has all other folders. */
 function describeKeyChanges(changes: readonly CountedChange[]): Phrase {
   const [first] = changes;
   if (first === undefined) return [];
   if (changes.length === 1 && first.scope === "key")
     return buildPhrase(toSubjectPhrase(first), ` ${verbs[first.change]}`);
-  const counts = formatChangeCounts(changes, "key");
-  const namedChanges = changes.filter(({ name }) => name !== "");
-  if (namedChanges.length === 0) return buildPhrase(counts);
-  const folders = sortLargestFirst(
-    [...groupBy(namedChanges, ({ name }) => toFirstLevel(name)).values()].map((group) => ({
-      name: findFolderOrFirstName(group.map(({ name }) => name)),
-      count: sumCounts(group),
-    })),
-  );
-  const names = folders.map(({ name }) => toSubjectPhrase({ kind: "kv", name }));
-  const preposition = changes.every(({ change }) => change === "removed") ? " from " : " in ";
-  return buildPhrase(
-    counts,
-    folders.some(({ name }) => name.endsWith("/")) ? preposition : ": ",
-    joinPhraseList(
-      namedChanges.length < changes.length ? [...names, buildPhrase("other folders")] : names,
-      namedMax,
-    ),
-  );
+  const places = groupByDeepestFolder(changes);
+  const namedFolders = places.filter(({ folder }) => folder !== "").slice(0, namedMax);
+  if (namedFolders.length === 0) {
+    const keys = changes.every(({ scope }) => scope === "key") ? changes.map(toSubjectPhrase) : [];
+    return buildPhrase(
+      formatChangeCounts(changes, "key"),
+      keys.length > 0 ? ": " : "",
+      joinPhraseList(keys, namedMax),
+    );
+  }
+  const others = places.filter((place) => !namedFolders.includes(place));
+  const rest = {
+    group: others.flatMap(({ group }) => group),
+    folder: others.reduce((common, { folder }) => findCommonFolder(common, folder), others[0]?.folder ?? ""),
+  };
+  const hasOneType = changes.every(({ change }) => change === first.change);
+  return [...namedFolders, ...(others.length > 0 ? [rest] : [])].flatMap(({ group, folder }, at) => {
+    const counts =
+      at > 0 && hasOneType
+        ? formatCount(sumCounts(group))
+        : formatChangeCounts(group, at === 0 ? "key" : undefined);
+    const preposition = group.every(({ change }) => change === "removed") ? "from" : "in";
+    const place =
+      folder === ""
+        ? " elsewhere"
+        : buildPhrase(
+            at === namedMax && others.length > 1 ? " elsewhere in " : ` ${preposition} `,
+            toSubjectPhrase({ kind: "kv", name: folder }),
+          );
+    return buildPhrase(at === 0 ? "" : ", ", counts, place);
+  });
 }
 
 /** `2 keys changed in search/, 1 config entry changed` */

@@ -98,6 +98,19 @@ const layouts: Record<string, Layout> = {
     deploysPerDay: 20,
     work: beat,
   },
+  "three busy teams beside a fourth": {
+    folders: ["config/prod/shop/"],
+    work({ put }) {
+      for (const app of apps.slice(1)) put(`config/prod/${app}/seen`);
+    },
+  },
+  "heartbeats beside the settings": {
+    folders: ["shop/"],
+    onlyKey: "config",
+    work({ put }) {
+      for (const name of ["cursor", "last-run", "offset"]) put(`shop/${name}`);
+    },
+  },
 };
 
 /** Overwrites, adds or deletes one to five keys of a folder. @returns their names */
@@ -129,7 +142,7 @@ async function simulateSecondWeek(layout: Layout, seed: number) {
   for (const folder of folders) for (const name of onlyKey ? [onlyKey] : settings) cluster.put(folder + name);
   const summaries: SummaryChanges[] = [];
   const deploysByHour: string[][][] = [];
-  let before: ContentsIndex = await cluster.takeSnapshot();
+  const indexes: ContentsIndex[] = [await cluster.takeSnapshot()];
   for (let hour = 0; hour < 2 * weekHours; hour += 1) {
     const deploys: string[][] = [];
     for (let minute = 0; minute < 60 && isOfficeHour(hour); minute += 1)
@@ -137,9 +150,11 @@ async function simulateSecondWeek(layout: Layout, seed: number) {
     deploysByHour.push(deploys);
     work(cluster, hour);
     const after = await cluster.takeSnapshot();
-    const columns = toSummaryColumns(await summarizeChanges(before, after));
+    const columns = toSummaryColumns(
+      await summarizeChanges(indexes.at(-1) ?? null, after, "values", indexes.at(-24) ?? indexes[0]),
+    );
     summaries.push(parseSummaryChanges({ id: `${hour}`, takenAt: new Date(hour * hourMs), ...columns }));
-    before = after;
+    indexes.push(after);
   }
   return classifyChanges(summaries.slice(weekHours), summaries).map(({ id, foreground }) => ({
     foreground,

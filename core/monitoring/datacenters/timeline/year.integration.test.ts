@@ -35,6 +35,7 @@ function changeOf(age: number) {
     kindsJson: JSON.stringify([{ kind: "kv", before: 500, after: 500, churn: 0, ...counts }]),
     mostlyInJson: keyPaths,
     removedFromJson: keyPaths,
+    writesJson: JSON.stringify({ groups: [["removed", "folder", removed, [text]]] }),
   };
 }
 

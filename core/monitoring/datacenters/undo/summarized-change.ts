@@ -1,6 +1,7 @@
 import type { ChangeType } from "#core/engine/archive/changes/index.ts";
 import { shortenLongKey } from "#core/engine/archive/contents-index/index.ts";
 import type { CountedChange } from "#core/inspect/changes/index.ts";
+import { getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { SummarizedChange } from "#core/restore/differences/index.ts";
 import { toPlainText } from "../phrase.ts";
@@ -20,7 +21,7 @@ function listCountNames(kind: string, id: string): string[] {
   const key = bytes.toString("latin1");
   const names = [
     `key ${Buffer.from(shortenLongKey(bytes)).toString("latin1")}`,
-    `folder ${key.slice(0, key.lastIndexOf("/") + 1)}`,
+    `folder ${getDeepestFolder(key)}`,
   ];
   for (let end = key.indexOf("/"); end !== -1; end = key.indexOf("/", end + 1))
     names.push(`prefix ${key.slice(0, end + 1)}`);

@@ -36,10 +36,11 @@ export function ListFooter({
     restore === null ? 0 : selected - countSelectedItems(restore.choice, listMatchingItemIds(folders));
   const matching = countFolderRows(folders);
   const counted = `${matching < outline.total ? `${formatNumber(matching)} of ` : ""}${formatCountWithNoun(outline.total, "difference")}`;
+  const hasOtherFolders = outline.keyFolder !== undefined && filteredOut > 0;
   const selection =
     selected === 0
       ? "Select what to restore"
-      : `${formatNumber(selected)} of ${formatNumber(outline.total)} selected`;
+      : `${formatNumber(selected)}${hasOtherFolders ? "" : ` of ${formatNumber(outline.total)}`} selected`;
   const explanation = `${churnText} ${describeRewrittenKeys(comparison.summary?.kinds ?? [])}`;
   return (
     <div className={css.footer}>

@@ -27,7 +27,12 @@ export function NoRows({
       </div>
     );
   }
-  if (outline.total === 0) return <p className={`${css.message} t3`}>No differences</p>;
+  if (outline.total === 0)
+    return (
+      <p className={`${css.message} t3`}>
+        No differences{outline.keyFolder !== undefined && " in this folder"}
+      </p>
+    );
   return (
     <p className={`${css.message} t3`}>
       No differences match the filter.

@@ -13,8 +13,8 @@ import type {
 import {
   countFolderRows,
   type DifferenceListEntry,
-  foldableSectionId,
   toDifferenceEntries,
+  toFoldableSectionId,
 } from "../../_lib/entries.ts";
 import {
   findKnownChange,
@@ -41,6 +41,7 @@ type Page = { filter: string; folder: string; from: number };
 type PageResult = { data: FolderRows | undefined; error: Error | null };
 
 const openRowsMax = 5;
+const openSubfoldersMax = 8;
 
 /** Returns the same arrays until a page arrives, so that a long list isn't built again for each key press. */
 const combinePages = (results: PageResult[]) => ({
@@ -51,12 +52,10 @@ const combinePages = (results: PageResult[]) => ({
 /**
  * The lines of the list, with the folders that are open and the rows that were loaded for them.
  * @param isLinked finds the row of the address, whose folder starts open.
- * @param hasDroppedRows the hints then no longer speak of a preselection.
  */
 export function useDifferenceEntries(
   { outline, list, focus, input, isOutdated }: LoadedDifferences,
   isLinked: (row: OutlineRow) => boolean,
-  hasDroppedRows: boolean,
 ): DifferenceEntriesState {
   const filter = JSON.stringify(input);
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
@@ -73,7 +72,6 @@ export function useDifferenceEntries(
   const loaded = useQueries({ queries, combine: combinePages });
   const changeName = useChangeTimeLabel(focus.changedIn, list);
   const { changedIn, view } = focus;
-  const within = hasDroppedRows ? undefined : focus.within;
   const listRows = useCallback(
     ({ id, rows }: OutlineFolder) =>
       rows.concat(...pages.map((page, index) => (page.folder === id && loaded.rows[index]) || [])),
@@ -86,17 +84,20 @@ export function useDifferenceEntries(
     const groups = list?.groups ?? [];
     const sections =
       findKnownChange(list) === undefined
-        ? toDifferenceSections(folders, toGroupSections(groups, { within, changedIn, view }, changeName))
-        : toUndoSections(folders, groups, { within, changedIn });
+        ? toDifferenceSections(folders, toGroupSections(groups, { changedIn, view }, changeName))
+        : toUndoSections(folders, groups);
     const hasLinkedRow = (parts: readonly OutlineFolder[]) => parts.some(({ rows }) => rows.some(isInLink));
     return toDifferenceEntries(sections, {
-      isOpen: ({ id, parts, ownParts }) =>
-        toggled.get(id) ?? (countFolderRows(ownParts) <= openRowsMax || hasLinkedRow(parts)),
+      isOpen: ({ id, parts, ownParts, subfolders }) =>
+        toggled.get(id) ??
+        ((countFolderRows(ownParts) <= openRowsMax && subfolders.length <= openSubfoldersMax) ||
+          hasLinkedRow(parts)),
       isSectionOpen: (section) =>
-        toggled.get(foldableSectionId) ?? (section === sections[0] || hasLinkedRow(section.folders)),
+        toggled.get(toFoldableSectionId(section)) ??
+        (section === sections[0] || hasLinkedRow(section.folders)),
       listRows,
     });
-  }, [outline, list, input.changes, within, changedIn, view, changeName, toggled, isInLink, listRows]);
+  }, [outline, list, input.changes, changedIn, view, changeName, toggled, isInLink, listRows]);
 
   return {
     entries,
