@@ -68,7 +68,7 @@ const quick = [
 /** Integration tests that start the built app. Only these wait for `next build`. */
 const needBuild = [
   "core/cli/admin/commands",
-  "core/cli/server/server",
+  "core/cli/server/{folders,server}",
   "server/{actions,api,entry-points,permissions,service-unit,start,take-over}",
 ].map((name) => `${name}.integration.test.ts`);
 /** These test what only PostgreSQL has, on the server of its project. */

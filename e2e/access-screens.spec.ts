@@ -105,6 +105,34 @@ test("a token is shown once, works, and is refused after it is revoked", async (
   expect((await ask()).status).toBe(401);
 });
 
+test("a token for one folder needs the folder's exact name, and reads only its log", async ({
+  page,
+  world,
+}) => {
+  await page.goto("/access?tab=tokens");
+  await page.getByRole("button", { name: "New token…" }).first().click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel("Name").fill("orders-ci");
+  await choose(page, "Role 1", /^folder/);
+  await choose(page, "Scope of role 1", /(?:^|\/)dc1$/);
+  await dialog.getByRole("textbox", { name: "Folder" }).fill("config/orders");
+  await dialog.getByRole("button", { name: "Create token" }).click();
+  await expect(dialog.getByText("Did you mean config/orders/?")).toBeVisible();
+  await dialog.getByRole("textbox", { name: "Folder" }).fill("config/orders/");
+  await dialog.getByRole("button", { name: "Create token" }).click();
+  await expect(dialog.getByText("snapkeep log config/orders/")).toBeVisible();
+  const text = noteSecret((await dialog.locator("code").first().textContent()) ?? "");
+  await dialog.getByRole("button", { name: "Done" }).click();
+  await expect(page.getByRole("row", { name: /orders-ci/ })).toContainText("config/orders/ in");
+
+  const readStatus = async (path: string) =>
+    (await fetch(`${world.snapkeep.baseUrl}/api/v1${path}`, { headers: { authorization: `Bearer ${text}` } }))
+      .status;
+  expect(await readStatus("/folders/log?folder=config/orders/")).toBe(200);
+  expect(await readStatus("/folders/log?folder=config/")).toBe(403);
+  expect(await readStatus("/snapshots")).toBe(403);
+});
+
 test("a list is sorted and filtered through its URL, also without scripts and on a phone", async ({
   page,
   browser,

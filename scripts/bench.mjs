@@ -1,5 +1,6 @@
 // npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
-// --only a,b         of accidents, accidents-tenfold, values, values-tenfold, timeline, snapshots, usual, tenfold,
+// --only a,b         of accidents, accidents-tenfold, folders, folders-tenfold,
+//                    values, values-tenfold, timeline, snapshots, usual, tenfold,
 //                    gigabyte, crowd, memory, keys, indexing, search, audit, take-over, losses, live, load,
 //                    report, pages, fleet (all)
 // --runs N           rounds per figure (5, but 20 for snapshots, and 1 at ten times the size and for gigabyte)
@@ -22,6 +23,7 @@ import { measureCrowd } from "./bench/crowd-figures.mjs";
 import { measureEvidence } from "./bench/evidence-figures.mjs";
 import { measureFleet } from "./bench/fleet/figures.mjs";
 import { measurePages } from "./bench/fleet/page-figures.mjs";
+import { measureFolders } from "./bench/folder-figures.mjs";
 import { measureIndexing } from "./bench/indexing-figures.mjs";
 import { measureLive } from "./bench/live-figures.mjs";
 import { measureLoad } from "./bench/load-figures.mjs";
@@ -49,6 +51,8 @@ const findPostgresql = async () => (await findProgram("postgresql", { fetch: tru
 const names = [
   "accidents",
   "accidents-tenfold",
+  "folders",
+  "folders-tenfold",
   "values",
   "values-tenfold",
   "timeline",
@@ -75,6 +79,8 @@ const names = [
 const timedStates = [
   { name: "accidents", sizeName: "usual", kind: "usual", rounds: 5, measure: measureAccidents },
   { name: "accidents-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureAccidents },
+  { name: "folders", sizeName: "usual", kind: "usual", rounds: 5, measure: measureFolders },
+  { name: "folders-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureFolders },
   { name: "values", sizeName: "usual", kind: "usual", rounds: 5, measure: measureValues },
   { name: "values-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureValues },
   { name: "timeline", sizeName: "small", kind: "usual", rounds: 5, measure: measureTimeline },
@@ -190,7 +196,12 @@ function createParts({ runs: chosenRuns, size, fleet, baseline }, sandbox, consu
       baseline,
       environment,
     };
-    const options = { name, kind, keys: size.keys[sizeName], notesPauses: name === "timeline" };
+    const options = {
+      name,
+      kind,
+      keys: size.keys[sizeName],
+      notesPauses: /^(?:timeline|folders)/.test(name),
+    };
     return [name, (step) => withStage(sandbox, options, step, (stage) => measure({ ...kit, stage }, step))];
   });
   return {

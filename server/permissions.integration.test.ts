@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type Role, roles } from "#core/platform/access/contract.ts";
+import { isRoleOnlyForAllClusters, type Role, roles } from "#core/platform/access/contract.ts";
 import type { ApiEndpoint } from "#core/runtime/api/endpoints.ts";
 import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
@@ -15,6 +15,7 @@ import { type ServerProcess, startServerProcess } from "#testing/server-process.
 // role in one cluster. Allowed changes are left out, because they would be made; the matrix in core/runtime
 // covers them.
 
+const limitedRoles = roles.filter((role) => !isRoleOnlyForAllClusters(role));
 const endpoints = await listEndpoints();
 let server: ServerProcess;
 let dataFolder: string;
@@ -30,8 +31,15 @@ beforeAll(async () => {
   worlds = await buildAccessWorld(before, `http://127.0.0.1:${block.ports[0]}`);
   await before.stop();
   server = await startServerProcess({ SNAPKEEP_DATA: dataFolder });
-  for (const role of roles)
-    tokens.set(role, await createTokenInProcess(dataFolder, role, ["--cluster", "own"]));
+  for (const role of limitedRoles)
+    tokens.set(
+      role,
+      await createTokenInProcess(dataFolder, role, [
+        "--cluster",
+        "own",
+        ...(role === "folder" ? ["--datacenter", "dc1", "--folder", "app/"] : []),
+      ]),
+    );
   const everything = await createTokenInProcess(dataFolder, "administrator");
   // Comparisons are stored in the process that created them.
   for (const side of ["own", "foreign"] as const) {
@@ -82,7 +90,7 @@ const byName = endpoints.map(
 function sample(endpoint: ApiEndpoint): { may: Role[]; mayNot: Role[] } {
   const turn = endpoints.indexOf(endpoint);
   const one = (wanted: boolean) => {
-    const fitting = roles.filter((role) => mayRole(role, endpoint.operation) === wanted);
+    const fitting = limitedRoles.filter((role) => mayRole(role, endpoint.operation) === wanted);
     const role = fitting[turn % Math.max(1, fitting.length)];
     return role === undefined ? [] : [role];
   };
@@ -122,4 +130,36 @@ describe("with a role for one cluster", () => {
         expect([403, 404], role).toContain(await ask(endpoint, role, "own"));
     },
   );
+});
+
+describe("with a folder's token", () => {
+  it.each(byName.filter(([, { operation }]) => !operation.startsWith("folders.")))(
+    "%s is refused",
+    async (_name, endpoint) => {
+      expect(await ask(endpoint, "folder", "own")).toBe(403);
+    },
+  );
+
+  it.each([
+    ["GET /stream/changes", 403],
+    ...["downloads", "exports", "audit-exports", "folder-exports"].map((kind) => [
+      `GET /stream/${kind}/ticket`,
+      403,
+    ]),
+    ["PUT /stream/uploads/ticket", 403],
+    ["GET /metrics", 403],
+    ...["snapshot", "agent/self", "status/leader", "catalog/datacenters"].flatMap((path) => [
+      [`GET /v1/${path}`, 403],
+      [`GET /consul/own/v1/${path}`, 403],
+    ]),
+    ["GET /api/v1/session", 401],
+    ["GET /", 307],
+    ["GET /snapshots", 307],
+  ] as [string, number][])("%s gets %i", async (route, status) => {
+    const [method, path] = route.split(" ");
+    const headers = { Authorization: `Bearer ${tokens.get("folder")}` };
+    const answer = await fetch(`${server.origin}${path}`, { method, headers, redirect: "manual" });
+    await answer.body?.cancel();
+    expect(answer.status).toBe(status);
+  });
 });

@@ -1,6 +1,6 @@
 /**
  * The exit codes. `found` means that the command found a problem or differences, such as an invalid archive.
- * `unproven` only occurs for a restore: data was sent, but the datacenter's data could not be verified.
+ * `unproven` only occurs for a restore or a revert: data was sent, but the datacenter's data could not be verified.
  * The last two are those of a shell for SIGINT and SIGPIPE.
  */
 export const exitCodes = {
@@ -33,8 +33,11 @@ export class RequestFailed extends Error {
   override readonly name = "RequestFailed";
   /** Whether the same request may succeed later, for example after a restart. */
   readonly isTransient: boolean;
-  constructor(message: string, isTransient: boolean) {
+  /** Whether the server has refused it only because of other work, which will end soon. */
+  readonly isBusy: boolean;
+  constructor(message: string, isTransient: boolean, isBusy = false) {
     super(message);
     this.isTransient = isTransient;
+    this.isBusy = isBusy;
   }
 }

@@ -81,7 +81,7 @@ export type AppErrorInit = {
   message?: string;
   /** Whether the same call can succeed later without any change. */
   retryable?: boolean;
-  /** For `internal`: the message is a fixed text that says what to do, so the browser can see it. */
+  /** The message is a fixed text, so every caller can see it: also for `internal`, and also a folder's token. */
   isPublic?: boolean;
   /** For `rate_limited`: seconds until the next attempt. */
   retryAfterS?: number;
@@ -177,13 +177,17 @@ export function createNotFoundError(kind: string): AppError {
     kind === "comparison"
       ? "This comparison has expired. Compare again."
       : `This ${shownKinds[kind] ?? kind} doesn't exist.`;
-  return new AppError({ code: "not_found", userMessage });
+  return createPublicError("not_found", userMessage);
 }
 
 /** The current state doesn't allow the operation. The message says why. */
 export function createConflictError(userMessage: string): AppError {
   return new AppError({ code: "conflict", userMessage });
 }
+
+/** A refusal whose text has nothing but what the caller has sent or may know. */
+export const createPublicError = (code: ErrorCode, userMessage: string): AppError =>
+  new AppError({ code, userMessage, isPublic: true });
 
 /** For `.catch` of a lookup whose object may have been deleted. Throws every other error again. */
 export function nullIfNotFound(error: unknown): null {

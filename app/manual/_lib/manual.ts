@@ -12,6 +12,7 @@ const pageNamesByChapter = {
   Start: ["getting-started", "install", "consul-token", "production"],
   Everyday: [
     "snapshots",
+    "folders",
     "schedules",
     "destinations",
     "clouds",

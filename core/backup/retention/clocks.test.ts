@@ -29,6 +29,7 @@ function live(steps: readonly Step[], rules: RetentionRules): number[][] {
       isFile: false,
       isUpload: false,
       isScripted: false,
+      isByFolderToken: false,
       isAfterRestore: false,
       completeness: "whole",
       restoredAt: null,

@@ -12,6 +12,7 @@ const guardTexts: Record<Exclude<GuardName, "age">, string> = {
   damaged: "its archive is damaged or missing",
   whole: "the later snapshots lack auth methods, or Consul may not load them",
   source: "it was restored within the last day",
+  pipeline: "a folder's token took it within the last day",
 };
 
 const ruleLabels: Record<RuleName | "age", string> = {

@@ -18,7 +18,7 @@ export const describeKeepRules = (rules: Record<RuleName, number>): string[] =>
  * number of records, also for some time after they were removed intentionally. `alone`: newer than every good one.
  * `ahead`: its time is in the future, so its age is unknown. `damaged`: a user should check it.
  * `source`: it was restored within a day, so more may be needed from it. `whole`: Consul may not load the later
- * ones, or they lack auth methods.
+ * ones, or they lack auth methods. `pipeline`: a folder's token took it within a day, and may still revert to it.
  */
 export const guardNames = [
   "pinned",
@@ -31,6 +31,7 @@ export const guardNames = [
   "damaged",
   "source",
   "whole",
+  "pipeline",
 ] as const;
 export type GuardName = (typeof guardNames)[number];
 

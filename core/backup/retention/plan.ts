@@ -30,6 +30,7 @@ export type RetentionCandidate = {
   isProven: boolean;
   /** Whether it was taken with an API token, as by a backup script. */
   isScripted?: boolean;
+  isByFolderToken?: boolean;
   /** Whether it is a file that Snapkeep didn't take. Only its label says that it is from this datacenter. */
   isUpload?: boolean;
   /** Whether Snapkeep took it after a partial restore or an undo. */
@@ -143,6 +144,9 @@ function collectKeepReasons(
     if (minimumAgeEnd > nowByItsClock) addKeepReason(snapshot, "age", minimumAgeEnd, true);
     const sourceEnd = (snapshot.restoredAt ?? Number.NEGATIVE_INFINITY) + sourceKeptMs;
     if (sourceEnd > nowByItsClock) addKeepReason(snapshot, "source", sourceEnd, true);
+    const pipelineEnd = snapshot.takenAt + dayMs;
+    if (snapshot.isByFolderToken && pipelineEnd > nowByItsClock)
+      addKeepReason(snapshot, "pipeline", pipelineEnd, true);
     if (snapshot.takenAt > nowByItsClock) addKeepReason(snapshot, "ahead");
     else if (snapshot.state === "corrupt") addKeepReason(snapshot, "damaged");
     else counted.push(snapshot);

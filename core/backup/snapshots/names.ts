@@ -37,6 +37,8 @@ export const asLocal = { awayAt: null };
 
 export const snapshotSources = ["manual", "upload", "api", "schedule", "safety"] as const;
 export type SnapshotSource = (typeof snapshotSources)[number];
+/** The source by caller. Snapkeep itself takes scheduled snapshots. */
+export const sourceByCaller = { person: "manual", token: "api", system: "schedule" } as const;
 
 /** The caller of the snapshots that loss detection takes. Their rows and audit entries store it, so it never changes. */
 export const lossCheckName = "removal check";

@@ -98,6 +98,8 @@ export function createNewSnapshots(deps: {
       input: TakeRequest,
       by: StartedBy & {
         source: SnapshotSource;
+        /** An ID that callers already have. */
+        id?: SnapshotId;
         pinnedMs?: number;
         isDelivered?: true;
         temporary?: TemporaryToKeep;
@@ -109,8 +111,7 @@ export function createNewSnapshots(deps: {
       const fault = await mountCheck.assertMounted().then(() => null, toAppError);
       if (fault !== null && by.isDelivered !== true) throw fault;
       const cluster = await clusters.get(input.clusterId);
-      const id = newSnapshotId();
-      const { temporary } = by;
+      const { id = newSnapshotId(), temporary } = by;
       const onOutline = createOutlineReceiver(id, by);
       const nowMs = temporary?.takenAtMs ?? clock.nowMs();
       const previous = await store.findPrevious(input.clusterId, input.datacenter, new Date(nowMs), tx);

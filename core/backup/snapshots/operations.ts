@@ -15,12 +15,10 @@ import {
   takeInput,
   trendsInput,
 } from "./contract.ts";
+import { sourceByCaller } from "./names.ts";
 import type { SnapshotService } from "./service.ts";
 import { loadDatacenterAuditTarget, loadSnapshotAuditTarget } from "./targets.ts";
 import { createTransferOperations } from "./transfer-operations.ts";
-
-/** The source by caller. Snapkeep itself takes scheduled snapshots. */
-const sourceByCaller = { person: "manual", token: "api", system: "schedule" } as const;
 
 const historyTarget = { kind: "snapshot", id: null, label: "snapshots" };
 

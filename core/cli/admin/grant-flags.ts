@@ -1,12 +1,12 @@
 import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
-import { roles } from "#core/platform/access/contract.ts";
+import type { Role } from "#core/platform/access/contract.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
 
 type Values = { role?: string | undefined; cluster?: string | undefined; datacenter?: string | undefined };
 
 /** Parses `--role R [--cluster NAME [--datacenter DC]]`. @throws UsageError */
-export async function resolveGrantFlags(local: LocalRuntime, values: Values) {
+export async function resolveGrantFlags(local: LocalRuntime, values: Values, roles: readonly Role[]) {
   const role = roles.find((name) => name === values.role);
   if (role === undefined) throw new UsageError(`--role must be one of ${roles.join(", ")}.`);
   if (values.cluster === undefined) {

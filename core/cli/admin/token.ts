@@ -1,9 +1,11 @@
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
+import { roles } from "#core/platform/access/names.ts";
 import { lifeDaysMax, type TokenView } from "#core/platform/tokens/contract.ts";
 import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
 import { tokenCommand as command } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { writeTable } from "../terminal/table.ts";
 import { resolveGrantFlags } from "./grant-flags.ts";
 import { withDatabase } from "./with-database.ts";
@@ -32,7 +34,7 @@ async function createAndPrintToken(args: readonly string[], io: CommandIo): Prom
       ? null
       : (parseWholeNumberFlag("days", values.days, [1, lifeDaysMax]) ?? lifeDaysDefault);
   return withDatabase(async (local) => {
-    const grants = [await resolveGrantFlags(local, values)];
+    const grants = [{ ...(await resolveGrantFlags(local, values, roles)), folder: values.folder }];
     const created = await local.execute("tokens.create", { name, grants, lifeDays });
     if (format === "json") await io.out.write(`${JSON.stringify(created)}\n`);
     else {
@@ -57,10 +59,10 @@ function describeToken(token: TokenView, clusters: Clusters): string {
 function describeGrants({ grants }: TokenView, clusters: Clusters): string {
   const formatDatacenter = createLabelerForClusters(clusters);
   return grants
-    .map(({ role, clusterId, datacenter }) => {
+    .map(({ role, clusterId, datacenter, folder }) => {
       if (clusterId === null) return `${role} for all clusters`;
       const clusterName = clusters.find(({ id }) => id === clusterId)?.name ?? clusterId;
-      return `${role} for ${datacenter === null ? clusterName : formatDatacenter({ clusterId, clusterName, datacenter })}`;
+      return `${role} for ${folder === undefined ? "" : `${escapeForTerminal(folder)} in `}${datacenter === null ? clusterName : formatDatacenter({ clusterId, clusterName, datacenter })}`;
     })
     .join(", ");
 }

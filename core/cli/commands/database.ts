@@ -1,4 +1,4 @@
-import { roles, twoFactorScopes } from "#core/platform/access/names.ts";
+import { type Role, roles, twoFactorScopes, userRoles } from "#core/platform/access/names.ts";
 import {
   type CommandDefinition,
   defineChoiceFlag,
@@ -15,11 +15,12 @@ const notes = `Works on the database in SNAPKEEP_DATA, also while the server run
 Access to that folder is the only permission you need.
 ${exitCodesText}`;
 
-const grantFlags = {
-  role: { ...defineChoiceFlag(roles, roles.join(", ")), value: "ROLE" },
-  cluster: defineValueFlag("NAME", "only for this cluster (default: all)"),
-  datacenter: defineValueFlag("NAME", "with --cluster: only for this datacenter"),
-} as const;
+const defineGrantFlags = (choices: readonly Role[]) =>
+  ({
+    role: { ...defineChoiceFlag(choices, choices.join(", ")), value: "ROLE" },
+    cluster: defineValueFlag("NAME", "only for this cluster (default: all)"),
+    datacenter: defineValueFlag("NAME", "with --cluster: only for this datacenter"),
+  }) as const;
 
 export const changesCommand = {
   summary: "what changed from snapshot to snapshot",
@@ -48,7 +49,11 @@ export const tokenCommand = {
       usage: ["--role ROLE --name NAME"],
       flags: {
         name: defineValueFlag("NAME", "what the token is for"),
-        ...grantFlags,
+        ...defineGrantFlags(roles),
+        folder: defineValueFlag(
+          "PATH/",
+          "for the role folder, with --cluster and --datacenter: its folder of keys",
+        ),
         days: defineValueFlag("N", "days until the token expires (default 90)"),
         never: defineToggleFlag("the token never expires"),
         ...defineTextOrJsonFlags("one JSON object, with the token in text"),
@@ -63,6 +68,8 @@ export const tokenCommand = {
     "",
     "snapkeep token create --role backup --cluster prod --name cron-prod",
     "CONSUL_HTTP_ADDR=http://127.0.0.1:8680 CONSUL_HTTP_TOKEN=$TOKEN consul snapshot save backup.snap",
+    "",
+    "snapkeep token create --role folder --cluster prod --datacenter dc1 --folder config/orders/ --name orders-ci",
   ],
   notes,
 } as const satisfies CommandDefinition;
@@ -78,7 +85,7 @@ export const userCommand = {
       summary: "create a user, and print a one-time password",
       usage: ["NAME --role ROLE"],
       flags: {
-        ...grantFlags,
+        ...defineGrantFlags(userRoles),
         "break-glass": defineToggleFlag("the user can sign in with a password even if others can't"),
         ...passwordFlags,
       },

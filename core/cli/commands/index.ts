@@ -27,13 +27,13 @@ import {
   serveCommand,
   serviceCommand,
 } from "./host.ts";
-import { downloadCommand, listCommand, takeCommand } from "./server.ts";
+import { downloadCommand, listCommand, logCommand, revertCommand, takeCommand } from "./server.ts";
 
 type Commands = { readonly [name: string]: CommandDefinition };
 
 /** All commands, in the groups and the order of the help. */
 export const commandGroups: readonly Commands[] = [
-  { take: takeCommand, list: listCommand, download: downloadCommand },
+  { take: takeCommand, log: logCommand, revert: revertCommand, list: listCommand, download: downloadCommand },
   {
     verify: verifyCommand,
     inspect: inspectCommand,

@@ -1,6 +1,9 @@
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
-import { UsageError } from "../exit.ts";
+import type { DatacenterInput } from "#core/restore/folders/contract.ts";
+import { RequestFailed, UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
+import type { ServerApi } from "./connect.ts";
 
 export type DatacenterFlags = { cluster?: string | undefined; datacenter?: string | undefined };
 
@@ -23,4 +26,24 @@ export function chooseDatacenter({ datacenters, unreached }: DatacenterList, fla
   );
   const fault = match === undefined ? "No such datacenter" : "There are several datacenters";
   throw new UsageError(`${fault}. Choose one:\n${choices.join("\n")}`);
+}
+
+export const describeUnreachedCluster = ({
+  clusterName,
+  problem,
+}: DatacenterList["unreached"][number]): string =>
+  `Snapkeep can't reach ${clusterName}. ${ensureFullStop(problem)}`;
+
+/**
+ * The datacenter for the endpoints below /folders. A folder's token can't list any, so the server checks its flags.
+ * @throws UsageError or RequestFailed
+ */
+export async function chooseFolderDatacenter(
+  api: ServerApi,
+  flags: DatacenterFlags,
+): Promise<DatacenterInput> {
+  if (api.hasFolderToken()) return { clusterId: flags.cluster, datacenter: flags.datacenter };
+  const chosen = chooseDatacenter(await api<DatacenterList>("/datacenters"), flags);
+  if ("datacenter" in chosen) return { clusterId: chosen.clusterId, datacenter: chosen.datacenter };
+  throw new RequestFailed(escapeForTerminal(describeUnreachedCluster(chosen)), true);
 }

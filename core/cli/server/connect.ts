@@ -6,13 +6,19 @@ import { describeNetworkFault, explainConnectionFault } from "#core/kernel/netwo
 import { formatProxyHint, readNonConsulProxies } from "#core/kernel/network/proxies.ts";
 import { appendUserToToken, readCommandAccess } from "#core/kernel/settings/command-access.ts";
 import { stripQuotes } from "#core/kernel/text/pasted-text.ts";
+import { folderTokenPrefix } from "#core/platform/tokens/names.ts";
 import { RequestFailed, UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 
 const answerMs = 60_000;
+/** A limit that lasts longer is one for the hour. */
+const busySecondsMax = 60;
 
 /** Calls the JSON API, with POST if there is a body. @throws RequestFailed */
-export type ServerApi = <Answer>(path: string, body?: object) => Promise<Answer>;
+export type ServerApi = (<Answer>(path: string, body?: object) => Promise<Answer>) & {
+  /** Such a token can only call the endpoints below /folders. */
+  hasFolderToken: () => boolean;
+};
 
 export type ServerFlags = { address?: string | undefined; "token-file"?: string | undefined };
 type Server = { address: string; token: string; isLocal: boolean };
@@ -20,7 +26,12 @@ type Server = { address: string; token: string; isLocal: boolean };
 /** @throws UsageError or AppError for wrong flags or variables */
 export function connectToServer(flags: ServerFlags): ServerApi {
   const getServer = createServerResolver(flags);
-  return async (path, body) => requestJson(getServer(), path, body);
+  return Object.assign(
+    async <Answer>(path: string, body?: object) => requestJson<Answer>(getServer(), path, body),
+    {
+      hasFolderToken: () => getServer().token.startsWith(folderTokenPrefix),
+    },
+  );
 }
 
 /** Downloads a file, for as long as it takes. `fetch` gives up after five minutes without data. @throws RequestFailed */
@@ -120,7 +131,7 @@ async function send({ address, token, isLocal }: Server, path: string, init: Req
 
 function createRequestError(
   { address, isLocal }: Server,
-  { ok, status }: Response,
+  { ok, status, headers }: Response,
   json: unknown,
 ): RequestFailed {
   if (isLocal && status === 401)
@@ -128,11 +139,14 @@ function createRequestError(
       `The active server at ${address} has another data folder. Use --address and an API token.`,
       true,
     );
-  const { title, detail } = (json ?? {}) as { title?: unknown; detail?: unknown };
+  const { title, detail, retryable } = (json ?? {}) as Record<string, unknown>;
   const problemText = [...new Set([title, detail])].filter((text) => typeof text === "string").join(" ");
   const notSnapkeepText = `${address} responded with ${status}, but doesn't look like Snapkeep. Check the address and the proxy.`;
   return new RequestFailed(
     problemText === "" ? notSnapkeepText : escapeForTerminal(problemText),
     ok || status === 429 || status >= 500,
+    status === 409
+      ? retryable === true
+      : status === 429 && Number(headers.get("retry-after")) <= busySecondsMax,
   );
 }

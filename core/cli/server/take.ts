@@ -1,20 +1,32 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { DatacenterList } from "#core/platform/clusters/contract.ts";
+import type { FolderSnapshot } from "#core/restore/folders/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { takeCommand } from "../commands/server.ts";
-import { type ExitCode, exitCodes, RequestFailed } from "../exit.ts";
+import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
-import { chooseDatacenter } from "./choose-datacenter.ts";
+import {
+  chooseDatacenter,
+  chooseFolderDatacenter,
+  type DatacenterFlags,
+  describeUnreachedCluster,
+} from "./choose-datacenter.ts";
 import { connectToServer, type ServerApi } from "./connect.ts";
+import { formatFolderDatacenter } from "./folder-text.ts";
+import { pollUntilEnded, retryWhileBusy } from "./waiting.ts";
 
-const pauseMsMax = 1_000;
-/** Long enough for a restart of the server, which then knows the result. */
-const unreachedMsMax = 120_000;
+type TakeFlags = DatacenterFlags & {
+  note?: string | undefined;
+  pin?: boolean | undefined;
+  stale?: boolean | undefined;
+};
+/** With `failure`, the result is unknown. Without `snapshot`, none was started. */
+type Taken =
+  { id: string; failure: RequestFailed } | { id?: string; snapshot?: object; isGood: boolean; text: string };
 
 /** `snapkeep take`. Only the ID of a good snapshot goes to stdout, so that a script can't continue with another. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -22,27 +34,16 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   requirePositionals(positionals, 0, 0, "only flags, such as --datacenter NAME");
   const format = parseFormatFlag(values, takeCommand.flags);
   const api = connectToServer(values);
-  const list = await api<DatacenterList>("/datacenters");
-  const chosen = chooseDatacenter(list, values);
-  if (!("datacenter" in chosen)) {
+  const taken = await (api.hasFolderToken() ? takeWithFolderToken : takeAndWait)(api, values, io);
+  if ("failure" in taken) {
     await printToStderr(
       io,
-      escapeForTerminal(`Snapkeep can't reach ${chosen.clusterName}. ${ensureFullStop(chosen.problem)}`),
+      `The result of ${escapeForTerminal(taken.id)} is unknown. ${taken.failure.message}`,
     );
     return exitCodes.found;
   }
-  const { clusterId, datacenter } = chosen;
-  const { note, pin } = values;
-  const mode = values.stale === true ? "stale" : "consistent";
-  const { id } = await api<{ id: string }>("/snapshots", { clusterId, datacenter, mode, note, pin });
-  const snapshot = await waitForEnd(api, id, io);
-  if (snapshot instanceof RequestFailed) {
-    await printToStderr(io, `The result of ${escapeForTerminal(id)} is unknown. ${snapshot.message}`);
-    return exitCodes.found;
-  }
-  const formatDatacenter = createDatacenterLabeler([...list.datacenters, ...list.unreached]);
-  const { isGood, text } = judgeSnapshot(snapshot, formatDatacenter(chosen));
-  if (format === "json") await io.out.write(`${JSON.stringify(snapshot)}\n`);
+  const { id = "", snapshot, isGood, text } = taken;
+  if (format === "json" && snapshot !== undefined) await io.out.write(`${JSON.stringify(snapshot)}\n`);
   else if (isGood) await io.out.write(`${escapeForTerminal(id)}\n`);
   await io.out.flush();
   await (isGood
@@ -51,27 +52,57 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   return isGood ? exitCodes.fine : exitCodes.found;
 }
 
-async function waitForEnd(
-  api: ServerApi,
-  id: string,
-  io: CommandIo,
-): Promise<SnapshotDetail | RequestFailed> {
-  let answeredMs = performance.now();
+async function takeAndWait(api: ServerApi, flags: TakeFlags, io: CommandIo): Promise<Taken> {
+  const list = await api<DatacenterList>("/datacenters");
+  const chosen = chooseDatacenter(list, flags);
+  if (!("datacenter" in chosen)) return { isGood: false, text: describeUnreachedCluster(chosen) };
+  const { clusterId, datacenter } = chosen;
+  const { note, pin } = flags;
+  const mode = flags.stale === true ? "stale" : "consistent";
+  const { id } = await api<{ id: string }>("/snapshots", { clusterId, datacenter, mode, note, pin });
+  const snapshot = await waitForEnd(api, id, io);
+  if (snapshot instanceof RequestFailed) return { id, failure: snapshot };
+  const formatDatacenter = createDatacenterLabeler([...list.datacenters, ...list.unreached]);
+  return { id, snapshot, ...judgeSnapshot(snapshot, formatDatacenter(chosen)) };
+}
+
+function waitForEnd(api: ServerApi, id: string, io: CommandIo): Promise<SnapshotDetail | RequestFailed> {
   let bytes = 0;
-  for (let pauseMs = 50; ; pauseMs = Math.min(pauseMs * 2, pauseMsMax)) {
-    await sleep(pauseMs);
-    try {
-      const snapshot = await api<SnapshotDetail>(`/snapshots/${encodeURIComponent(id)}`);
-      if (snapshot.state !== "taking") return snapshot;
-      answeredMs = performance.now();
-      const { bytesDone = bytes, bytesExpected = null } = snapshot.progress ?? {};
-      io.progress.add(id, bytesDone - bytes, bytesExpected);
-      bytes = bytesDone;
-    } catch (error) {
-      if (!(error instanceof RequestFailed)) throw error;
-      if (!error.isTransient || performance.now() - answeredMs > unreachedMsMax) return error;
+  return pollUntilEnded(async () => {
+    const snapshot = await api<SnapshotDetail>(`/snapshots/${encodeURIComponent(id)}`);
+    if (snapshot.state !== "taking") return snapshot;
+    const { bytesDone = bytes, bytesExpected = null } = snapshot.progress ?? {};
+    io.progress.add(id, bytesDone - bytes, bytesExpected);
+    bytes = bytesDone;
+    return null;
+  });
+}
+
+/** A folder's token only learns the state and the time of its snapshot. */
+async function takeWithFolderToken(api: ServerApi, flags: TakeFlags, io: CommandIo): Promise<Taken> {
+  if (flags.pin === true || flags.stale === true)
+    throw new UsageError("A folder's token can't use --pin or --stale.");
+  const input = { ...(await chooseFolderDatacenter(api, flags)), note: flags.note };
+  const { id } = await retryWhileBusy(io, () => api<{ id: string }>("/folders/snapshots", input));
+  let hasWaited = false;
+  const snapshot = await pollUntilEnded(async () => {
+    const current = await api<FolderSnapshot>(`/folders/snapshots/${encodeURIComponent(id)}`);
+    if (current.state === "waiting" && !hasWaited) {
+      hasWaited = true;
+      await printToStderr(
+        io,
+        "The datacenter has many snapshots from tokens. Waiting up to a minute for a shared one.",
+      );
+      await io.errors.flush();
     }
-  }
+    return current.state === "waiting" || current.state === "taking" ? null : current;
+  });
+  if (snapshot instanceof RequestFailed) return { id, failure: snapshot };
+  const { state, failureText } = snapshot;
+  const name = `Snapshot ${id} of ${formatFolderDatacenter(snapshot)}`;
+  const isGood = state === "verified";
+  const text = isGood ? `${name} is verified.` : `${name} isn't good (${state}). ${failureText ?? ""}`.trim();
+  return { id, snapshot, isGood, text };
 }
 
 /** A verified archive that Consul is certain to reject protects no deployment. */

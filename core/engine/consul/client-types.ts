@@ -59,6 +59,8 @@ export type ItemsOptions = RateLimitPatience & {
   token?: string | undefined;
   /** The maximum size of one item. */
   itemBytesMax: number;
+  /** Fail if Consul says that it has left out items, which it does since 1.11, or if a gateway has answered instead. */
+  needsAllItems?: boolean;
   firstByteTimeoutMs: number;
   idleTimeoutMs: number;
   signal: AbortSignal;

@@ -16,6 +16,7 @@ import { toConsulResponseError } from "./errors/errors.ts";
 import type { ConsulTextResponse } from "./errors/gateway-responses.ts";
 import { findHeaderValue, parseStalenessHeaders, toHeaderPairs } from "./responses/headers.ts";
 import { extractHtmlTitle } from "./responses/html-title.ts";
+import { findIncompleteListError } from "./responses/incomplete-list.ts";
 import { splitJsonItems } from "./responses/json-items.ts";
 import {
   acceptGzip,
@@ -220,6 +221,11 @@ export function createConsulClient(
      */
     getItems: async function* (path: string, request: ItemsOptions): AsyncGenerator<string> {
       const response = await openList(path, request);
+      const fault = request.needsAllItems === true ? findIncompleteListError(toHeaderPairs(response)) : null;
+      if (fault !== null) {
+        await response.body.dump();
+        throw fault;
+      }
       if (response.statusCode === 404) await response.body.dump();
       else yield* splitJsonItems(response.body, request.itemBytesMax);
     },

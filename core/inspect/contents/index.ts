@@ -6,7 +6,12 @@ export {
   type HiddenTexts,
 } from "./disclosure.ts";
 export { toFieldDifference } from "./field-difference.ts";
-export { comparedSnapshotsMax, missingWithinMs } from "./key-history.ts";
+export {
+  comparedSnapshotsMax,
+  historySnapshotsMax,
+  missingWithinMs,
+  readHistorySteps,
+} from "./key-history.ts";
 export { createContentsOperations, toAuditOutcomeIfDisclosed } from "./operations.ts";
 export { formatFolderLabel, formatKeyLabel, toKeyValue } from "./rows.ts";
 export { type ContentsService, createContentsService, requireIndexedRecord } from "./service.ts";

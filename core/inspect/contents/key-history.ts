@@ -43,16 +43,18 @@ type KeyState = {
 };
 
 /**
- * Finds when a key or a folder was added, changed and removed, in all snapshots of a datacenter. Each index needs one
- * or two of its blocks, so searching a thousand snapshots takes less than a second.
- * @param keptSnapshots oldest first.
+ * Finds when a key or a folder was added, changed and removed. Each index needs one or two of its blocks, so searching
+ * a thousand snapshots takes less than a second.
+ * @param snapshots oldest first, like the steps.
+ * @param countsLocks whether a write to a lock in the folder is a step.
  */
-export async function readKeyHistory(
+export async function readHistorySteps(
   name: string,
-  keptSnapshots: readonly HistorySnapshot[],
-): Promise<KeyHistory> {
-  const snapshots = keptSnapshots.slice(-historySnapshotsMax);
-  const readStateOrSkip = (snapshot: HistorySnapshot) => readKeyState(name, snapshot).catch(() => null);
+  snapshots: readonly HistorySnapshot[],
+  { countsLocks = false } = {},
+) {
+  const readStateOrSkip = (snapshot: HistorySnapshot) =>
+    readKeyState(name, snapshot, countsLocks).catch(() => null);
   const statesOrUnread: (KeyState | null)[] = [];
   for (let at = 0; at < snapshots.length; at += openedAtOnce)
     statesOrUnread.push(...(await Promise.all(snapshots.slice(at, at + openedAtOnce).map(readStateOrSkip))));
@@ -76,9 +78,19 @@ export async function readKeyHistory(
       modifyIndex,
     });
   }
+  return { steps, states, measures, isKey, unchecked };
+}
+
+/** The history of a key or a folder in all snapshots of a datacenter. @param keptSnapshots oldest first. */
+export async function readKeyHistory(
+  name: string,
+  keptSnapshots: readonly HistorySnapshot[],
+): Promise<KeyHistory> {
+  const snapshots = keptSnapshots.slice(-historySnapshotsMax);
+  const { steps, states, measures, isKey, unchecked } = await readHistorySteps(name, snapshots);
   const lastAt = measures.findLastIndex(({ keys }) => keys > 0);
   const last = states[lastAt];
-  const isNewest = last === statesOrUnread.at(-1);
+  const isNewest = last?.snapshot.snapshotId === snapshots.at(-1)?.id;
   const newestFirst = steps.reverse();
   const { missing, isMissingWhole } =
     isKey || last === undefined || !isNewest
@@ -95,7 +107,7 @@ export async function readKeyHistory(
     unsearchedUntil: keptSnapshots.at(-historySnapshotsMax - 1)?.takenAt.toISOString() ?? null,
     searchedUntil: states.at(-1)?.snapshot.takenAt,
     snapshots: states.length,
-    unread: statesOrUnread.length - states.length,
+    unread: snapshots.length - states.length,
     unchecked,
   };
 }
@@ -131,13 +143,17 @@ async function findMissingFolderKeys(
   };
 }
 
-async function readKeyState(name: string, { id, takenAt, open }: HistorySnapshot): Promise<KeyState | null> {
+async function readKeyState(
+  name: string,
+  { id, takenAt, open }: HistorySnapshot,
+  countsLocks: boolean,
+): Promise<KeyState | null> {
   const index = await open();
   if (index === null) return null;
   const keys = name.endsWith("/") ? [] : await index.kv.findAll(name);
   const below = await index.kv.readTotals(name);
   const key = Buffer.from(name);
-  const sumFolder = (opened: ContentsIndex) => sumKeys(opened, toPrefixRange(key));
+  const sumFolder = (opened: ContentsIndex) => sumKeys(opened, toPrefixRange(key), { countsLocks });
   return {
     snapshot: { snapshotId: id, takenAt: takenAt.toISOString() },
     keys,

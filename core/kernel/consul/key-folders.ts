@@ -11,3 +11,24 @@ export function findCommonFolder(folder: string, name: string): string {
   while (folder[length] === name[length]) length += 1;
   return getDeepestFolder(folder.slice(0, length));
 }
+
+/**
+ * Checks the name of a folder that is reverted or given to a token. It is never corrected silently, because Consul
+ * treats `a//b/` and `/a/b/` as other folders than `a/b/`.
+ * @returns what is wrong, with the name that was probably meant. null: it is valid.
+ */
+export function findFolderNameFault(name: string): string | null {
+  const segments: string[] = [];
+  for (const segment of name.split("/"))
+    if (segment === "..") segments.pop();
+    else if (segment !== "" && segment !== ".") segments.push(segment);
+  if (segments.join("").trim() === "") return "Enter a folder below the root, such as config/orders/.";
+  if (/[\p{Cs}\ufffd]/u.test(name)) return "The name of a folder must be valid UTF-8.";
+  if (name === `${segments.join("/")}/`) return null;
+  const rule = name.startsWith("/")
+    ? "doesn't start with a slash"
+    : name.endsWith("/")
+      ? "has no //, . or .. in it"
+      : "ends with a slash";
+  return `The name of a folder ${rule}. Did you mean ${segments.join("/").trim().replace(/\/$/, "")}/?`;
+}

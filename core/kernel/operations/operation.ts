@@ -3,7 +3,7 @@ import { AppError } from "../errors.ts";
 import type { AuditChanges } from "./audit-changes.ts";
 import type { LimitedResource } from "./limits.ts";
 import type { Grant, Permission } from "./permission.ts";
-import type { Scope } from "./scope.ts";
+import type { Datacenter, Scope } from "./scope.ts";
 
 /**
  * A caller's roles. `within` has the current roles of an API token's creator. The token only has the
@@ -74,6 +74,17 @@ export function findCallerUserId(caller: Caller): string | null {
   }
 }
 
+/** An API token with the role `folder`, which is its only role. */
+export type FolderToken = Datacenter & { tokenId: string; folder: string };
+
+/** @returns null for all other callers. */
+export function findFolderToken(caller: Caller): FolderToken | null {
+  if (caller.kind !== "token") return null;
+  const { clusterId, datacenter, folder } = caller.grants[0] ?? {};
+  if (folder === undefined) return null;
+  return { tokenId: caller.tokenId, clusterId: clusterId ?? "", datacenter: datacenter ?? "", folder };
+}
+
 /**
  * Why Snapkeep runs an operation itself. `slot`: a scheduled drill is due. `approval`: a change was approved;
  * `state` is the state at the time of the request.
@@ -81,9 +92,10 @@ export function findCallerUserId(caller: Caller): string | null {
 export type OperationCause =
   { kind: "slot"; scheduleId: string; due: Date } | { kind: "approval"; state: string };
 
-/** The user or token whose rate limits apply to a call, or null for Snapkeep itself. */
+/** The user or token whose rate limits apply to a call, or null for Snapkeep itself. A folder's token has its own. */
 export function getRateLimitKey(caller: Caller): string | null {
-  return findCallerUserId(caller) ?? (caller.kind === "token" ? caller.tokenId : null);
+  const userId = findFolderToken(caller) === null ? findCallerUserId(caller) : null;
+  return userId ?? (caller.kind === "token" ? caller.tokenId : null);
 }
 
 /** How and from where a request came. Every audit entry contains it. */
@@ -235,7 +247,7 @@ export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context
   detail?(input: z.output<Input>): string;
   /**
    * How the result is logged. null: the caller learned nothing, so a `read` leaves no entry. `failed`: the
-   * operation responded, but it found a problem.
+   * operation responded, but it found a problem. A `long-act` only has a result if it has started no job.
    */
   judge?(output: z.input<Output>): { outcome: "ok" | "failed"; detail?: string } | null;
   /**

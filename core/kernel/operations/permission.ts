@@ -26,6 +26,10 @@ export const permissions = [
   "restore.run",
   /** Approve a restore if the cluster's policy requires it. */
   "restore.approve",
+  /** See which keys of a folder have changed. */
+  "folder.read",
+  /** See the values in a folder's log, revert the folder, and take the snapshot to revert it to. */
+  "folder.restore",
   /** Run and schedule drills: restores into a temporary Consul on the Snapkeep host. */
   "drill.run",
   "audit.read",
@@ -51,10 +55,16 @@ export type Grant = {
   clusterId: string | null;
   /** null: every datacenter of the cluster. */
   datacenter: string | null;
+  /** Only for the role `folder`, which needs it. */
+  folder?: string | undefined;
 };
 
-/** Whether a role applies in a scope. A role for one datacenter doesn't apply to the whole cluster. */
-export function isRoleValidInScope(grant: Pick<Grant, "clusterId" | "datacenter">, scope: Scope): boolean {
+/**
+ * Whether a role applies in a scope. A role for one datacenter doesn't apply to the whole cluster, and a role for one
+ * folder doesn't apply to the whole datacenter.
+ */
+export function isRoleValidInScope(grant: Omit<Grant, "role">, scope: Scope): boolean {
+  if (grant.folder !== undefined && scope.folder?.startsWith(grant.folder) !== true) return false;
   if (grant.clusterId === null) return true;
   if (grant.clusterId !== scope.clusterId) return false;
   return grant.datacenter === null || grant.datacenter === scope.datacenter;

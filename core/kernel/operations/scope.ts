@@ -2,7 +2,12 @@
 export type Datacenter = { clusterId: string; datacenter: string };
 
 /** A datacenter, a whole cluster (`datacenter` null), or the whole installation (both null). */
-export type Scope = { clusterId: string | null; datacenter: string | null };
+export type Scope = {
+  clusterId: string | null;
+  datacenter: string | null;
+  /** Only the keys in this folder of the datacenter. */
+  folder?: string | undefined;
+};
 
 /** The text for a scope in sets and maps. It never changes, because settings in the database contain it. */
 export const toScopeKey = ({ clusterId, datacenter }: Scope): string => `${clusterId}/${datacenter}`;
@@ -14,4 +19,4 @@ export const everywhere: Scope = { clusterId: null, datacenter: null };
 export const pickScope = <Source extends Scope>({
   clusterId,
   datacenter,
-}: Source): Pick<Source, keyof Scope> => ({ clusterId, datacenter });
+}: Source): Pick<Source, keyof Datacenter> => ({ clusterId, datacenter });

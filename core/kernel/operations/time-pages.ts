@@ -13,6 +13,9 @@ export function parseTimeCursor(text: string | undefined): TimeCursor | null {
   return Number.isNaN(at.getTime()) ? null : { at, id };
 }
 
+export const formatTimeCursor = ({ at, id }: TimeCursor): string =>
+  Buffer.from(`${at.toISOString()} ${id}`).toString("base64url");
+
 type CursorFilter<Column extends string> =
   | Record<string, never>
   | (Record<Column, { lte: Date }> & { OR: (Record<Column, { lt: Date }> | { id: { lt: string } })[] });
@@ -42,6 +45,5 @@ export function toTimePage<Row extends { id: string }>(
   const rows = fetchedRows.slice(0, limit);
   const last = rows.at(-1);
   const hasMore = fetchedRows.length > limit && last !== undefined;
-  const position = hasMore ? `${getSortTime(last).toISOString()} ${last.id}` : null;
-  return { rows, nextCursor: position === null ? null : Buffer.from(position).toString("base64url") };
+  return { rows, nextCursor: hasMore ? formatTimeCursor({ at: getSortTime(last), id: last.id }) : null };
 }

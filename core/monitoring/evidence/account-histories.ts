@@ -13,8 +13,8 @@ export type AccountHistory = RoleHistory & { id: string; user: UserView | null; 
 /** `within`: the roles of an API token's creator at that time, which limit the token's own. */
 export type HeldGrant = { grant: Grant; within?: readonly Grant[] };
 
-const toRoleKey = ({ role, clusterId, datacenter }: Grant, within?: readonly Grant[]): string =>
-  JSON.stringify({ grant: { role, clusterId, datacenter }, within });
+const toRoleKey = ({ role, clusterId, datacenter, folder }: Grant, within?: readonly Grant[]): string =>
+  JSON.stringify({ grant: { role, clusterId, datacenter, folder }, within });
 export const parseRoleKey = (key: string): HeldGrant => parseTransientJson<HeldGrant>(key);
 const toRoleKeys = (grants: readonly Grant[]): string[] => grants.map((grant) => toRoleKey(grant));
 

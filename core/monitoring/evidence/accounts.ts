@@ -28,7 +28,7 @@ export async function listAccounts(
   const toColumns = (heldGrant: HeldGrant): RoleColumns => ({
     role: heldGrant.grant.role,
     scope: formatGrantScope(heldGrant.grant),
-    couldRestore: givesPermission(heldGrant, ["restore.run"]),
+    couldRestore: givesPermission(heldGrant, ["restore.run", "folder.restore"]),
     couldDelete: givesPermission(heldGrant, ["snapshot.delete"]),
     couldGetSecrets: givesPermission(heldGrant, secretPermissions),
   });

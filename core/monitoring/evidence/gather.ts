@@ -175,7 +175,7 @@ async function gatherNotNeededSafeguards(
 }
 
 function summarizeAccess(accounts: Accounts, span: ReportSpan) {
-  const restorers = listPermissionHolders(accounts, ["restore.run", "snapshot.delete"]);
+  const restorers = listPermissionHolders(accounts, ["restore.run", "folder.restore", "snapshot.delete"]);
   const readers = listPermissionHolders(accounts, secretPermissions);
   return {
     rolesHeld: listHeldRoles(restorers.histories, span),

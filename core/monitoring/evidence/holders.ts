@@ -47,10 +47,11 @@ export async function readAccounts(
     users,
     tokens,
     histories: buildAccountHistories(users, tokens, changes),
-    formatGrantScope({ clusterId, datacenter }) {
+    formatGrantScope({ clusterId, datacenter, folder }) {
       if (clusterId === null) return "all clusters";
       const name = clusters.get(clusterId) ?? clusterId;
-      return datacenter === null ? name : `${datacenter} in ${name}`;
+      if (datacenter === null) return name;
+      return `${folder === undefined ? "" : `${folder} of `}${datacenter} in ${name}`;
     },
   };
 }

@@ -32,6 +32,8 @@ const table: Record<Permission, string> = {
   "restore.read": "v o r u a",
   "restore.run": "    r   a",
   "restore.approve": "    r   a",
+  "folder.read": "v o r u a   f",
+  "folder.restore": "    r   a   f",
   "drill.run": "  o r   a",
   "audit.read": "      u a",
   "audit.manage": "        a",
@@ -40,6 +42,7 @@ const table: Record<Permission, string> = {
   "access.manage": "        a",
 };
 const letters: Record<Role, string> = {
+  folder: "f",
   backup: "b",
   viewer: "v",
   operator: "o",

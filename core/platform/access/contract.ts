@@ -7,7 +7,7 @@ import {
 } from "#core/kernel/operations/permission.ts";
 import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
 import { formatOrList } from "#core/kernel/text/format-text.ts";
-import { type Role, roles } from "./names.ts";
+import { type Role, roles, userRoles } from "./names.ts";
 
 export * from "./account/account-schemas.ts";
 export * from "./names.ts";
@@ -17,7 +17,7 @@ export * from "./users/grant-schemas.ts";
 export * from "./users/user-schemas.ts";
 
 // All roles can create API tokens, because a token never has more permissions than its creator.
-const viewer: Permission[] = ["cluster.read", "snapshot.read", "restore.read", "token.make"];
+const viewer: Permission[] = ["cluster.read", "snapshot.read", "restore.read", "folder.read", "token.make"];
 const operator: Permission[] = [
   ...viewer,
   "snapshot.take",
@@ -33,6 +33,8 @@ export const oidcCallbackPath = "/api/auth/callback/oidc";
 
 /** The permissions of each role. No other code decides this. */
 export const permissionsOfRole: Record<Role, readonly Permission[]> = {
+  // For a team's pipeline. Only the operations of `core/restore/folders` use these two permissions.
+  folder: ["folder.read", "folder.restore"],
   // For backup scripts: it can't read anything or download any archive except its own new one.
   backup: ["snapshot.save"],
   viewer,
@@ -46,6 +48,7 @@ export const permissionsOfRole: Record<Role, readonly Permission[]> = {
     "snapshot.save",
     "restore.run",
     "restore.approve",
+    "folder.restore",
   ],
   auditor: [...viewer, "audit.read"],
   administrator: permissions,
@@ -58,9 +61,19 @@ const hasPermission = (grant: Grant, permission: Permission): boolean => {
   return knownRole !== undefined && permissionsOfRole[knownRole].includes(permission);
 };
 
+/** A folder's token doesn't even get the operations that need no permission. */
+const isCoveredByFolderGrant = (
+  grant: Grant,
+  permission: Permission | null,
+  scopes: readonly Scope[] | null,
+): boolean =>
+  permission !== null &&
+  hasPermission(grant, permission) &&
+  (scopes ?? []).every((scope) => isRoleValidInScope(grant, scope));
+
 /** "restorer or administrator". */
 export const formatNeededRoles = (permission: Permission): string =>
-  formatOrList(roles.filter((role) => permissionsOfRole[role].includes(permission)));
+  formatOrList(userRoles.filter((role) => permissionsOfRole[role].includes(permission)));
 
 /**
  * Whether these roles allow an action. A pure function, so that pages and the server give the same answer.
@@ -71,6 +84,12 @@ export function evaluateAccess(
   permission: Permission | null,
   scopes: readonly Scope[] | null = null,
 ): AccessDecision {
+  const folderGrant = rights.grants.find(({ folder }) => folder !== undefined);
+  if (folderGrant !== undefined && !isCoveredByFolderGrant(folderGrant, permission, scopes))
+    return {
+      allowed: false,
+      reason: `This token can only take snapshots, and read the log of ${folderGrant.folder} in ${folderGrant.datacenter} or revert it`,
+    };
   if (permission === null) return { allowed: true };
   const lists = rights.within === undefined ? [rights.grants] : [rights.grants, rights.within];
   const permittingLists = lists.map((grants) => grants.filter((grant) => hasPermission(grant, permission)));
@@ -115,7 +134,7 @@ export function computeReach(rights: CallerRoles, permission: Permission): Reach
   const effectiveGrants =
     rights.within === undefined ? ownGrants : intersectGrants(ownGrants, filterPermitting(rights.within));
   if (effectiveGrants.some((grant) => grant.clusterId === null)) return null;
-  return effectiveGrants.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }));
+  return effectiveGrants.map(({ role: _, ...scope }) => scope);
 }
 
 /** The scopes that a role of each list covers. */
@@ -162,9 +181,8 @@ export function findStrongestRole(grants: readonly Grant[]): string {
 export function areGrantsWithin(inner: readonly Grant[], outer: readonly Grant[]): boolean {
   return inner.every((grant) => {
     const knownRole = roles.find((role) => role === grant.role);
-    const scope = { clusterId: grant.clusterId, datacenter: grant.datacenter };
     return (knownRole === undefined ? [] : permissionsOfRole[knownRole]).every(
-      (permission) => evaluateAccess({ grants: outer }, permission, [scope]).allowed,
+      (permission) => evaluateAccess({ grants: outer }, permission, [grant]).allowed,
     );
   });
 }

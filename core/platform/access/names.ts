@@ -1,7 +1,9 @@
 // Lists and limits, without zod: the browser imports these.
 
-/** Roles, strongest last. Unknown roles have no permissions. */
-export const roles = ["backup", "viewer", "operator", "restorer", "auditor", "administrator"] as const;
+/** The roles that users can have, strongest last. */
+export const userRoles = ["backup", "viewer", "operator", "restorer", "auditor", "administrator"] as const;
+/** Only API tokens can have the role `folder`. Unknown roles have no permissions. */
+export const roles = ["folder", ...userRoles] as const;
 export type Role = (typeof roles)[number];
 
 export const passwordCharsMin = 12;

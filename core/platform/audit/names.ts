@@ -10,7 +10,7 @@ export const restoreActions =
   "restore.request,restore.approve,restore.decline,restore.run,restore.send,recovery.apply.request,recovery.apply,recovery.apply.names,recovery.undo,recovery.undo.names";
 
 /** The filter for everything that hands out the secrets of a datacenter. */
-export const secretActions = "snapshot.download,snapshot.values,secret.reveal,restore.send";
+export const secretActions = "snapshot.download,snapshot.values,folder.values,secret.reveal,restore.send";
 
 /** The maximum when counting matches: "10,000+". */
 export const countMax = 10_000;

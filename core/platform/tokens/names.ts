@@ -2,6 +2,8 @@
 
 /** The prefix of all tokens, so that secret scanners and our own logs recognize them. */
 export const tokenPrefix = "skt_";
-/** `skt_` and this many characters are stored unencrypted, to tell tokens apart. */
-export const shownChars = 10;
+/** Commands recognize a folder's token by this, because it can't ask the server what it is. */
+export const folderTokenPrefix = `${tokenPrefix}folder_`;
+/** The prefix and this many further characters are stored unencrypted, to tell tokens apart. */
+export const shownChars = 6;
 export const lifeDaysMax = 3_650;

@@ -15,7 +15,14 @@ import {
   findStrongestRole,
   grantsSchema,
 } from "#core/platform/access/contract.ts";
-import { type createTokenInput, shownChars, type TokenView, tokenPrefix, tokenView } from "./contract.ts";
+import {
+  type createTokenInput,
+  folderTokenPrefix,
+  shownChars,
+  type TokenView,
+  tokenPrefix,
+  tokenView,
+} from "./contract.ts";
 import type { TokenRow, TokenStore } from "./store.ts";
 
 const storedGrants = defineStoredJson("the roles of an API token", grantsSchema);
@@ -124,12 +131,13 @@ export function createTokenService(deps: {
           userMessage: "A token can't have more permissions than its creator.",
         });
       }
-      const text = `${tokenPrefix}${randomBytes(tokenBytes).toString("base64url")}`;
+      const prefix = input.grants[0]?.role === "folder" ? folderTokenPrefix : tokenPrefix;
+      const text = `${prefix}${randomBytes(tokenBytes).toString("base64url")}`;
       const nowMs = clock.nowMs();
       const row: TokenRow = {
         id: newTokenId(),
         name: input.name,
-        prefix: text.slice(0, shownChars),
+        prefix: text.slice(0, prefix.length + shownChars),
         hash: hashToken(text),
         grantsJson: JSON.stringify(input.grants),
         makerId: caller.kind === "person" ? caller.userId : null,

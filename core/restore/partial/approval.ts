@@ -5,9 +5,12 @@ import { dayMs } from "#core/kernel/time/durations.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { shareWithoutApproval } from "./contract.ts";
-import { assertPlanReadable, parseSelections, parseStoredPlanFacts } from "./rows.ts";
+import { assertPlanReadable, parseSelections, parseStoredPlanFacts, type StoredPlanFacts } from "./rows.ts";
 import { hasAclSelection } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
+
+/** Who applies a plan. A folder's token doesn't count as its creator here, so that each pipeline has its own share. */
+export type PlanApplier = { userId: string | null; folderToken?: StoredPlanFacts["folderToken"] };
 
 /** Whether a partial restore needs approval like a full one: if it deletes, or changes permissions or many keys. */
 export function createApprovalCheck(deps: {
@@ -28,19 +31,20 @@ export function createApprovalCheck(deps: {
 
   /**
    * Counts what the plan writes, not what was selected, because any prefix can contain all keys.
-   * @param userId includes this user's other partial restores, unless they were approved.
+   * The applier's other partial restores count, too, unless they were approved or needed no approval at any size.
    * @param userName how the text names that user.
    * @returns what needs the approval, as the end of a sentence about the plan. null: nothing does.
    */
   async function findWhyApprovalIsNeeded(
     plan: PartialRestoreRecord,
-    userId: string | null,
+    { userId, folderToken = null }: PlanApplier,
     userName: string,
   ): Promise<string | null> {
     assertPlanReadable(plan);
     const { clusterId, datacenter } = plan;
     if (clusterId === null || (await clusters.get(clusterId)).restoreApproval !== "second-person")
       return null;
+    if (folderToken?.isOwnSnapshot === true) return null;
     if (hasAclSelection(parseSelections(plan))) return "can change ACL records";
     const { keys, counts } = parseStoredPlanFacts(plan);
     if (counts.delete > 0) return "deletes keys or records";
@@ -51,10 +55,12 @@ export function createApprovalCheck(deps: {
     const findApproval = await audit.approvals.loadForPartialRestores(applied.map(({ id }) => id));
     const unapprovedRestores = applied.filter(({ id }) => findApproval(id) === null);
     for (const other of unapprovedRestores) assertPlanReadable(other);
-    const earlierKeyCount = unapprovedRestores.reduce(
-      (sum, other) => sum + (parseStoredPlanFacts(other).keys?.written ?? 0),
-      0,
-    );
+    const earlierKeyCount = unapprovedRestores
+      .map(parseStoredPlanFacts)
+      .filter(
+        (other) => other.folderToken?.id === folderToken?.id && other.folderToken?.isOwnSnapshot !== true,
+      )
+      .reduce((sum, other) => sum + (other.keys?.written ?? 0), 0);
     const keyCount = Math.min(keys.all, (await readLatestKeyCount(clusterId, datacenter)) ?? keys.all);
     if (keys.written + earlierKeyCount <= keyCount * shareWithoutApproval) return null;
     const together =
@@ -66,9 +72,9 @@ export function createApprovalCheck(deps: {
   /** @returns why someone else must approve it, or null. */
   async function explainApprovalNeed(
     plan: PartialRestoreRecord,
-    userId = plan.byUserId,
+    applier: PlanApplier = { userId: plan.byUserId },
   ): Promise<string | null> {
-    const cause = await findWhyApprovalIsNeeded(plan, userId, "you");
+    const cause = await findWhyApprovalIsNeeded(plan, applier, "you");
     return cause === null ? null : `This plan ${cause}, so someone else must approve it.`;
   }
 
@@ -79,12 +85,13 @@ export function createApprovalCheck(deps: {
       plan: PartialRestoreRecord,
       requester: Pick<PartialRestoreRecord, "byUserId" | "byName">,
     ): Promise<string | null> {
-      const cause = await findWhyApprovalIsNeeded(plan, requester.byUserId, requester.byName);
+      const applier = { userId: requester.byUserId, folderToken: parseStoredPlanFacts(plan).folderToken };
+      const cause = await findWhyApprovalIsNeeded(plan, applier, requester.byName);
       return cause === null ? null : `Approval is required, because this plan ${cause}.`;
     },
     /** @throws AppError `conflict` if someone else must approve it. */
-    async assertNoApprovalNeeded(plan: PartialRestoreRecord, userId: string | null): Promise<void> {
-      const text = await explainApprovalNeed(plan, userId);
+    async assertNoApprovalNeeded(plan: PartialRestoreRecord, applier: PlanApplier): Promise<void> {
+      const text = await explainApprovalNeed(plan, applier);
       if (text !== null) throw createConflictError(text);
     },
   };

@@ -61,6 +61,8 @@ const plannedSelection = z.union([
   ...selection.options,
   z.object({ differences: z.string(), kind: z.enum(restorableKinds) }),
   z.strictObject({ differences: z.string() }),
+  /** A revert: the folder becomes what it is in the snapshot, so keys that were added since are deleted. */
+  z.object({ folder: z.string() }),
 ]);
 export type PlannedSelection = z.infer<typeof plannedSelection>;
 

@@ -1,5 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { createConflictError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, createPublicError } from "#core/kernel/errors.ts";
 import { areAllAddressesNew, type ClusterService } from "#core/platform/clusters/index.ts";
 import type { PartialRestoreRecord } from "./store.ts";
 
@@ -21,6 +21,9 @@ type PlannedTarget = Pick<
   "clusterId" | "datacenter" | "clusterUpdatedAt" | "addressesJson" | "sendsBefore"
 >;
 
+export const createRestoreRunningError = (userMessage: string): AppError =>
+  new AppError({ code: "conflict", userMessage, retryable: true, isPublic: true });
+
 /** Checks outside of a plan that can prevent planning, applying or undoing. Each throws an AppError `conflict`. */
 export function createPartialRestoreGuard({
   clusters,
@@ -31,7 +34,7 @@ export function createPartialRestoreGuard({
 }) {
   async function assertNoRestore({ clusterId, datacenter }: PlannedTarget, tx: Tx): Promise<void> {
     if (clusterId !== null && (await restoreStore.countBusyRestores(clusterId, datacenter, tx)) > 0)
-      throw createConflictError(`A restore of ${datacenter} is running. Wait until it finishes.`);
+      throw createRestoreRunningError(`A restore of ${datacenter} is running. Wait until it finishes.`);
   }
 
   return {
@@ -41,11 +44,13 @@ export function createPartialRestoreGuard({
       const cluster = await clusters.get(plan.clusterId ?? "");
       // The cluster may now be another Consul.
       if (Date.parse(cluster.updatedAt) !== plan.clusterUpdatedAt?.getTime())
-        throw createConflictError(
+        throw createPublicError(
+          "conflict",
           "The cluster settings have changed since this plan was created. Create a new plan.",
         );
       if ((await restoreStore.countRestoresSentSince(plan, sendsBefore, { tx })) > 0)
-        throw createConflictError(
+        throw createPublicError(
+          "conflict",
           `${datacenter} has been restored since this plan was created. Create a new plan.`,
         );
     },

@@ -1,5 +1,7 @@
+export type { PlanApplier } from "./approval.ts";
+export { createHiddenKeysError, streamLiveKeys } from "./keys/list-keys.ts";
 export { isLock } from "./keys/locks.ts";
-export { type LiveKeyResult, readLiveKeys } from "./keys/read-keys.ts";
+export { type LiveKeyResult, type PlanConnection, readLiveKeys } from "./keys/read-keys.ts";
 export { createPartialRestoreOperations } from "./operations.ts";
 export { estimateRemovedByUndo } from "./outcome/removed-by-undo.ts";
 export { takeSnapshotsAfterRestores } from "./outcome/snapshot-after.ts";
@@ -10,8 +12,18 @@ export { createSelectionTooLargeError, toWantedRecord, type WantedRecord } from 
 export { formatQuotedNames, quotedNamesMax } from "./planning/plan-notes.ts";
 export { compareStoredRecords, type LinkNames } from "./records/compare-stored.ts";
 export { hasSameName } from "./records/find-same.ts";
+export { requestPlanApproval } from "./request-approval.ts";
+export { readApprovalRequests } from "./requests.ts";
 export { parseSelections, parseStoredPlanFacts } from "./rows.ts";
-export { toBulkChoice, toKindAndIdentity } from "./selection/selection.ts";
+export {
+  findRevertedFolder,
+  keyToLatin1,
+  latin1ToKey,
+  toBulkChoice,
+  toKindAndIdentity,
+  toListedKeyName,
+  toRevertChoice,
+} from "./selection/selection.ts";
 export {
   formatListedWrites,
   formatPartialRestoreLabel,
@@ -19,5 +31,5 @@ export {
 } from "./selection/selection-names.ts";
 export { chooseAppliedTense, describePlanWrites } from "./sentence.ts";
 export { createPartialRestoreService, type PartialRestoreService } from "./service.ts";
-export { createPartialRestoreStore, type PartialRestoreStore } from "./store.ts";
+export { createPartialRestoreStore, type PartialRestoreRecord, type PartialRestoreStore } from "./store.ts";
 export { listUndos } from "./undos.ts";

@@ -1,17 +1,14 @@
 import { createRestoreAuditTargetLoader, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
-import { formatUtcTimeOfDay, toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import { evaluateAccess, formatNeededRoles } from "#core/platform/access/contract.ts";
 import { savedRef } from "#core/platform/approvals/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
-import { checkWarningsAccepted } from "./accepted.ts";
 import {
   addFoldersInput,
   applyInput,
-  countWrites,
   type PartialRestoreRow,
   type PlanInput,
   partialRestoreDetail,
@@ -24,9 +21,10 @@ import {
   requestInput,
   undoInput,
 } from "./contract.ts";
+import { requestPlanApproval } from "./request-approval.ts";
 import { type PlanRequest, type PlanRequestDeps, readApprovalRequests } from "./requests.ts";
 import { assertLossNotMarkedIntended, type FindLoss, readSelectedLosses } from "./selection/loss-records.ts";
-import { hasAclSelection, toPlanChoice } from "./selection/selection.ts";
+import { toPlanChoice } from "./selection/selection.ts";
 import { formatPartialRestoreLabel } from "./selection/selection-names.ts";
 import type { PartialRestoreService } from "./service.ts";
 import { createPlanTargetLoaders } from "./targets.ts";
@@ -206,29 +204,7 @@ export function createPartialRestoreOperations(deps: {
       reason: (input) => input.reason,
       run: async (context, input) => {
         const plan = await partialRestores.get(input.id);
-        const { clusterId, datacenter, counts, snapshotId, snapshotTakenAt: takenAt } = plan;
-        if (clusterId === null || !plan.canApply)
-          throw createConflictError("This plan can no longer be applied. Create a new one.");
-        checkWarningsAccepted(plan.warnings, input);
-        const writeCount = countWrites(counts);
-        const changes = writeCount === 1 ? "1 key or record" : `${writeCount} keys and records`;
-        // The approver may only see this sentence.
-        const acls = hasAclSelection(plan.selections) ? ", including ACL records" : "";
-        const deleted = counts.delete > 0 ? `, deleting ${counts.delete} of them` : "";
-        const titles = plan.warnings.map(({ title }) => `"${title}"`).join(" and ");
-        const snapshot =
-          takenAt === null
-            ? snapshotId
-            : `the snapshot of ${toUtcDayKey(takenAt)} ${formatUtcTimeOfDay(takenAt)} UTC`;
-        const text = `restore ${changes} from ${snapshot}${acls}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
-        const approvalRequestId = await approvals.requestApprovalIfRequired(context, {
-          operation: "recoveries.apply",
-          input,
-          clusterId,
-          datacenter,
-          text: plan.approvalText === null ? null : text,
-          state: input.id,
-        });
+        const approvalRequestId = await requestPlanApproval(approvals, context, plan, input);
         if (approvalRequestId === null) throw createConflictError("This partial restore needs no approval.");
         return { id: approvalRequestId, waiting: true };
       },

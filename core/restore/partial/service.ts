@@ -15,7 +15,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
 import { checkWarningsAccepted } from "./accepted.ts";
 import type { SnapshotTimeouts } from "./acl/live-acls.ts";
-import { createApprovalCheck } from "./approval.ts";
+import { createApprovalCheck, type PlanApplier } from "./approval.ts";
 import type {
   applyInput,
   PartialRestore,
@@ -28,10 +28,11 @@ import type {
   planInput,
   undoInput,
 } from "./contract.ts";
-import { createPartialRestoreGuard, type FullRestoreQueries } from "./guard.ts";
+import { createPartialRestoreGuard, createRestoreRunningError, type FullRestoreQueries } from "./guard.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
 import { noUnrestoredItems } from "./outcome/missing.ts";
 import { createPartialRestoreFiles } from "./plan-files/files.ts";
+import { countWritesInFolder } from "./plan-files/folder-writes.ts";
 import { readCreatedAcls, readPlanItemsPage } from "./plan-files/items.ts";
 import { createPlanCleanup } from "./plan-files/plan-cleanup.ts";
 import {
@@ -120,7 +121,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     const stored = await loadRecord(id, tx);
     if ((await store.countWriting(stored.clusterId, stored.datacenter, tx)) > 0) {
       const userMessage = `Another partial restore of ${stored.datacenter} is running. Wait until it finishes.`;
-      throw new AppError({ code: "conflict", userMessage });
+      throw createRestoreRunningError(userMessage);
     }
     const { canApply, canUndo } = toCurrentView(stored);
     const isUndo = to.state === "undoing";
@@ -163,7 +164,10 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     listItems: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
       readPlanItemsPage(files, input),
     loadRecord,
+    explainApprovalNeed: approval.explainApprovalNeed,
     explainRequest: approval.explainRequest,
+    countWritesInFolder: (plan: PartialRestoreRecord, folder: string) =>
+      countWritesInFolder(files, plan, folder),
     /** @returns null if the plan is gone or was used. */
     async findRequestedPlan(id: string): Promise<RequestedPlan | null> {
       const plan = await store.find(id);
@@ -179,7 +183,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     readCreatedAcls: (id: string) => readCreatedAcls(files, id),
 
     /** Writes the row. Call `start` after the commit. */
-    async preparePlan(input: PlanRequest, by: StartedBy, tx: Tx): Promise<PreparedJob> {
+    async preparePlan(input: PlanRequest, by: StartedBy & PlanApplier, tx: Tx): Promise<PreparedJob> {
       jobs.assertNotStopping();
       const cluster = await clusters.get(input.clusterId);
       const archive = await snapshots.openArchive(input.snapshotId);
@@ -196,6 +200,9 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         origin: null,
         servers: [],
         listedAt: null,
+        revert: null,
+        folderToken: by.folderToken ?? null,
+        fixedFailureText: "",
         snapshotTakenAt: archive.takenAt.toISOString(),
         snapshotDatacenter: archive.datacenter,
         snapshotScope: pickScope(await snapshots.readScope(input.snapshotId)),
@@ -231,13 +238,13 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     /** @throws AppError `conflict` if the plan isn't ready or another partial restore is writing there. */
     async prepareApply(
       input: z.output<typeof applyInput>,
-      by: StartedBy & { isApproved: boolean },
+      by: StartedBy & PlanApplier & { isApproved: boolean },
       tx: Tx,
     ): Promise<PreparedJob> {
       const { id, reason, token } = input;
       const plan = await loadRecord(id, tx);
       assertPlanReadable(plan);
-      if (!by.isApproved) await approval.assertNoApprovalNeeded(plan, by.userId);
+      if (!by.isApproved) await approval.assertNoApprovalNeeded(plan, by);
       const { correlationId, userId: byUserId, name: byName } = by;
       const appliedAt = new Date(clock.nowMs());
       const sendsBefore = await deps.restoreStore.readLastSendNumber(tx);
@@ -246,6 +253,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const facts = parseStoredPlanFacts(claimed);
       const countsJson = toFactsJson({
         ...facts,
+        folderToken: by.folderToken ?? null,
         unacceptedText: checkWarningsAccepted(facts.warnings, input, by.isApproved),
       });
       await store.update(id, { sendsBefore, countsJson }, tx);

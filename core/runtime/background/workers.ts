@@ -50,6 +50,7 @@ export function createWorkers(deps: Deps) {
       deps.chainWatch,
       deps.snapshots,
       deps.partialRestores,
+      deps.folders,
       { start: restores.start, stop: () => restoresEnded },
     ],
     // The schedules save the results of the snapshots that have just ended.

@@ -9,10 +9,12 @@ import { AppError, createNotFoundError, revealServerMessage, toAppError } from "
 import { newCorrelationId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { toAuditChanges } from "#core/kernel/operations/audit-changes.ts";
+import { toFixedError } from "#core/kernel/operations/fixed-error.ts";
 import type { ConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import {
   type AuditedAction,
   type Caller,
+  findFolderToken,
   getRateLimitKey,
   isSafeToPrefetch,
   type Operation,
@@ -195,15 +197,19 @@ async function authorizeAndRunOperation(
   if (isFromApi(request)) refuseUnknownFields(listUnknownFields(operation.input, raw));
   const input: unknown = parseInput(operation.input, raw);
   subject.reason = operation.reason?.(input) ?? null;
+  const isFolderToken = findFolderToken(caller) !== null;
+  const resource = operation.uses && (isFolderToken ? "folderToken" : operation.uses);
   const releaseLimit =
-    operation.uses === undefined ? null : deps.limits.acquireSlot(operation.uses, getRateLimitKey(caller));
+    resource === undefined ? null : deps.limits.acquireSlot(resource, getRateLimitKey(caller));
   const runningWork: unknown[] = [];
   try {
     const target = await loadTarget(deps, call, input);
     await assertTargetAccess(deps, call, target);
     // Last, so that users only confirm an action that they are allowed to perform.
     if (policyError !== null) return await auditAndThrowRefusal(deps, call, raw, policyError);
-    const output = await runAudited(deps, call, input);
+    const output = await runAudited(deps, call, input).catch((error: unknown) => {
+      throw isFolderToken ? toFixedError(toAppError(error)) : error;
+    });
     for (const work of later) deps.later === undefined ? runningWork.push(work()) : deps.later(work);
     return operation.output.parse(output);
   } finally {
@@ -264,8 +270,12 @@ async function assertTargetAccess(
   const verdict = decideAccess(caller, operation.permission, target.scopes);
   if (verdict.allowed) return;
   await writeRefusal(deps, { subject, outcome: "denied", detail: `${verdict.reason}.` });
+  // A folder's token has named such a target itself, so the refusal tells it nothing new.
+  const isNamedByFolderToken = target.id === null && findFolderToken(caller) !== null;
   const hidden =
-    operation.seenWith !== undefined && !decideAccess(caller, operation.seenWith, target.scopes).allowed;
+    !isNamedByFolderToken &&
+    operation.seenWith !== undefined &&
+    !decideAccess(caller, operation.seenWith, target.scopes).allowed;
   throw hidden ? createNotFoundError(target.kind) : createForbiddenError(verdict.reason);
 }
 
@@ -310,7 +320,7 @@ async function runAudited(
         await operation.before?.(input, subject.caller);
         return db.transaction(async (tx) => {
           const output = await operation.run(createRunContext(tx), input);
-          await audit.write(subject, "intent", detail, tx);
+          await audit.write(subject, operation.judge?.(output)?.outcome ?? "intent", detail, tx);
           return output;
         });
       });

@@ -161,6 +161,7 @@ describe("a role for one cluster", () => {
         restoreId: "r-nothing",
         preflightId: "p-nothing",
         partialRestoreId: "v-nothing",
+        revertId: "v-nothing",
         drillId: "l-nothing",
         drillScheduleId: "ls-nothing",
         scheduleId: "h-nothing",

@@ -11,6 +11,7 @@ const refused: Partial<Record<keyof Operations, RehearsalLimit>> = {
   "recoveries.request": "consul",
   "recoveries.apply": "consul",
   "recoveries.undo": "consul",
+  "folders.applyRevert": "consul",
   "copies.tryDestination": "destinations",
   "copies.test": "destinations",
   "alerts.test": "messages",

@@ -1,5 +1,6 @@
 import path from "node:path";
 import { createDrillService } from "#core/restore/drills/index.ts";
+import { createFolderService } from "#core/restore/folders/index.ts";
 import {
   createPreflightChecks,
   createPreflightService,
@@ -83,6 +84,18 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     folder: getPlansFolder(dataFolder),
     timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
   });
+  const folders = createFolderService({
+    snapshots,
+    contents,
+    clusters,
+    health,
+    partialRestores,
+    fingerprintKey,
+    audit,
+    clock,
+    db,
+    log,
+  });
   const drills = createDrillService({
     snapshots,
     clusters,
@@ -101,6 +114,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     preflights,
     restores,
     partialRestores,
+    folders,
     drills,
   };
 }

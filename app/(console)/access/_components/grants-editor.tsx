@@ -1,7 +1,7 @@
 "use client";
-import { ActionIcon, Button, Select } from "@mantine/core";
+import { ActionIcon, Button, Select, TextInput } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
-import { useId, useRef } from "react";
+import { Fragment, useId, useRef } from "react";
 import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { Role } from "#core/platform/access/contract.ts";
@@ -11,13 +11,14 @@ import { type GrantableScopesByRole, roleNames, roleTexts } from "../_lib/role-n
 import { type ClusterScopes, useClustersWithDatacenters } from "../_lib/use-scopes.ts";
 import css from "./access.module.css";
 
-/** A row of the editor. `key` distinguishes rows with equal values. */
-export type GrantDraft = { key: number; role: Role; scope: string };
+/** A row of the editor. `key` distinguishes rows with equal values. Only the role `folder` uses `folder`. */
+export type GrantDraft = { key: number; role: Role; scope: string; folder: string };
 
 export const createGrantDraftRow = (role: Role, scope = ""): GrantDraft => ({
   key: allocateDraftKey(),
   role,
   scope,
+  folder: "",
 });
 
 let lastKey = 0;
@@ -28,14 +29,18 @@ function allocateDraftKey(): number {
 
 /** The roles for the API, without duplicates. */
 export function toGrants(drafts: readonly GrantDraft[]) {
-  const unique = new Map(drafts.map((draft) => [`${draft.role} ${draft.scope}`, draft]));
-  return [...unique.values()].map(({ role, scope }) => ({ role, ...parseScopeOption(scope) }));
+  const unique = new Map(drafts.map((draft) => [`${draft.role} ${draft.scope} ${draft.folder}`, draft]));
+  return [...unique.values()].map(({ role, scope, folder }) => ({
+    role,
+    ...parseScopeOption(scope),
+    ...(role === "folder" && { folder: folder.trim() }),
+  }));
 }
 
 type Props = {
   value: readonly GrantDraft[];
   onChange: (value: GrantDraft[]) => void;
-  /** The roles that the user can assign. If unset, all. */
+  /** The roles that the user can give to a token. If unset, the roles are for a user, who can have all but `folder`. */
   grantable?: GrantableScopesByRole;
   error?: string | undefined;
 };
@@ -59,36 +64,55 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
         Roles
       </div>
       {value.map((draft, index) => (
-        <div key={draft.key} className={css.grant}>
-          <RoleSelect
-            draft={draft}
-            number={index + 1}
-            grantable={grantable}
-            onChange={(role) =>
-              replaceDraft({ ...draft, role, scope: chooseAllowedScope(role, draft.scope, grantable) })
-            }
-          />
-          <ScopeSelect
-            draft={draft}
-            number={index + 1}
-            clusters={clusters}
-            grantable={grantable}
-            onChange={(scope) => replaceDraft({ ...draft, scope })}
-          />
-          <ActionIcon
-            aria-label={`Remove role ${index + 1}`}
-            disabled={value.length === 1}
-            onClick={() => removeGrantDraft(draft.key)}
-          >
-            <IconX size={14} aria-hidden />
-          </ActionIcon>
-        </div>
+        <Fragment key={draft.key}>
+          <div className={css.grant}>
+            <RoleSelect
+              draft={draft}
+              number={index + 1}
+              grantable={grantable}
+              onChange={(role) =>
+                replaceDraft({
+                  ...draft,
+                  role,
+                  scope: chooseAllowedScope(role, draft.scope, grantable, clusters),
+                })
+              }
+            />
+            <ScopeSelect
+              draft={draft}
+              number={index + 1}
+              clusters={clusters}
+              grantable={grantable}
+              onChange={(scope) => replaceDraft({ ...draft, scope })}
+            />
+            <ActionIcon
+              aria-label={`Remove role ${index + 1}`}
+              disabled={value.length === 1}
+              onClick={() => removeGrantDraft(draft.key)}
+            >
+              <IconX size={14} aria-hidden />
+            </ActionIcon>
+          </div>
+          {draft.role === "folder" && (
+            <TextInput
+              label="Folder"
+              description="With its final slash. The token can read the values in this folder, and revert it."
+              placeholder="config/orders/"
+              value={draft.folder}
+              required
+              autoComplete="off"
+              spellCheck={false}
+              onChange={(event) => replaceDraft({ ...draft, folder: event.currentTarget.value })}
+            />
+          )}
+        </Fragment>
       ))}
       <div className="row">
         <Button
           ref={add}
           size="xs"
           variant="ghost"
+          disabled={value.some(({ role }) => role === "folder")}
           leftSection={<IconPlus size={14} aria-hidden />}
           onClick={() => onChange([...value, createDefaultGrantDraft(grantable)])}
         >
@@ -111,18 +135,34 @@ export const createGrantDraft = (role: Role, grantable?: GrantableScopesByRole):
   createGrantDraftRow(role, chooseAllowedScope(role, "", grantable));
 
 /** The selected scope, or the first one that is allowed for this role. */
-function chooseAllowedScope(role: Role, scope: string, grantable: GrantableScopesByRole | undefined): string {
+function chooseAllowedScope(
+  role: Role,
+  scope: string,
+  grantable: GrantableScopesByRole | undefined,
+  clusters: readonly ClusterScopes[] = [],
+): string {
   if (mayGrant(role, scope, grantable)) return scope;
+  if (role === "folder")
+    return listScopeOptions(clusters).find((option) => mayGrant(role, option, grantable)) ?? scope;
   const first = grantable?.[role]?.[0];
   return first === undefined ? "" : encodeScopeOption(first);
 }
 
 function mayGrant(role: Role, scope: string, grantable: GrantableScopesByRole | undefined): boolean {
   if (isRoleOnlyForAllClusters(role) && parseScopeOption(scope).clusterId !== null) return false;
+  if (role === "folder" && parseScopeOption(scope).datacenter === null) return false;
   const scopes = grantable?.[role];
   if (scopes === undefined || scopes === null) return true;
   return scopes.some((grantableScope) => isRoleValidInScope(grantableScope, parseScopeOption(scope)));
 }
+
+const listScopeOptions = (clusters: readonly ClusterScopes[]): string[] => [
+  encodeScopeOption(everywhere),
+  ...clusters.flatMap(({ id, datacenters }) => [
+    id,
+    ...datacenters.map((datacenter) => encodeScopeOption({ clusterId: id, datacenter })),
+  ]),
+];
 
 type RoleProps = {
   draft: GrantDraft;
@@ -136,11 +176,13 @@ function RoleSelect({ draft, number, grantable, onChange }: RoleProps) {
     <Select
       aria-label={`Role ${number}`}
       value={draft.role}
-      data={roleNames.map((role) => ({
-        value: role,
-        label: role,
-        disabled: grantable?.[role]?.length === 0,
-      }))}
+      data={roleNames
+        .filter((role) => role !== "folder" || grantable !== undefined)
+        .map((role) => ({
+          value: role,
+          label: role,
+          disabled: grantable?.[role]?.length === 0,
+        }))}
       comboboxProps={{ width: 320, position: "bottom-start" }}
       renderOption={({ option }) => (
         <span>
@@ -174,13 +216,7 @@ function ScopeSelect({ draft, number, clusters, grantable, onChange }: ScopeProp
     label: describeGrantScope(parseScopeOption(scope), clusters),
     disabled: !mayGrant(draft.role, scope, grantable),
   });
-  const existingScopes = [
-    encodeScopeOption(everywhere),
-    ...clusters.flatMap(({ id, datacenters }) => [
-      id,
-      ...datacenters.map((datacenter) => encodeScopeOption({ clusterId: id, datacenter })),
-    ]),
-  ];
+  const existingScopes = listScopeOptions(clusters);
   // Keeps a removed cluster or an unreachable datacenter until the user changes it.
   const scopes = existingScopes.includes(draft.scope) ? existingScopes : [...existingScopes, draft.scope];
   return (

@@ -7,6 +7,7 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { CliTabs } from "#app/_ui/layout/cli-tabs.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
+import { quoteForShell } from "#core/kernel/text/format-text.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { buildBackupCommands } from "../_lib/backup-script.ts";
 import type { GrantableScopesByRole } from "../_lib/role-names.ts";
@@ -56,19 +57,20 @@ export function NewTokenDialog({ grantable, opened, onClose }: Props) {
         onChange={(event) => setName(event.currentTarget.value)}
       />
       <GrantsEditor value={grants} onChange={setGrants} grantable={grantable} error={errors.grants} />
-      {!grants.some(({ role }) => role === "backup") && grantable.backup?.length !== 0 && (
-        <Note
-          title="Is this for a backup script?"
-          action={
-            <Button size="xs" onClick={() => setGrants([createGrantDraft("backup", grantable)])}>
-              Use the backup role
-            </Button>
-          }
-        >
-          Scripts that use <code>consul snapshot save</code> or <code>curl</code> only need Snapkeep's address
-          and this token. The backup role can only take a snapshot and receive its archive.
-        </Note>
-      )}
+      {!grants.some(({ role }) => role === "backup" || role === "folder") &&
+        grantable.backup?.length !== 0 && (
+          <Note
+            title="Is this for a backup script?"
+            action={
+              <Button size="xs" onClick={() => setGrants([createGrantDraft("backup", grantable)])}>
+                Use the backup role
+              </Button>
+            }
+          >
+            Scripts that use <code>consul snapshot save</code> or <code>curl</code> only need Snapkeep's
+            address and this token. The backup role can only take a snapshot and receive its archive.
+          </Note>
+        )}
       <LifeField value={lifeDays} onChange={setLifeDays} error={errors.lifeDays} />
     </ActionDialog>
   );
@@ -106,6 +108,12 @@ function LifeField({ value, onChange, error }: LifeProps) {
 
 function TokenShown({ made: { token, text }, onClose }: { made: Made; onClose: () => void }) {
   const forScript = buildBackupCommands(token.grants, useClustersWithDatacenters(), window.location.origin);
+  const { origin } = window.location;
+  const folder = token.grants[0]?.folder;
+  const example =
+    folder === undefined
+      ? buildCurlExample(origin)
+      : `snapkeep log ${quoteForShell(folder)} --address ${origin}`;
   return (
     <>
       <div className="stack" style={{ gap: 16 }}>
@@ -115,7 +123,7 @@ function TokenShown({ made: { token, text }, onClose }: { made: Made; onClose: (
         {forScript === null ? (
           <div>
             <span className={css.label}>Try it (with the token in SNAPKEEP_TOKEN)</span>
-            <CliStrip command={buildCurlExample(window.location.origin)} label="Copy curl command" />
+            <CliStrip command={example} label={folder === undefined ? "Copy curl command" : "Copy command"} />
           </div>
         ) : (
           <CliTabs label="Paste into the script (with the token in CONSUL_HTTP_TOKEN)" commands={forScript} />

@@ -59,6 +59,12 @@ const words: Record<Permission, { group: string; does: string; note?: string }> 
   "restore.read": { group: "Restores", does: "View restores and their impact" },
   "restore.run": { group: "Restores", does: "Restore all or part of a snapshot into a datacenter" },
   "restore.approve": { group: "Restores", does: "Approve restores requested by others" },
+  "folder.read": { group: "Restores", does: "View the log of a folder, without values" },
+  "folder.restore": {
+    group: "Restores",
+    does: "Revert a folder, read the values in its log, and take a snapshot for that",
+    note: "Only API tokens can have the folder role, which is limited to one folder.",
+  },
   "drill.run": {
     group: "Restores",
     does: "Run and schedule restore drills",

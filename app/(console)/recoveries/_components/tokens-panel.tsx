@@ -21,7 +21,9 @@ const title = "Tokens that become valid again";
 export function TokensPanel({ row }: { row: PartialRestore }) {
   const router = useRouter();
   const [token, setToken] = useState("");
-  const selections = row.selections.flatMap((selection) => ("differences" in selection ? [] : [selection]));
+  const selections = row.selections.flatMap((selection) =>
+    "differences" in selection || "folder" in selection ? [] : [selection],
+  );
   const plan = useActionAndRefresh(
     (accessorId: string) =>
       planPartialRestore({

@@ -29,6 +29,7 @@ describe("retention", () => {
     isFile: false,
     isUpload: false,
     isScripted: false,
+    isByFolderToken: false,
     isAfterRestore: false,
     completeness: "whole",
     restoredAt: null,

@@ -26,6 +26,7 @@ export type KeptSnapshot = {
   isUpload: boolean;
   /** Taken with an API token, as by a backup script. */
   isScripted: boolean;
+  isByFolderToken: boolean;
   isAfterRestore: boolean;
   completeness: Completeness;
   /** When it was last restored, in full or in part. */
@@ -47,6 +48,7 @@ type KeptColumns = [
   SnapshotSource,
   0 | 1,
   0 | 1,
+  0 | 1,
   Completeness,
   string | null,
   string | null,
@@ -54,6 +56,10 @@ type KeptColumns = [
 
 const lastPartialRestoreSql =
   '(SELECT MAX("appliedAt") FROM "Recovery" WHERE "snapshotId" = "Snapshot"."id")';
+
+/** A row only has the token's name. Another token with that name keeps its snapshots longer, too, which does no harm. */
+const isByFolderTokenSql = `"source" = 'api' AND "byName" IN
+  (SELECT 'api:' || "name" FROM "ApiToken" WHERE "grantsJson" LIKE '%"role":"folder"%')`;
 
 function parseLatestTime(times: readonly (string | null)[]): number | null {
   const knownTimes = times.filter((time) => time !== null).map(Date.parse);
@@ -82,6 +88,7 @@ export function createKeptSnapshotStore(db: Database) {
         '"source"',
         `CAST(${isUploadSql("Snapshot")} AS INTEGER)`,
         `CAST(${isTakenAfterRestoreSql("Snapshot")} AS INTEGER)`,
+        `CAST((${isByFolderTokenSql}) AS INTEGER)`,
         buildCompletenessSql("Snapshot"),
         ...['"restoredAt"', lastPartialRestoreSql].map(dialect.jsonTime),
       );
@@ -102,6 +109,7 @@ export function createKeptSnapshotStore(db: Database) {
           source,
           isUpload,
           isAfterRestore,
+          isByFolderToken,
           completeness,
           ...restoreTimes
         ]) => ({
@@ -113,6 +121,7 @@ export function createKeptSnapshotStore(db: Database) {
           isFile: isFile === 1,
           isUpload: isUpload === 1,
           isScripted: source === "api",
+          isByFolderToken: isByFolderToken === 1,
           isAfterRestore: isAfterRestore === 1,
           completeness,
           restoredAt: parseLatestTime(restoreTimes),

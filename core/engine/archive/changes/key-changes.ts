@@ -1,4 +1,4 @@
-import type { IndexKvReader } from "../contents-index/kv-reader.ts";
+import type { IndexKvReader, KeyRange } from "../contents-index/kv-reader.ts";
 import type { KvSlice } from "../contents-index/kv-sequence.ts";
 import { isLongKey, shortenLongKey } from "../contents-index/short-key.ts";
 import { isSameValueFingerprint } from "../contents-index/value-fingerprint.ts";
@@ -47,14 +47,18 @@ export async function compareIndexedKeys(
   return counts;
 }
 
-/** @param onKeyChange gets each key that differs, and for a changed one also its earlier version */
+/**
+ * @param onKeyChange gets each key that differs, and for a changed one also its earlier version
+ * @param range if unset, all keys
+ */
 export async function walkKeyChanges(
   before: IndexKvReader,
   after: IndexKvReader,
   onKeyChange: (change: ChangeType, key: KeyReadPosition, earlier?: KeyReadPosition) => void,
+  range?: KeyRange,
 ): Promise<void> {
-  const earlierSlices = before.slices();
-  const laterSlices = after.slices();
+  const earlierSlices = before.slices(range);
+  const laterSlices = after.slices(range);
   let earlierKey = await readNextSlice(earlierSlices);
   let laterKey = await readNextSlice(laterSlices);
   while (earlierKey !== null || laterKey !== null) {

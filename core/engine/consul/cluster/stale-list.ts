@@ -1,6 +1,6 @@
-import { AppError } from "#core/kernel/errors.ts";
 import type { ConsulClient } from "../client.ts";
-import { findHeaderValue, parseStalenessHeaders, toHeaderPairs } from "../responses/headers.ts";
+import { parseStalenessHeaders, toHeaderPairs } from "../responses/headers.ts";
+import { createMissingIndexError, isFilteredByAcls } from "../responses/incomplete-list.ts";
 import { acceptGzip, openDecompressedBody } from "../responses/response-bodies.ts";
 
 export type ListRequest = {
@@ -12,7 +12,6 @@ export type ListRequest = {
 
 export type OpenList = {
   index: number;
-  /** Consul 1.11 and later say so if they left out something that the token can't read. */
   isFiltered: boolean;
   isFromLeader: boolean;
   /** null: there are no such keys. Otherwise the caller must read it. */
@@ -43,17 +42,11 @@ export async function openStaleList(
       knownLeader === true && (lastContactMs ?? 0) <= contactMsMax && (index ?? 0) >= leastIndex;
     const isUsed = index !== null && (isCurrent || isFromLeader);
     if (!isUsed || response.statusCode === 404) await response.body.dump();
-    // A gateway's 404 must not look like a datacenter without keys.
-    if (index === null)
-      throw new AppError({
-        code: "consul_error",
-        userMessage: "The response has no X-Consul-Index header.",
-      });
+    if (index === null) throw createMissingIndexError();
     if (!isUsed) continue;
-    const isFiltered = findHeaderValue(headers, "x-consul-results-filtered-by-acls") === "true";
     return {
       index,
-      isFiltered,
+      isFiltered: isFilteredByAcls(headers),
       isFromLeader,
       body: response.statusCode === 404 ? null : openDecompressedBody(response),
     };

@@ -310,6 +310,7 @@ const undoStateTexts: Partial<Record<PartialRestoreEntry["state"], string>> = {
 
 function toSelectionPhrase(selection: PlannedSelection): Phrase {
   if ("identity" in selection) return buildPhrase(`${selection.kind} `, toNamePhrase(selection.identity));
+  if ("folder" in selection) return toNamePhrase(selection.folder);
   const [text = ""] = formatSelectionNames([selection]);
   if ("keyId" in selection) return toNamePhrase(text);
   if ("prefix" in selection && selection.prefix !== "") return toNamePhrase(text.replace(/\/\*$/, "/"));

@@ -1,6 +1,6 @@
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { isRoleOnlyForAllClusters, limitedAuditorText, type Role, roles } from "../contract.ts";
+import { isRoleOnlyForAllClusters, limitedAuditorText, type Role, userRoles } from "../contract.ts";
 
 /** The role for a group of the identity provider. */
 export type GroupRole = {
@@ -88,9 +88,9 @@ function splitOnce(text: string, mark: string): [string, string | undefined] {
 }
 
 function parseRole(text: string, variable: string): Role {
-  const matchedRole = roles.find((role) => role === text.trim());
+  const matchedRole = userRoles.find((role) => role === text.trim());
   if (matchedRole !== undefined) return matchedRole;
-  throw createSettingError(variable, `has an unknown role "${text}". Use ${roles.join(", ")}`);
+  throw createSettingError(variable, `has an unknown role "${text}". Use ${userRoles.join(", ")}`);
 }
 
 function splitCommaList(text: string | undefined): string[] {

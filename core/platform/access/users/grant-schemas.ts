@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { folderInput } from "#core/kernel/operations/folder-input.ts";
 import {
   isRoleOnlyForAllClusters,
   limitedAuditorText,
@@ -13,18 +14,38 @@ export const grantSchema = z.object({
   role: z.enum(roles),
   clusterId: idSchema.nullable().default(null),
   datacenter: z.string().trim().min(1).max(200).nullable().default(null),
+  folder: folderInput.optional().describe("Only for the role folder."),
 });
 export const grantsSchema = z
   .array(grantSchema)
   .max(50, "At most 50 roles")
   .refine((grants) => grants.every((grant) => grant.clusterId !== null || grant.datacenter === null), {
     message: "Select the cluster of the datacenter",
+  })
+  .refine((grants) => grants.every(({ role, folder }) => role === "folder" || folder === undefined), {
+    message: "Only the folder role can be limited to a folder",
+  })
+  .refine(
+    (grants) =>
+      grants.every(
+        ({ role, datacenter, folder }) => role !== "folder" || (datacenter !== null && folder !== undefined),
+      ),
+    { message: "The folder role needs a cluster, a datacenter and a folder" },
+  )
+  .refine((grants) => grants.length === 1 || grants.every(({ role }) => role !== "folder"), {
+    message: "A token with the folder role can't have other roles",
   });
 
-/** The roles that a user or an API token can be given. */
+/** The roles that an API token can be given. */
 export const newGrantsSchema = grantsSchema.refine(
   (grants) => grants.every(({ role, clusterId }) => clusterId === null || !isRoleOnlyForAllClusters(role)),
   { message: limitedAuditorText },
+);
+export const newUserGrantsSchema = newGrantsSchema.refine(
+  (grants) => grants.every(({ role }) => role !== "folder"),
+  {
+    message: "Only API tokens can have the folder role",
+  },
 );
 
 export const usernameSchema = z

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { idSchema, newGrantsSchema, newUsernameSchema } from "./grant-schemas.ts";
+import { idSchema, newUserGrantsSchema, newUsernameSchema } from "./grant-schemas.ts";
 
 /** A stored role. It may no longer exist. */
 export const grantView = z.object({
@@ -53,10 +53,10 @@ export const userList = z.object({
 export const userRef = z.object({ id: idSchema });
 export const createUserInput = z.object({
   name: newUsernameSchema,
-  grants: newGrantsSchema.min(1, "Select at least one role"),
+  grants: newUserGrantsSchema.min(1, "Select at least one role"),
   breakGlass: z.boolean().default(false),
 });
-export const setGrantsInput = userRef.extend({ grants: newGrantsSchema });
+export const setGrantsInput = userRef.extend({ grants: newUserGrantsSchema });
 export const setBreakGlassInput = userRef.extend({ breakGlass: z.boolean() });
 
 /** A one-time password. It is only shown here, and the administrator must pass it on. */

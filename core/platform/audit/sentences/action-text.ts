@@ -114,6 +114,8 @@ export const auditActionTexts: Readonly<Record<string, WordingSource>> = {
   "drill.schedules": "list the drill schedules",
   "drill.unschedule": "remove the drill schedule for {datacenter}",
   "evidence.report": "create {report}",
+  "folder.log": "view the log of {folder}",
+  "folder.values": "read values in the log of {folder}",
   "key.rotate": "rotate the instance key",
   "loss.intended": "mark a loss in {datacenter} as intended",
   "loss.list": "list the losses",

@@ -23,7 +23,7 @@ const systemActors = new Map([
 
 /** A request that was refused before its target was loaded has the name of its operation as the target. */
 const operationName =
-  /^(?:account|alerts|approvals|audit|changes|clusters|comparisons|contents|copies|datacenters|drills|evidence|losses|people|protection|recoveries|removals|restores|retention|schedules|silences|snapshots|tokens)\.[a-zA-Z]+$/;
+  /^(?:account|alerts|approvals|audit|changes|clusters|comparisons|contents|copies|datacenters|drills|evidence|folders|losses|people|protection|recoveries|removals|restores|retention|schedules|silences|snapshots|tokens)\.[a-zA-Z]+$/;
 /** Targets that stand for any object of their kind. */
 const vagueTargets = ["a link", "clusters", "snapshots"];
 

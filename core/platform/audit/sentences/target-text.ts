@@ -180,6 +180,17 @@ export const auditTargetTexts: Readonly<Record<string, Target>> = {
     read: (label, entry) =>
       /(?:^|, )s-\w+$/.test(label) ? toSnapshotParts(label, entry) : [toCodePart(label)],
   },
+  folder: {
+    unknown: "a folder",
+    read(label, entry) {
+      const [, folder = label, datacenter] = /^(.*\/) of (.*)$/s.exec(label) ?? [];
+      const where =
+        datacenter === undefined
+          ? []
+          : [toPlainPart(" in "), toNamePart(formatStoredDatacenter(datacenter, entry))];
+      return [toCodePart(folder), ...where];
+    },
+  },
   name: createPlainTarget("an unknown name"),
   report: {
     unknown: "an evidence report",

@@ -5,6 +5,7 @@ import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
 import type { PartialRestoreState } from "../names.ts";
 import type { PlanCleanup } from "../plan-files/plan-cleanup.ts";
+import { toUncomparedOutcome } from "../revert/compare.ts";
 import { type PartialRestoreProgress, parseSelections, parseStoredPlanFacts } from "../rows.ts";
 import { formatPartialRestoreLabel } from "../selection/selection-names.ts";
 import type { PartialRestoreRecord } from "../store.ts";
@@ -67,9 +68,11 @@ export async function resolveInterruptedPartialRestore(
     stopped: isStop,
   };
   const isUndo = row.state === "undoing";
-  const outcome = isUndo
+  const writesOutcome = isUndo
     ? toUndoOutcome(counts, runEnd)
     : toApplyOutcome(counts, runEnd, facts.missing.count);
+  const isUncompared = facts.revert !== null && ["applied", "partial"].includes(writesOutcome.state);
+  const outcome = isUncompared ? toUncomparedOutcome(writesOutcome, "") : writesOutcome;
   // An unreadable plan can be the reason for the interruption.
   const finalFacts = isUndo
     ? facts

@@ -3,11 +3,11 @@ import { isUtf8 } from "node:buffer";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { prefixCharsMax, selectionsMax, transactionOpsMax } from "../contract.ts";
 import { ensureTrailingSlash } from "../keys/keys.ts";
+import { streamLiveKeys } from "../keys/list-keys.ts";
 import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
 import { formatLatin1KeyLabel, latin1ToKey } from "../selection/selection.ts";
 import type { KeysBelow } from "./keys-below.ts";
 import type { PlanWarningTexts } from "./overwrite-warnings.ts";
-import { streamLiveKeys } from "./plan-live.ts";
 import { formatQuotedNames } from "./plan-notes.ts";
 
 /** @param below only for the keys that are in the plan. */

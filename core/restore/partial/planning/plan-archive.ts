@@ -8,7 +8,7 @@ import {
   registerType,
   toPlainFields,
 } from "#core/engine/archive/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, createPublicError } from "#core/kernel/errors.ts";
 import {
   isAclKind,
   plannedBytesMax,
@@ -101,7 +101,8 @@ export async function readSelectedSnapshotData(
     for (const prefix of absent.prefixes) if (name.startsWith(prefix)) absent.prefixes.delete(prefix);
     for (const { has } of choice.keysToFind)
       if (isInDefaultNamespace && has(record.key)) absent.lostKeys -= 1;
-    const isSelected = choice.wantsKey(name);
+    // A revert's folder is that of the default namespace.
+    const isSelected = choice.wantsKey(name) && (isInDefaultNamespace || choice.folder === null);
     if (isInDefaultNamespace) keysBelow.addKey(name, record, isSelected);
     if (!isSelected) return;
     if (isInDefaultNamespace ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
@@ -198,5 +199,5 @@ function isEnterpriseOnly({ namespace, partition }: KvRecord): boolean {
 export function createSelectionTooLargeError(): AppError {
   const keys = plannedKeysMax.toLocaleString("en-US");
   const userMessage = `The selection exceeds ${keys} keys or 512 MB. Select less, or restore the whole snapshot.`;
-  return new AppError({ code: "too_large", userMessage });
+  return createPublicError("too_large", userMessage);
 }

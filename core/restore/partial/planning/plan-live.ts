@@ -1,8 +1,8 @@
-import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
-import { hasNoReplacementCharacter, shortenKeyPrefix, toListPath } from "../keys/keys.ts";
-import { type LiveKvEntry, parseKvEntry } from "../keys/kv-json.ts";
+import { plannedBytesMax, plannedKeysMax, transactionOpsMax } from "../contract.ts";
+import type { LiveKvEntry } from "../keys/kv-json.ts";
+import { streamLiveKeys } from "../keys/list-keys.ts";
 import { isLock } from "../keys/locks.ts";
-import { isPathRefused, isPermissionDenied, type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
+import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
 import type { PlanValueSink } from "../plan-files/files.ts";
 import type { StoredPlanValue } from "../plan-files/plan-item.ts";
 import { keyToLatin1, latin1ToKey, type PlanChoice } from "../selection/selection.ts";
@@ -32,13 +32,8 @@ export type LiveKeys = {
   left: Set<string>;
   /** The number of live keys under the selected prefixes that aren't in the snapshot. */
   liveOnly: number;
-};
-
-const listing = {
-  itemBytesMax: 64 * 1024 * 1024,
-  // A leader with a million keys needs some time before its first byte.
-  firstByteTimeoutMs: 120_000,
-  idleTimeoutMs: 60_000,
+  /** For a revert, those keys by name instead, because it deletes them. Locks are only counted. */
+  additions: { names: string[]; locks: number };
 };
 
 /**
@@ -58,6 +53,7 @@ export async function readSelectedLiveKeys(
     refused: new Set(),
     left: new Set(),
     liveOnly: 0,
+    additions: { names: [], locks: 0 },
   };
   let plannedBytes = 0;
   const compareKeyAndSaveLiveValue = (
@@ -85,11 +81,23 @@ export async function readSelectedLiveKeys(
     });
   };
 
+  let revertedBytes = [...wanted.keys.values()].reduce((sum, { bytes }) => sum + bytes, 0);
+  const addAddition = (name: string, live: LiveKvEntry): void => {
+    const { additions } = liveKeys;
+    if (isLock(live)) additions.locks += 1;
+    else additions.names.push(name);
+    revertedBytes += live.value.length;
+    if (wanted.keys.size + additions.names.length > plannedKeysMax || revertedBytes > plannedBytesMax)
+      throw createSelectionTooLargeError();
+  };
+
+  const isRevert = choice.folder !== null;
   const deleted = new Set(choice.deletions.keys.map(keyToLatin1));
   for (const prefix of choice.prefixes) {
-    for await (const { name, live } of streamLiveKeys(reading, prefix)) {
+    for await (const { name, live } of streamLiveKeys(reading, prefix, { needsAllKeys: isRevert })) {
       const snapshotKey = wanted.keys.get(name);
       if (snapshotKey !== undefined) compareKeyAndSaveLiveValue(name, snapshotKey, live);
+      else if (isRevert) addAddition(name, live);
       else if (choice.wantsKey(name) && !deleted.has(name)) liveKeys.liveOnly += 1;
       if (plan.isFull()) await plan.flush();
     }
@@ -111,23 +119,4 @@ export async function readSelectedLiveKeys(
     await plan.flush();
   }
   return liveKeys;
-}
-
-export async function* streamLiveKeys(reading: PlanConnection, prefix: string) {
-  const { client, datacenter, token, signal } = reading;
-  for (let head = latin1ToKey(prefix); ; head = shortenKeyPrefix(head)) {
-    const path = `${toListPath(head)}?recurse=&dc=${encodeURIComponent(datacenter)}&consistent=`;
-    try {
-      for await (const text of client.getItems(path, { token, signal, ...listing })) {
-        const { key, live } = parseKvEntry(text);
-        const name = keyToLatin1(Buffer.from(key));
-        if (hasNoReplacementCharacter(key) && name.startsWith(prefix)) yield { name, live };
-      }
-      return;
-    } catch (error) {
-      // With `acl.enable_key_list_policy`, a token can have the permission to read keys but not to list them.
-      if (isPermissionDenied(error)) return;
-      if (!isPathRefused(error) || head.length === 0) throw error;
-    }
-  }
 }

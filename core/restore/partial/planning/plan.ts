@@ -9,6 +9,8 @@ import type { PlanConnection } from "../keys/read-keys.ts";
 import { toUnrestoredItems, type UnrestoredCause } from "../outcome/missing.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import type { NewPlanItem } from "../plan-files/plan-item.ts";
+import { assertRevertIsSafe } from "../revert/checks.ts";
+import { saveManifest } from "../revert/manifest.ts";
 import type { StoredPlanFacts } from "../rows.ts";
 import { serializeListedChoice } from "../selection/listed-choice.ts";
 import { formatLatin1KeyLabel, latin1ToKey, type PlanChoice } from "../selection/selection.ts";
@@ -22,7 +24,10 @@ import { formatPlanNotes, formatQuotedNames, type PlanNotes } from "./plan-notes
 import { type PlannedRecords, planRecords, type RecordSources } from "./plan-records.ts";
 import { findPlanWarnings } from "./plan-warnings.ts";
 
-type Planned = Pick<StoredPlanFacts, "notes" | "missing" | "keys" | "created" | "changes" | "listedAt"> & {
+type Planned = Pick<
+  StoredPlanFacts,
+  "notes" | "missing" | "keys" | "created" | "changes" | "listedAt" | "revert"
+> & {
   counts: Record<NewPlanItem["action"], number>;
   warnings: PlanWarning[];
 };
@@ -61,8 +66,21 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
     const wanted = await readSelectedSnapshotData(archive, choice, plan, reading.signal);
     const listCheck = createChangedSinceListedCheck(choice);
     const live = await readSelectedLiveKeys(reading, choice, wanted, plan);
+    const { folder } = choice;
+    if (folder !== null) await assertRevertIsSafe(reading, { folder, origin: route.origin, wanted, live });
     const keys = await planKeys({ choice, wanted, live, listCheck }, addItem);
-    const keptDeletions = await planDeletions({ reading, listCheck }, choice.deletions, plan, addItem);
+    const deletions = {
+      ...choice.deletions,
+      keys: [...choice.deletions.keys, ...live.additions.names.map(latin1ToKey)],
+    };
+    const keptDeletions = await planDeletions({ reading, listCheck }, deletions, plan, addItem);
+    const revert =
+      folder === null
+        ? null
+        : {
+            manifestAt: await saveManifest(wanted.keys, plan),
+            locks: keys.notes.locks.length + live.additions.locks,
+          };
     const records = await planRecords({ reading, nowMs, readLiveAcls, listCheck }, choice, wanted, plan);
     for (const item of records.items) await addItem(item);
     const warnings = await findPlanWarnings({
@@ -106,6 +124,7 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
       ]),
       warnings,
       listedAt,
+      revert,
       changes: changes.summarize(),
       keys: { written: keys.written.length, all: wanted.allKeys },
       created: {

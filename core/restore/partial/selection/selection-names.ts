@@ -8,6 +8,7 @@ import { describePlanWrites, formatPlanItems, type PlanWrites } from "../sentenc
 export function formatSelectionNames(selections: readonly PlannedSelection[]): string[] {
   return selections.map((selection) => {
     if ("differences" in selection) return toShortPrintableLine(selection.differences);
+    if ("folder" in selection) return `${toShortPrintableLine(selection.folder)}*`;
     if ("keyId" in selection)
       return toShortPrintableLine(Buffer.from(selection.keyId, "base64url").toString("utf8"));
     if ("prefix" in selection)

@@ -61,6 +61,8 @@ export type PlanChoice = {
   listedIndexes: ReadonlyMap<string, number>;
   /** Each key and record that the user has selected in that list. null: the plan isn't from a list. */
   listed: readonly PartialRestoreSelection[] | null;
+  /** The folder of a revert, which is its only prefix. null: the plan isn't one. */
+  folder: string | null;
 };
 
 /** What the snapshot doesn't have, and the user has chosen to delete. */
@@ -68,9 +70,13 @@ export type Deletions = { keys: readonly Buffer[]; configEntries: readonly strin
 
 export const toKindAndIdentity = (kind: string, identity: string): string => `${kind}:${identity}`;
 
-/** Whether it names keys or records itself, and not a group of a list of differences. */
+/** Whether it names keys or records itself, and not a group of a list of differences or the folder of a revert. */
 export const isDirectSelection = (selection: PlannedSelection): selection is PartialRestoreSelection =>
-  !("differences" in selection);
+  !("differences" in selection || "folder" in selection);
+
+/** @returns null if the plan isn't a revert. */
+export const findRevertedFolder = (selections: readonly PlannedSelection[]): string | null =>
+  selections.find((selection) => "folder" in selection)?.folder ?? null;
 
 export const hasAclSelection = (selections: readonly PlannedSelection[]): boolean =>
   selections.some((selection) => "kind" in selection && isAclKind(selection.kind));
@@ -120,8 +126,14 @@ export function toPlanChoice(
     deletions: { keys: [], configEntries: [] },
     listedIndexes: new Map(),
     listed: null,
+    folder: null,
   };
 }
+
+export const toRevertChoice = (folder: string): PlanChoice => ({
+  ...toPlanChoice([{ prefix: folder }]),
+  folder: keyToLatin1(Buffer.from(folder)),
+});
 
 const isPartOfLoss = (loss: LossRecords, record: SelectedRecord): boolean =>
   findRecordOwner(record) === "issuer" ? loss.hasIssuedTokens : loss.hasRecord(record.kind, record.identity);

@@ -1,0 +1,303 @@
+import { execFile } from "node:child_process";
+import { chmodSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import fc from "fast-check";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { createTokenInProcess } from "#testing/command-in-process.ts";
+import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { callConsul } from "#testing/consul-http.ts";
+import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
+import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
+import {
+  deleteTree,
+  readTree,
+  type StoredKey,
+  writeKeys,
+} from "#testing/fixtures/partial-restore-fixture.ts";
+import { isSoaking } from "#testing/seed.ts";
+import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
+
+let consul: SingleServer;
+let proxy: FaultProxy;
+let server: ServerProcess;
+let fixture: CommandFixture;
+
+beforeAll(async () => {
+  [consul, fixture] = await Promise.all([startConsulServer({ acl: true, dev: true }), openCommandFixture()]);
+  proxy = await startFaultProxy({ target: consul.target().httpAddress });
+  server = await startServerProcess({
+    CONSUL_HTTP_ADDR: proxy.address,
+    CONSUL_HTTP_TOKEN: consul.target().token ?? "",
+    SNAPKEEP_RESTORE_APPROVAL: "second-person",
+  });
+});
+afterEach(() => proxy.clear());
+afterAll(async () => {
+  await Promise.all([server?.stop(), fixture?.close()]);
+  await Promise.all([proxy?.stop(), consul?.stop()]);
+});
+
+const write = (values: Record<string, string>) =>
+  writeKeys(
+    consul.target(),
+    Object.entries(values).map(([key, value]) => ({ key, value })),
+  );
+const toContents = (keys: Iterable<[string, StoredKey]>) =>
+  [...keys].map(([key, { value, flags }]) => [key, value.toString(), flags]);
+const readContents = async (folder: string) => toContents(await readTree(consul.target(), folder));
+const listPath = (folder: string) => new RegExp(`^/v1/kv/${folder}\\?recurse`);
+
+async function openPipeline(folder: string) {
+  const flags = ["--cluster", "default", "--datacenter", "dc1", "--folder", folder];
+  const token = await createTokenInProcess(server.dataFolder, "folder", flags);
+  const env = { SNAPKEEP_ADDR: server.origin, SNAPKEEP_TOKEN: token };
+  const run = (...args: string[]) => fixture.runHere(args, { env });
+  return {
+    env,
+    run,
+    take: async (): Promise<string> => (await run("take")).out.trim(),
+    revert: (id: string) => run("revert", folder, "--to", id, "--reason", "smoke test failed", "--yes"),
+  };
+}
+
+it.each([3, 2_000])(
+  "the README's two lines roll back %i keys with approvals on, while other teams write",
+  async (count) => {
+    const folder = "config/prod/orders/";
+    const toValues = (prefix: string, value: string) =>
+      Object.fromEntries(Array.from({ length: count }, (_, at) => [`${folder}${prefix}${at}`, value]));
+    await deleteTree(consul.target(), folder);
+    await write({ ...toValues("kept-", "old"), [`${folder}flags/legacy`]: "true" });
+    const before = await readContents(folder);
+    const { env } = await openPipeline(folder);
+    const deployed = Object.entries({ ...toValues("kept-", "new"), ...toValues("added-", "new") });
+    const requests = [[{ KV: { Verb: "delete", Key: `${folder}flags/legacy` } }] as object[]];
+    for (let from = 0; from < deployed.length; from += 64)
+      requests.push(
+        deployed
+          .slice(from, from + 64)
+          .map(([Key, value]) => ({ KV: { Verb: "set", Key, Value: btoa(value) } })),
+      );
+    const { httpAddress, token } = consul.target();
+    const programs = {
+      snapkeep: `#!/bin/sh\nexec "${process.execPath}" "${fixture.folder}/snapkeep.mjs" "$@"`,
+      deploy: `#!/bin/sh\nexec "${process.execPath}" deploy.mjs`,
+      smoke: "#!/bin/sh\nexit 1",
+      "deploy.mjs": `for (const operations of ${JSON.stringify(requests)})
+      await fetch("${httpAddress}/v1/txn", { method: "PUT", headers: { "X-Consul-Token": "${token}" }, body: JSON.stringify(operations) });`,
+    };
+    for (const [name, text] of Object.entries(programs)) {
+      await fixture.write(name, text);
+      chmodSync(path.join(fixture.folder, name), 0o755);
+    }
+    const [lines = ""] = /^id=\$\(snapkeep take.*\n.*$/m.exec(readFileSync("README.md", "utf8")) ?? [];
+
+    let isRunning = true;
+    const pipeline = new Promise<{ code: unknown; out: string }>((resolve) => {
+      const variables = {
+        ...env,
+        NODE_ENV: "test" as const,
+        PATH: `${fixture.folder}:/usr/bin:/bin`,
+        CI_JOB_URL: "https://ci.example/43",
+      };
+      execFile("sh", ["-c", lines], { cwd: fixture.folder, env: variables }, (error, out, errors) => {
+        isRunning = false;
+        resolve({ code: error?.code, out: out + errors });
+      });
+    });
+    const others: Record<string, string> = {};
+    for (let round = 0; isRunning; round += 1) {
+      const values = {
+        "config/prod/orders-admin/beat": `${round}`,
+        [`config/prod/shop/${count}-${round % 50}`]: `${round}`,
+      };
+      await write(values);
+      Object.assign(others, values);
+    }
+
+    expect(await pipeline).toEqual({
+      code: 1,
+      out: expect.stringMatching(/config\/prod\/orders\/ in default\/dc1 matches s-/),
+    });
+    expect(await readContents(folder)).toEqual(before);
+    const contents = await readContents("config/prod/");
+    expect(Object.fromEntries(contents)).toMatchObject(others);
+  },
+);
+
+describe("snapkeep log and revert", () => {
+  it("print the steps with their values, and the plan, which needs --yes", async () => {
+    await write({
+      "shop/level": "info",
+      "shop/flags/old": "true",
+      "shop/url": "postgres://app:hunter2secret@old/db",
+    });
+    const { run, take, revert } = await openPipeline("shop/");
+    const id = await take();
+    await deleteTree(consul.target(), "shop/flags/");
+    await write({ "shop/flags/new": "true", "shop/url": "postgres://app:hunter2secret@new/db" });
+    const deployId = (await run("take", "--note", "orders \u001b[31m43")).out.trim();
+    await write({ "shop/level": "debug" });
+
+    const log = await run("log", "shop/", "--values");
+    expect(log.code).toBe(0);
+    expect(
+      log.out
+        .replaceAll(/^\d\d:\d\d/gm, "14:36")
+        .split("\n")
+        .filter((line) => !/^\d{4}-/.test(line))
+        .slice(0, 5),
+      log.out,
+    ).toEqual([
+      "now    ~ level  info → debug",
+      `14:36  ${deployId}  "orders \\e[31m43"`,
+      "       + flags/new  true",
+      "       - flags/old  true",
+      "       ~ url  postgres://app:••••••••@old/db → postgres://app:••••••••@new/db",
+    ]);
+    const deployed = await readContents("shop/");
+    expect(
+      await fixture.run(["revert", "shop/", "--to", id], { env: (await openPipeline("shop/")).env }),
+    ).toMatchObject({
+      code: 1,
+      out: "+ flags/old\n~ level\n~ url\n- flags/new\n",
+      errors: expect.stringContaining("Nothing was written"),
+    });
+    expect(await readContents("shop/")).toEqual(deployed);
+    expect((await revert(id)).code).toBe(0);
+    expect(await revert(id)).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/^shop\/ in default\/dc1 matches/),
+    });
+    expect((await run("log", "shop/")).out).toMatch(
+      /api:test-folder reverted 4 keys to .*: "smoke test failed"/,
+    );
+  });
+
+  it("name every key with --all, and otherwise say how many they leave out", async () => {
+    await write({ "many/first": "1" });
+    const { run, take } = await openPipeline("many/");
+    const id = await take();
+    await write(Object.fromEntries(Array.from({ length: 1_200 }, (_, at) => [`many/${at}`, "1"])));
+    await take();
+    for (const args of [
+      ["log", "many/"],
+      ["revert", "many/", "--to", id],
+    ]) {
+      expect((await run(...args)).out).toContain("and 1,100 more");
+      expect((await run(...args, "--all")).out.match(/[+-] \d+$/gm)).toHaveLength(1_200);
+    }
+  });
+
+  it("exit with 1 while an approval is pending, with 2 if they are refused, and with 3 if the result is unknown", async () => {
+    await write({ "codes/a": "1" });
+    const { run, take, revert } = await openPipeline("codes/");
+    const id = await take();
+    await write({ "codes/b": "1" });
+    const other = await openPipeline("codes/");
+    expect(await other.revert(id)).toMatchObject({
+      code: 1,
+      errors: expect.stringContaining("someone else must approve"),
+    });
+    expect(await readContents("codes/")).toHaveLength(2);
+
+    for (const [args, text] of [
+      [["log", "codes"], "Did you mean codes/?"],
+      [["log", "shop/"], "This token can only"],
+      [["log", "codes/", "--cluster", "staging"], "This cluster doesn't exist"],
+      [["revert", "codes/", "--to", ""], "--to is required"],
+      [["revert", "codes/", "--to", id, "--yes"], "--yes needs --reason"],
+      [["revert", "codes/", "--to", "14:30"], "a time with its zone"],
+      [["revert", "codes/none/", "--to", id], "no keys in this folder"],
+      [["take", "--pin"], "can't use --pin"],
+      [["take", "--datacenter", "dc2"], "This token can only"],
+    ] as const)
+      expect(await run(...args), text).toMatchObject({
+        code: 2,
+        out: "",
+        errors: expect.stringContaining(text),
+      });
+
+    const planned = await proxy.hold("answer", { path: listPath("codes/"), times: 1 });
+    const reverting = revert(id);
+    await planned.reached;
+    await proxy.use({ kind: "answer-at-once", status: 500, text: "no list" }, { path: listPath("codes/") });
+    planned.release();
+    expect(await reverting).toMatchObject({
+      code: 3,
+      errors: expect.stringContaining("unknown whether the folder matches"),
+    });
+  });
+
+  it("wait for another restore", async () => {
+    await write({ "first/a": "1", "second/a": "1" });
+    const first = await openPipeline("first/");
+    const second = await openPipeline("second/");
+    const ids = [await first.take(), await second.take()];
+    await write({ "first/a": "2", "second/a": "2" });
+    const planned = await proxy.hold("answer", { path: listPath("first/"), times: 1 });
+    const toArgs = (folder: string, id = "") => ["revert", folder, "--to", id, "--reason", "a test", "--yes"];
+    const firstRun = fixture.run(toArgs("first/", ids[0]), { env: first.env });
+    await planned.reached;
+    const compared = await proxy.hold("answer", { path: listPath("first/") });
+    planned.release();
+    await compared.reached;
+    const secondRun = fixture.start(toArgs("second/", ids[1]), { env: second.env });
+    secondRun.child.stderr.on("data", (text: Buffer) => text.includes("keeps trying") && compared.release());
+    expect([(await firstRun).code, (await secondRun.ended).code]).toEqual([0, 0]);
+  });
+});
+
+it("a revert changes nothing outside its folder, and exits with 0 exactly if the folder matches", async () => {
+  const folder = "p/a/";
+  // The neighbours only differ from the folder's own names by a slash or a character.
+  const prefixes = [folder, folder, folder, "p/a", "p/a-", "p/a0", "p/", "/p/a/", "p//a/", "P/a/", "q/p/a/"];
+  const names = ["", "x", "x/", "x/y", "/x", "../b", "./x", "ü", "a b", "%2F", "?cas=0"];
+  const key = fc
+    .tuple(fc.constantFrom(...prefixes), fc.constantFrom(...names))
+    .map((parts) => parts.join(""));
+  const value = fc.option(
+    fc.record({ value: fc.constantFrom("", "1", "2"), flags: fc.constantFrom("0", "18446744073709551615") }),
+    { freq: 3 },
+  );
+  const edits = (maxLength: number) => fc.array(fc.tuple(key, value), { maxLength, size: "max" });
+  async function applyEdits(list: [string, { value: string; flags: string } | null][]): Promise<void> {
+    for (const [name, state] of list)
+      await (state === null
+        ? callConsul(consul.target(), "PUT", "/v1/txn", [{ KV: { Verb: "delete", Key: name } }])
+        : writeKeys(consul.target(), [{ key: name, ...state }])
+      ).catch((error: Error) => {
+        // Newer versions of Consul refuse some of these names.
+        if (!/invalid key/i.test(error.message)) throw error;
+      });
+  }
+  const readOutside = async () =>
+    [...(await readTree(consul.target()))].filter(([name]) => !name.startsWith(folder));
+  const codes = new Set<number | null>();
+  await fc.assert(
+    fc.asyncProperty(edits(30), edits(30), edits(4), async (initial, deployed, late) => {
+      await deleteTree(consul.target(), "");
+      await write({ [`${folder}version`]: "1" });
+      await applyEdits(initial);
+      const wanted = await readContents(folder);
+      const { take, revert } = await openPipeline(folder);
+      const id = await take();
+      await write({ [`${folder}version`]: "2" });
+      await applyEdits(deployed);
+      const planned = await proxy.hold("answer", { path: listPath(folder), times: 1 });
+      const reverting = revert(id);
+      await planned.reached;
+      await applyEdits(late);
+      const outside = await readOutside();
+      planned.release();
+      const { code, errors } = await reverting;
+      codes.add(code);
+      expect(await readOutside()).toEqual(outside);
+      expect(code, errors).toBe(isDeepStrictEqual(await readContents(folder), wanted) ? 0 : 1);
+      if (!late.some(([name]) => name.startsWith(folder))) expect(code, errors).toBe(0);
+    }),
+    { numRuns: 20, endOnFailure: !isSoaking },
+  );
+  if (!isSoaking) expect([...codes].sort()).toEqual([0, 1]);
+});

@@ -1,0 +1,120 @@
+import { formatByteSize, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { formatUtcMinute, formatUtcShort, toUtcDayKey } from "#core/kernel/text/time-text.ts";
+import type {
+  ChangedFolderKey,
+  FolderChanges,
+  FolderLog,
+  FolderNowStep,
+  FolderRestoreRow,
+  FolderSnapshotRow,
+} from "#core/restore/folders/contract.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
+import { describeUnprintedKeys, formatFolderDatacenter, formatKeyInFolder } from "./folder-text.ts";
+
+type ShownValue = NonNullable<NonNullable<ChangedFolderKey["values"]>["after"]>;
+
+const signs = { added: "+", changed: "~", written: "~", removed: "-" };
+const timeColumnChars = 7;
+const valueCharsMax = 80;
+/** How much of an unchanged start stays before the first difference. */
+const contextChars = 20;
+
+const quote = (text: string): string => `"${escapeForTerminal(text)}"`;
+
+function decodeValue({ entry, value }: ShownValue): string {
+  if (value.state === "closed") return "(redacted)";
+  if (value.form === "binary") return `(binary, ${formatByteSize(entry.valueBytes)})`;
+  return (
+    Buffer.from(value.state === "open" ? value.base64 : value.maskedBase64, "base64").toString() || "(empty)"
+  );
+}
+
+/** A long value starts shortly before its first difference. */
+function formatValues({ before, after }: NonNullable<ChangedFolderKey["values"]>): string {
+  const texts = [before, after].filter((side) => side !== null).map(decodeValue);
+  const [first = "", second = ""] = texts;
+  let sharedChars = 0;
+  while (sharedChars < first.length && first[sharedChars] === second[sharedChars]) sharedChars += 1;
+  const isLong = first !== second && texts.some(({ length }) => length > valueCharsMax);
+  const start = isLong ? Math.max(0, sharedChars - contextChars) : 0;
+  const cutValue = (text: string): string =>
+    `${start > 0 ? "…" : ""}${escapeForTerminal(text.slice(start, start + valueCharsMax))}${text.length > start + valueCharsMax ? "…" : ""}`;
+  const hasNewFlags = before !== null && after !== null && before.entry.flags !== after.entry.flags;
+  return `${texts.map(cutValue).join(" → ")}${hasNewFlags ? `  (flags ${before.entry.flags} → ${after.entry.flags})` : ""}`;
+}
+
+function formatChanges({ counts, keys, valuesProblem }: FolderChanges, folder: string): string[] {
+  const lines = keys.map(({ change, text, values }) => {
+    const name = `${signs[change]} ${formatKeyInFolder(text, folder)}${change === "written" ? " (written)" : ""}`;
+    return values === null ? name : `${name}  ${formatValues(values)}`;
+  });
+  const unprinted = counts.added + counts.changed + counts.written + counts.removed - keys.length;
+  if (unprinted > 0) lines.push(describeUnprintedKeys(unprinted));
+  if (valuesProblem !== null) lines.push(`Could not read the values. ${escapeForTerminal(valuesProblem)}`);
+  return lines;
+}
+
+function formatNow(now: FolderNowStep, folder: string, nowMs: number): string[] {
+  if (now.problem !== null) return [`Could not compare the live folder. ${escapeForTerminal(now.problem)}`];
+  const lines = formatChanges(now, folder);
+  return lines.length > 0
+    ? lines
+    : [`Same as ${now.before?.snapshotId} (${formatUtcShort(now.before?.takenAt, nowMs)})`];
+}
+
+function formatSnapshot(row: FolderSnapshotRow, folder: string): string[] {
+  const heading = row.note ? `${row.id}  ${quote(row.note)}` : row.id;
+  if (row.before !== null) return [heading, ...formatChanges(row, folder)];
+  return [
+    heading,
+    `${formatCountWithNoun(row.keyCount, "key")}, and no earlier snapshot to compare them with`,
+  ];
+}
+
+function describeRestore(row: FolderRestoreRow, nowMs: number): string {
+  const keys = formatCountWithNoun(row.keyCount ?? 0, "key");
+  const snapshot = row.snapshotTakenAt === null ? "a snapshot" : formatUtcShort(row.snapshotTakenAt, nowMs);
+  const actions = {
+    full: `restored the whole datacenter to ${snapshot}`,
+    partial: `restored ${keys}`,
+    revert: `reverted ${keys} to ${snapshot}`,
+    undo: `undid the restore of ${keys}`,
+  };
+  const action = `${actions[row.kind]}${row.isComplete ? "" : " (incomplete)"}`;
+  return `${escapeForTerminal(row.byName ?? "someone")} ${action}${row.reason ? `: ${quote(row.reason)}` : ""}`;
+}
+
+/** @returns a function for the lines of each page. An earlier day starts with its date. */
+export function createLogFormatter(nowMs: number): (page: FolderLog) => string[] {
+  let day = toUtcDayKey(nowMs);
+  const addTimeColumn = (time: string, lines: readonly string[]): string[] =>
+    lines.map((line, at) => `${(at === 0 ? time : "").padEnd(timeColumnChars)}${line}`);
+
+  function formatRow(row: FolderLog["rows"][number], folder: string): string[] {
+    if (row.type === "snapshot") return formatSnapshot(row, folder);
+    if (row.type === "restore") return [describeRestore(row, nowMs)];
+    return [`${formatCountWithNoun(row.count, "snapshot")} could not be read`];
+  }
+
+  return ({ now, rows, folder }) => [
+    ...(now === null ? [] : addTimeColumn("now", formatNow(now, folder, nowMs))),
+    ...rows.flatMap((row) => {
+      const dayLines = toUtcDayKey(row.at) === day ? [] : [toUtcDayKey(row.at)];
+      day = toUtcDayKey(row.at);
+      return [...dayLines, ...addTimeColumn(formatUtcMinute(row.at), formatRow(row, folder))];
+    }),
+  ];
+}
+
+/** What the log covers, and what it doesn't. */
+export function describeLogEnd(log: FolderLog, since: string): string {
+  const locks = log.now?.locks ?? 0;
+  const sentences = [
+    `${log.folder} in ${formatFolderDatacenter(log)}, from ${formatCountWithNoun(log.snapshots, "snapshot")}. Times are UTC.`,
+    log.hasEarlier && `There are earlier ones than --since ${since}.`,
+    locks > 0 && `${formatCountWithNoun(locks, "lock is", "locks are")} left out.`,
+    log.unchecked > 0 &&
+      `In ${formatCountWithNoun(log.unchecked, "snapshot")}, a write that kept the value's length wouldn't show. Use a shorter --since.`,
+  ];
+  return escapeForTerminal(sentences.filter(Boolean).join(" "));
+}

@@ -1,0 +1,71 @@
+import type { FolderChanges, FolderLog } from "#core/restore/folders/contract.ts";
+import { nowStepId } from "#core/restore/folders/names.ts";
+import { parseArguments, parseFormatFlag } from "../arguments.ts";
+import { logCommand } from "../commands/server.ts";
+import { type ExitCode, exitCodes } from "../exit.ts";
+import type { CommandIo } from "../io.ts";
+import { chooseFolderDatacenter } from "./choose-datacenter.ts";
+import { connectToServer } from "./connect.ts";
+import { requireFolderArgument } from "./folder-text.ts";
+import { createLogFormatter, describeLogEnd } from "./log-text.ts";
+import { retryWhileBusy } from "./waiting.ts";
+
+type ReadPage = (position: { step?: string; cursor?: string }) => Promise<FolderLog>;
+
+/** `snapkeep log`. Secrets inside values are always redacted, because a pipeline's log is widely read. */
+export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+  const { values: flags, positionals } = parseArguments(args, logCommand.flags);
+  const folder = requireFolderArgument(positionals);
+  const isJson = parseFormatFlag(flags, logCommand.flags) === "json";
+  const { since = "24h", values = false } = flags;
+  const api = connectToServer(flags);
+  const input = {
+    ...(await chooseFolderDatacenter(api, flags)),
+    folder,
+    since,
+    values,
+    masked: true,
+    limit: 200,
+  };
+  const readPage: ReadPage = (position) => {
+    const fields = Object.entries({ ...input, ...position }).filter(([, value]) => value !== undefined);
+    const query = new URLSearchParams(fields.map(([name, value]) => [name, String(value)]));
+    return retryWhileBusy(io, () => api<FolderLog>(`/folders/log?${query}`));
+  };
+  const formatPage = createLogFormatter(Date.now());
+  let log: FolderLog | null = null;
+  do {
+    const page: FolderLog = await readPage(log?.nextCursor ? { cursor: log.nextCursor } : {});
+    if (flags.all === true) await addRemainingKeys(page, readPage);
+    if (!isJson) for (const line of formatPage(page)) await io.out.write(`${line}\n`);
+    await io.out.flush();
+    log = log === null ? page : joinPages(log, page);
+  } while (log.nextCursor !== null);
+  if (isJson) await io.out.write(`${JSON.stringify(log)}\n`);
+  else await io.errors.write(`${describeLogEnd(log, since)}\n`);
+  return exitCodes.fine;
+}
+
+const joinPages = (log: FolderLog, page: FolderLog): FolderLog => ({
+  ...page,
+  now: log.now,
+  rows: [...log.rows, ...page.rows],
+  snapshots: log.snapshots + page.snapshots,
+  unchecked: log.unchecked + page.unchecked,
+});
+
+async function addRemainingKeys({ now, rows }: FolderLog, readPage: ReadPage): Promise<void> {
+  async function completeStep(step: string, changes: FolderChanges): Promise<void> {
+    while (changes.keysCursor !== null) {
+      const page = await readPage({ step, cursor: changes.keysCursor });
+      const more = page.now ?? page.rows.find((row) => row.type === "snapshot");
+      // The step then says how many keys it doesn't name.
+      if (more === undefined || more.keys.length === 0) return;
+      changes.keys.push(...more.keys);
+      changes.keysCursor = more.keysCursor;
+      changes.valuesProblem ??= more.valuesProblem;
+    }
+  }
+  if (now !== null) await completeStep(nowStepId, now);
+  for (const row of rows) if (row.type === "snapshot") await completeStep(row.id, row);
+}

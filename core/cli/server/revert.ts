@@ -1,0 +1,166 @@
+import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { formatUtcShort } from "#core/kernel/text/time-text.ts";
+import type { FolderRevert } from "#core/restore/folders/contract.ts";
+import { countWrites, transactionOpsMax } from "#core/restore/partial/names.ts";
+import { parseArguments, parseFormatFlag } from "../arguments.ts";
+import { revertCommand } from "../commands/server.ts";
+import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
+import { askOnTerminal, hasTerminal } from "../terminal/ask.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
+import { chooseFolderDatacenter } from "./choose-datacenter.ts";
+import { connectToServer, type ServerApi } from "./connect.ts";
+import {
+  describeUnprintedKeys,
+  formatFolderDatacenter,
+  formatKeyInFolder,
+  printedKeysMax,
+  requireFolderArgument,
+} from "./folder-text.ts";
+import { pollUntilEnded, retryWhileBusy } from "./waiting.ts";
+
+type Session = { api: ServerApi; io: CommandIo };
+type RevertEnd = { revert: FolderRevert; code: ExitCode; text: string };
+
+const signs = { create: "+", update: "~", delete: "-", unchanged: " " };
+
+const toRevertPath = (id: string): string => `/folders/reverts/${encodeURIComponent(id)}`;
+
+/** `snapkeep revert`. Its exit code is only 0 if Snapkeep has listed the whole folder, and found no difference. */
+export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
+  const { values, positionals } = parseArguments(args, revertCommand.flags);
+  const folder = requireFolderArgument(positionals);
+  const isJson = parseFormatFlag(values, revertCommand.flags) === "json";
+  const { to = "", reason = "", yes = false } = values;
+  if (to.trim() === "")
+    throw new UsageError("--to is required: a snapshot's ID, an age such as 2h, or a time.");
+  if (yes && reason.trim() === "") throw new UsageError("--yes needs --reason, which the audit log records.");
+  const api = connectToServer(values);
+  const session = { api, io };
+  const input = { ...(await chooseFolderDatacenter(api, values)), folder, to };
+  const { id } = await retryWhileBusy(io, () => api<{ id: string }>("/folders/reverts", input));
+  const plan = await waitWhileRunning(session, id, values.all === true);
+  if (plan instanceof RequestFailed) throw plan;
+  if (!isJson && plan.state === "planned") await printPlan(plan, io);
+  const { revert, code, text } =
+    findEndWithoutWrites(plan) ?? (await confirmAndApply(session, plan, { reason, yes }));
+  if (isJson) await io.out.write(`${JSON.stringify(revert)}\n`);
+  else if (code === exitCodes.fine) await io.out.write(`${escapeForTerminal(text)}\n`);
+  await io.out.flush();
+  if (code !== exitCodes.fine) await printToStderr(io, escapeForTerminal(text));
+  return code;
+}
+
+/** @param needsAllKeys otherwise it only has the first ones. */
+function waitWhileRunning(
+  { api }: Session,
+  id: string,
+  needsAllKeys = false,
+): Promise<FolderRevert | RequestFailed> {
+  return pollUntilEnded(async () => {
+    const revert = await api<FolderRevert>(`${toRevertPath(id)}?limit=${printedKeysMax}`);
+    if (revert.state === "planning" || revert.state === "applying") return null;
+    while (needsAllKeys && revert.nextCursor !== null) {
+      const query = new URLSearchParams({ limit: "500", cursor: revert.nextCursor });
+      const page = await api<FolderRevert>(`${toRevertPath(id)}?${query}`);
+      revert.rows.push(...page.rows);
+      revert.nextCursor = page.nextCursor;
+    }
+    return revert;
+  });
+}
+
+async function printPlan({ rows, counts, folder, locks }: FolderRevert, io: CommandIo): Promise<void> {
+  for (const { action, text } of rows)
+    await io.out.write(`${signs[action]} ${formatKeyInFolder(text, folder)}\n`);
+  const writeCount = countWrites(counts);
+  if (writeCount > rows.length) await io.out.write(`${describeUnprintedKeys(writeCount - rows.length)}\n`);
+  await io.out.flush();
+  const sentences = [
+    writeCount > transactionOpsMax &&
+      `${formatCount(counts.create)} to create, ${formatCount(counts.update)} to update, ${formatCount(counts.delete)} to delete. More than ${transactionOpsMax} writes aren't atomic.`,
+    locks > 0 && `${formatCountWithNoun(locks, "lock is", "locks are")} left alone, and not compared.`,
+  ];
+  for (const sentence of sentences) if (sentence) await io.errors.write(`${sentence}\n`);
+  await io.errors.flush();
+}
+
+function describeMatch(revert: FolderRevert, verb: string): string {
+  const { folder, snapshotId, snapshotTakenAt } = revert;
+  return `${folder} in ${formatFolderDatacenter(revert)} ${verb} ${snapshotId} (${formatUtcShort(snapshotTakenAt, Date.now())} UTC)`;
+}
+
+function describeDifferences(revert: FolderRevert): string {
+  const { count, names } = revert.missing;
+  const more = count > names.length ? ` and ${formatCount(count - names.length)} more` : "";
+  return `${describeMatch(revert, "differs from")}${count === 0 ? "" : `: ${names.join(", ")}${more}`}.`;
+}
+
+/** @returns null if there is something to write. */
+function findEndWithoutWrites(revert: FolderRevert): RevertEnd | null {
+  if (revert.state !== "planned") return judgeRevert(revert, exitCodes.wrongUse);
+  if (countWrites(revert.counts) > 0) return null;
+  return revert.missing.count === 0
+    ? { revert, code: exitCodes.fine, text: `${describeMatch(revert, "matches")}.` }
+    : {
+        revert,
+        code: exitCodes.found,
+        text: `${describeDifferences(revert)} Consul's API can't write these keys.`,
+      };
+}
+
+/** @param failedCode for a revert that wrote nothing. */
+function judgeRevert(revert: FolderRevert, failedCode: ExitCode): RevertEnd {
+  const { id, state, outcomeText } = revert;
+  if (state === "applied")
+    return { revert, code: exitCodes.fine, text: `${describeMatch(revert, "matches")}.` };
+  if (state === "partial") return { revert, code: exitCodes.found, text: describeDifferences(revert) };
+  if (state === "failed") return { revert, code: failedCode, text: outcomeText ?? "Nothing was written." };
+  return {
+    revert,
+    code: exitCodes.unproven,
+    text: `The revert ${id} is ${state}. ${outcomeText ?? ""}`.trim(),
+  };
+}
+
+/** @returns the reason. null: the user doesn't want it, or can't be asked. */
+async function askForConfirmation(io: CommandIo, plan: FolderRevert, reason: string): Promise<string | null> {
+  if (!hasTerminal()) return null;
+  const action = plan.approvalText === null ? "Revert it?" : `${plan.approvalText} Ask for approval?`;
+  const question = `${escapeForTerminal(describeMatch(plan, "differs from"))}. ${action} [y/N] `;
+  if (!/^y(?:es)?$/i.test(await askOnTerminal(io, question))) return null;
+  return reason.trim() === "" ? askOnTerminal(io, "Reason, for the audit log: ") : reason;
+}
+
+async function confirmAndApply(
+  session: Session,
+  plan: FolderRevert,
+  flags: { reason: string; yes: boolean },
+): Promise<RevertEnd> {
+  const { api, io } = session;
+  const { id } = plan;
+  const reason = flags.yes ? flags.reason : await askForConfirmation(io, plan, flags.reason);
+  if (reason === null) {
+    const text = `${describeMatch(plan, "differs from")}. Nothing was written. To revert it, add --reason and --yes.`;
+    return { revert: plan, code: exitCodes.found, text };
+  }
+  const answer = await retryWhileBusy(io, () =>
+    api<{ waiting: boolean }>(`${toRevertPath(id)}/apply`, { reason }),
+  ).catch((error: unknown) => {
+    // Without an answer, the server may have started it.
+    if (error instanceof RequestFailed && error.isTransient && !error.isBusy) return error;
+    throw error;
+  });
+  const revert = await waitWhileRunning(session, id, plan.rows.length > printedKeysMax);
+  if (revert instanceof RequestFailed)
+    return {
+      revert: plan,
+      code: exitCodes.unproven,
+      text: `The result of the revert ${id} is unknown. ${revert.message}`,
+    };
+  if (revert.state !== "planned") return judgeRevert(revert, exitCodes.found);
+  if (answer instanceof RequestFailed && revert.requestState !== "waiting")
+    return { revert, code: exitCodes.unproven, text: `The revert ${id} hasn't started. ${answer.message}` };
+  const text = `Nothing was written yet. ${revert.approvalText ?? ""} The request for ${id} is on the page Restores, and approving it reverts the folder.`;
+  return { revert, code: exitCodes.found, text };
+}

@@ -1,0 +1,201 @@
+import { z } from "zod";
+import { snapshotSources, snapshotStates, takeInput } from "#core/backup/snapshots/contract.ts";
+import { ageOrTime } from "#core/inspect/changes/contract.ts";
+import { keyNameSchema, maskedInput } from "#core/inspect/contents/contract.ts";
+import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
+import { folderInput } from "#core/kernel/operations/folder-input.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import {
+  partialRestore,
+  partialRestoreItem,
+  partialRestoreItemsInput,
+  plannedValues,
+  requestInput,
+} from "#core/restore/partial/contract.ts";
+import { folderKeyChanges } from "./names.ts";
+
+export * from "./names.ts";
+
+// A folder's token gets these answers. So they have nothing about the rest of the datacenter, and no schema of another
+// feature is used as a whole if it could grow.
+
+const datacenterInput = z.object({
+  clusterId: z
+    .string()
+    .trim()
+    .min(1)
+    .max(200)
+    .optional()
+    .describe("An ID or a name. A folder's token needs none."),
+  datacenter: z.string().trim().min(1).max(200).optional().describe("A folder's token needs none."),
+});
+export type DatacenterInput = z.infer<typeof datacenterInput>;
+export type NamedDatacenter = Datacenter & { clusterName: string };
+const datacenterNames = { clusterName: z.string(), datacenter: z.string() };
+const snapshotMoment = z.object({ snapshotId: z.string(), takenAt: z.string() });
+export const folderObjectRef = z.object({ id: z.string().min(1).max(60) });
+
+export const folderLogInput = datacenterInput.extend({
+  folder: folderInput,
+  since: ageOrTime
+    .optional()
+    .describe("An age such as 24h, or a time with its zone. Default: all snapshots."),
+  values: booleanInput
+    .default(false)
+    .describe("Adds the values, which the audit log records. A page then has at most five steps."),
+  ...maskedInput,
+  step: z
+    .string()
+    .min(1)
+    .max(60)
+    .optional()
+    .describe("Only this step: now, or a snapshot's ID. The cursor is then the step's keysCursor."),
+  cursor: z.string().max(6_000).optional(),
+  limit: z.coerce.number().int().min(1).max(200).default(50).describe("The number of steps in a page."),
+});
+
+const changedKey = keyNameSchema.extend({
+  change: z.enum(folderKeyChanges),
+  /** null: they weren't requested, or `valuesProblem` says why they are missing. */
+  values: plannedValues.nullable(),
+});
+export type ChangedFolderKey = z.infer<typeof changedKey>;
+
+const folderChanges = z.object({
+  /** Exact, however few keys are named. Locks are left out. */
+  counts: z.object({ added: z.number(), changed: z.number(), written: z.number(), removed: z.number() }),
+  /** In the order of their bytes. */
+  keys: z.array(changedKey),
+  /** With `step`, this continues the keys. null: there are no more. */
+  keysCursor: z.string().nullable(),
+  valuesProblem: z.string().nullable(),
+});
+export type FolderChanges = z.infer<typeof folderChanges>;
+
+/** The differences between the latest readable snapshot and the live keys. */
+const nowStep = folderChanges.extend({
+  checkedAt: z.string(),
+  before: snapshotMoment.nullable(),
+  /** How many locks the folder has. They aren't compared. */
+  locks: z.number(),
+  /** Why the folder could not be compared. The counts say nothing then. */
+  problem: z.string().nullable(),
+});
+export type FolderNowStep = z.infer<typeof nowStep>;
+
+/** A snapshot whose folder differs from the one before. One with a note is also listed right before such a step. */
+const snapshotRow = folderChanges.extend({
+  type: z.literal("snapshot"),
+  id: z.string(),
+  at: z.string(),
+  /** The snapshot that it is compared with. null: no earlier one could be read, so its changes are unknown. */
+  before: snapshotMoment.nullable(),
+  /** How many keys the folder has in it, including locks. A revert needs at least one. */
+  keyCount: z.number(),
+  /** Whether the live folder is known to be the same. Only the first page knows that. */
+  isSameAsNow: z.boolean(),
+  /** These three are null for a folder's token, unless it took the snapshot. */
+  note: z.string().nullable(),
+  byName: z.string().nullable(),
+  source: z.enum(snapshotSources).nullable(),
+});
+export type FolderSnapshotRow = z.infer<typeof snapshotRow>;
+
+/** A full restore, or a partial one that wrote in the folder. */
+const restoreRow = z.object({
+  type: z.literal("restore"),
+  kind: z.enum(["full", "partial", "revert", "undo"]),
+  /** For /restores if it is a full one, and otherwise for /recoveries. A folder's token only gets those of reverts. */
+  id: z.string().nullable(),
+  at: z.string(),
+  /** The time of the snapshot that it restored. */
+  snapshotTakenAt: z.string().nullable(),
+  /** How many keys it wrote or deleted in the folder. null for a full restore. */
+  keyCount: z.number().nullable(),
+  /** False: it is still running, did only a part of its work, or its result is unknown. */
+  isComplete: z.boolean(),
+  /** These two are null for a folder's token, unless it applied the revert. */
+  byName: z.string().nullable(),
+  reason: z.string().nullable(),
+});
+export type FolderRestoreRow = z.infer<typeof restoreRow>;
+
+/** Consecutive snapshots that could not be read. The next step includes their changes. */
+const unreadRow = z.object({
+  type: z.literal("unread"),
+  /** The time of the latest one, and of the oldest. */
+  at: z.string(),
+  from: z.string(),
+  count: z.number(),
+});
+export type FolderUnreadRow = z.infer<typeof unreadRow>;
+
+export const folderLog = z.object({
+  folder: z.string(),
+  ...datacenterNames,
+  /** Only on the first page, and for the step `now`. */
+  now: nowStep.nullable(),
+  /** Newest first. */
+  rows: z.array(z.discriminatedUnion("type", [snapshotRow, restoreRow, unreadRow])),
+  nextCursor: z.string().nullable(),
+  /** How many snapshots this page covers. */
+  snapshots: z.number(),
+  /** In how many snapshots of a very large folder a write that keeps the value's length wouldn't be found. */
+  unchecked: z.number(),
+  /** Whether there are snapshots from before `since`. */
+  hasEarlier: z.boolean(),
+});
+export type FolderLog = z.infer<typeof folderLog>;
+
+export const revertInput = datacenterInput.extend({
+  folder: folderInput,
+  to: z
+    .string()
+    .trim()
+    .max(100)
+    .refine(
+      (text) => /^s-\w+$/.test(text) || ageOrTime.safeParse(text).success,
+      "Enter a snapshot's ID, an age such as 2h, or a time with its zone such as 2026-07-23T03:00:00Z",
+    )
+    .describe("A snapshot's ID. An age or a time means the latest verified snapshot at or before then."),
+});
+export const revertPageInput = partialRestoreItemsInput.omit({ show: true });
+export const applyRevertInput = requestInput.omit({ strict: true });
+export const appliedRevert = folderObjectRef.extend({
+  /** Nothing was written, because someone else must approve it. Their approval applies it. */
+  waiting: z.boolean(),
+});
+
+export const folderRevert = z.object({
+  id: z.string(),
+  /** `applied`: the whole folder matched the snapshot afterwards. `partial`: it differed. `interrupted`: that is unknown. */
+  state: partialRestore.shape.state,
+  folder: z.string(),
+  ...datacenterNames,
+  snapshotId: z.string(),
+  snapshotTakenAt: z.string().nullable(),
+  counts: partialRestore.shape.counts,
+  /** How many locks it leaves alone. */
+  locks: z.number(),
+  /** The keys that the plan can't write, and after applying those that differ. Only the first ten are named. */
+  missing: partialRestore.shape.missing.pick({ count: true, names: true }),
+  /** Why the caller needs someone else's approval to apply it, or null. */
+  approvalText: z.string().nullable(),
+  requestState: partialRestore.shape.requestState,
+  outcomeText: z.string().nullable(),
+  /** The keys that it writes or deletes. Empty while it is running. */
+  rows: z.array(keyNameSchema.extend(partialRestoreItem.pick({ action: true, result: true }).shape)),
+  nextCursor: z.string().nullable(),
+});
+export type FolderRevert = z.infer<typeof folderRevert>;
+
+export const folderSnapshotInput = datacenterInput.extend({ note: takeInput.shape.note });
+export const folderSnapshot = z.object({
+  id: z.string(),
+  /** `waiting`: it hasn't started, because other callers can still share it. */
+  state: z.enum(["waiting", ...snapshotStates]),
+  ...datacenterNames,
+  takenAt: z.string().nullable(),
+  failureText: z.string().nullable(),
+});
+export type FolderSnapshot = z.infer<typeof folderSnapshot>;

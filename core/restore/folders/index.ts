@@ -1,0 +1,2 @@
+export { createFolderOperations } from "./operations.ts";
+export { createFolderService } from "./service.ts";

@@ -1,0 +1,51 @@
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import type { ContentsService, Disclosure } from "#core/inspect/contents/index.ts";
+import { errorTable, toAppError } from "#core/kernel/errors.ts";
+import { toFixedError } from "#core/kernel/operations/fixed-error.ts";
+import { type Caller, findFolderToken } from "#core/kernel/operations/operation.ts";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import type { NamedDatacenter } from "../contract.ts";
+
+/** What all parts of one page of the log need to know. */
+export type LogRequest = {
+  dc: NamedDatacenter;
+  folder: string;
+  /** null: the page has no values. */
+  disclosure: Disclosure | null;
+  caller: Caller;
+  subject: AuditSubject;
+};
+export type IndexDeps = {
+  snapshots: Pick<SnapshotService, "findStoredArchiveUnchecked">;
+  contents: Pick<ContentsService, "openExisting">;
+};
+
+/** The log reads each block of an index once. */
+const indexCacheBytes = 256 * 1024;
+
+/** null: it is missing or damaged, or the snapshot has just been deleted. No archive is downloaded for it. */
+export const openLoggedIndex = (
+  { snapshots, contents }: IndexDeps,
+  id: string,
+): Promise<ContentsIndex | null> =>
+  snapshots.findStoredArchiveUnchecked(id).then(
+    (archive) => contents.openExisting(archive, indexCacheBytes),
+    () => null,
+  );
+
+/**
+ * The text for a part of the log that could not be read. A folder's token gets a fixed one, and the audit log the cause.
+ * @throws a bug, and the request to confirm the user's identity.
+ */
+export async function reportLogProblem(
+  audit: AuditService,
+  { caller, subject }: LogRequest,
+  error: unknown,
+): Promise<string> {
+  const failure = toAppError(error);
+  if (!errorTable[failure.code].expected || failure.code === "confirmation_required") throw error;
+  if (findFolderToken(caller) === null || failure.isPublic) return failure.userMessage;
+  await audit.write(subject, "failed", failure.userMessage);
+  return toFixedError(failure).userMessage;
+}

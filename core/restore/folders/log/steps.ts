@@ -1,0 +1,87 @@
+import { ignoreDamagedIndex } from "#core/engine/archive/contents-index/index.ts";
+import { createPublicError } from "#core/kernel/errors.ts";
+import { findFolderToken } from "#core/kernel/operations/operation.ts";
+import type { FolderChanges, FolderSnapshotRow } from "../contract.ts";
+import type { FolderStore, LoggedSnapshot } from "../store.ts";
+import {
+  compareFolderVersions,
+  compareIndexedFolders,
+  countDifferences,
+  type FolderVersions,
+  type KeyPageQuery,
+  readFolderVersions,
+} from "./key-changes.ts";
+import { type LogRequest, openLoggedIndex } from "./request.ts";
+import { noFolderChanges, toFolderChanges, type ValueDeps } from "./values.ts";
+
+export type StepDeps = ValueDeps & { store: FolderStore };
+/** A snapshot that could be read, with the totals of the folder in it. */
+export type ReadSnapshot = LoggedSnapshot & { keys: number; valueBytes: number };
+
+/** Builds the rows of snapshots for one request. */
+export async function createStepReader(deps: StepDeps, request: LogRequest, live: FolderVersions | null) {
+  const { folder, caller } = request;
+  const liveBytes = [...(live?.values() ?? [])].reduce((sum, { valueBytes }) => sum + valueBytes, 0);
+  const ownRequests =
+    caller.kind === "token" && findFolderToken(caller) !== null
+      ? await deps.store.listSnapshotRequests(caller, new Date(0))
+      : null;
+  const ownIds = ownRequests && new Set(ownRequests.map(({ snapshotId }) => snapshotId));
+
+  /** A shared snapshot has the name of the first token that asked for it. */
+  const mayReadNote = ({ id, byName }: LoggedSnapshot): boolean =>
+    ownIds === null || (ownIds.has(id) && byName === caller.name);
+
+  async function isSameAsNow({ id, keys, valueBytes }: ReadSnapshot): Promise<boolean> {
+    if (live === null || keys !== live.size || valueBytes !== liveBytes) return false;
+    const index = await openLoggedIndex(deps, id);
+    const versions = index && (await readFolderVersions(index, folder).catch(ignoreDamagedIndex));
+    return (
+      versions !== null &&
+      countDifferences(compareFolderVersions(versions, live, { after: "", limit: 0 })) === 0
+    );
+  }
+
+  return {
+    hasReadableNote: (snapshot: LoggedSnapshot): boolean => snapshot.note !== "" && mayReadNote(snapshot),
+
+    /** @throws AppError `conflict` if an index is gone, which could be read a moment ago. */
+    async readChanges(
+      before: LoggedSnapshot,
+      after: LoggedSnapshot,
+      query: KeyPageQuery,
+    ): Promise<FolderChanges> {
+      const earlierIndex = await openLoggedIndex(deps, before.id);
+      const laterIndex = await openLoggedIndex(deps, after.id);
+      const page =
+        earlierIndex &&
+        laterIndex &&
+        (await compareIndexedFolders([earlierIndex, laterIndex], folder, query).catch(ignoreDamagedIndex));
+      if (page === null)
+        throw createPublicError(
+          "conflict",
+          `Snapshot ${before.id} or ${after.id} can't be read any more. Try again.`,
+        );
+      return toFolderChanges(deps, request, { before, after }, page);
+    },
+
+    async toRow(
+      snapshot: ReadSnapshot,
+      before: LoggedSnapshot | undefined,
+      changes = noFolderChanges,
+    ): Promise<FolderSnapshotRow> {
+      const { id, takenAt, keys, note, byName, source } = snapshot;
+      return {
+        type: "snapshot",
+        id,
+        at: takenAt.toISOString(),
+        before:
+          before === undefined ? null : { snapshotId: before.id, takenAt: before.takenAt.toISOString() },
+        ...changes,
+        keyCount: keys,
+        isSameAsNow: await isSameAsNow(snapshot),
+        ...(mayReadNote(snapshot) ? { note, byName, source } : { note: null, byName: null, source: null }),
+      };
+    },
+  };
+}

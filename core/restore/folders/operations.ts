@@ -1,0 +1,174 @@
+import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
+import { chooseSecretDisclosure, toAuditOutcomeIfDisclosed } from "#core/inspect/contents/index.ts";
+import { createPublicError } from "#core/kernel/errors.ts";
+import { describeErrorCode } from "#core/kernel/operations/fixed-error.ts";
+import { findFolderToken } from "#core/kernel/operations/operation.ts";
+import { pickScope } from "#core/kernel/operations/scope.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
+import { evaluateAccess } from "#core/platform/access/contract.ts";
+import { startJobAfterCommit } from "#core/platform/jobs/index.ts";
+import { formatPartialRestoreLabel } from "#core/restore/partial/index.ts";
+import {
+  appliedRevert,
+  applyRevertInput,
+  type FolderLog,
+  folderLog,
+  folderLogInput,
+  folderObjectRef,
+  folderRevert,
+  folderSnapshot,
+  folderSnapshotInput,
+  type NamedDatacenter,
+  revertInput,
+  revertPageInput,
+} from "./contract.ts";
+import { createReverts, type RevertDeps } from "./reverts.ts";
+import { createFolderTargetLoaders, type FolderTargetDeps } from "./targets.ts";
+
+const formatDatacenterLabel = ({ datacenter, clusterName }: NamedDatacenter): string =>
+  `${datacenter} in ${clusterName}`;
+
+const formatRevertLabel = (dc: NamedDatacenter, folder: string, snapshotId: string): string =>
+  formatPartialRestoreLabel({ ...dc, snapshotId, selections: [{ folder }] });
+
+/** Reading names leaves no entry, and neither do values that are all redacted. */
+function judgeDisclosedValues({ now, rows }: FolderLog) {
+  const names = [now, ...rows]
+    .flatMap((step) => (step !== null && "keys" in step ? step.keys : []))
+    .filter(
+      ({ values }) => values !== null && toAuditOutcomeIfDisclosed(values.before, values.after) !== null,
+    )
+    .map(({ text }) => text);
+  return names.length === 0
+    ? null
+    : { outcome: "ok" as const, detail: formatShortList([...new Set(names)], 20) };
+}
+
+/** @throws AppError `forbidden` */
+function assertMayReadValues({ caller, subject }: OperationRunContext): void {
+  if (caller.kind === "system") return;
+  const access = evaluateAccess(caller, "folder.restore", subject.target.scopes ?? []);
+  if (!access.allowed) throw createPublicError("forbidden", `${access.reason}.`);
+}
+
+/** All that a folder's token can do. No other operation may use the permissions `folder.read` and `folder.restore`. */
+export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
+  const { folders, clusters, snapshots } = deps;
+  const { resolveDatacenter, loadDatacenterTarget, loadRevertTarget, loadSnapshotTarget } =
+    createFolderTargetLoaders(deps);
+  const reverts = createReverts(deps);
+  const restoring = { permission: "folder.restore", seenWith: "folder.read" } as const;
+
+  return {
+    "folders.log": defineOperation({
+      api: ["GET /folders/log", "List the changes of a folder, newest first"],
+      uses: "contents",
+      input: folderLogInput,
+      output: folderLog,
+      permission: "folder.read",
+      seenWith: "folder.read",
+      audit: "read",
+      auditAction: "folder.log",
+      target: ({ caller }, input) =>
+        loadDatacenterTarget(caller, input, (dc) => `${input.folder} of ${formatDatacenterLabel(dc)}`),
+      judge: judgeDisclosedValues,
+      run: async (context, input) => {
+        const { caller, subject } = context;
+        if (input.values) {
+          subject.action = "folder.values";
+          assertMayReadValues(context);
+        }
+        const disclosure = input.values ? chooseSecretDisclosure(caller, input.masked) : null;
+        const dc = await resolveDatacenter(caller, input);
+        return folders.readLog({ dc, folder: input.folder, disclosure, caller, subject }, input);
+      },
+    }),
+    "folders.planRevert": defineOperation({
+      api: [
+        "POST /folders/reverts",
+        "Plan to put a folder back to a snapshot; nothing is written",
+        { status: 202 },
+      ],
+      ...restoring,
+      uses: "restore",
+      input: revertInput,
+      output: folderObjectRef,
+      audit: "long-act",
+      auditAction: "recovery.plan",
+      target: ({ caller }, input) =>
+        loadDatacenterTarget(caller, input, (dc) => formatRevertLabel(dc, input.folder, input.to)),
+      run: async (context, input) => {
+        const dc = await resolveDatacenter(context.caller, input);
+        const { snapshotId, job } = await reverts.plan(context, pickScope(dc), input);
+        const label = formatRevertLabel(dc, input.folder, snapshotId);
+        context.subject.target = { ...context.subject.target, label, snapshotId };
+        return startJobAfterCommit(context, job);
+      },
+    }),
+    "folders.getRevert": defineOperation({
+      api: ["GET /folders/reverts/{id}", "Get a revert, with a page of its keys"],
+      ...restoring,
+      input: revertPageInput,
+      output: folderRevert,
+      audit: "none",
+      auditAction: "recovery.get",
+      target: (_, { id }) => loadRevertTarget(id),
+      run: reverts.get,
+    }),
+    "folders.applyRevert": defineOperation({
+      api: [
+        "POST /folders/reverts/{id}/apply",
+        "Apply a revert, or ask for approval if it needs that",
+        { status: 202 },
+      ],
+      ...restoring,
+      uses: "restore",
+      input: applyRevertInput,
+      output: appliedRevert,
+      audit: "long-act",
+      signIn: "recent",
+      auditAction: "recovery.apply",
+      target: (_, { id }) => loadRevertTarget(id),
+      reason: ({ reason }) => reason,
+      judge: ({ waiting }) => (waiting ? { outcome: "ok" } : null),
+      run: reverts.applyOrRequest,
+    }),
+    "folders.takeSnapshot": defineOperation({
+      api: ["POST /folders/snapshots", "Take a snapshot to revert a folder to", { status: 202 }],
+      ...restoring,
+      uses: "snapshot",
+      input: folderSnapshotInput,
+      output: folderObjectRef,
+      audit: "long-act",
+      auditAction: "snapshot.take",
+      target: ({ caller }, input) => loadDatacenterTarget(caller, input, formatDatacenterLabel),
+      run: async (context, input) => {
+        const dc = pickScope(await resolveDatacenter(context.caller, input));
+        const job = await folders.prepareTake(dc, input.note, context);
+        // This entry is what makes the snapshot the token's own.
+        context.subject.target = { ...context.subject.target, id: job.id };
+        return startJobAfterCommit(context, job);
+      },
+    }),
+    "folders.getSnapshot": defineOperation({
+      api: ["GET /folders/snapshots/{id}", "Get the state and the time of a snapshot"],
+      ...restoring,
+      input: folderObjectRef,
+      output: folderSnapshot,
+      audit: "none",
+      auditAction: "snapshot.get",
+      target: ({ caller }, { id }) => loadSnapshotTarget(caller, id),
+      run: async ({ caller }, { id }) => {
+        const dc = folders.findWaitingSnapshot(id);
+        if (dc !== null) {
+          const { name: clusterName } = await clusters.get(dc.clusterId);
+          return { id, state: "waiting" as const, ...dc, clusterName, takenAt: null, failureText: null };
+        }
+        const { state, clusterName, datacenter, takenAt, failureCode, failureText } = await snapshots.get(id);
+        const isFixed = failureText !== null && findFolderToken(caller) !== null;
+        const text = isFixed ? describeErrorCode(failureCode) : failureText;
+        return { id, state, clusterName, datacenter: datacenter ?? "", takenAt, failureText: text };
+      },
+    }),
+  };
+}

@@ -1,0 +1,291 @@
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
+import { callConsul, fetchArchive } from "#testing/consul-http.ts";
+import { deleteTree, readTree, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
+import { openPipelineFixture, type PipelineFixture } from "#testing/fixtures/pipeline-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
+import { administrator } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
+import { uploadArchive } from "#testing/upload-archive.ts";
+
+let fixture: PipelineFixture;
+beforeAll(async () => {
+  fixture = await openPipelineFixture();
+});
+afterEach(() => fixture.proxy.clear());
+afterAll(() => fixture?.close());
+
+/** A folder with its own token and snapshot, and a deploy after that. */
+async function deploy(folder: string) {
+  await fixture.write({ [`${folder}level`]: "info", [`${folder}flags/old`]: "true", [`${folder}url`]: "db" });
+  const token = await fixture.createFolderToken(folder);
+  const id = await fixture.take(token);
+  const before = await fixture.readValues(folder);
+  await deleteTree(fixture.target, `${folder}flags/`);
+  await fixture.write({ [`${folder}level`]: "debug", [`${folder}flags/new`]: "true" });
+  return { token, id, before, deployed: await fixture.readValues(folder) };
+}
+
+async function acquireLock(key: string): Promise<void> {
+  const { ID } = await callConsul<{ ID: string }>(fixture.target, "PUT", "/v1/session/create", {});
+  await callConsul(fixture.target, "PUT", `/v1/kv/${key}?acquire=${ID}`, "holder");
+}
+
+const listPath = (folder: string) => new RegExp(`^/v1/kv/${folder}\\?recurse`);
+
+describe("a revert", () => {
+  it("restores and deletes in its folder alone, and its undo brings the deploy back", async () => {
+    await fixture.write({ "shop-admin/level": "info", shop: "a key" });
+    const { token, id, before, deployed } = await deploy("shop/");
+    await fixture.write({ "shop-admin/level": "warn", "shop-admin/new": "1", "/shop/new": "1" });
+    const readOthers = async () =>
+      [...(await readTree(fixture.target))].filter(([key]) => !key.startsWith("shop/"));
+    const others = await readOthers();
+
+    const plan = await fixture.plan("shop/", id, token);
+    expect(plan.rows.map(({ action, text }) => `${action} ${text}`)).toEqual([
+      "create shop/flags/old",
+      "update shop/level",
+      "delete shop/flags/new",
+    ]);
+    expect(await fixture.readValues("shop/")).toEqual(deployed);
+    expect(await fixture.apply(plan.id, token)).toMatchObject({ state: "applied", missing: { count: 0 } });
+    expect(await fixture.readValues("shop/")).toEqual(before);
+    expect(await readOthers()).toEqual(others);
+    expect(
+      (await fixture.snapkeep.auditRows()).findLast(({ action }) => action === "recovery.apply"),
+    ).toMatchObject({
+      actorName: "api:ci",
+      outcome: "ok",
+      reason: "smoke test failed",
+      targetId: plan.id,
+    });
+
+    await fixture.snapkeep.execute("recoveries.undo", { id: plan.id, reason: "it was fine" });
+    expect((await fixture.waitForRevert(plan.id)).state).toBe("undone");
+    expect(await fixture.readValues("shop/")).toEqual(deployed);
+  });
+
+  it.each<[string, (folder: string) => Promise<unknown>]>([
+    ["level", (folder) => fixture.write({ [`${folder}level`]: "hotfix" })],
+    ["url", (folder) => fixture.write({ [`${folder}url`]: "DB" })],
+    ["url", (folder) => writeKeys(fixture.target, [{ key: `${folder}url`, value: "db", flags: "1" }])],
+    ["url", (folder) => deleteTree(fixture.target, `${folder}url`)],
+    ["late", (folder) => fixture.write({ [`${folder}late`]: "1" })],
+  ])("is partial and names %s, if someone writes it after the plan (%#)", async (name, write) => {
+    const folder = `late-${crypto.randomUUID()}/`;
+    const { token, id } = await deploy(folder);
+    const plan = await fixture.plan(folder, id, token);
+    await write(folder);
+    const written = (await readTree(fixture.target, folder)).get(folder + name);
+    expect(await fixture.apply(plan.id, token)).toMatchObject({
+      state: "partial",
+      missing: { count: 1, names: [folder + name] },
+    });
+    expect((await readTree(fixture.target, folder)).get(folder + name)).toEqual(written);
+  });
+
+  it("has an unknown result if the folder can't be listed afterwards, and only users read Consul's text", async () => {
+    const { token, id } = await deploy("unlisted/");
+    const plan = await fixture.plan("unlisted/", id, token);
+    await fixture.proxy.use(
+      { kind: "answer-at-once", status: 500, text: "server-7 is sad" },
+      { path: listPath("unlisted/") },
+    );
+    const revert = await fixture.apply(plan.id, token);
+    expect(revert).toMatchObject({ state: "interrupted", counts: { applied: 3 } });
+    expect(JSON.stringify(revert)).not.toContain("server-7");
+    expect((await fixture.waitForRevert(plan.id)).outcomeText).toContain("server-7");
+    expect(JSON.stringify(await fixture.snapkeep.auditRows())).toContain("server-7");
+  });
+
+  it("counts locks, and neither writes nor compares them", async () => {
+    await acquireLock("locked/gone");
+    const { token, id } = await deploy("locked/");
+    await deleteTree(fixture.target, "locked/gone");
+    await acquireLock("locked/new");
+    await acquireLock("locked/url");
+    const plan = await fixture.plan("locked/", id, token);
+    expect(await fixture.apply(plan.id, token)).toMatchObject({ state: "applied", locks: 3 });
+    expect(await fixture.readValues("locked/")).toEqual({
+      "locked/flags/old": "true",
+      "locked/level": "info",
+      "locked/new": "holder",
+      "locked/url": "holder",
+    });
+  });
+
+  it("waits for another restore with a conflict that can be retried", async () => {
+    const first = await deploy("first/");
+    const second = await deploy("second/");
+    const firstPlan = await fixture.plan("first/", first.id, first.token);
+    const secondPlan = await fixture.plan("second/", second.id, second.token);
+    const held = await fixture.proxy.hold("answer", { path: listPath("first/") });
+    const applying = fixture.apply(firstPlan.id, first.token);
+    await held.reached;
+    await expect(fixture.apply(secondPlan.id, second.token)).rejects.toMatchObject({
+      code: "conflict",
+      retryable: true,
+    });
+    held.release();
+    await applying;
+    expect((await fixture.apply(secondPlan.id, second.token)).state).toBe("applied");
+  });
+
+  it("to a time takes the latest verified snapshot up to then, and never an upload", async () => {
+    const { token, id } = await deploy("timed/");
+    await uploadArchive(fixture.snapkeep, await fetchArchive(fixture.target), fixture.dc);
+    fixture.jumpAhead(3 * hourMs);
+    await fixture.take(token);
+    expect((await fixture.plan("timed/", "2h", token)).snapshotId).toBe(id);
+    expect(await refusal(fixture.plan("timed/", "9w", token))).toMatch(
+      /^not_found: dc1 has no verified snapshot/,
+    );
+    expect(await refusal(fixture.plan("timed/", "2026-07-23T03:00:00", token))).toMatch(
+      /a time with its zone/,
+    );
+    expect(await refusal(fixture.plan("timed/", "2999-01-01T00:00:00Z", token))).toMatch(/in the future/);
+  });
+});
+
+describe("a revert is refused", () => {
+  const filtered = { "X-Consul-Results-Filtered-By-ACLs": "true" };
+  it.each<[string, (folder: string) => Promise<unknown>, RegExp]>([
+    ["unless nothing is wrong", async () => undefined, /^planned/],
+    [
+      "if Consul denies the list",
+      (folder) =>
+        fixture.proxy.use(
+          { kind: "answer-at-once", status: 403, text: "Permission denied" },
+          { path: listPath(folder) },
+        ),
+      /^failed: Consul denies/,
+    ],
+    [
+      "if Consul filters the list",
+      (folder) =>
+        fixture.proxy.use({ kind: "change-response-headers", set: filtered }, { path: listPath(folder) }),
+      /^failed: Consul denies/,
+    ],
+    [
+      "if a gateway answers that there is no such list",
+      (folder) =>
+        fixture.proxy.use({ kind: "answer-at-once", status: 404, text: "" }, { path: listPath(folder) }),
+      /^failed: Consul responded with an error/,
+    ],
+    [
+      "if a name isn't UTF-8",
+      (folder) => callConsul(fixture.target, "PUT", `/v1/kv/${folder}a%FF`, "1"),
+      /^failed: .*UTF-8/,
+    ],
+    [
+      "if a Vault was set up inside since",
+      (folder) => fixture.write({ [`${folder}v/core/keyring`]: "1" }),
+      /^failed: .*Vault/,
+    ],
+    [
+      "if a Vault was set up around it since",
+      (folder) => fixture.write({ [folder.replace("app/", "core/seal-config")]: "1" }),
+      /^failed: .*Vault/,
+    ],
+  ])("%s", async (_, prepare, outcome) => {
+    const folder = `${crypto.randomUUID()}/app/`;
+    const { token, id } = await deploy(folder);
+    await prepare(folder);
+    const { state, outcomeText } = await fixture.plan(folder, id, token);
+    await fixture.proxy.clear();
+    await deleteTree(fixture.target, folder.replace("app/", ""));
+    expect(`${state}: ${outcomeText}`).toMatch(outcome);
+  });
+
+  it("if only the snapshot has a Vault around the folder or in it, or no keys there", async () => {
+    await fixture.write({ "old/vault/core/keyring": "1", "old/vault/logical/a": "1" });
+    const id = await fixture.take();
+    await deleteTree(fixture.target, "old/");
+    await fixture.write({ "fresh/a": "1" });
+    for (const folder of ["old/", "old/vault/logical/"])
+      expect((await fixture.plan(folder, id)).outcomeText).toContain("Vault's storage");
+    expect(await fixture.plan("fresh/", id)).toMatchObject({
+      state: "failed",
+      outcomeText: expect.stringContaining("no keys"),
+    });
+  });
+
+  it("for a snapshot of another cluster's dc1", async () => {
+    const { token, id } = await deploy("twins/");
+    await askRecords(
+      fixture.snapkeep.dataFolder,
+      `UPDATE "Snapshot" SET "clusterId" = 'c-other' WHERE "id" = ?`,
+      id,
+    );
+    for (const caller of [token, administrator])
+      expect(await refusal(fixture.plan("twins/", id, caller))).toBe(
+        `not_found: This cluster's dc1 has no snapshot ${id}.`,
+      );
+  });
+});
+
+describe("with approvals", () => {
+  const listRequests = async () => (await fixture.snapkeep.execute("approvals.list", {})).waiting;
+
+  it.each(["another token's snapshot", "its own snapshot after a day", "a user's own snapshot"])(
+    "deletions wait for a revert to %s, and the approval applies it",
+    async (situation) => {
+      const folder = `${crypto.randomUUID()}/`;
+      const { token, id, before, deployed } = await deploy(folder);
+      if (situation.endsWith("a day")) fixture.jumpAhead(dayMs + 1_000);
+      const caller = situation.startsWith("another")
+        ? await fixture.createFolderToken(folder)
+        : situation.startsWith("its")
+          ? token
+          : administrator;
+      const plan = await fixture.plan(folder, id, caller);
+      expect(plan.approvalText).toContain("deletes keys");
+      expect(await fixture.apply(plan.id, caller)).toMatchObject({
+        state: "planned",
+        requestState: "waiting",
+      });
+      await fixture.apply(plan.id, caller);
+      expect(await fixture.readValues(folder)).toEqual(deployed);
+      const [request, ...repeated] = await listRequests();
+      expect([request?.text, repeated]).toEqual([expect.stringContaining(`in ${folder}`), []]);
+
+      const approver = { ...administrator, userId: "u-bob", name: "bob" };
+      await fixture.snapkeep.execute("approvals.agree", { id: request?.id ?? "" }, approver);
+      expect(await fixture.waitForRevert(plan.id, caller)).toMatchObject({
+        state: "applied",
+        requestState: "approved",
+      });
+      expect(await fixture.readValues(folder)).toEqual(before);
+    },
+  );
+
+  it("a user doesn't inherit the exception by applying a token's plan", async () => {
+    const { token, id } = await deploy("inherited/");
+    const plan = await fixture.plan("inherited/", id, token);
+    const input = { id: plan.id, reason: "a test" };
+    expect(await refusal(fixture.snapkeep.execute("recoveries.apply", input))).toContain("must approve");
+  });
+
+  it("each token has its own fifth of the keys, without the reverts to its own snapshots", async () => {
+    await deleteTree(fixture.target, "");
+    const writeKeysIn = (folder: string, count: number, value: string) =>
+      fixture.write(Object.fromEntries(Array.from({ length: count }, (_, at) => [`${folder}${at}`, value])));
+    await writeKeysIn("a/", 50, "old");
+    await writeKeysIn("b/", 50, "old");
+    const tokens = {
+      "a/": await fixture.createFolderToken("a/"),
+      "b/": await fixture.createFolderToken("b/"),
+    };
+    const ownId = await fixture.take(tokens["a/"]);
+    const usersId = await fixture.take();
+    async function revertKeys(folder: "a/" | "b/", count: number, to: string): Promise<string> {
+      await writeKeysIn(folder, count, "new");
+      return (await fixture.apply((await fixture.plan(folder, to, tokens[folder])).id, tokens[folder])).state;
+    }
+    expect(await revertKeys("a/", 50, ownId)).toBe("applied");
+    expect(await revertKeys("a/", 15, usersId)).toBe("applied");
+    expect(await revertKeys("b/", 15, usersId)).toBe("applied");
+    expect(await revertKeys("a/", 6, usersId)).toBe("planned");
+  });
+});

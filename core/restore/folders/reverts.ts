@@ -1,0 +1,143 @@
+import type { z } from "zod";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { OperationRunContext } from "#core/engine/db/index.ts";
+import { parseSince } from "#core/inspect/changes/index.ts";
+import { createPublicError, nullIfNotFound } from "#core/kernel/errors.ts";
+import { describeErrorCode } from "#core/kernel/operations/fixed-error.ts";
+import { type Caller, findCallerUserId, findFolderToken } from "#core/kernel/operations/operation.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import type { ApprovalService } from "#core/platform/approvals/index.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
+import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
+import type { PartialRestoreState } from "#core/restore/partial/contract.ts";
+import {
+  findRevertedFolder,
+  type PartialRestoreService,
+  type PlanApplier,
+  parseStoredPlanFacts,
+  readApprovalRequests,
+  requestPlanApproval,
+  toRevertChoice,
+} from "#core/restore/partial/index.ts";
+import type { applyRevertInput, FolderRevert, revertPageInput } from "./contract.ts";
+import type { FolderService } from "./service.ts";
+
+export type RevertDeps = {
+  folders: FolderService;
+  snapshots: SnapshotService;
+  partialRestores: PartialRestoreService;
+  approvals: Pick<ApprovalService, "requestApprovalIfRequired" | "listPlanRequests">;
+  audit: AuditService;
+  clock: Clock;
+};
+
+const runningStates: readonly PartialRestoreState[] = ["planning", "applying", "undoing"];
+
+/** The stored texts can have Consul's words. */
+const outcomeTextsForTokens: Partial<Record<PartialRestoreState, string>> = {
+  applied: "The folder matches the snapshot.",
+  partial: "The folder differs from the snapshot.",
+  failed: `Nothing was written. ${describeErrorCode(null)}`,
+  interrupted: `It is unknown whether the folder matches the snapshot. ${describeErrorCode(null)}`,
+};
+
+/** Plans, shows and applies reverts. The partial restore does the work. */
+export function createReverts(deps: RevertDeps) {
+  const { folders, snapshots, partialRestores, approvals, clock } = deps;
+
+  async function readApplier(caller: Caller, snapshotId: string): Promise<PlanApplier> {
+    const token = findFolderToken(caller);
+    return {
+      userId: findCallerUserId(caller),
+      folderToken: token && {
+        id: token.tokenId,
+        isOwnSnapshot: await folders.isOwnRecentSnapshot(caller, snapshotId),
+      },
+    };
+  }
+
+  /** A snapshot of another datacenter gets the same answer as an unknown one. */
+  async function requireSnapshotId(dc: Datacenter, to: string): Promise<string> {
+    if (!to.startsWith("s-")) {
+      const until = parseSince(to, clock.nowMs());
+      if (until.getTime() > clock.nowMs())
+        throw createPublicError("invalid_input", `${to} is in the future.`);
+      const latest = (await snapshots.findLatestVerified([dc], until)).get(toScopeKey(dc));
+      if (latest !== undefined) return latest.id;
+      throw createPublicError(
+        "not_found",
+        `${dc.datacenter} has no verified snapshot from ${until.toISOString()} or earlier.`,
+      );
+    }
+    const snapshot = await snapshots.get(to).catch(nullIfNotFound);
+    if (snapshot === null || toScopeKey(snapshot) !== toScopeKey(dc))
+      throw createPublicError("not_found", `This cluster's ${dc.datacenter} has no snapshot ${to}.`);
+    if (snapshot.state === "verified" || snapshot.state === "stale") return to;
+    throw createPublicError("conflict", `Snapshot ${to} isn't good (${snapshot.state}). Choose another one.`);
+  }
+
+  return {
+    async plan(context: OperationRunContext, dc: Datacenter, { folder, to }: { folder: string; to: string }) {
+      const snapshotId = await requireSnapshotId(dc, to);
+      const request = {
+        ...dc,
+        snapshotId,
+        selections: [{ folder }],
+        choose: async () => toRevertChoice(folder),
+      };
+      const by = { ...toStartedBy(context), ...(await readApplier(context.caller, snapshotId)) };
+      return { snapshotId, job: await partialRestores.preparePlan(request, by, context.tx) };
+    },
+
+    async get(
+      { caller }: OperationRunContext,
+      input: z.output<typeof revertPageInput>,
+    ): Promise<FolderRevert> {
+      const plan = await partialRestores.get(input.id);
+      const record = await partialRestores.loadRecord(input.id);
+      const { revert, fixedFailureText } = parseStoredPlanFacts(record);
+      const { state } = plan;
+      const page = runningStates.includes(state)
+        ? { rows: [], nextCursor: null }
+        : await partialRestores.listItems({ ...input, show: "create,update,delete" });
+      const textForTokens = fixedFailureText || (outcomeTextsForTokens[state] ?? null);
+      return {
+        ...plan,
+        folder: findRevertedFolder(plan.selections) ?? "",
+        locks: revert?.locks ?? 0,
+        approvalText:
+          state === "planned"
+            ? await partialRestores.explainApprovalNeed(record, await readApplier(caller, plan.snapshotId))
+            : null,
+        requestState: (await readApprovalRequests(deps, [plan], caller))(plan)?.state,
+        outcomeText: findFolderToken(caller) === null ? plan.outcomeText : textForTokens,
+        rows: page.rows.flatMap(({ name, action, result }) =>
+          name === null ? [] : { ...name, action, result },
+        ),
+        nextCursor: page.nextCursor,
+      };
+    },
+
+    async applyOrRequest(context: OperationRunContext, applyInput: z.output<typeof applyRevertInput>) {
+      const input = { ...applyInput, strict: false };
+      const { id } = input;
+      const plan = await partialRestores.get(id);
+      if (!plan.canApply)
+        throw createPublicError(
+          "conflict",
+          `This revert can't be applied, because it is ${plan.state === "planned" ? "too old" : plan.state}.`,
+        );
+      const applier = await readApplier(context.caller, plan.snapshotId);
+      const approvalText = await partialRestores.explainApprovalNeed(
+        await partialRestores.loadRecord(id),
+        applier,
+      );
+      if ((await requestPlanApproval(approvals, context, { ...plan, approvalText }, input)) !== null)
+        return { id, waiting: true };
+      const by = { ...toStartedBy(context), ...applier, isApproved: false };
+      startJobAfterCommit(context, await partialRestores.prepareApply(input, by, context.tx));
+      return { id, waiting: false };
+    },
+  };
+}

@@ -1,0 +1,14 @@
+import type { Database } from "#core/engine/db/index.ts";
+import { createFolderLogReader, type FolderLogDeps } from "./log/log.ts";
+import { createFolderSnapshots, type FolderSnapshotDeps } from "./snapshots.ts";
+import { createFolderStore } from "./store.ts";
+
+export type FolderService = ReturnType<typeof createFolderService>;
+
+/** The log of a folder, and the snapshots of folder tokens. A revert is a partial restore. */
+export function createFolderService(
+  deps: Omit<FolderLogDeps & FolderSnapshotDeps, "store"> & { db: Database },
+) {
+  const store = createFolderStore(deps.db);
+  return { ...createFolderSnapshots({ ...deps, store }), readLog: createFolderLogReader({ ...deps, store }) };
+}

@@ -1,0 +1,131 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { sourceByCaller, takeInput } from "#core/backup/snapshots/contract.ts";
+import type { SnapshotService } from "#core/backup/snapshots/index.ts";
+import type { Database, OperationRunContext } from "#core/engine/db/index.ts";
+import { AppError, toAppError } from "#core/kernel/errors.ts";
+import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { type Caller, findFolderToken } from "#core/kernel/operations/operation.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
+import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
+import { type PreparedJob, type StartedBy, toStartedBy } from "#core/platform/jobs/index.ts";
+import { sharedSnapshotWaitMs, snapshotsPerTokenHour, unsharedSnapshotsPerHour } from "./names.ts";
+import type { FolderStore } from "./store.ts";
+
+export type FolderSnapshotDeps = {
+  store: FolderStore;
+  snapshots: Pick<SnapshotService, "prepareTake" | "get">;
+  audit: AuditService;
+  db: Database;
+  clock: Clock;
+  log: Logger;
+};
+/** `isOpen`: Consul hasn't been asked yet, so it will have every write of a caller who joins now. */
+type SharedSnapshot = { id: SnapshotId; dc: Datacenter; isOpen: boolean; isTaken: Promise<boolean> | null };
+
+/** The note of one caller would be shown to the others. */
+const sharedNote = "Shared by folder tokens";
+const clockCheckMs = 250;
+
+/** Takes the snapshots that folders are reverted to, within the limits of folder tokens. */
+export function createFolderSnapshots({ store, snapshots, audit, db, clock, log }: FolderSnapshotDeps) {
+  /** They have no row yet, which would hold up the schedule. So a restart forgets them, and their callers fail. */
+  const sharedSnapshots = new Set<SharedSnapshot>();
+  const runningWork = new Set<Promise<unknown>>();
+  const stopping = new AbortController();
+
+  const listOwnRequests = async (caller: Caller, withinMs: number) =>
+    caller.kind === "token" ? store.listSnapshotRequests(caller, new Date(clock.nowMs() - withinMs)) : [];
+
+  async function assertUnderHourlyLimit(caller: Caller): Promise<void> {
+    const oldest = (await listOwnRequests(caller, hourMs)).at(-snapshotsPerTokenHour);
+    if (oldest === undefined) return;
+    const retryAfterS = Math.max(1, Math.ceil((oldest.at.getTime() + hourMs - clock.nowMs()) / 1_000));
+    const userMessage = `A folder's token can take ${snapshotsPerTokenHour} snapshots an hour. Try again in ${retryAfterS} s.`;
+    throw new AppError({ code: "rate_limited", userMessage, retryable: true, retryAfterS, isPublic: true });
+  }
+
+  /** @returns whether it is verified. The audit log has the outcome for `subject` then. */
+  async function waitAndTake(shared: SharedSnapshot, by: StartedBy, subject: AuditSubject): Promise<boolean> {
+    const { id, dc } = shared;
+    const dueMs = clock.monotonicMs() + sharedSnapshotWaitMs;
+    let job: PreparedJob;
+    try {
+      while (clock.monotonicMs() < dueMs) await sleep(clockCheckMs, null, { signal: stopping.signal });
+      shared.isOpen = false;
+      const input = takeInput.parse({ ...dc, note: sharedNote });
+      job = await db.transaction((tx) => snapshots.prepareTake(input, { ...by, source: "api", id }, tx));
+    } catch (error) {
+      await audit.write(
+        subject,
+        "failed",
+        stopping.signal.aborted ? "Snapkeep stopped." : toAppError(error).userMessage,
+      );
+      return false;
+    } finally {
+      sharedSnapshots.delete(shared);
+    }
+    await job.start(subject);
+    return (await snapshots.get(id)).state === "verified";
+  }
+
+  function joinSharedSnapshot(shared: SharedSnapshot, by: StartedBy): PreparedJob {
+    sharedSnapshots.add(shared);
+    async function takeOrAwait(subject: AuditSubject): Promise<unknown> {
+      if (shared.isTaken !== null)
+        return audit.write(subject, (await shared.isTaken) ? "ok" : "failed", "shared with other tokens");
+      shared.isTaken = waitAndTake(shared, by, subject);
+      return shared.isTaken;
+    }
+    return {
+      id: shared.id,
+      // It returns nothing, so that waiting uses up no limit.
+      start(subject): void {
+        const work = takeOrAwait(subject)
+          .catch((error: unknown) =>
+            log.warn({ err: error, snapshotId: shared.id }, "shared snapshot failed"),
+          )
+          .finally(() => runningWork.delete(work));
+        runningWork.add(work);
+      },
+    };
+  }
+
+  return {
+    /** Call `start` after the commit. @throws AppError `rate_limited` */
+    async prepareTake(dc: Datacenter, note: string, context: OperationRunContext): Promise<PreparedJob> {
+      const { caller, tx } = context;
+      const by = toStartedBy(context);
+      if (findFolderToken(caller) !== null) {
+        await assertUnderHourlyLimit(caller);
+        const recentCount = await store.countTokenSnapshots(dc, new Date(clock.nowMs() - hourMs));
+        if (recentCount >= unsharedSnapshotsPerHour) {
+          const open = [...sharedSnapshots].find(
+            (shared) => shared.isOpen && toScopeKey(shared.dc) === toScopeKey(dc),
+          );
+          return joinSharedSnapshot(open ?? { id: newSnapshotId(), dc, isOpen: true, isTaken: null }, by);
+        }
+      }
+      return snapshots.prepareTake(
+        takeInput.parse({ ...dc, note }),
+        { ...by, source: sourceByCaller[caller.kind] },
+        tx,
+      );
+    },
+
+    /** The datacenter of a shared snapshot that hasn't started, or null. */
+    findWaitingSnapshot: (id: string): Datacenter | null =>
+      [...sharedSnapshots].find((shared) => shared.id === id)?.dc ?? null,
+
+    /** Whether this token has asked for the snapshot within the last day. */
+    isOwnRecentSnapshot: async (caller: Caller, id: string): Promise<boolean> =>
+      (await listOwnRequests(caller, dayMs)).some(({ snapshotId }) => snapshotId === id),
+
+    async stop(): Promise<void> {
+      stopping.abort();
+      await Promise.all(runningWork);
+    },
+  };
+}
