@@ -280,6 +280,7 @@ test("the pages of partial restores are accessible and fit the screen", async ({
   await expect(page.getByRole("button", { name: /^Restore \d+ keys? in dc1/ })).toBeInViewport({ ratio: 1 });
   await expectGoodLooks(page, "a recovery");
   await page.goto("/recoveries");
-  await expect(page.getByRole("region", { name: "Restores" })).toContainText(/planned to restore .*shop\//);
+  await expect(page.getByRole("region", { name: "Restores" })).toContainText(/restored .*shop\//);
+  await expect(page.getByRole("region", { name: "Restores" })).not.toContainText("planned to");
   await expectGoodLooks(page, "/restores");
 });

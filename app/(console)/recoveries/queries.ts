@@ -16,7 +16,7 @@ const quietMs = 15_000;
 
 export const partialRestoreListQuery = (input: PartialRestoreListInput) =>
   apiListQuery<PartialRestorePage>("recoveries", "/recoveries", {
-    input,
+    input: { ...input, withoutUnused: true },
     every: (page) => (page?.rows.some(isPartialRestoreInProgress) ? busyMs : choosePollInterval(calmMs)),
   });
 

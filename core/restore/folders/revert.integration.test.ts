@@ -260,6 +260,29 @@ describe("with approvals", () => {
     },
   );
 
+  it("the list of restores has the plans that were applied or requested, and no others", async () => {
+    const { token, id } = await deploy("listed/");
+    const ids: string[] = [];
+    for (const caller of [token, administrator, token])
+      ids.push((await fixture.plan("listed/", id, caller)).id);
+    const [, requestedId = "", appliedId = ""] = ids;
+    await fixture.apply(requestedId);
+    await fixture.snapkeep.execute("approvals.decline", { id: (await listRequests())[0]?.id ?? "" });
+    await fixture.apply(appliedId, token);
+    const { rows } = await fixture.snapkeep.execute("recoveries.list", {
+      snapshotId: id,
+      withoutUnused: true,
+    });
+    expect(rows.map((row) => row.id)).toEqual([appliedId, requestedId]);
+    for (let count = 0; count < 3; count += 1) await fixture.plan("listed/", id, token);
+    const page = await fixture.snapkeep.execute("recoveries.list", {
+      snapshotId: id,
+      withoutUnused: true,
+      limit: 1,
+    });
+    expect(page).toMatchObject({ rows: [{ id: appliedId }], nextCursor: expect.any(String) });
+  });
+
   it("a user doesn't inherit the exception by applying a token's plan", async () => {
     const { token, id } = await deploy("inherited/");
     const plan = await fixture.plan("inherited/", id, token);

@@ -8,6 +8,7 @@ import {
 } from "#core/inspect/contents/contract.ts";
 import { origin } from "#core/inspect/origin/contract.ts";
 import { consulToken } from "#core/kernel/consul/consul-token.ts";
+import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
   exceptionsMax,
@@ -265,6 +266,9 @@ export const partialRestorePage = z.object({
 export type PartialRestorePage = z.infer<typeof partialRestorePage>;
 export const partialRestoreListInput = z.object({
   snapshotId: z.string().max(60).optional(),
+  withoutUnused: booleanInput
+    .default(false)
+    .describe("Leave out the plans that were never applied or requested."),
   cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(50),
 });

@@ -135,9 +135,9 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
 
   return {
     async listPage(input: z.output<typeof partialRestoreListInput>, reach: Reach = null) {
-      const { snapshotId, limit } = input;
+      const { snapshotId, withoutUnused, limit } = input;
       const storedRows = await store.listPage(
-        { snapshotId, before: parseTimeCursor(input.cursor), limit },
+        { snapshotId, withoutUnused, before: parseTimeCursor(input.cursor), limit },
         reach,
       );
       const { rows, nextCursor } = toTimePage(storedRows, limit, ({ plannedAt }) => plannedAt);

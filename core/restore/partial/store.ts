@@ -8,8 +8,36 @@ import type { PartialRestoreState } from "./contract.ts";
 export type PartialRestoreRecord = Row;
 export type PartialRestoreStore = ReturnType<typeof createPartialRestoreStore>;
 
+type PageQuery = { snapshotId?: string | undefined; before: TimeCursor | null; limit: number };
+
 export function createPartialRestoreStore(db: Database) {
   const { prisma } = db;
+
+  const listRows = (query: PageQuery, reach: Reach) =>
+    prisma.recovery.findMany({
+      where: {
+        AND: [
+          query.snapshotId === undefined ? {} : { snapshotId: query.snapshotId },
+          toCursorFilter("plannedAt", query.before),
+          toReachFilter(reach),
+        ],
+      },
+      orderBy: [{ plannedAt: "desc" }, { id: "desc" }],
+      take: query.limit + 1,
+    });
+
+  /** Keeps those that were applied or requested. Only the audit log still has a request that has ended. */
+  async function dropUnusedPlans(rows: readonly Row[]): Promise<Row[]> {
+    const unappliedIds = rows.filter(({ appliedAt }) => appliedAt === null).map(({ id }) => id);
+    const requests = await prisma.auditEntry.findMany({
+      where: { targetId: { in: unappliedIds }, action: "recovery.apply.request", outcome: "ok" },
+      select: { targetId: true },
+    });
+    return rows.filter(
+      ({ id, appliedAt }) => appliedAt !== null || requests.some(({ targetId }) => targetId === id),
+    );
+  }
+
   return {
     create: (row: Prisma.RecoveryUncheckedCreateInput, tx: Tx = prisma) => tx.recovery.create({ data: row }),
     find: (id: string, tx: Tx = prisma) => tx.recovery.findUnique({ where: { id } }),
@@ -94,25 +122,17 @@ export function createPartialRestoreStore(db: Database) {
       });
       return rows.map(toScopeKey);
     },
-    /** Newest first; `before` is the last row of the previous page. */
-    listPage: (
-      query: {
-        snapshotId?: string | undefined;
-        before: TimeCursor | null;
-        limit: number;
-      },
-      reach: Reach,
-    ) =>
-      prisma.recovery.findMany({
-        where: {
-          AND: [
-            query.snapshotId === undefined ? {} : { snapshotId: query.snapshotId },
-            toCursorFilter("plannedAt", query.before),
-            toReachFilter(reach),
-          ],
-        },
-        orderBy: [{ plannedAt: "desc" }, { id: "desc" }],
-        take: query.limit + 1,
-      }),
+    /** Newest first; `before` is the last row of the previous page. It has one more row than the limit, if there is one. */
+    async listPage(query: PageQuery & { withoutUnused: boolean }, reach: Reach): Promise<Row[]> {
+      if (!query.withoutUnused) return listRows(query, reach);
+      const rows: Row[] = [];
+      for (let { before } = query; ; ) {
+        const batch = await listRows({ ...query, before }, reach);
+        rows.push(...(await dropUnusedPlans(batch)));
+        const last = batch.at(query.limit);
+        if (last === undefined || rows.length > query.limit) return rows.slice(0, query.limit + 1);
+        before = { at: last.plannedAt, id: last.id };
+      }
+    },
   };
 }
