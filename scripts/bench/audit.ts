@@ -89,10 +89,10 @@ async function measurePages() {
   const times: number[] = [];
   for (const filter of Object.values(filters)) {
     const first = await audit.list(auditListInput.parse(filter));
-    const second = first.nextCursor === null ? filter : { ...filter, before: first.nextCursor };
+    const second = first.nextCursor === null ? filter : { ...filter, cursor: first.nextCursor };
     const back = {
       ...filter,
-      newer: (await audit.list(auditListInput.parse(second))).previousCursor ?? undefined,
+      cursor: (await audit.list(auditListInput.parse(second))).previousCursor ?? undefined,
     };
     for (let round = 0; round < rounds; round += 1)
       for (const input of [filter, second, back])

@@ -10,7 +10,7 @@ import type {
 
 /** Only the newest page is refreshed, because older entries never change. */
 export function auditListQuery(input: AuditListInput) {
-  const newest = input.before === undefined && input.newer === undefined;
+  const newest = input.cursor === undefined;
   return apiListQuery<AuditPage>("audit", "/audit", { input, every: newest && 10_000 });
 }
 

@@ -121,10 +121,8 @@ export const auditFilter = z.object({
 });
 
 export const auditListInput = auditFilter.extend({
-  /** The `nextCursor` of another page, for the older entries after it. */
-  before: z.string().max(200).optional(),
-  /** The `previousCursor` of another page, for the newer entries before it. */
-  newer: z.string().max(200).optional(),
+  /** The `nextCursor` or `previousCursor` of another page. */
+  cursor: z.string().max(200).optional(),
   limit: z.coerce.number().int().min(1).max(200).default(100),
 });
 export type AuditListInput = z.input<typeof auditListInput>;

@@ -45,8 +45,8 @@ async function walkAll(log: AuditFixture, filter: AuditListInput): Promise<numbe
     expect(page.offset).toBeLessThanOrEqual(found.length);
     found.push(...page.rows);
     if (page.nextCursor === null) break;
-    const next = await list({ ...filter, before: page.nextCursor }, log);
-    const back = await list({ ...filter, newer: next.previousCursor ?? "none" }, log);
+    const next = await list({ ...filter, cursor: page.nextCursor }, log);
+    const back = await list({ ...filter, cursor: next.previousCursor ?? "none" }, log);
     expect(back.rows.map((row) => row.entry)).toEqual(page.rows.map((row) => row.entry));
     page = next;
   }
@@ -191,7 +191,7 @@ describe("numbers of a page", () => {
     const denied = by((row) => row.outcome === "denied").length;
     const first = await list({ outcome: "denied", limit: 50 });
     expect(first).toMatchObject({ total: denied, totalIsExact: true, offset: 0 });
-    const second = await list({ outcome: "denied", limit: 50, before: first.nextCursor ?? "" });
+    const second = await list({ outcome: "denied", limit: 50, cursor: first.nextCursor ?? "" });
     expect(second).toMatchObject({ total: denied, offset: 50 });
   });
 
@@ -206,9 +206,9 @@ describe("numbers of a page", () => {
 });
 
 it("an invalid cursor is rejected", async () => {
-  for (const before of ["", "x", "-1", Buffer.from("2026 ' OR 1").toString("base64url")])
-    await expect(list({ before })).rejects.toMatchObject({ code: "invalid_input" });
-  const far = await list({ before: toCursorText({ at: "2000-01-01T00:00:00.000+00:00", entry: 1 }) });
+  for (const cursor of ["", "x", "-1", Buffer.from("2026 ' OR 1").toString("base64url")])
+    await expect(list({ cursor })).rejects.toMatchObject({ code: "invalid_input" });
+  const far = await list({ cursor: toCursorText({ at: "2000-01-01T00:00:00.000+00:00", entry: 1 }) });
   expect(far.rows).toEqual([]);
 });
 

@@ -40,9 +40,12 @@ async function readVisibleData({ execute }: Snapkeep) {
   return {
     snapshots: (await execute("snapshots.list", { limit: 100 })).rows,
     schedules: await execute("schedules.list", {}),
-    entries: (await execute("audit.list", { limit: 200, newer: undefined })).rows.map(
-      ({ entry, hash, at, target }) => ({ entry, hash, at, target }),
-    ),
+    entries: (await execute("audit.list", { limit: 200 })).rows.map(({ entry, hash, at, target }) => ({
+      entry,
+      hash,
+      at,
+      target,
+    })),
   };
 }
 

@@ -14,10 +14,9 @@ import {
 import { timeStepMs } from "../_lib/time-range.ts";
 
 /** A page of the list, identified by its cursor. The newest one has none. */
-export type PageCursor = { before: string } | { newer: string } | null;
+export type PageCursor = string | null;
 
 const typingPauseMs = 250;
-const toCursorParams = (cursor: PageCursor) => ({ before: null, newer: null, ...cursor });
 
 /** The state of the page in the URL. */
 export function useAuditUrl() {
@@ -29,10 +28,7 @@ export function useAuditUrl() {
   /** Opening an entry adds a history entry. Moving to the next one doesn't. */
   const open = useCallback(
     (entry: number | null, cursor?: PageCursor) =>
-      setState(
-        { entry, ...(cursor === undefined ? {} : toCursorParams(cursor)) },
-        hasNoOpenEntry ? "push" : "replace",
-      ),
+      setState({ entry, ...(cursor === undefined ? {} : { cursor }) }, hasNoOpenEntry ? "push" : "replace"),
     [setState, hasNoOpenEntry],
   );
 
@@ -49,9 +45,9 @@ export function useAuditUrl() {
     /** A cursor is only valid for its filter. Typing in the search adds no history entries. */
     change(next: Partial<AuditFilters & { entry: null }>) {
       const typing = Object.keys(next).length === 1 && "q" in next;
-      setState({ ...toCursorParams(null), ...next }, typing ? "replace" : "push");
+      setState({ cursor: null, ...next }, typing ? "replace" : "push");
     },
-    page: (cursor: PageCursor) => setState(toCursorParams(cursor), "push"),
+    page: (cursor: PageCursor) => setState({ cursor }, "push"),
     open,
   };
 }

@@ -25,7 +25,7 @@ const fullFilters: AuditFilters = {
 
 describe("the filter in the URL", () => {
   it("becomes valid API input with all its fields", () => {
-    const input = toAuditListInput({ ...fullFilters, before: "cursor", newer: null }, now);
+    const input = toAuditListInput({ ...fullFilters, cursor: "cursor" }, now);
     expect(auditListInput.parse(input)).toEqual({
       q: "10.44",
       actor: "night-shift",
@@ -38,7 +38,7 @@ describe("the filter in the URL", () => {
       targetId: "s-1",
       snapshotId: "s-2",
       correlationId: "c-1",
-      before: "cursor",
+      cursor: "cursor",
       limit: 100,
     });
     expect(exportInput.safeParse({ ...toAuditFilterInput(fullFilters, now), format: "csv" }).success).toBe(
@@ -48,14 +48,7 @@ describe("the filter in the URL", () => {
 
   it("sends nothing that isn't set", () => {
     expect(toAuditFilterInput(emptyAuditFilters, now)).toEqual({});
-    expect(toAuditListInput({ ...emptyAuditFilters, before: null, newer: null }, now)).toEqual({
-      limit: 100,
-    });
-  });
-
-  it("never sends two cursors", () => {
-    expect(toAuditListInput({ ...emptyAuditFilters, before: "b", newer: "n" }, now)).toEqual({
-      before: "b",
+    expect(toAuditListInput({ ...emptyAuditFilters, cursor: null }, now)).toEqual({
       limit: 100,
     });
   });

@@ -26,9 +26,7 @@ export const auditUrlParams = {
   target: textParam,
   snapshot: textParam,
   correlation: textParam,
-  /** The cursor of an older or a newer page, never both. */
-  before: textParam,
-  newer: textParam,
+  cursor: textParam,
   entry: numberParam,
 };
 
@@ -45,8 +43,7 @@ export type AuditFilters = {
   correlation: string | null;
 };
 export type AuditUrlState = AuditFilters & {
-  before: string | null;
-  newer: string | null;
+  cursor: string | null;
   entry: number | null;
 };
 
@@ -86,8 +83,7 @@ export function toAuditFilterInput(filters: AuditFilters, nowMs: number): Omit<E
 export function toAuditListInput(state: Omit<AuditUrlState, "entry">, nowMs: number): AuditListInput {
   return {
     ...toAuditFilterInput(state, nowMs),
-    ...(state.before === null ? {} : { before: state.before }),
-    ...(state.newer === null || state.before !== null ? {} : { newer: state.newer }),
+    ...(state.cursor === null ? {} : { cursor: state.cursor }),
     limit: auditRowsPerPage,
   };
 }

@@ -55,11 +55,9 @@ describe("the previous and the next page", () => {
   });
 
   it("are requested by cursor, except for the first page", () => {
-    expect(getOlderPageCursor(page({ nextCursor: "n" }))).toEqual({ before: "n" });
+    expect(getOlderPageCursor(page({ nextCursor: "n" }))).toBe("n");
     expect(getNewerPageCursor(page({ previousCursor: "p", offset: auditRowsPerPage }))).toBeNull();
-    expect(getNewerPageCursor(page({ previousCursor: "p", offset: auditRowsPerPage + 1 }))).toEqual({
-      newer: "p",
-    });
+    expect(getNewerPageCursor(page({ previousCursor: "p", offset: auditRowsPerPage + 1 }))).toBe("p");
   });
 });
 
@@ -73,11 +71,11 @@ describe("moving to the next or previous entry", () => {
 
   it("continues on the adjacent page, and stops at the ends of the list", () => {
     expect(findAdjacentEntry(page({ nextCursor: "n" }), 10, 1, beside)).toEqual({
-      cursor: { before: "n" },
+      cursor: "n",
       take: "first",
     });
     expect(findAdjacentEntry(page({ previousCursor: "p", offset: 300 }), 30, -1, beside)).toEqual({
-      cursor: { newer: "p" },
+      cursor: "p",
       take: "last",
     });
     expect(findAdjacentEntry(page(), 10, 1, beside)).toBeNull();

@@ -3,11 +3,11 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { AuditPage } from "#core/platform/audit/contract.ts";
 import { auditRowsPerPage } from "./filters.ts";
 
-type Cursor = { before: string } | { newer: string } | null;
+type Cursor = string | null;
 
 /** The page with older rows, or undefined. */
 export function getOlderPageCursor(page: AuditPage): Cursor | undefined {
-  return page.nextCursor === null ? undefined : { before: page.nextCursor };
+  return page.nextCursor ?? undefined;
 }
 
 /**
@@ -16,7 +16,7 @@ export function getOlderPageCursor(page: AuditPage): Cursor | undefined {
  */
 export function getNewerPageCursor(page: AuditPage): Cursor | undefined {
   if (page.previousCursor === null) return undefined;
-  return page.offset <= auditRowsPerPage ? null : { newer: page.previousCursor };
+  return page.offset <= auditRowsPerPage ? null : page.previousCursor;
 }
 
 export type EntryStep = { entry: number } | { cursor: Cursor; take: "first" | "last" } | null;

@@ -62,6 +62,9 @@ type Detail = Omit<
 > & {
   correlated: AuditEntry[];
 };
+/** Starts a cursor that leads to newer entries. base64url has no dot. */
+const newerMark = "newer.";
+
 type PageRequest = { cursor: AuditCursor | null; direction: "older" | "newer"; limit: number };
 type RowPage = Pick<AuditPage, "total" | "totalIsExact" | "offset" | "unmatchedWords"> & {
   rows: StoredRow[];
@@ -193,9 +196,9 @@ export function createAuditReads(store: AuditStore) {
 
   return {
     async list(input: z.output<typeof auditListInput>): Promise<Omit<AuditPage, "rows"> & { rows: Row[] }> {
-      const { before, newer, limit, ...filter } = input;
-      const cursor = parseCursorOrThrow(before ?? newer);
-      const backwards = before === undefined && newer !== undefined;
+      const { cursor: cursorText, limit, ...filter } = input;
+      const backwards = cursorText?.startsWith(newerMark) === true;
+      const cursor = parseCursorOrThrow(backwards ? cursorText.slice(newerMark.length) : cursorText);
       const clusters = await listAuditClusters(store);
       const rowPage = await readPage(
         filter,
@@ -215,7 +218,8 @@ export function createAuditReads(store: AuditStore) {
         unmatchedWords: rowPage.unmatchedWords,
         all: logSize,
         nextCursor: last !== undefined && hasOlder ? toCursorText(toAuditCursor(last)) : null,
-        previousCursor: first !== undefined && hasNewer ? toCursorText(toAuditCursor(first)) : null,
+        previousCursor:
+          first !== undefined && hasNewer ? newerMark + toCursorText(toAuditCursor(first)) : null,
       };
     },
 
@@ -321,6 +325,6 @@ function parseCursorOrThrow(text: string | undefined): AuditCursor | null {
   throw new AppError({
     code: "invalid_input",
     userMessage: "This page doesn't exist. Go back to the first page.",
-    field: "before",
+    field: "cursor",
   });
 }

@@ -142,8 +142,7 @@ function useAdjacentEntries({ page, entry, neighbours, url }: Input): { goNewer:
     cursor,
     take,
   }: Extract<EntryStep, { take: string }>): Promise<void> {
-    const { before: _before, newer: _newer, ...input } = url.input;
-    const next = await client.fetchQuery(auditListQuery({ ...input, ...cursor }));
+    const next = await client.fetchQuery(auditListQuery({ ...url.input, cursor: cursor ?? undefined }));
     const row = take === "first" ? next.rows[0] : next.rows.at(-1);
     if (row !== undefined) url.open(row.entry, cursor);
   }
