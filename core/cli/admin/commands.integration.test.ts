@@ -54,7 +54,7 @@ describe("snapkeep token", () => {
       [["token"], /token create, token list or token revoke/],
       [
         ["token", "create", "--role", "root", "--name", "x"],
-        /--role must be one of backup, viewer, operator/,
+        /--role must be one of folder, backup, viewer, operator/,
       ],
       [["token", "create", "--role", "viewer"], /--name is required/],
       [["token", "create", "--role", "viewer", "--name", "a b"], /letters, digits/],
