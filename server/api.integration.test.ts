@@ -277,6 +277,12 @@ describe("invalid requests", () => {
         { ...as("operator"), body: { clusterId, datacenter, note: "x".repeat(300_000) } },
         413,
       ],
+      [
+        "POST",
+        "/sign-in",
+        { ...as("viewer"), raw: Buffer.from('{"username":{"toString":1},"password":"x"}') },
+        400,
+      ],
       ["GET", "/snapshots?cursor=nonsense", as("viewer"), 400],
       ["GET", "/snapshots?limit=100000", as("viewer"), 400],
       ["GET", "/snapshots/%2e%2e%2fsecret.key", as("viewer"), 404],

@@ -5,6 +5,7 @@ import {
   createTheme,
   type MantineColorsTuple,
 } from "@mantine/core";
+import type { MouseEvent } from "react";
 import button from "./button.module.css";
 import { baseComponents } from "./components.tsx";
 
@@ -21,6 +22,17 @@ const ink: MantineColorsTuple = [
   "#2C323D",
   "#171B23",
 ];
+
+/**
+ * A fast action has ended before the second click of a double click. That click would repeat it, or press the button
+ * that has taken its place, such as *Save anyway*.
+ */
+function ignoreRepeatedClick(event: MouseEvent<HTMLElement>): void {
+  const { variant } = event.currentTarget.dataset;
+  if (event.detail < 2 || (variant !== "primary" && variant !== "danger")) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
 
 /** Settings for Mantine. Colors and sizes are in the CSS modules of `theme/`. */
 export const theme = createTheme({
@@ -41,7 +53,12 @@ export const theme = createTheme({
   components: {
     ...baseComponents,
     Button: Button.extend({
-      defaultProps: { size: "sm", variant: "default", loaderProps: { size: 14, color: "currentColor" } },
+      defaultProps: {
+        size: "sm",
+        variant: "default",
+        loaderProps: { size: 14, color: "currentColor" },
+        onClickCapture: ignoreRepeatedClick,
+      },
       classNames: { root: button.root, section: button.section, label: button.label, loader: button.loader },
     }),
     ActionIcon: ActionIcon.extend({

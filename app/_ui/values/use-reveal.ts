@@ -1,6 +1,6 @@
 "use client";
-import { useMutation } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { revealSeconds } from "#core/inspect/contents/names.ts";
 
 type Shown<T> = { value: T; untilMs: number };
@@ -12,7 +12,7 @@ type Shown<T> = { value: T; untilMs: number };
 export function useTimedReveal<T>(reveal: (reason: string) => Promise<T>) {
   const [revealed, setShown] = useState<Shown<T> | null>(null);
   const [secondsLeft, setSecondsLeft] = useState<number>(revealSeconds);
-  const mutation = useMutation({
+  const mutation = useAction({
     gcTime: 0,
     mutationFn: async (reason: string) => {
       const value = await reveal(reason);

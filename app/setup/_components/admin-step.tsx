@@ -1,10 +1,11 @@
 "use client";
 import { Button, PasswordInput, Switch, TextInput } from "@mantine/core";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useEffect, useRef } from "react";
 import { pickFieldErrors, pickFormError } from "#app/_client/forms/field-errors.ts";
 import { ApiError } from "#app/_client/requests/api.ts";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { SetupInput } from "#core/platform/access/contract.ts";
@@ -41,7 +42,7 @@ function useSetupTokenFromLink() {
 export function AdminStep() {
   const inputs = useSetupTokenFromLink();
   const queries = useQueryClient();
-  const create = useMutation({
+  const create = useAction({
     mutationFn: ({ withPolicy, ...input }: SetupInput & { withPolicy: boolean }) =>
       awaitActionData(createFirstAdmin(input, withPolicy)),
     // With the policy, loading the page again leads through the setup of two-factor authentication.

@@ -1,9 +1,10 @@
 "use client";
 import { Button } from "@mantine/core";
 import { IconIdBadge2 } from "@tabler/icons-react";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { ConfirmationView } from "#core/platform/access/contract.ts";
@@ -14,7 +15,7 @@ type Props = { ways: ConfirmationView; provider: string; onConfirmed: () => void
 
 /** The sign-in happens in another tab, so that this page keeps its input. It replaces the cookie of both tabs. */
 export function ConfirmAtProvider({ ways, provider, onConfirmed }: Props) {
-  const begin = useMutation({ mutationFn: redirectTabToProvider });
+  const begin = useAction({ mutationFn: redirectTabToProvider });
   const { data: now } = useQuery({
     queryKey: ["confirmation", "now"],
     queryFn: () => awaitActionData(getConfirmation({})),

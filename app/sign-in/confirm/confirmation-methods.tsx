@@ -1,10 +1,10 @@
 "use client";
 import { Button, PasswordInput, TextInput } from "@mantine/core";
 import { IconKey } from "@tabler/icons-react";
-import { useMutation } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { pickFieldErrors, pickFormError } from "#app/_client/forms/field-errors.ts";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { ConfirmationView, SignInProof } from "#core/platform/access/contract.ts";
@@ -34,7 +34,7 @@ export function ConfirmationMethods(props: Props) {
 }
 
 function WithPasskey({ onConfirmed }: Props) {
-  const confirm = useMutation({
+  const confirm = useAction({
     mutationFn: async () => {
       const response = await askForPasskey();
       if (response === null) return;
@@ -83,7 +83,7 @@ const fields = {
 
 function WithText({ ways, onConfirmed }: Props) {
   const [kind, setKind] = useState<Typed["with"]>(ways.code ? "code" : "password");
-  const confirm = useMutation({
+  const confirm = useAction({
     // Not cached, because the input is a secret.
     gcTime: 0,
     mutationFn: (proof: Typed) => awaitActionData(confirmIdentity({ proof })),

@@ -75,10 +75,11 @@ export function createDestinationOperations(deps: { destinationService: Destinat
         destinationService.assertLocationAllowed(input, { isSystem: caller?.kind === "system" }),
       run: async (context, input) => {
         const { caller, request, tx } = context;
-        const mayAwaitEncryption = caller.kind === "system" || request.cause?.kind === "approval";
+        const isSystem = caller.kind === "system";
+        const mayAwaitEncryption = isSystem || request.cause?.kind === "approval";
         const { before, after } = await destinationService.save(
           input,
-          { byName: caller.name, mayAwaitEncryption },
+          { byName: caller.name, mayAwaitEncryption, isSystem },
           tx,
         );
         context.changed(before && destinationService.toAudited(before), destinationService.toAudited(after));

@@ -1,3 +1,4 @@
+import path from "node:path";
 import type { z } from "zod";
 import { newRulesDefaults } from "#core/backup/retention/contract.ts";
 import type { Tx } from "#core/engine/db/index.ts";
@@ -8,7 +9,7 @@ import {
   formatDestinationLocation,
   keepSavedAddressingStyle,
 } from "#core/engine/storage/contract.ts";
-import { AppError, createNotFoundError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newDestinationId } from "#core/kernel/ids.ts";
 import {
   completeEdit,
@@ -31,8 +32,13 @@ import type { CopyStore, DestinationRecord } from "./store.ts";
 
 type SaveInput = z.output<typeof saveDestinationInput>;
 type Edit = z.output<typeof editDestinationInput>;
-/** `mayAwaitEncryption`: nobody is there to answer a refusal. The destination is enabled, but only read. */
-type Saver = { byName: string; mayAwaitEncryption: boolean };
+type Saver = {
+  byName: string;
+  /** Nobody is there to answer a refusal. The destination is enabled, but only read. */
+  mayAwaitEncryption: boolean;
+  /** The settings file must not keep Snapkeep from starting. Its second destination for a location is put on hold. */
+  isSystem: boolean;
+};
 
 /** Saves the form of a destination, and decides what a changed location keeps of the old one. */
 export function createDestinationSaver(deps: {
@@ -82,6 +88,17 @@ export function createDestinationSaver(deps: {
     };
   }
 
+  async function assertLocationFree(id: string, config: DriverConfig): Promise<void> {
+    const other = (await store.listDestinations()).find((destination) => {
+      const otherConfig = drivers.tryDecryptConfig(destination);
+      return (
+        destination.id !== id && otherConfig !== null && toLocationKey(otherConfig) === toLocationKey(config)
+      );
+    });
+    if (other === undefined) return;
+    throw createConflictError(`The destination ${other.name} (${other.id}) already uses this location.`);
+  }
+
   return {
     /**
      * Call it before `save`, outside of the transaction, which must not wait for a destination.
@@ -120,7 +137,7 @@ export function createDestinationSaver(deps: {
       return listSnapshotsLeftBehind(deps, before, after, movedIds);
     },
 
-    async save(edit: Edit, { byName, mayAwaitEncryption }: Saver, tx: Tx) {
+    async save(edit: Edit, { byName, mayAwaitEncryption, isSystem }: Saver, tx: Tx) {
       const before = edit.id === undefined ? null : await store.findDestination(edit.id, tx);
       if (edit.id !== undefined && before === null) throw createNotFoundError("destination");
       const input = completeDestinationEdit(edit, before);
@@ -131,6 +148,8 @@ export function createDestinationSaver(deps: {
       const { config: _config, placeChanges: _changes, rules: _rules, encryption, ...rest } = input;
       const { savedConfig, config, isMoved } = resolveLocation(input, before);
       const id = before?.id ?? newDestinationId();
+      if (config !== undefined && (before === null || isMoved) && !isSystem)
+        await assertLocationFree(id, config);
       const sealedConfig = config === undefined ? before?.sealedConfig : drivers.encryptConfig(id, config);
       if (sealedConfig === undefined)
         throw new AppError({
@@ -199,3 +218,6 @@ const isSameScope = (destination: DestinationRecord, other: SaveInput): boolean 
   destination.clusterId === other.clusterId && destination.datacenter === other.datacenter;
 const isSameLocation = (config: DriverConfig, other: DriverConfig): boolean =>
   formatDestinationLocation(config) === formatDestinationLocation(other);
+/** A location with another address, such as a link to a folder, is only recognized by its marker. */
+const toLocationKey = (config: DriverConfig): string =>
+  config.kind === "folder" ? path.resolve(config.path) : formatDestinationLocation(config);

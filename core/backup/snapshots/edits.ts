@@ -64,7 +64,9 @@ export function createSnapshotEdits(deps: {
         { pinned, ...toPinEndColumns(until, clock) },
         tx,
       );
-      if (!isUpdated) throw new AppError({ code: "conflict", userMessage: "There is no archive to pin." });
+      if (isUpdated) return;
+      await requireRow(id);
+      throw new AppError({ code: "conflict", userMessage: "There is no archive to pin." });
     },
 
     setNote: (id: string, note: string, tx: Tx) => store.update(id, { note }, tx),

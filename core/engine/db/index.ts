@@ -49,3 +49,4 @@ export { readSetting, writeSetting } from "./settings.ts";
 export type { SqlDialect } from "./sql-dialect.ts";
 export { sqliteDialect } from "./sqlite-dialect.ts";
 export { toJson } from "./to-json.ts";
+export { toVanishedRowError } from "./vanished-row.ts";

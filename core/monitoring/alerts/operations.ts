@@ -58,7 +58,10 @@ export function createAlertOperations({ alerts }: { alerts: AlertService }) {
       run: async (context, edit) => {
         const input = await alerts.completeChannelEdit(edit);
         // The settings file must not keep Snapkeep from starting. There, each delivery names the cause.
-        if (context.caller.kind !== "system") assertSmtpHost(input.config);
+        if (context.caller.kind !== "system") {
+          assertSmtpHost(input.config);
+          await alerts.assertNoEqualChannel(input);
+        }
         const { before, after } = await alerts.saveChannel(input, context.caller.name, context.tx);
         context.changed(before && alerts.toAudited(before), alerts.toAudited(after));
         return { id: after.id };

@@ -5,6 +5,7 @@ import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { isAlreadySaved } from "#core/kernel/operations/already-saved.ts";
 import { completeEdit, keepDatacenterInSameCluster } from "#core/kernel/operations/edit-input.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
@@ -137,6 +138,20 @@ export function createAlertService(deps: Deps) {
       const config =
         edit.config && applyChannelConfigEdit(before && tryDecryptChannelConfig(box, before), edit.config);
       return completeEdit(saveChannelInput, saved, { ...edit, config });
+    },
+
+    /** @throws AppError `conflict` if a new channel repeats a saved one, which would get each message twice. */
+    async assertNoEqualChannel({ id, config, only, ...settings }: z.output<typeof saveChannelInput>) {
+      if (id !== undefined) return;
+      const equalChannel = (await store.listChannels()).find(
+        (channel) =>
+          isAlreadySaved(channel, { ...settings, onlyJson: JSON.stringify(only) }) &&
+          JSON.stringify(tryDecryptChannelConfig(box, channel)) === JSON.stringify(config),
+      );
+      if (equalChannel === undefined) return;
+      throw createConflictError(
+        `The channel ${equalChannel.name} (${equalChannel.id}) already has these settings.`,
+      );
     },
 
     async saveChannel(input: z.output<typeof saveChannelInput>, byName: string, tx: Tx) {

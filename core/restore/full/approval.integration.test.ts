@@ -244,8 +244,8 @@ describe("if a cluster's restores need an approval", () => {
     const back = { id, confirmDatacenter: "dc1", reason: "back" };
     const first = (await snapkeep.execute("restores.returnToSafety", back, ada)).id;
     expect(await ended(first)).toMatchObject({ state: "succeeded", returnOf: id });
-    expect(await refusal(snapkeep.execute("restores.returnToSafety", back, ada))).toMatch(
-      /^conflict: Another restore has run since then\./,
+    expect(await refusal(snapkeep.execute("restores.returnToSafety", back, ada))).toBe(
+      `conflict: ada has already started this rollback. See ${first} for its result.`,
     );
     const other = await request();
     await approve(other, bob);

@@ -228,9 +228,10 @@ describe("objects that a restore needs can't be changed before its end", () => {
       "conflict: The cluster settings have changed since the preflight. Run the checks again.",
     );
     const again = await fixture.input({ clusterId: id });
-    expect(await fixture.restore(again)).toMatchObject({ state: "succeeded" });
+    const restored = await fixture.restore(again);
+    expect(restored).toMatchObject({ state: "succeeded" });
     expect(await refusal(fixture.begin(again))).toBe(
-      "conflict: dc1 has been restored since the preflight. Run the checks again.",
+      `conflict: ada has already started this restore. See ${restored.id} for its result.`,
     );
   });
 });
@@ -239,13 +240,14 @@ describe("while a restore runs", () => {
   it("it can be cancelled until the first byte is sent, and another one for the datacenter waits", async () => {
     await fixture.mark("cancelled");
     const input = await fixture.input();
+    const otherInput = await fixture.input();
     // The archive is read twice: for its checksum during the safety snapshot, and for the upload.
     for (const [times, phase] of ["safety", "sending"].entries()) {
       const { held, release } = holdAfter(times);
       const id = await fixture.begin(input);
       await held;
       await expect.poll(() => fixture.read(id)).toMatchObject({ state: "running", phase, cancellable: true });
-      expect(await refusal(fixture.begin(input))).toBe(
+      expect(await refusal(fixture.begin(otherInput))).toBe(
         "conflict: Another restore of dc1 is running. Wait until it finishes.",
       );
       const cancelled = cancel(id);
@@ -290,8 +292,8 @@ describe("while a restore runs", () => {
     expect(await refusal(cancel(id))).toBe(
       "conflict: Data has already been sent to Consul, so the restore can't be cancelled.",
     );
-    expect(await refusal(fixture.begin(input))).toMatch(
-      /^conflict: dc1 has been restored since the preflight\. Run the checks again/,
+    expect(await refusal(fixture.begin(input))).toBe(
+      `conflict: ada has already started this restore. See ${id} for its result.`,
     );
     expect(await refusal(fixture.begin())).toMatch(
       /^conflict: Blockers can't be overridden: Another restore is running/,

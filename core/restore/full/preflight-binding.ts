@@ -101,6 +101,11 @@ export function createPreflightBinding(deps: {
         throw createConflictError("This preflight is for another snapshot or target. Run the checks again.");
       if (preflight.state !== "ready" || preflight.finishedAt === null)
         throw createConflictError("The preflight hasn't finished successfully. Run the checks again.");
+      const started = await store.findStarted({ preflightId: preflight.id }, ["succeeded", "unknown"]);
+      if (started !== null)
+        throw createConflictError(
+          `${started.byName} has already started this restore. See ${started.id} for its result.`,
+        );
       await assertPreflightNotOutdated(preflight);
       const ageMs = clock.nowMs() - preflight.finishedAt.getTime();
       // If the clock was set back, a preflight would look recent forever. So one from the future counts as outdated,

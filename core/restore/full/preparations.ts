@@ -104,6 +104,12 @@ export function createRestoreJobPreparer(deps: Deps) {
       const restore = await loadRecord(input.id);
       const { safetySnapshotId, clusterId, datacenter } = restore;
       await assertTypedDatacenterMatches(input.confirmDatacenter, restore);
+      // A rollback whose outcome is unknown can be repeated.
+      const started = await store.findStarted({ returnOf: restore.id }, ["succeeded"]);
+      if (started !== null)
+        throw createConflictError(
+          `${started.byName} has already started this rollback. See ${started.id} for its result.`,
+        );
       const parts = {
         sentLater: await store.findLaterRestoreKind(restore, tx),
         isOtherConsul: await wereClusterAddressesReplaced(clusters, restore),

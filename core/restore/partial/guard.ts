@@ -24,6 +24,18 @@ type PlannedTarget = Pick<
 export const createRestoreRunningError = (userMessage: string): AppError =>
   new AppError({ code: "conflict", userMessage, retryable: true, isPublic: true });
 
+/** A caller whose response was lost repeats the request, and must not be told to write everything a second time. */
+export function assertPlanNotStarted(plan: {
+  id: string;
+  byName: string;
+  appliedAt: Date | string | null;
+}): void {
+  if (plan.appliedAt === null) return;
+  throw createConflictError(
+    `${plan.byName} has already started this partial restore. See ${plan.id} for its result.`,
+  );
+}
+
 /** Checks outside of a plan that can prevent planning, applying or undoing. Each throws an AppError `conflict`. */
 export function createPartialRestoreGuard({
   clusters,

@@ -1,3 +1,4 @@
+import { assertPlanNotStarted } from "./guard.ts";
 import type { z } from "zod";
 import type { OperationRunContext } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
@@ -38,6 +39,7 @@ export async function requestPlanApproval(
   input: z.output<typeof requestInput>,
 ): Promise<string | null> {
   const { clusterId, datacenter } = plan;
+  assertPlanNotStarted(plan);
   if (clusterId === null || !plan.canApply)
     throw createConflictError("This plan can no longer be applied. Create a new one.");
   checkWarningsAccepted(plan.warnings, input);

@@ -28,7 +28,7 @@ import type {
   planInput,
   undoInput,
 } from "./contract.ts";
-import { createPartialRestoreGuard, createRestoreRunningError, type FullRestoreQueries } from "./guard.ts";
+import { assertPlanNotStarted, createPartialRestoreGuard, createRestoreRunningError, type FullRestoreQueries } from "./guard.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
 import { noUnrestoredItems } from "./outcome/missing.ts";
 import { createPartialRestoreFiles } from "./plan-files/files.ts";
@@ -243,6 +243,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     ): Promise<PreparedJob> {
       const { id, reason, token } = input;
       const plan = await loadRecord(id, tx);
+      assertPlanNotStarted(plan);
       assertPlanReadable(plan);
       if (!by.isApproved) await approval.assertNoApprovalNeeded(plan, by);
       const { correlationId, userId: byUserId, name: byName } = by;
@@ -292,6 +293,6 @@ function toStateConflict(
       ? (withoutUndoText ?? "There is nothing to undo.")
       : currentState === "planned"
         ? "This plan has expired. Create a new one."
-        : "This plan was already used or isn't ready. Create a new one.";
+        : "This plan isn't ready, or has failed.";
   return new AppError({ code: "conflict", userMessage: text });
 }

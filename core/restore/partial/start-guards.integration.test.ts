@@ -55,7 +55,7 @@ it.each<(typeof forBoth)[number]>([
   ...forBoth,
   ["the cluster was edited", "settings have changed", { row: { clusterUpdatedAt: at(-1) } }],
   ["it has expired", "has expired", { row: expiredPlan }],
-  ["it was applied", "already used", { row: applied }],
+  ["it was applied", "already started", { row: applied }],
   ["its warning isn't accepted", "Accept these", { row: warned, accepted: ["token"] }],
   ["its warning is accepted", ok, { row: warned, accepted: ["vault"] }],
   ["its warnings are unreadable", "can't read", { row: { countsJson: "{" } }],

@@ -9,8 +9,6 @@ import {
   type PasskeySignInInput,
   passkeySignInInput,
   type SecondFactorInput,
-  type SetupInput,
-  type SignInInput,
   secondFactorInput,
   setupInput,
   signInInput,
@@ -94,7 +92,7 @@ export function createSessions(deps: {
     /** The ways to sign in, for the sign-in page. */
     offer: access.offer,
 
-    async signIn(raw: SignInInput, headers: Headers, request: RequestContext): Promise<SignInAnswer> {
+    async signIn(raw: unknown, headers: Headers, request: RequestContext): Promise<SignInAnswer> {
       const input = parseInput(signInInput, raw);
       const { username } = input;
       const userId = await access.findAccountId(username);
@@ -177,7 +175,7 @@ export function createSessions(deps: {
       return { to: `/sign-in?problem=${outcome.problem}`, setCookies };
     },
 
-    createFirstAdmin(raw: SetupInput, headers: Headers, request: RequestContext): Promise<SignedIn> {
+    createFirstAdmin(raw: unknown, headers: Headers, request: RequestContext): Promise<SignedIn> {
       const input = parseInput(setupInput, raw);
       const about = { action: "setup.first_admin", label: input.username, userId: null, words: "" };
       return runAudited(about, request, () => access.createFirstAdmin(input, headers, request.address));

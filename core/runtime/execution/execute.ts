@@ -4,6 +4,7 @@ import {
   type OperationRunContext,
   type Tx,
   toDatabaseFullError,
+  toVanishedRowError,
 } from "#core/engine/db/index.ts";
 import { AppError, createNotFoundError, revealServerMessage, toAppError } from "#core/kernel/errors.ts";
 import { newCorrelationId } from "#core/kernel/ids.ts";
@@ -342,7 +343,7 @@ async function runAndAuditFailure<T>(
   try {
     return await work();
   } catch (error) {
-    const failure = toAppError(error);
+    const failure = toVanishedRowError(error) ?? toAppError(error);
     const outcome =
       failure.code === "forbidden" || failure.code === "confirmation_required" ? "denied" : "failed";
     await writeRefusal(deps, { subject, outcome, detail: failure.userMessage });

@@ -2,10 +2,11 @@
 
 import { Button } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { useId, useRef } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { startDownload } from "#app/_client/server-actions/start-download.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import popup from "#app/_ui/popups/popup.module.css";
 import { Popup } from "#app/_ui/popups/popup.tsx";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
@@ -67,7 +68,7 @@ export function ExportMenu({ url }: { url: AuditUrl }) {
 /** Requests a ticket and then starts a normal browser download. */
 function useDownloadAuditExport(url: AuditUrl) {
   const client = useQueryClient();
-  return useMutation({
+  return useAction({
     mutationFn: (format: ExportFormat) => awaitActionData(exportEntries({ ...url.exportInput(), format })),
     onSuccess: (ticket) => {
       startDownload(ticket);

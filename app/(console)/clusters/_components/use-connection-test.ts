@@ -1,6 +1,6 @@
 "use client";
-import { useMutation } from "@tanstack/react-query";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import type { ConnectionReport, TestConnectionInput } from "#core/platform/clusters/contract.ts";
 import { testConnection } from "../actions.ts";
 
@@ -18,7 +18,7 @@ export function serializeTestInput(input: TestConnectionInput): string {
 }
 
 export function useConnectionTest(): ConnectionTesting {
-  const test = useMutation({
+  const test = useAction({
     mutationFn: (input: TestConnectionInput) => awaitActionData(testConnection(input)),
   });
   return {

@@ -1,7 +1,7 @@
 "use client";
-import { useMutation } from "@tanstack/react-query";
 import { useRouter } from "next/navigation";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { createStateColumn, datacenterColumn } from "#app/_ui/lists/job-columns.tsx";
@@ -21,7 +21,7 @@ type Props = { page: CopyPage; cursor: string | null; onCursor: (cursor: string 
 /** Every copy, also of snapshots that were deleted in Snapkeep. */
 export function CopiesPanel(props: Props) {
   const router = useRouter();
-  const bringBackMutation = useMutation({
+  const bringBackMutation = useAction({
     mutationFn: (id: string) => awaitActionData(bringBack({ id })),
     onSuccess: ({ snapshotId }) => router.push(`/snapshots/${snapshotId}`),
   });

@@ -1,8 +1,9 @@
 "use client";
 import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
@@ -26,7 +27,7 @@ export function DestinationsView() {
   const coverage = useQuery(coverageQuery);
   const mayManage = useCan("destination.manage", everywhere).allowed;
   const dialog = useDialog<OpenDestinationDialog>();
-  const test = useMutation({ mutationFn: (id: string) => awaitActionData(testDestination({ id })) });
+  const test = useAction({ mutationFn: (id: string) => awaitActionData(testDestination({ id })) });
   const add = (
     <Button
       variant="primary"

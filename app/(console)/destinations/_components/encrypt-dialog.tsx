@@ -1,10 +1,9 @@
 "use client";
 import { Button, TextInput } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
-import { useMutation } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { type ActionResult, awaitActionData } from "#app/_client/server-actions/action-result.ts";
-import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
+import { useAction, useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { downloadAsFile } from "#app/_ui/controls/save-file.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
@@ -25,7 +24,7 @@ type Props = {
 export function EncryptDialog({ destination, first, ...common }: Props) {
   const [typed, setTyped] = useState("");
   const { id, name } = destination;
-  const kit = useMutation({ mutationFn: () => awaitActionData(makeRecoveryKit({ id })) });
+  const kit = useAction({ mutationFn: () => awaitActionData(makeRecoveryKit({ id })) });
   // For a new destination, the user has just asked for the kit.
   const isNew = first !== undefined;
   useEffect(() => {

@@ -1,6 +1,7 @@
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import type { SettingsPart } from "#app/_client/url/settings-url.ts";
@@ -30,7 +31,7 @@ export function useBackupPlan(cluster: ClusterView, onApplied: (first: Datacente
   const [switched, setSwitched] = useState<Partial<Record<SettingsPart, boolean>>>({});
   const isChosen = (part: SettingsPart) =>
     offers?.[part].state !== "unavailable" && (switched[part] ?? offers?.[part].state === "preselected");
-  const finish = useMutation({
+  const finish = useAction({
     async mutationFn() {
       // Remote datacenters answer a moment after the first one, so the list on the page may still lack some.
       const { data } = await health.refetch();

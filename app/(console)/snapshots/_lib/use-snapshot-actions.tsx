@@ -1,8 +1,9 @@
 "use client";
 
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { startDownload } from "#app/_client/server-actions/start-download.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import { showToast } from "#app/_ui/status/toast.ts";
 import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
@@ -14,7 +15,7 @@ type Target = Pick<SnapshotRow, "id" | "clusterName" | "datacenter" | "takenAt">
 
 /** Requests a ticket and then starts a normal browser download. */
 export function useDownloadSnapshot() {
-  return useMutation({
+  return useAction({
     mutationFn: (row: Target) => awaitActionData(createDownloadTicket({ id: row.id })),
     onSuccess: startDownload,
     onError: createFailureToastHandler("Could not start the download"),
@@ -27,7 +28,7 @@ type PinInput = { row: Target; pinned: boolean; undo?: boolean };
 export function usePinSnapshot() {
   const times = useTimeFormatters();
   const client = useQueryClient();
-  const mutation = useMutation({
+  const mutation = useAction({
     mutationFn: ({ row, pinned }: PinInput) => awaitActionData(pinSnapshot({ id: row.id, pinned })),
     onSuccess: (_done, { row, pinned, undo }) => {
       void client.invalidateQueries({ queryKey: ["snapshots"] });

@@ -6,13 +6,8 @@ import { createSignInResponse } from "#app/_server/session.ts";
 export const POST = (request: Request) =>
   runWithProblemResponse(async (context) => {
     const body = await readKnownFields(request, ["setupToken", "username", "password"]);
-    const input = {
-      setupToken: String(body.setupToken ?? ""),
-      username: String(body.username ?? ""),
-      password: String(body.password ?? ""),
-    };
     const signedIn = await getRuntime().sessions.createFirstAdmin(
-      input,
+      body,
       new Headers(await headers()),
       context,
     );

@@ -6,13 +6,8 @@ import { createSignInResponse } from "#app/_server/session.ts";
 export const POST = (request: Request) =>
   runWithProblemResponse(async (context) => {
     const body = await readKnownFields(request, ["username", "password", "newPassword"]);
-    const input = {
-      username: String(body.username ?? ""),
-      password: String(body.password ?? ""),
-      ...(body.newPassword === undefined ? {} : { newPassword: String(body.newPassword) }),
-    };
     return createSignInResponse(
-      await getRuntime().sessions.signIn(input, new Headers(await headers()), context),
+      await getRuntime().sessions.signIn(body, new Headers(await headers()), context),
       context,
     );
   });

@@ -184,7 +184,9 @@ describe("plan, apply, undo", () => {
       "app/db_password": "never-to-be-told 0",
       "app/new": "stays 0",
     });
-    expect(await refusal(fixture.apply(plan.id))).toMatch(/^conflict: This plan was already used/);
+    expect(await refusal(fixture.apply(plan.id))).toBe(
+      `conflict: ada has already started this partial restore. See ${plan.id} for its result.`,
+    );
 
     expect(await fixture.undo(plan.id)).toMatchObject({
       state: "undone",

@@ -1,10 +1,9 @@
 "use client";
 
 import { Checkbox } from "@mantine/core";
-import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
-import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
+import { useAction, useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -29,7 +28,7 @@ export function RepairNodesDialog({ row, ...common }: Props) {
   const [endSessions, setEndSessions] = useState(false);
   const input = { id: row.id, token: token.trim() };
   // Not cached, because the input can contain a token.
-  const list = useMutation({ gcTime: 0, mutationFn: () => awaitActionData(planNodeRepair(input)) });
+  const list = useAction({ gcTime: 0, mutationFn: () => awaitActionData(planNodeRepair(input)) });
   useRunWhenTurnsTrue(true, list.mutate);
   const repair = useActionAndRefresh(repairNodes, common.onClose);
   const plan = list.data;

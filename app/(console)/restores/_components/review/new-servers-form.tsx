@@ -1,9 +1,10 @@
 "use client";
 
 import { Button, InputBase } from "@mantine/core";
-import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { type FormEvent, useEffect, useEffectEvent, useRef, useState } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { clustersQuery, datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
@@ -150,7 +151,7 @@ const approval: MoveObstacle = {
 /** Saves new addresses, but only if they work: saving also replaces the cluster's token. Its data is the obstacle, if any. */
 function useTestAndSaveAddresses(cluster: ClusterView, datacenter: string, onMoved: () => void) {
   const client = useQueryClient();
-  return useMutation({
+  return useAction({
     // The input contains a token.
     gcTime: 0,
     async mutationFn(changes: Partial<ClusterInput>): Promise<MoveObstacle | null> {

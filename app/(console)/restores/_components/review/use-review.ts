@@ -1,8 +1,9 @@
 "use client";
 
-import { useMutation, useQuery } from "@tanstack/react-query";
+import { useQuery } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { useStreamedResults } from "#app/_client/server-actions/use-streamed-results.ts";
 import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
@@ -80,7 +81,7 @@ export function useRestoreReview({
   const can = useCanInAllScopes("restore.run", listInvolvedScopes(detail.data, target));
   const isStarting = useRef(false);
   // Unlike useActionAndRefresh, this doesn't reload the page's data: a preflight changes none of it.
-  const start = useMutation({
+  const start = useAction({
     // The input can contain a token.
     gcTime: 0,
     mutationFn: (input: Parameters<typeof startPreflight>[0]) => awaitActionData(startPreflight(input)),

@@ -1,8 +1,8 @@
 "use client";
 
-import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -20,7 +20,7 @@ type Props = {
 export function TokenCheckDialog({ preflightId, onFound, ...common }: Props) {
   const [token, setToken] = useState("");
   // The check changes nothing, so the page's data isn't reloaded.
-  const check = useMutation({
+  const check = useAction({
     gcTime: 0,
     mutationFn: (secret: string) => awaitActionData(checkToken({ id: preflightId, token: secret })),
     onSuccess: ({ inSnapshot, isManagement }, secret) => {

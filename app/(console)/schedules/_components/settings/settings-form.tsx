@@ -1,7 +1,8 @@
 "use client";
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { findConcurrentEditConflict } from "#app/_client/forms/outdated-form.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { type SettingsPart, settingsParts } from "#app/_client/url/settings-url.ts";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
@@ -85,7 +86,7 @@ export function SettingsForm({ dc, part, schedules, retentions, drills, onClose,
   const effect = draft.retention.enabled ? preview.data : undefined;
   const lacksPreview = hasNewRules && !preview.isCurrent;
   const client = useQueryClient();
-  const save = useMutation({
+  const save = useAction({
     async mutationFn() {
       const saved = await fetchSchedulesAndRetentions();
       const conflict = findConcurrentEditConflict({
