@@ -1,4 +1,9 @@
-import type { CopyListInput, CopyPage } from "#core/backup/destinations/contract.ts";
+import type { CopyListInput, CopyPage, CopyRulesPreviewInput } from "#core/backup/destinations/contract.ts";
+import type { RetentionEffect } from "#core/backup/retention/contract.ts";
 import { apiListQuery } from "../requests/api-query.ts";
 
 export const copiesQuery = (input: CopyListInput) => apiListQuery<CopyPage>("copies", "/copies", { input });
+
+/** Previews the effect of unsaved retention rules on the copies of a destination. */
+export const copyRetentionPreviewQuery = (id: string, input: Omit<CopyRulesPreviewInput, "id">) =>
+  apiListQuery<RetentionEffect>("copies", `/destinations/${id}/preview`, { input, every: false });

@@ -1,7 +1,7 @@
 "use client";
 
 import { Button } from "@mantine/core";
-import type { ReactNode } from "react";
+import type { MouseEvent, ReactNode } from "react";
 import { pickFormError } from "#app/_client/forms/field-errors.ts";
 import { ErrorNote } from "../status/error-panel.tsx";
 import { ModalFooter } from "./modal-footer.tsx";
@@ -35,6 +35,14 @@ const markFirstFieldForAutofocus = (fields: HTMLElement | null): void =>
 /** The form can be longer than its dialog, so an error could be out of view. */
 const scrollIntoView = (note: HTMLElement | null): void => note?.scrollIntoView({ block: "nearest" });
 
+/** Moves the focus to a field whose input the form doesn't have, such as an empty number. @returns whether there is one. */
+function focusIncompleteField(form: HTMLFormElement | null): boolean {
+  const field = form?.querySelector<HTMLElement>("[data-incomplete]:not(:disabled)");
+  field?.closest("details")?.setAttribute("open", "");
+  field?.focus();
+  return field != null;
+}
+
 /**
  * The content of a dialog: a question or fields, the error, and the buttons. For a dialog with one step, use
  * `ActionDialog`.
@@ -44,12 +52,15 @@ export function ActionForm(props: ActionFormProps) {
   const { blocked = null, fields = [], danger = false } = props;
   const error = pickFormError(act.error, fields);
   const isSafeFirst = danger || blocked !== null;
+  const actIfComplete = (form: HTMLFormElement | null): void => {
+    if (!focusIncompleteField(form)) onAct();
+  };
   return (
     <form
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
-        if (!danger && blocked === null) onAct();
+        if (!danger && blocked === null) actIfComplete(event.currentTarget);
       }}
     >
       <div className="stack" style={{ gap: 16 }} ref={danger ? undefined : markFirstFieldForAutofocus}>
@@ -66,7 +77,10 @@ export function ActionForm(props: ActionFormProps) {
         </Button>
         <Button
           {...(danger
-            ? { variant: "danger", onClick: () => onAct() }
+            ? {
+                variant: "danger",
+                onClick: (event: MouseEvent<HTMLButtonElement>) => actIfComplete(event.currentTarget.form),
+              }
             : { variant: "primary", type: "submit" })}
           loading={act.isPending}
           disabled={blocked !== null}

@@ -41,7 +41,6 @@ export function RepeatTimeFields({ repeat, value, onChange }: Props & { repeat: 
             className={css.minute}
             min={0}
             max={59}
-            clampBehavior="strict"
             value={value.minute}
             onChange={(minute) => onChange({ minute })}
           />
@@ -51,7 +50,7 @@ export function RepeatTimeFields({ repeat, value, onChange }: Props & { repeat: 
   );
 }
 
-/** An incomplete time changes nothing, and the last complete one returns when the user leaves the field. */
+/** An incomplete time changes nothing, and keeps the form from being sent. */
 function TimeField({ value, onChange }: Props) {
   const [isIncomplete, setIncomplete] = useState(false);
   const text = [value.hour, value.minute].map((part) => String(part).padStart(2, "0")).join(":");
@@ -61,7 +60,8 @@ function TimeField({ value, onChange }: Props) {
       aria-label="Time"
       size="xs"
       value={isIncomplete ? "" : text}
-      onBlur={() => setIncomplete(false)}
+      error={isIncomplete && "Enter a time"}
+      data-incomplete={isIncomplete || undefined}
       onChange={(event) => {
         const [hour, minute] = event.currentTarget.value.split(":");
         setIncomplete(minute === undefined);

@@ -1,6 +1,40 @@
 import { z } from "zod";
 import { permissions } from "#core/kernel/operations/permission.ts";
 
+const fieldChange = z.object({
+  field: z.string(),
+  before: z.string().nullable(),
+  after: z.string().nullable(),
+});
+export type FieldChange = z.infer<typeof fieldChange>;
+
+const count = z.number();
+const keptRules = z.object({
+  last: count,
+  hourly: count,
+  daily: count,
+  weekly: count,
+  monthly: count,
+  yearly: count,
+  leastDays: count,
+  timeZone: z.string(),
+});
+
+/** All that a change of settings does, and not only what it weakens. */
+export const shownChange = z.object({
+  /** Without the values of secrets. */
+  fields: z.array(fieldChange),
+  /** The retention rules that would newly apply. Their preview says how many snapshots they delete. */
+  snapshotRules: z.array(
+    z.object({ clusterId: z.string(), datacenter: z.string().nullable(), rules: keptRules }),
+  ),
+  /** The same for the copies in a destination. `rules` null: they stay for `outliveDays` after their snapshots. */
+  copyRules: z.array(
+    z.object({ destinationId: z.string(), outliveDays: count, rules: keptRules.nullable() }),
+  ),
+});
+export type ShownChange = z.infer<typeof shownChange>;
+
 export const waitingApproval = z.object({
   id: z.string(),
   clusterId: z.string(),
@@ -17,6 +51,8 @@ export const waitingApproval = z.object({
   places: z.array(z.object({ clusterId: z.string().nullable(), datacenter: z.string().nullable() })),
   /** Whether the caller requested it and therefore can't approve it. */
   isOwn: z.boolean(),
+  /** Only for a change of settings, and for callers who could make it. */
+  change: shownChange.optional(),
   /** The plan, if the change is a partial restore. */
   recoveryId: z.string().optional(),
   /** The reason for a partial restore. Only for callers who can read its plan. */

@@ -1,6 +1,7 @@
 export { describeRequestPublicly } from "./audience.ts";
 export { createApprovalOperations } from "./operations.ts";
 export { findPlanId, type PlanApprovalRequest, type RequestedPlan } from "./plan-requests.ts";
+export { listFieldChanges, type RequestDetails } from "./request-details.ts";
 export {
   type ApprovalService,
   type ChangeEffect,

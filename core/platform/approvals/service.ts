@@ -25,6 +25,7 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { describeRequestPublicly, getApprovalScopes, toRequestTarget } from "./audience.ts";
 import type { ApprovalList } from "./contract.ts";
 import { findPlanId, type PlanApprovalRequest, type RequestedPlan, shownInput } from "./plan-requests.ts";
+import { type RequestDetails, storedDetails } from "./request-details.ts";
 import type { ApprovalRecord, ApprovalStore } from "./store.ts";
 
 const storedInput = defineStoredJson("a change that waits for approval", z.looseObject({}));
@@ -48,6 +49,7 @@ export type ApprovalChangeRequest = {
    * Skip the approval if no other user could give it. Otherwise, a single administrator could never disable approvals.
    */
   skipWithoutApprover?: boolean;
+  details?: RequestDetails;
 } & ChangeEffect;
 /** Older requests are probably no longer wanted. */
 const validMs = 7 * 24 * 3_600_000;
@@ -135,6 +137,7 @@ export function createApprovalService(deps: {
     const [stored, repeated] = [decryptInput(record), JSON.stringify(input)].map((json) => ({
       ...storedInput.read(json),
       reason: null,
+      requestDetails: null,
     }));
     return isDeepStrictEqual(stored, repeated);
   }
@@ -182,7 +185,10 @@ export function createApprovalService(deps: {
     const text = `${change.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
     const input = {
       inputJson: "null",
-      sealedInput: box.encrypt(JSON.stringify(change.input), inputContext(id)),
+      sealedInput: box.encrypt(
+        JSON.stringify({ ...change.input, requestDetails: change.details }),
+        inputContext(id),
+      ),
     };
     await store.removeBefore(getExpiryCutoff(), tx);
     await store.create({ id, operation, clusterId, datacenter, state, text, ...by, ...input }, tx);
@@ -198,6 +204,15 @@ export function createApprovalService(deps: {
       return shownInput.read(decryptInput(record));
     } catch {
       return { reason: "", accepted: [] };
+    }
+  }
+
+  /** @returns undefined if the request has none, or its input is unreadable. */
+  function readDetails(record: ApprovalRecord): RequestDetails | undefined {
+    try {
+      return storedDetails.read(decryptInput(record)).requestDetails;
+    } catch {
+      return undefined;
     }
   }
 
@@ -252,20 +267,21 @@ export function createApprovalService(deps: {
         const planId = findPlanId(record);
         const planFields = planId === null ? {} : await describePlanRequest(record, planId, caller);
         if (planFields === null) continue;
+        const mayDecide = findRefusalReason(caller, record) === null;
         rows.push({
           id,
           clusterId,
           clusterName: names.get(clusterId) ?? clusterId,
           datacenter,
           ...getRequiredAccess(record),
-          text:
-            findRefusalReason(caller, record) === null
-              ? addDatacenterLabel(text, clusterId, datacenter)
-              : describeRequestPublicly({ operation, text }),
+          text: mayDecide
+            ? addDatacenterLabel(text, clusterId, datacenter)
+            : describeRequestPublicly({ operation, text }),
           byName,
           at: at.toISOString(),
           expiresAt: new Date(at.getTime() + validMs).toISOString(),
           isOwn: byUserId !== null && byUserId === findCallerUserId(caller),
+          change: mayDecide ? readDetails(record) : undefined,
           ...planFields,
         });
       }
@@ -301,7 +317,7 @@ export function createApprovalService(deps: {
           code: "forbidden",
           userMessage: "You can't approve your own request.",
         });
-      const input = storedInput.read(decryptInput(record));
+      const { requestDetails: _, ...input } = storedInput.read(decryptInput(record));
       const request: RequestContext = { ...context.request, cause: { kind: "approval", state } };
       await deps.perform(operation, caller, input, request, (tx) => claimRequest(record, tx));
     },

@@ -2,16 +2,22 @@ import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder, startRuntime } from "#testing/runtime.ts";
 
 let consul: SingleServer;
+let other: SingleServer;
+const closed = await startClosedServer();
 const folder = makeTempFolder("snapkeep-again-");
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
+  other = await startConsulServer({ dev: true });
 });
 afterAll(async () => {
   await consul?.stop();
+  await other?.stop();
+  closed.stop();
   removeTempFolder(folder);
 });
 
@@ -68,4 +74,22 @@ it("the cluster from CONSUL_HTTP_ADDR continues if a user adds it without the va
   const third = await startRuntime({ dataFolder, consulAddress: "" });
   expect((await third.execute("clusters.list", {})).clusters.map(({ id }) => id)).toEqual([added.id]);
   await third.remove();
+});
+
+it.each([
+  ["other servers start a new history", "other", undefined, false],
+  ["servers that don't respond start a new history", "closed", undefined, false],
+  ["other servers continue it if the user says so", "other", true, true],
+  ["its own servers start a new history if the user says so", "same", false, false],
+] as const)("under a removed cluster's name, %s", async (_, servers, continuesHistory, isContinued) => {
+  const snapkeep = await startRuntime({ consulAddress: "" });
+  const addresses = { same: consul.server.httpAddress, other: other.server.httpAddress, closed: closed.url };
+  const { id } = await snapkeep.execute("clusters.create", { name: "prod", addresses: [addresses.same] });
+  await snapkeep.take({ clusterId: id });
+  await snapkeep.execute("clusters.remove", { id });
+  const input = { name: "prod", addresses: [addresses[servers]], continuesHistory };
+  const added = await snapkeep.execute("clusters.create", input);
+  expect((await snapkeep.execute("snapshots.list", { clusterId: added.id })).total).toBe(isContinued ? 1 : 0);
+  expect((await snapkeep.execute("snapshots.list", {})).total).toBe(1);
+  await snapkeep.remove();
 });

@@ -56,6 +56,31 @@ export function createConnectionTester(deps: {
     }
   }
 
+  /** The connection in a form. Missing secrets come from the saved one. */
+  async function resolveConnection(input: z.output<typeof testConnectionInput>): Promise<ConsulConnection> {
+    const before = input.id === undefined ? null : await requireRow(input.id);
+    const isFromEnvironment = before?.source === "environment";
+    assertValidClusterInput(
+      input,
+      targets,
+      isFromEnvironment ? parseClusterTextList(before.addressesJson) : [],
+    );
+    if (before !== null) assertSecretsReenteredIfNewAddress(before, input);
+    const stored =
+      before === null ? null : (environment.findRenewedConnection(before)?.read() ?? readConnection(before));
+    return {
+      addresses: input.addresses,
+      token: input.token === undefined ? (stored?.token ?? null) : input.token === "" ? null : input.token,
+      httpAuth: input.httpAuth ?? stored?.httpAuth ?? null,
+      caPem: input.caPem ?? stored?.caPem ?? "",
+      clientCertPem: input.clientCertPem ?? stored?.clientCertPem ?? "",
+      clientKeyPem: input.clientKeyPem ?? stored?.clientKeyPem ?? "",
+      tlsServerName: input.tlsServerName,
+      tlsVerify: input.tlsVerify,
+      proxies,
+    };
+  }
+
   return {
     /** Tests a saved connection. */
     async testSaved(id: string): Promise<ConnectionReport> {
@@ -67,35 +92,16 @@ export function createConnectionTester(deps: {
       );
     },
 
-    /** Tests the connection in the form. Missing secrets come from the saved one. */
-    async test(
+    test: async (input: z.output<typeof testConnectionInput>, findClusterName: ClusterNameFinder) =>
+      runTest(await resolveConnection(input), findClusterName),
+
+    /** Asks the Consul of a cluster that isn't saved. */
+    async askUnsaved<Answer>(
       input: z.output<typeof testConnectionInput>,
-      findClusterName: ClusterNameFinder,
-    ): Promise<ConnectionReport> {
-      const before = input.id === undefined ? null : await requireRow(input.id);
-      const isFromEnvironment = before?.source === "environment";
-      assertValidClusterInput(
-        input,
-        targets,
-        isFromEnvironment ? parseClusterTextList(before.addressesJson) : [],
-      );
-      if (before !== null) assertSecretsReenteredIfNewAddress(before, input);
-      const stored =
-        before === null
-          ? null
-          : (environment.findRenewedConnection(before)?.read() ?? readConnection(before));
-      const candidate: ConsulConnection = {
-        addresses: input.addresses,
-        token: input.token === undefined ? (stored?.token ?? null) : input.token === "" ? null : input.token,
-        httpAuth: input.httpAuth ?? stored?.httpAuth ?? null,
-        caPem: input.caPem ?? stored?.caPem ?? "",
-        clientCertPem: input.clientCertPem ?? stored?.clientCertPem ?? "",
-        clientKeyPem: input.clientKeyPem ?? stored?.clientKeyPem ?? "",
-        tlsServerName: input.tlsServerName,
-        tlsVerify: input.tlsVerify,
-        proxies,
-      };
-      return runTest(candidate, findClusterName);
+      ask: (client: ConsulClient) => Promise<Answer>,
+    ): Promise<Answer> {
+      const client = createConsulClient(await resolveConnection(input), targets);
+      return ask(client).finally(() => client.close());
     },
   };
 }

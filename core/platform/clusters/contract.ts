@@ -84,6 +84,12 @@ export type ClusterInput = z.input<typeof clusterInput>;
 export const newClusterInput = z.object({
   ...toEditShape(clusterInput.shape),
   ...clusterInput.pick({ name: true, addresses: true }).shape,
+  continuesHistory: z
+    .boolean()
+    .describe(
+      "Whether it continues the removed cluster of this name, with its ID, snapshots, settings and roles. If unset, it only does if it has one of that cluster's servers.",
+    )
+    .optional(),
 });
 export const editClusterInput = z.object({ ...toEditShape(clusterInput.shape), id: z.string().max(200) });
 

@@ -113,6 +113,8 @@ export function createHealthMonitor(deps: HealthDeps) {
       await seen.setRemoved(toScopeKey(dc), true, tx);
     },
 
+    readSnapshotServers: deps.readSnapshotServers,
+
     /** The servers of all connected datacenters, without asking. */
     async listKnownServers(): Promise<KnownServers[]> {
       await rounds.loadSavedState();

@@ -32,7 +32,12 @@ export function createClusterOperations(deps: {
   clusters: ClusterService;
   health: Pick<
     HealthMonitor,
-    "dismissServerChange" | "listKnownServers" | "refreshAfterChange" | "remove" | "getAddressSides"
+    | "dismissServerChange"
+    | "listKnownServers"
+    | "readSnapshotServers"
+    | "refreshAfterChange"
+    | "remove"
+    | "getAddressSides"
   >;
   clock: Clock;
 }) {
@@ -121,6 +126,9 @@ export function createClusterOperations(deps: {
         label: input.name,
         scopes: [everywhere],
       }),
+      async before(input) {
+        input.continuesHistory ??= await clusters.isRemovedCluster(input, health.readSnapshotServers);
+      },
       run: async (context, input) => {
         const created = await clusters.create(input, context.tx);
         const scopes = [{ clusterId: created.id, datacenter: null }];

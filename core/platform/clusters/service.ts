@@ -22,10 +22,13 @@ import {
 } from "./input-checks.ts";
 import { pickClusterSettings, pickMonitoringSettings } from "./names.ts";
 import { keepDistrustedAddresses } from "./servers/distrusted-addresses.ts";
+import type { KnownServersDeps } from "./servers/known.ts";
+import { hasServerOfRemovedCluster } from "./servers/removed.ts";
 import type { ClusterRow, ClusterStore } from "./store.ts";
 import { parseClusterTextList, toClusterView } from "./view.ts";
 
 type Input = z.output<typeof clusterInput>;
+type NewCluster = z.output<typeof newClusterInput>;
 export type ClusterService = ReturnType<typeof createClusterService>;
 
 /** Manages clusters, their credentials, and a Consul client for each. */
@@ -52,6 +55,15 @@ export function createClusterService(deps: {
     managed,
     whenActive,
     isRehearsal,
+    environment,
+    readConnection,
+    requireRow,
+  });
+  const tester = createConnectionTester({
+    managed,
+    targets,
+    proxies,
+    clock,
     environment,
     readConnection,
     requireRow,
@@ -147,15 +159,25 @@ export function createClusterService(deps: {
     /** Only to find out whether an edit has changed them. */
     readSecrets: async (id: string) => decryptSecrets(await requireRow(id)),
 
-    async create(edit: z.output<typeof newClusterInput>, tx: Tx): Promise<ClusterView> {
-      const input = completeEdit(
-        clusterInput,
-        { objectiveFollows: edit.objectiveMinutes === undefined },
-        edit,
+    /** Whether a new cluster is the removed one of its name. It asks Consul, so call it before a transaction. */
+    async isRemovedCluster(
+      edit: NewCluster,
+      readSnapshotServers: KnownServersDeps["readSnapshotServers"],
+    ): Promise<boolean> {
+      const input = completeNewCluster(edit);
+      const removedId = await store.findRemovedClusterId(input.name);
+      if (removedId === null) return false;
+      return tester.askUnsaved(input, (client) =>
+        hasServerOfRemovedCluster(client, removedId, readSnapshotServers),
       );
+    },
+
+    async create(edit: NewCluster, tx: Tx): Promise<ClusterView> {
+      const input = completeNewCluster(edit);
       assertValidClusterInput(input, targets);
       await assertNameFree(input.name, null);
-      const id = (await store.findRemovedClusterId(input.name)) ?? newClusterId();
+      const removedId = edit.continuesHistory ? await store.findRemovedClusterId(input.name) : null;
+      const id = removedId ?? newClusterId();
       const now = new Date(clock.nowMs());
       const created: ClusterRow = {
         id,
@@ -214,21 +236,17 @@ export function createClusterService(deps: {
       clients.evictAndCloseClient(id);
     },
 
-    ...createConnectionTester({
-      managed,
-      targets,
-      proxies,
-      clock,
-      environment,
-      readConnection,
-      requireRow,
-    }),
+    test: tester.test,
+    testSaved: tester.testSaved,
 
     syncEnvironment: environment.syncClusterFromEnv,
 
     close: clients.close,
   };
 }
+
+const completeNewCluster = (edit: NewCluster): Input =>
+  completeEdit(clusterInput, { objectiveFollows: edit.objectiveMinutes === undefined }, edit);
 
 const toWatchedFoldersJson = ({ watchedFolders }: Input, before: ClusterRow | null): string =>
   watchedFolders === undefined ? (before?.watchedJson ?? "[]") : JSON.stringify([...new Set(watchedFolders)]);

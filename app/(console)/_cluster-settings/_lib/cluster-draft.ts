@@ -48,7 +48,8 @@ function toSecretInput(secret: SecretDraft): string | undefined {
     case "remove":
       return "";
     case "replace":
-      return secret.value;
+      // Only *Remove* removes a secret.
+      return secret.value.trim() === "" ? undefined : secret.value;
     default:
       return secret satisfies never;
   }

@@ -66,6 +66,8 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
     common.onClose,
     check,
   );
+  // The server reads an empty list as all alerts.
+  const hasNoAlerts = draft.only.length === 0 && !isHeartbeatChannelKind(kind);
   const tests = (isTyped || hasFailedTest) && enabled;
   return (
     <ActionDialog
@@ -83,7 +85,13 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
         )
       }
       failed={hasFailedTest ? "The channel was saved, but its test failed." : "Could not save the channel."}
-      blocked={missing.length > 0 ? "Enter the saved secrets again." : null}
+      blocked={
+        missing.length > 0
+          ? "Enter the saved secrets again."
+          : hasNoAlerts
+            ? "Select at least one alert."
+            : null
+      }
     >
       <div className={css.two}>
         <Select
@@ -140,8 +148,8 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
       {!isHeartbeatChannelKind(kind) && (
         <AlertFilterFields
           conditions={conditions}
-          only={only}
-          onChange={(names) => updateDraft({ only: names.length === 0 ? "all" : names })}
+          only={draft.only}
+          onChange={(names) => updateDraft({ only: names })}
         />
       )}
       <Switch
@@ -186,21 +194,22 @@ const severityChoices: { value: Severity; label: string }[] = [
 
 type AlertFilterProps = {
   conditions: ChannelList["conditions"];
-  only: readonly ConditionName[];
-  onChange: (only: readonly ConditionName[]) => void;
+  only: ChannelDraft["only"];
+  onChange: (only: ChannelDraft["only"]) => void;
 };
 
 function AlertFilterFields({ conditions, only, onChange }: AlertFilterProps) {
   const names = conditions.map(({ name }) => name);
-  const chosen = names.filter((name) => isConditionChosen(only, name));
+  const chosen =
+    only === "all" ? names : names.filter((name) => only.length > 0 && isConditionChosen(only, name));
   const hints: Partial<Record<ConditionName, string>> = {
     removal: chosen.includes("loss") ? "Included in “Records missing”." : "",
-    loss: only.includes("loss") ? "Its notices are sent like warnings." : "",
+    loss: only !== "all" && only.includes("loss") ? "Its notices are sent like warnings." : "",
   };
   return (
     <Fold
       look="section"
-      title={only.length === 0 ? "All alerts" : `${only.length} of ${conditions.length} alerts`}
+      title={only === "all" ? "All alerts" : `${only.length} of ${conditions.length} alerts`}
     >
       <fieldset className={css.two} aria-label="Alerts">
         {conditions.map(({ name, label }) => (
@@ -214,7 +223,7 @@ function AlertFilterFields({ conditions, only, onChange }: AlertFilterProps) {
               const next = event.currentTarget.checked
                 ? [...chosen, name]
                 : chosen.filter((chosenName) => chosenName !== name);
-              onChange(next.length === names.length ? [] : next);
+              onChange(next.length === names.length ? "all" : next);
             }}
           />
         ))}

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { Note } from "#app/_ui/status/note.tsx";
 import { ClusterFields } from "./cluster-fields.tsx";
 import { ConnectionTest } from "./connection-test.tsx";
+import { RemovedClusterField } from "./removed-cluster-field.tsx";
 import type { useClusterForm } from "./use-cluster-form.ts";
 
 type Props = { form: ReturnType<typeof useClusterForm>; children?: ReactNode };
@@ -17,6 +18,13 @@ export function ConnectionFields({ form, children }: Props) {
         saved={form.saved}
         errors={form.fieldErrors}
       />
+      {form.saved === null && (
+        <RemovedClusterField
+          name={form.draft.name}
+          continuesHistory={form.continuesHistory}
+          onChange={form.setContinuesHistory}
+        />
+      )}
       {children}
       <ConnectionTest
         report={form.testing.report}

@@ -38,7 +38,6 @@ export function LossAlertFields({ clusterId, draft, onChange, errors }: Props) {
         error={errors.removalPercent}
         min={0}
         max={100}
-        clampBehavior="blur"
         suffix="%"
         onChange={(value) => onChange({ ...draft, removalPercent: value })}
       />

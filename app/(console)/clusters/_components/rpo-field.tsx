@@ -1,8 +1,9 @@
 "use client";
-import { Input, NumberInput, SegmentedControl, Switch } from "@mantine/core";
+import { Input, SegmentedControl, Switch } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useId } from "react";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
+import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatRpo } from "#app/_ui/text/format.ts";
 import type { ClusterDraft } from "#app/(console)/_cluster-settings/index.ts";
@@ -65,20 +66,15 @@ function RpoMinutesField({ draft, onChange, error }: Props) {
           onChange={(minutes) => setRpoMinutes(Number(minutes))}
           data={presets.map((minutes) => ({ value: String(minutes), label: formatRpo(minutes) }))}
         />
-        <NumberInput
+        <WholeNumberInput
           aria-label="RPO in minutes"
           w={132}
           value={value}
           min={minutesMin}
           max={minutesMax}
-          clampBehavior="blur"
-          allowDecimal={false}
           thousandSeparator=","
           suffix=" min"
-          hideControls
-          onChange={(minutes) => {
-            if (typeof minutes === "number") setRpoMinutes(minutes);
-          }}
+          onChange={setRpoMinutes}
         />
       </fieldset>
     </Input.Wrapper>

@@ -24,7 +24,7 @@ export function StoredSecretField({ label, stored, value, onChange, error, place
         value={value.value}
         error={error}
         description="Stored encrypted, and never shown again."
-        placeholder={placeholder}
+        placeholder={stored ? "Unchanged" : placeholder}
         visibilityToggleButtonProps={{ "aria-label": `Show ${label}`, tabIndex: 0 }}
         rightSectionWidth={stored ? 34 : undefined}
         onChange={(event) => onChange({ act: "replace", value: event.currentTarget.value })}

@@ -26,11 +26,14 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
     opened === null ? createEmptyClusterDraft() : toClusterDraft(opened),
   );
   const { saved, mergeAndThrowOnConflict } = useClusterConflictCheck(opened, draft, setDraft);
+  const [continuesHistory, setContinuesHistory] = useState<boolean>();
   const testing = useConnectionTest();
   const save = useActionAndRefresh(
     (): Promise<ActionResult<ClusterView>> => {
       const input = draftToClusterInput(draft);
-      return saved === null ? createCluster(input) : updateCluster({ ...input, id: saved.id });
+      return saved === null
+        ? createCluster({ ...input, continuesHistory })
+        : updateCluster({ ...input, id: saved.id });
     },
     (output) => {
       toastIfAwaitingApproval(output);
@@ -50,6 +53,8 @@ export function useClusterForm(opened: ClusterView | null, onSaved: (cluster: Cl
     saved,
     draft,
     setDraft,
+    continuesHistory,
+    setContinuesHistory,
     testing,
     outdated,
     test,

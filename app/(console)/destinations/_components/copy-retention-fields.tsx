@@ -1,13 +1,14 @@
 import { Input, SegmentedControl } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import { copyRetentionPreviewQuery } from "#app/_client/shared-data/copy-queries.ts";
 import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import { RetentionEffectNote } from "#app/_ui/retention/effect-note.tsx";
 import { RuleFields } from "#app/_ui/retention/rule-fields.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
 import type { KeepRules } from "#core/backup/retention/contract.ts";
 import { usualRules } from "#core/backup/retention/names.ts";
-import { copyRetentionPreviewQuery } from "../queries.ts";
 
 /** `rules`: null for as long as the snapshots, and `outliveDays` more. */
 export type CopyRetentionDraft = { outliveDays: number; rules: KeepRules | null };
@@ -21,6 +22,11 @@ type Props = {
 /** How long the destination keeps copies, with the effect on the existing ones. */
 export function CopyRetentionFields({ id, value, onChange, isChanged }: Props) {
   const { outliveDays, rules } = value;
+  const [lastRules, setLastRules] = useState<KeepRules>({ ...usualRules, timeZone: "UTC" });
+  function chooseRulesOrSnapshots(by: string): void {
+    if (rules !== null) setLastRules(rules);
+    onChange({ ...value, rules: by === "rules" ? lastRules : null });
+  }
   return (
     <>
       <Input.Wrapper label="Keep copies" labelElement="div">
@@ -28,9 +34,7 @@ export function CopyRetentionFields({ id, value, onChange, isChanged }: Props) {
           aria-label="Keep copies"
           fullWidth
           value={rules === null ? "snapshots" : "rules"}
-          onChange={(by) =>
-            onChange({ ...value, rules: by === "rules" ? { ...usualRules, timeZone: "UTC" } : null })
-          }
+          onChange={chooseRulesOrSnapshots}
           data={[
             { value: "snapshots", label: "As long as the snapshot" },
             { value: "rules", label: "By separate rules" },

@@ -20,10 +20,24 @@ type Props = {
   onClose: () => void;
 };
 
+const encryptionTexts = {
+  title: "Encrypt copies in",
+  verb: "Encrypt",
+  failed: "Could not turn on encryption.",
+  hint: "Existing copies are replaced with encrypted ones, unless they are locked or have no local archive.",
+};
+const newKeysTexts = {
+  title: "Change the encryption keys of",
+  verb: "Change keys",
+  failed: "Could not change the keys.",
+  hint: "Only new copies use the new keys.",
+};
+
 /** Encrypts copies only after the user has proved that they have the key to open them without Snapkeep. */
 export function EncryptDialog({ destination, first, ...common }: Props) {
   const [typed, setTyped] = useState("");
-  const { id, name } = destination;
+  const { id, name, isSealed } = destination;
+  const texts = isSealed ? newKeysTexts : encryptionTexts;
   const kit = useAction({ mutationFn: () => awaitActionData(makeRecoveryKit({ id })) });
   // For a new destination, the user has just asked for the kit.
   const isNew = first !== undefined;
@@ -45,25 +59,27 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
     },
   );
   const key = kit.data?.recoveryKey ?? null;
+  const createdAt = new Date(kit.submittedAt);
   return (
     <ActionDialog
       {...common}
-      title={`Encrypt copies in ${name}`}
+      title={`${texts.title} ${name}`}
       size={620}
       act={confirm}
-      verb="Encrypt"
-      failed="Could not turn on encryption."
-      hint={
-        first === undefined
-          ? "Existing copies are replaced with encrypted ones."
-          : "If you cancel, the destination stays disabled."
-      }
+      verb={texts.verb}
+      failed={texts.failed}
+      hint={first === undefined ? texts.hint : "If you cancel, the destination stays disabled."}
       blocked={typed.trim() === "" ? "Enter the key from the recovery kit" : null}
       onAct={confirm.mutate}
     >
       <Note tone="warn" title="Store the recovery kit separately from Snapkeep and the copies.">
         If the Snapkeep host is lost, the key in the kit is the only way to decrypt the copies.
       </Note>
+      {isSealed && (
+        <Note tone="warn" title="Keep the old kit, too.">
+          Existing copies aren't encrypted again. The old kit still decrypts them, and the new one doesn't.
+        </Note>
+      )}
       {key === null ? (
         <Button loading={kit.isPending} onClick={() => kit.mutate()}>
           Create recovery kit
@@ -71,11 +87,16 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
       ) : (
         <>
           <pre className="mono" style={{ whiteSpace: "pre-wrap", overflowWrap: "anywhere" }}>
-            {formatRecoveryKit(destination, key)}
+            {formatRecoveryKit(destination, key, createdAt)}
           </pre>
           <Button
             leftSection={<IconDownload aria-hidden />}
-            onClick={() => downloadAsFile(formatRecoveryKit(destination, key), "snapkeep-recovery-kit.txt")}
+            onClick={() =>
+              downloadAsFile(
+                formatRecoveryKit(destination, key, createdAt),
+                formatKitFileName(name, createdAt),
+              )
+            }
           >
             Download recovery kit
           </Button>
@@ -96,12 +117,18 @@ export function EncryptDialog({ destination, first, ...common }: Props) {
 /** Users also paste the whole kit. */
 const extractRecoveryKey = (text: string): string => /AGE-SECRET-KEY-1[A-Z\d]{58}/.exec(text)?.[0] ?? text;
 
+/** A new kit must not overwrite another one, whose copies only it can decrypt. */
+const formatKitFileName = (name: string, createdAt: Date): string =>
+  `snapkeep-recovery-kit-${name.replace(/[^\p{L}\p{N}]+/gu, "-")}-${createdAt.toISOString().slice(0, 19).replaceAll(":", "")}Z.txt`;
+
 /** Everything needed to restore a datacenter from a copy, for an engineer who doesn't know Snapkeep. */
 const formatRecoveryKit = (
   { name, place: location }: Destination,
   key: string,
+  createdAt: Date,
 ): string => `Recovery kit for the Consul snapshots in ${name}
 ${location}
+Created on ${createdAt.toISOString().slice(0, 10)} (UTC). Copies that were encrypted with an earlier kit need that kit.
 
 ${key}
 

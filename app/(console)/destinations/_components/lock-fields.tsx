@@ -1,5 +1,5 @@
 import { Input, SegmentedControl } from "@mantine/core";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 
 /** The typed fields of the location. */
@@ -24,11 +24,13 @@ export const hasObjectLockSetting = ({ lockBy, lockDays }: Typed): boolean =>
 export function LockFields({ typed, onChange, until }: Props) {
   const { lockDays = "0", lockMode = "GOVERNANCE" } = typed;
   const lockBy = hasObjectLockSetting(typed) ? (typed.lockBy ?? "days") : "none";
+  const [lastDays, setLastDays] = useState("30");
+  if (lockBy === "days" && lockDays !== lastDays) setLastDays(lockDays);
   const setObjectLockMode = (next: string) =>
     onChange({
       ...typed,
       lockBy: next === "rules" ? "rules" : "days",
-      lockDays: next === "days" ? "30" : "0",
+      lockDays: next === "days" ? lastDays : "0",
     });
   return (
     <>

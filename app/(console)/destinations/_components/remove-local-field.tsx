@@ -1,6 +1,7 @@
 "use client";
 
 import { Switch } from "@mantine/core";
+import { useState } from "react";
 import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 
 const usualDays = 30;
@@ -9,13 +10,15 @@ type Props = { days: number | null; onChange: (days: number | null) => void };
 
 /** Sets when local archives are removed after their copy was verified. null: never. */
 export function RemoveLocalField({ days, onChange }: Props) {
+  const [lastDays, setLastDays] = useState(usualDays);
+  if (days !== null && days !== lastDays) setLastDays(days);
   return (
     <div className="stack" style={{ gap: 8 }}>
       <Switch
         label="Remove older local archives"
         description="Frees up disk space on the Snapkeep host. Older archives are stored only at this destination and downloaded when needed. Pinned snapshots and each datacenter's latest snapshot stay on the host."
         checked={days !== null}
-        onChange={(event) => onChange(event.currentTarget.checked ? usualDays : null)}
+        onChange={(event) => onChange(event.currentTarget.checked ? lastDays : null)}
       />
       {days !== null && (
         <WholeNumberInput

@@ -10,7 +10,7 @@ export type RestoreConfirmationDraft = {
   typed: string;
   token: string;
   tokenAfter: string;
-  /** Whether `tokenAfter` becomes the cluster's token. */
+  /** Whether `tokenAfter` becomes the cluster's token if the current one stops working, and the form offers that. */
   savesToken: boolean;
   /** Whether a copy saves the source's token for the target, if the form offers that. */
   savesSourceToken: boolean;
@@ -22,7 +22,7 @@ export const emptyConfirmationDraft: RestoreConfirmationDraft = {
   typed: "",
   token: "",
   tokenAfter: "",
-  savesToken: false,
+  savesToken: true,
   savesSourceToken: true,
 };
 

@@ -12,6 +12,7 @@ import { Ago, Time, useNow } from "#app/_ui/text/time.tsx";
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
 import { approveChange, declineChange } from "../actions.ts";
 import { approvalsQuery } from "../queries.ts";
+import { RequestedChange } from "./requested-change.tsx";
 
 type Waiting = ApprovalList["waiting"][number];
 
@@ -95,6 +96,7 @@ function PendingChange({ change }: { change: Waiting }) {
       >
         {isExpired ? "Nobody approved it in time." : "Waiting for approval."} Requested{" "}
         <Ago at={at} suffix=" ago" />, {isExpired ? "expired" : "expires"} <Time at={expiresAt} as="short" />.
+        {change.change !== undefined && <RequestedChange change={change.change} />}
       </Note>
       {end.isError && <ErrorNote title="Could not complete the request." error={end.error} />}
     </div>

@@ -50,6 +50,9 @@ export function getSilenceState({ startsMs, endsMs, clockOffsetMs }: Silence, cl
   return nowMs >= startsMs ? "active" : "planned";
 }
 
+/** An outage is only a notice while an election may end it, so its critical alert is the same outage. */
+const outageConditions: readonly Alert["condition"][] = ["no-leader", "unreachable"];
+
 /** A silence of one alert also covers its return and its cause, but not a higher severity: that is news. */
 function isAlertInSilenceScope(
   { alert: silencedAlert, ...scope }: SilenceScope,
@@ -58,7 +61,8 @@ function isAlertInSilenceScope(
   if (silencedAlert === undefined) return isRoleValidInScope(scope, alert);
   return (
     toCauseKey(silencedAlert.key) === toCauseKey(alert.key) &&
-    !isMoreSevere(alert.severity, silencedAlert.severity)
+    (outageConditions.includes(silencedAlert.condition) ||
+      !isMoreSevere(alert.severity, silencedAlert.severity))
   );
 }
 

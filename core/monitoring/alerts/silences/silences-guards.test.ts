@@ -52,6 +52,12 @@ it.each([
     { ...alert, severity: "critical" },
     false,
   ],
+  [
+    "an outage's first minute covers its critical alert",
+    { ...dc1, alert: { ...alert, condition: "no-leader", severity: "notice" } },
+    { ...alert, condition: "no-leader", severity: "critical" },
+    true,
+  ],
 ] as const)("a silence of %s", (_, scope, found, isSilenced) => {
   expect(createSilenceFinder([silence(scope)], at(1_150, 150))(found) !== undefined).toBe(isSilenced);
 });

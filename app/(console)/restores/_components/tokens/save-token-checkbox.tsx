@@ -7,11 +7,11 @@ type Props = { clusterId: string | null; isOn: boolean; onChange: (isOn: boolean
 
 /** The choice to keep a typed token. Only users who can change the cluster's token in the console get it. */
 export function SaveTokenCheckbox({ clusterId, isOn, onChange }: Props) {
-  const { cluster, whyNot } = useClusterForTokenChange(clusterId);
-  if (whyNot !== null || !cluster?.hasToken) return null;
+  const { cluster, maySaveToken } = useClusterForTokenChange(clusterId);
+  if (!maySaveToken) return null;
   return (
     <PlainCheckbox checked={isOn} onToggle={(event) => onChange(event.currentTarget.checked)}>
-      Save it as the token of {cluster.name} if Consul rejects the current token
+      Save it as the token of {cluster?.name} if Consul rejects the current token
     </PlainCheckbox>
   );
 }

@@ -6,6 +6,7 @@ import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { SaveTokenCheckbox } from "./save-token-checkbox.tsx";
+import { useClusterForTokenChange } from "./use-token-cluster.ts";
 
 type Props = {
   id: string;
@@ -25,7 +26,9 @@ type Props = {
 /** The restore may have removed the cluster's token, so the user can give another one for this action. */
 export function TokenActionDialog({ id, act, savesFor, children, note, ...common }: Props) {
   const [token, setToken] = useState("");
-  const [saveToken, setSaveToken] = useState(false);
+  const [isSaveChosen, setSaveChosen] = useState(true);
+  const { maySaveToken } = useClusterForTokenChange(savesFor ?? null);
+  const saveToken = isSaveChosen && maySaveToken;
   const run = useActionAndRefresh(act, common.onClose);
   return (
     <ActionDialog
@@ -45,7 +48,7 @@ export function TokenActionDialog({ id, act, savesFor, children, note, ...common
         value={token}
         onChange={setToken}
       />
-      {savesFor && <SaveTokenCheckbox clusterId={savesFor} isOn={saveToken} onChange={setSaveToken} />}
+      {savesFor && <SaveTokenCheckbox clusterId={savesFor} isOn={saveToken} onChange={setSaveChosen} />}
     </ActionDialog>
   );
 }

@@ -10,5 +10,7 @@ export function useClusterForTokenChange(clusterId: string | null) {
   const cluster = useQuery(clustersQuery).data?.clusters.find(({ id }) => id === clusterId);
   const can = useCan("cluster.manage", { clusterId, datacenter: null });
   const whyNotAllowed = can.allowed ? null : "Only an administrator of the cluster can change its token.";
-  return { cluster, whyNot: (cluster && explainFixedToken(cluster)) ?? whyNotAllowed };
+  const whyNot = (cluster && explainFixedToken(cluster)) ?? whyNotAllowed;
+  // Consul can't reject the token of a cluster that has none.
+  return { cluster, whyNot, maySaveToken: whyNot === null && cluster?.hasToken === true };
 }

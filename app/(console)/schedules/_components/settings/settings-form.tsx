@@ -8,6 +8,7 @@ import { type SettingsPart, settingsParts } from "#app/_client/url/settings-url.
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { useZoneChoice } from "#app/_ui/text/zone-choice.ts";
+import { Note } from "#app/_ui/status/note.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
 import { saveScheduleRetentionAndDrills } from "../../_lib/save-settings.ts";
 import { fetchSchedulesAndRetentions, type SavedLists } from "../../_lib/saved-lists.ts";
@@ -68,7 +69,11 @@ export function SettingsForm({ dc, part, schedules, retentions, drills, onClose,
       browserZone,
     );
   const before = toSavedDraft(lists);
-  const suggested = request.turnsOn ? { ...before, [part]: { ...before[part], enabled: true } } : before;
+  const hasSchedule = findEffectiveSetting(lists.schedules, target)?.datacenter === target.datacenter;
+  // Someone has turned a saved schedule off on purpose, and a user who came to add one may not know of it.
+  const editsSavedSchedule = request.turnsOn && part === "schedule" && hasSchedule;
+  const turnsOn = request.turnsOn && !editsSavedSchedule;
+  const suggested = turnsOn ? { ...before, [part]: { ...before[part], enabled: true } } : before;
   const whyLocked = {
     schedule: useSettingsLockReason("schedule.manage", target, schedules),
     retention: useSettingsLockReason("schedule.manage", target, retentions),
@@ -79,7 +84,7 @@ export function SettingsForm({ dc, part, schedules, retentions, drills, onClose,
   const zone = savedZone === null ? null : (typedZone ?? savedZone);
   const edited: SettingsDraft = { ...suggested, ...typed };
   const draft = zone === null ? edited : withSharedTimeZone(edited, editable, zone);
-  const changes = pickChangedParts(before, draft, request.turnsOn ? part : null);
+  const changes = pickChangedParts(before, draft, turnsOn ? part : null);
 
   const preview = useRetentionPreview(target, draft);
   const hasNewRules = changes.retention?.enabled === true;
@@ -129,6 +134,12 @@ export function SettingsForm({ dc, part, schedules, retentions, drills, onClose,
         )
       }
     >
+      {editsSavedSchedule && (
+        <Note tone="warn" title="You are editing an existing schedule.">
+          This {target.datacenter === null ? "cluster" : "datacenter"} already has one
+          {!before.schedule.enabled && ", which is turned off"}, and can't have a second. Saving changes it.
+        </Note>
+      )}
       <PartTabs parts={parts} openPart={tab} changedParts={Object.keys(changes)} onOpen={setTab}>
         <PartFields
           part={tab}

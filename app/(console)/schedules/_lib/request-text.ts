@@ -1,0 +1,48 @@
+import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
+import type { RetentionEffect } from "#core/backup/retention/contract.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+
+/** The fields whose names in the API don't say what their forms call them. */
+const settingNames: Readonly<Record<string, string>> = {
+  adopts: "import snapshots found here",
+  checkDays: "days between checks",
+  clusterId: "cluster",
+  giveUpDays: "remove local archives after days",
+  leastDays: "minimum age in days",
+  leastSeverity: "severity",
+  liveCheck: "check for deletions between snapshots",
+  objectiveFollows: "RPO follows the schedule",
+  objectiveMinutes: "RPO in minutes",
+  only: "only these alerts",
+  outliveDays: "keep copies of deleted snapshots for days",
+  removalPercent: "alert below this percentage of records",
+  spreadSeconds: "stagger over seconds",
+};
+
+/** `retention.leastDays` is "Retention: minimum age in days". */
+export function formatSettingName(field: string): string {
+  const name = field
+    .split(".")
+    .map((part) => settingNames[part] ?? part.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`))
+    .join(": ");
+  return `${name.charAt(0).toUpperCase()}${name.slice(1)}`;
+}
+
+export const formatSettingValue = (value: string | null): string =>
+  value === "true" ? "on" : value === "false" ? "off" : (value ?? "not set");
+
+export function describeRequestedDeletions(
+  { deleted, freedBytes, kept, held, expiring = 0 }: RetentionEffect & { expiring?: number },
+  words: readonly [one: string, several: string],
+): string {
+  const total = formatCountWithNoun(deleted + kept, ...words);
+  return [
+    deleted === 0
+      ? `This would delete none of ${total} now.`
+      : `This would delete ${formatNumber(deleted)} of ${total} (${formatBytes(freedBytes)}).`,
+    expiring > 0 && `${formatNumber(expiring)} would expire within a day.`,
+    held > 0 && `${formatNumber(held)} would be deleted after a hold ends.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
+}

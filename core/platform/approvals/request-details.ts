@@ -1,0 +1,38 @@
+import { z } from "zod";
+import { isRecord } from "#core/kernel/collections/is-record.ts";
+import type { AuditChanges } from "#core/kernel/operations/audit-changes.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { type FieldChange, shownChange } from "./contract.ts";
+
+const requestDetails = shownChange.extend({
+  /** The versions of the settings that the request changes, by their keys. null: the setting doesn't exist yet. */
+  versions: z.record(z.string(), z.string().nullable()),
+});
+/** What is known about a change of settings besides its input. It is encrypted with the input, under `requestDetails`. */
+export type RequestDetails = z.infer<typeof requestDetails>;
+
+export const storedDetails = defineStoredJson(
+  "a change that waits for approval",
+  z.object({ requestDetails: requestDetails.optional() }),
+);
+
+/** Each field that differs, also inside of other fields: `retention.last`. A removal has no fields to name. */
+export function listFieldChanges(changes: AuditChanges | null | undefined): FieldChange[] {
+  if (changes?.after == null) return [];
+  const before = flattenFields(changes.before ?? {});
+  const after = flattenFields(changes.after);
+  return [...new Set([...after.keys(), ...before.keys()])]
+    .map((field) => ({ field, before: before.get(field) ?? null, after: after.get(field) ?? null }))
+    .filter((change) => change.before !== change.after);
+}
+
+function flattenFields(fields: Record<string, unknown>, prefix = ""): Map<string, string | null> {
+  const entries = Object.entries(fields).flatMap(([name, stored]): [string, string | null][] => {
+    const isJson = name.endsWith("Json") && typeof stored === "string";
+    const value: unknown = isJson ? JSON.parse(stored) : stored;
+    const field = `${prefix}${name.replace(/Json$/, "")}`;
+    if (isRecord(value)) return [...flattenFields(value, `${field}.`)];
+    return [[field, (Array.isArray(value) ? value.join(", ") : String(value ?? "")) || null]];
+  });
+  return new Map(entries);
+}
