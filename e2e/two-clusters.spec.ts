@@ -1,7 +1,9 @@
+import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
 import { z } from "zod";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul, readKey, writeKey } from "#testing/consul-http.ts";
+import { toAnotherFile } from "#testing/data/another-file.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { desktop, expectGoodLooks } from "./support/accessible.ts";
 import { chooseAction, ended, send } from "./support/acts.ts";
@@ -89,7 +91,10 @@ test("a download of production is restored into staging and rolled back, and pro
   await page.goto("/snapshots");
   await page.getByRole("button", { name: "Upload" }).first().click();
   const dialog = page.getByRole("dialog");
-  await dialog.locator("input[type=file]").setInputFiles(await download.path());
+  const buffer = toAnotherFile(readFileSync(await download.path()));
+  await dialog
+    .locator("input[type=file]")
+    .setInputFiles({ name: "production.snap", mimeType: "application/gzip", buffer });
   await dialog.getByRole("button", { name: "Upload", exact: true }).click();
   await dialog.getByRole("link", { name: "Open" }).click();
   await page.getByRole("link", { name: "Restore everything…" }).click();
@@ -144,14 +149,14 @@ test("a download of production is restored into staging and rolled back, and pro
     "downloaded",
     "uploaded",
     "sent data from production/dc1 to staging/dc1",
-    "restored staging/dc1",
+    "restored everything in staging/dc1",
     "set a new ACL token",
     "rolled back staging/dc1",
   ])
     await expect(rowWith(deed).first()).toBeVisible();
   await expect(rowWith("ran the preflight")).toHaveCount(3);
   await expect(
-    rowWith("restored staging/dc1").getByRole("link", { name: /^snapshot .*\d:\d\d/ }),
+    rowWith("restored everything in staging/dc1").getByRole("link", { name: /^snapshot .*\d:\d\d/ }),
   ).toBeVisible();
   await expectGoodLooks(page, "the audit log of a copy");
   await rowWith("sent data from").getByRole("link", { name: "Who accessed them" }).click();

@@ -33,7 +33,9 @@ test("an archive from Consul's own API is verified and listed after its upload",
   expect(rows[0]).toMatchObject({ state: "verified", source: "upload", archiveBytes: archive.length });
 
   await choose(page, "once-more.snap", archive);
-  await expect(dialog.getByRole("link", { name: "This archive already exists" })).toHaveAttribute(
+  await expect(dialog).toContainText("already stored as");
+  expect((await stored<SnapshotPage>(page, uploads)).rows).toHaveLength(rows.length);
+  await expect(dialog.getByRole("link", { name: "Open" })).toHaveAttribute(
     "href",
     `/snapshots/${rows[0]?.id}`,
   );
@@ -81,6 +83,8 @@ test("the dialog refuses the label of another datacenter than the one that wrote
   page,
   world,
 }) => {
+  // The browser logs the expected error.
+  page.removeAllListeners("console");
   await choose(page, "mislabelled.snap", await fetchArchive(world.dc1), /dc2/);
   const dialog = page.getByRole("dialog");
   await expect(dialog).toContainText("written by the servers of another datacenter");

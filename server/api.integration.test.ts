@@ -4,6 +4,7 @@ import { userRoles } from "#core/platform/access/contract.ts";
 import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
+import { toAnotherFile } from "#testing/data/another-file.ts";
 import { mayRole } from "#testing/data/operation-table.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
 import { reservePorts } from "#testing/free-ports.ts";
@@ -147,7 +148,7 @@ describe("a program", () => {
     const query = `fileName=mine.snap&clusterId=${clusterId}&datacenter=${datacenter}&pin=false`;
     const uploaded = await call("POST", `/snapshots/upload?${query}`, {
       ...as("operator"),
-      raw: whole.bytes,
+      raw: toAnotherFile(whole.bytes),
     });
     expect(uploaded.status).toBe(201);
     const copy = String(uploaded.json.id);

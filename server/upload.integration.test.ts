@@ -41,7 +41,15 @@ afterAll(async () => {
   await consul?.stop();
 });
 
-beforeEach(() => hold.release());
+beforeEach(async () => {
+  hold.release();
+  // Snapkeep wouldn't store a file that an earlier test has left.
+  for (const { id, state } of (await snapkeep.execute("snapshots.list", {})).rows) {
+    if (state !== "verified") continue;
+    await snapkeep.execute("snapshots.pin", { id, pinned: false });
+    await snapkeep.execute("snapshots.delete", { id });
+  }
+});
 
 /** The steps before the data is sent: the permission check, the audit entry and the ticket. */
 const begin = (input: Partial<BeginUploadInput> & { bytes: number }) =>

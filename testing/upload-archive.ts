@@ -5,15 +5,15 @@ import { administrator, type TestRuntime, testRequest } from "./runtime.ts";
 /** Uploads an archive like a user's browser. @returns the snapshot's ID. */
 export async function uploadArchive(snapkeep: TestRuntime, archive: Buffer, scope: Scope): Promise<string> {
   const about = { fileName: "a.snap", bytes: archive.length, ...scope };
-  const { url, snapshotId } = await snapkeep.execute("snapshots.beginUpload", about);
+  const { url } = await snapkeep.execute("snapshots.beginUpload", about);
   const ticket = url.split("/").at(-1) ?? "";
   const { streams } = snapkeep.runtime;
-  await streams.upload(
+  const { id } = await streams.upload(
     ticket,
     administrator,
     testRequest("stream"),
     Readable.from([archive]),
     archive.length,
   );
-  return snapshotId;
+  return id;
 }

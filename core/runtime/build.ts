@@ -27,6 +27,7 @@ import { resolveSqlitePath } from "./database/open-server-database.ts";
 import { executeAllOrNone } from "./execution/all-or-none.ts";
 import { createExecute, prependStep } from "./execution/execute.ts";
 import { createFailureLog } from "./execution/failure-log.ts";
+import { createOutdatedRequestEnder } from "./execution/outdated-request-ender.ts";
 import { createRefusalSummarizer } from "./execution/refusal-summarizer.ts";
 import { restrictForRehearsal } from "./execution/rehearsal.ts";
 import { cleanUpArchivesDeletedElsewhere } from "./instances/deleted-elsewhere.ts";
@@ -72,7 +73,9 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     perform: (name, caller, input, request, claim): Promise<unknown> =>
       run(prependStep(operations[name as keyof Operations], claim), caller, input, request),
   });
-  const guard = createApprovalGuard({ readSettings, clusters, clock, approvals });
+  const { endUnusableRequests, setOtherRequestCheck } = services.restores;
+  setOtherRequestCheck(createOutdatedRequestEnder({ db, approvals, audit, readSettings }));
+  const guard = createApprovalGuard({ readSettings, clusters, clock, approvals, endUnusableRequests });
   const unguarded = createOperations({
     ...services,
     approvals,

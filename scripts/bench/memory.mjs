@@ -1,4 +1,5 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, linkSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
 import { ScriptError } from "../lib/script-error.mjs";
 import { timeCurl } from "./commands.mjs";
 import { toRow } from "./statistics.mjs";
@@ -45,9 +46,13 @@ export async function measureMemory({ stage }, step) {
   await measureDuring("save", () =>
     timeCurl("--output", "/dev/null", "--header", `X-Consul-Token: ${token}`, `${stage.url}/v1/snapshot`),
   );
-  await stage.remove((await stage.waitForNewestSnapshot()).id);
-  const file = stage.getArchiveFile(row.id);
+  // Snapkeep wouldn't store an archive that it still has.
+  const saved = await stage.waitForNewestSnapshot();
+  const file = path.resolve(stage.getArchiveFile(saved.id), "../../upload.snap");
+  linkSync(stage.getArchiveFile(saved.id), file);
+  await stage.remove(saved.id);
   await stage.remove(await measureDuring("upload", () => upload(stage, file)));
+  rmSync(file);
   await measureDuring("download", async () =>
     timeCurl(
       "--output",

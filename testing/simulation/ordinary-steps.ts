@@ -135,6 +135,7 @@ const kinds = [
       const { snapkeep } = world;
       if (model.clusterId === null) {
         const added = await snapkeep.execute("clusters.create", {
+          continuesHistory: true,
           name: "prod",
           addresses: [world.consulAddress],
         });

@@ -57,6 +57,8 @@ export function useActionAndRefresh<Output, Input = void>(
       return awaitActionData(action(input));
     },
     onSuccess: (output, input) => {
+      // Another page would show its old status until it has reloaded, with a button for what has just been done.
+      client.removeQueries({ queryKey: ["verdicts"], predicate: (query) => query.getObserversCount() === 0 });
       onDone?.(output, input);
       return client.invalidateQueries();
     },

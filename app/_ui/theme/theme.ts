@@ -34,6 +34,13 @@ function ignoreRepeatedClick(event: MouseEvent<HTMLElement>): void {
   event.stopPropagation();
 }
 
+const buttonDefaults = {
+  size: "sm",
+  variant: "default",
+  loaderProps: { size: 14, color: "currentColor" },
+  onClickCapture: ignoreRepeatedClick,
+};
+
 /** Settings for Mantine. Colors and sizes are in the CSS modules of `theme/`. */
 export const theme = createTheme({
   primaryColor: "ink",
@@ -53,12 +60,7 @@ export const theme = createTheme({
   components: {
     ...baseComponents,
     Button: Button.extend({
-      defaultProps: {
-        size: "sm",
-        variant: "default",
-        loaderProps: { size: 14, color: "currentColor" },
-        onClickCapture: ignoreRepeatedClick,
-      },
+      defaultProps: buttonDefaults,
       classNames: { root: button.root, section: button.section, label: button.label, loader: button.loader },
     }),
     ActionIcon: ActionIcon.extend({

@@ -67,10 +67,11 @@ export function createDestinationBackups(deps: Deps) {
     const mustClear = databaseChoice === "refused" && (await states.readDatabaseUse(destination)) === "left";
     if (!isDatabaseRecipient(destination) && !mustClear) return false;
     const last = lastTries.get(id);
-    return (
-      last?.terms !== backupWriter.toSeriesSettingsKey(destination) ||
-      clock.monotonicMs() - last.atMs >= everyMs
-    );
+    if (last?.terms !== backupWriter.toSeriesSettingsKey(destination)) return true;
+    if (clock.monotonicMs() - last.atMs >= everyMs) return true;
+    // The last try has succeeded, but its backup is gone.
+    const { lastAt, fault } = await states.readBackupState(destination);
+    return lastAt === null && fault === null;
   }
 
   async function hasBackups(): Promise<boolean> {

@@ -12,7 +12,7 @@ export {
 } from "./queries/row-filters.ts";
 export { createRestoreAuditTargetLoader } from "./restore-target.ts";
 export { createSnapshotService, type SnapshotService } from "./service.ts";
-export { listSnapshotDatacenters } from "./store.ts";
+export { createSnapshotStore, listSnapshotDatacenters } from "./store.ts";
 export type { OnOutline } from "./storing/store-archive.ts";
 export type { TemporaryToKeep } from "./taking/temporary.ts";
 export { formatSnapshotAuditLabel, loadDatacenterAuditTarget, loadSnapshotAuditTarget } from "./targets.ts";

@@ -7,6 +7,7 @@ import { AppError, createNotFoundError, toAppError } from "#core/kernel/errors.t
 import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
+import type { Reach } from "#core/platform/access/contract.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
@@ -181,7 +182,11 @@ export function createNewSnapshots(deps: {
       }
     },
 
-    /** Receives an upload with a valid ticket. @throws AppError with the reason. Nothing is stored then. */
+    /**
+     * Receives an upload with a valid ticket.
+     * @returns its ID, or that of the snapshot within `reach` that already has its archive.
+     * @throws AppError with the reason. Nothing is stored then.
+     */
     async receiveUpload(
       upload: {
         id: string;
@@ -190,10 +195,11 @@ export function createNewSnapshots(deps: {
         correlationId: string;
         /** null: an API token sent it. */
         userId: string | null;
+        reach: Reach;
       },
       subject: AuditSubject,
-    ): Promise<void> {
-      const { id, context, source } = upload;
+    ): Promise<string> {
+      const { id, context, source, reach } = upload;
       await mountCheck.assertMounted();
       const created = await store
         .create({
@@ -228,7 +234,7 @@ export function createNewSnapshots(deps: {
         fingerprintKey,
       };
       // The result if Snapkeep stops before it can save the end. It must not report a success.
-      let failure: AppError | null = new AppError({
+      let result: string | AppError = new AppError({
         code: "stopping",
         userMessage:
           "Snapkeep stopped before it could save the result of the upload. Check the snapshot list.",
@@ -237,11 +243,12 @@ export function createNewSnapshots(deps: {
       const job = jobs.start(id, {
         progress: createTransferProgress(clock, context.bytes),
         run: async (job) => {
-          failure = await runUpload(uploadDeps, { row: created, source, subject }, job);
+          result = await runUpload(uploadDeps, { row: created, source, subject, reach }, job);
         },
       });
       await job.done;
-      if (failure !== null) throw failure;
+      if (typeof result !== "string") throw result;
+      return result;
     },
 
     /** Takes a temporary snapshot of the current cluster into `store`, without a row in the history. */

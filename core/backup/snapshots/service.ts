@@ -2,6 +2,7 @@ import type { Readable } from "node:stream";
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import { waitAtMost } from "#core/kernel/concurrency/wait-at-most.ts";
 import { AppError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
@@ -31,6 +32,9 @@ import type { FetchDeps } from "./taking/fetch.ts";
 import type { TurnDeps } from "./taking/take-turn.ts";
 import { createFoundArchiveImporter } from "./uploading/adopt.ts";
 import type { LabelCheckDeps } from "./uploading/label-check.ts";
+
+/** A missing copy fails sooner. A large one goes on loading, and its download joins it. */
+const copyFailureWaitMs = 5_000;
 
 export type SnapshotServiceDeps = {
   db: Database;
@@ -176,6 +180,16 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     ...opening,
     ...createSnapshotEdits({ deletion, clock, store, mountCheck, requireRow, earlyCounts }),
     isIndexDue: store.isIndexDue,
+
+    /**
+     * A page never learns why the browser's download has failed, so this looks for the reason before the link is issued.
+     * @throws AppError if the archive only exists as copies, and they turn out at once to be unusable.
+     */
+    async prepareDownload(id: string): Promise<void> {
+      await opening.refreshArchiveState(id);
+      const download = downloadArchiveIfRemote(id);
+      if (await waitAtMost(download, copyFailureWaitMs)) await download;
+    },
     /** The record counts from a snapshot's outline. null: it has a summary, or this process made no outline of it. */
     getEarlyCounts: earlyCounts.get,
 

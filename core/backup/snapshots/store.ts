@@ -7,6 +7,7 @@ import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import type { StartedBy } from "#core/platform/jobs/index.ts";
 import { type SnapshotState, statesWithArchive } from "./contract.ts";
+import { asLocal } from "./names.ts";
 import { createIndexStore } from "./queries/index-store.ts";
 import { createIntegrityStore } from "./queries/integrity-store.ts";
 import { createPageStore } from "./queries/page-store.ts";
@@ -85,6 +86,29 @@ export function createSnapshotStore(db: Database) {
       prisma.snapshot.findFirst({
         where: { archiveSha256, state: { in: ["verified", "stale"] } },
         select: { id: true },
+      }),
+
+    /** The good snapshots with this archive on the Snapkeep host, oldest first. */
+    listLocalBySha256: (archiveSha256: string, reach: Reach) =>
+      prisma.snapshot.findMany({
+        where: {
+          archiveSha256,
+          state: { in: ["verified", "stale"] },
+          ...asLocal,
+          AND: [toReachFilter(reach)],
+        },
+        orderBy: { startedAt: "asc" },
+      }),
+    /** Why a snapshot with this archive is stale, or null if none is. */
+    findStalenessBySha256: (archiveSha256: string) =>
+      prisma.snapshot.findFirst({
+        where: { archiveSha256, state: "stale" },
+        select: { knownLeader: true, lastContactMs: true, maxStaleMs: true, behindIndex: true },
+      }),
+    unpinWithoutArchive: () =>
+      prisma.snapshot.updateMany({
+        where: { pinned: true, state: { in: ["failed", "cancelled"] } },
+        data: withoutPin,
       }),
 
     /** Like `findGoodBySha256`, without the files of other programs that were found in a destination. */
@@ -200,6 +224,8 @@ export function toPinEndColumns(until: Date | null, clock: SeenClock) {
     pinnedUntilSeen: leftMs === null ? null : new Date(clock.seenMs() + leftMs),
   };
 }
+
+export const withoutPin = { pinned: false, pinnedUntil: null, pinnedUntilSeen: null };
 
 /** All datacenters with a row. */
 export const listSnapshotDatacenters = (db: Database): Promise<Datacenter[]> =>

@@ -72,6 +72,7 @@ export function createTransferOperations(deps: {
       auditAction: "snapshot.download",
       seenWith: "snapshot.read",
       target: (_, input) => loadAuditTarget(input.id),
+      before: (input) => snapshots.prepareDownload(input.id),
       run: async (context, input) => {
         await snapshots.openArchive(input.id);
         const issued = await tickets.issue(

@@ -9,6 +9,7 @@ import type { ConsulAgent } from "#testing/consul/consul-agent.ts";
 import { oldAddress } from "#testing/consul/rebuilt-cluster.ts";
 import { type SingleServer, startConsulClient, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive, writeKey } from "#testing/consul-http.ts";
+import { toAnotherFile } from "#testing/data/another-file.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
@@ -45,7 +46,7 @@ async function connect(name: "production" | "staging"): Promise<Datacenter> {
 
 /** Versions up to 1.10 stored any label, and so does this one until it knows the file's servers. */
 async function storeWithLabel(archive: Buffer, { clusterId }: Scope): Promise<string> {
-  const id = await uploadArchive(snapkeep, archive, everywhere);
+  const id = await uploadArchive(snapkeep, toAnotherFile(archive), everywhere);
   if (clusterId !== null)
     await askRecords(
       snapkeep.dataFolder,
@@ -78,9 +79,9 @@ beforeAll(async () => {
   staging = await connect("staging");
   snapshots.taken = (await snapkeep.take(production)).id;
   const archive = readFileSync(snapkeep.archivePath(snapshots.taken));
-  snapshots["rightly labelled"] = await uploadArchive(snapkeep, archive, production);
+  snapshots["rightly labelled"] = await uploadArchive(snapkeep, toAnotherFile(archive), production);
   snapshots["wrongly labelled"] = await storeWithLabel(archive, staging);
-  snapshots.unlabelled = await uploadArchive(snapkeep, archive, everywhere);
+  snapshots.unlabelled = await uploadArchive(snapkeep, toAnotherFile(archive), everywhere);
 });
 afterAll(async () => {
   await snapkeep?.remove();
@@ -126,11 +127,11 @@ it("refuses the label of another datacenter or cluster for a file whose servers 
   ];
   const before = await listStored();
   for (const label of [staging, { ...staging, datacenter: null }, { ...production, datacenter: "dc2" }])
-    expect(await refusal(uploadArchive(snapkeep, archive, label))).toMatch(
+    expect(await refusal(uploadArchive(snapkeep, toAnotherFile(archive), label))).toMatch(
       /^conflict: This file was written by the servers of another/,
     );
   expect((await listStored()).map((list) => list.length)).toEqual(before.map((list) => list.length));
-  const id = await uploadArchive(snapkeep, archive, { ...production, datacenter: null });
+  const id = await uploadArchive(snapkeep, toAnotherFile(archive), { ...production, datacenter: null });
   await snapkeep.execute("snapshots.delete", { id });
 });
 

@@ -6,6 +6,7 @@ import { restoreActions } from "#core/platform/audit/names.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
+import { toAnotherFile } from "#testing/data/another-file.ts";
 import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { endedPreflight, quickRestores } from "#testing/fixtures/restore-fixture.ts";
@@ -264,7 +265,7 @@ describe("a report over a quarter", () => {
     const idle = (await snapkeep.execute("clusters.list", {})).clusters.find(({ name }) => name === "idle");
     const there = { clusterId: idle?.id ?? "", datacenter: "dc1" };
     await uploadArchive(snapkeep, readFileSync(archiveOfUnknownServers), there);
-    const bytes = readFileSync(archiveOfUnknownServers);
+    const bytes = toAnotherFile(readFileSync(archiveOfUnknownServers));
     const id = await uploadArchive(snapkeep, bytes, { clusterId: null, datacenter: null });
     await snapkeep.execute("snapshots.delete", { id }, ada);
     await snapkeep.runtime.summarize();

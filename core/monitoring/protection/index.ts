@@ -1,5 +1,7 @@
 export { createApprovalGuard } from "./approval-guard.ts";
+export { mapSettingsByKey } from "./changed-settings.ts";
 export { createProtectionOperations } from "./operations.ts";
+export type { ProtectionSettings } from "./protection.ts";
 export { createSafeguardRecordStore } from "./record-store.ts";
 export { createSafeguardRecorder } from "./recorder.ts";
 export { createProtectionService, type ProtectionService } from "./service.ts";

@@ -38,6 +38,7 @@ it.each<[string, Change, Change, boolean]>([
   let current = settings({}, {});
   const guard = createApprovalGuard({
     readSettings: async () => current,
+    endUnusableRequests: async () => undefined,
     clusters: fixture.services.clusters,
     clock: { nowMs: Date.now, monotonicMs: () => 0 },
     approvals: fixture.createApprovals({

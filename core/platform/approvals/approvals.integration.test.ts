@@ -114,7 +114,7 @@ describe("approvals themselves", () => {
     ]);
     await snapkeep.execute("approvals.agree", { id: requests[1]?.id ?? "" }, { ...bob, userId: id });
     expect(await policyOf(clusterId)).toBe("none");
-    await snapkeep.execute("approvals.decline", { id: requests[0]?.id ?? "" }, ada);
+    expect((await waiting(ada)).filter((one) => one.clusterId === clusterId)).toEqual([]);
   });
 
   it("aren't needed for a new token, and don't store one as plain text", async () => {
@@ -219,8 +219,8 @@ describe("every change that reduces backups waits for an approval, through any i
     const { id } = await snapkeep.execute("schedules.save", rarer, ada);
     nowMs += 1_000;
     await snapkeep.execute("schedules.save", { clusterId, cron: "*/5 * * * *" }, ada);
-    expect(await refusal(snapkeep.execute("approvals.agree", { id }, bob))).toMatch(
-      /^conflict: .*changed since/,
+    expect(await refusal(snapkeep.execute("approvals.agree", { id }, bob))).toBe(
+      "conflict: This request is no longer waiting for approval.",
     );
     expect(await schedules()).toMatchObject([{ cron: "*/5 * * * *" }]);
     const again = await snapkeep.execute("schedules.save", rarer, ada);

@@ -3,7 +3,12 @@ import type { Scope } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 
 /** The plan of a partial restore that hasn't been applied. Users need access to all of its scopes to read it. */
-export type RequestedPlan = { scopes: readonly Scope[]; expiresAt: Date };
+export type RequestedPlan = {
+  scopes: readonly Scope[];
+  expiresAt: Date;
+  /** What has happened since it was created that keeps it from being applied, or null. */
+  outdatedText: string | null;
+};
 
 /** The stored request to apply a plan. */
 export type PlanApprovalRequest = {

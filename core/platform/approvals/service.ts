@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { OperationRunContext, Tx } from "#core/engine/db/index.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
-import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
 import {
   type Caller,
@@ -54,12 +54,13 @@ export type ApprovalChangeRequest = {
 /** Older requests are probably no longer wanted. */
 const validMs = 7 * 24 * 3_600_000;
 const inputContext = encryptedColumns.Approval.sealedInput;
+const settingsChangedText = "The settings have changed since this was requested.";
 export const createSettingsChangedError = (): AppError =>
-  createConflictError(
-    "The settings have changed since this was requested. Decline it and make the change again.",
-  );
+  createConflictError(`${settingsChangedText} Decline it and make the change again.`);
 export const createDecidedError = (): AppError =>
   createConflictError("This request is no longer waiting for approval.");
+/** The current settings, by the keys in the `versions` of a request. */
+type SettingVersionReader = () => Promise<ReadonlyMap<string, { updatedAt: string }>>;
 type RequestTarget = Pick<ApprovalChangeRequest, "operation" | "clusterId" | "datacenter">;
 export type ApprovalService = ReturnType<typeof createApprovalService>;
 
@@ -228,6 +229,21 @@ export function createApprovalService(deps: {
     };
   }
 
+  /** @returns null if the request can still be approved, as far as that is known without making its change. */
+  async function explainOutdated(
+    record: ApprovalRecord,
+    readVersions: SettingVersionReader,
+  ): Promise<string | null> {
+    const cluster = await clusters.get(record.clusterId).catch(nullIfNotFound);
+    if (cluster === null) return "The cluster was removed.";
+    if (cluster.restoreApproval !== "second-person") return "The cluster no longer requires approval.";
+    const planId = findPlanId(record);
+    if (planId !== null) return (await deps.findPlan(planId))?.outdatedText ?? null;
+    for (const [key, version] of Object.entries(readDetails(record)?.versions ?? {}))
+      if (((await readVersions()).get(key)?.updatedAt ?? null) !== version) return settingsChangedText;
+    return null;
+  }
+
   return {
     findPendingRequest,
     mustWaitForApprover,
@@ -328,6 +344,21 @@ export function createApprovalService(deps: {
       const reason = findRefusalReason(caller, record);
       if (reason !== null) throw new AppError({ code: "forbidden", userMessage: `${reason}.` });
       await claimRequest(record);
+    },
+
+    /** @returns the requests that nobody can approve any more, each with a function that removes it. */
+    async listOutdatedRequests(readVersions: SettingVersionReader) {
+      const outdatedRequests = [];
+      for (const record of await store.list(getExpiryCutoff())) {
+        const reason = await explainOutdated(record, readVersions);
+        if (reason !== null)
+          outdatedRequests.push({
+            target: toRequestTarget(record),
+            reason,
+            remove: (tx: Tx) => store.remove(record, tx),
+          });
+      }
+      return outdatedRequests;
     },
 
     /** Includes the requests of the user's API tokens. @returns their targets for the audit log. */

@@ -22,8 +22,7 @@ import {
 } from "./input-checks.ts";
 import { pickClusterSettings, pickMonitoringSettings } from "./names.ts";
 import { keepDistrustedAddresses } from "./servers/distrusted-addresses.ts";
-import type { KnownServersDeps } from "./servers/known.ts";
-import { hasServerOfRemovedCluster } from "./servers/removed.ts";
+import { hasServerOfRemovedCluster, type SnapshotServerReader } from "./servers/removed.ts";
 import type { ClusterRow, ClusterStore } from "./store.ts";
 import { parseClusterTextList, toClusterView } from "./view.ts";
 
@@ -160,10 +159,7 @@ export function createClusterService(deps: {
     readSecrets: async (id: string) => decryptSecrets(await requireRow(id)),
 
     /** Whether a new cluster is the removed one of its name. It asks Consul, so call it before a transaction. */
-    async isRemovedCluster(
-      edit: NewCluster,
-      readSnapshotServers: KnownServersDeps["readSnapshotServers"],
-    ): Promise<boolean> {
+    async isRemovedCluster(edit: NewCluster, readSnapshotServers: SnapshotServerReader): Promise<boolean> {
       const input = completeNewCluster(edit);
       const removedId = await store.findRemovedClusterId(input.name);
       if (removedId === null) return false;

@@ -288,9 +288,9 @@ describe("a request that was read earlier", () => {
     const read = await fixture.services.store.listWaiting();
     if (isApproved) await approve(id);
     fixture.setTime(ageMs);
-    const { jobs, expireOverdueRequests } = createApprovals(async () => read);
+    const { jobs, endUnusableRequests } = createApprovals(async () => read);
     jobs.typedSecrets.set(id, { token: "typed", tokenAfter: undefined });
-    await expireOverdueRequests();
+    await endUnusableRequests();
     expect((await stored(id)).state).toBe(state);
     expect([await expiryEntries(id), jobs.typedSecrets.size]).toEqual(state === "expired" ? [1, 0] : [0, 1]);
   });
@@ -306,7 +306,7 @@ describe("the page of a request", () => {
     ],
     ["doesn't let its user approve it", () => undefined, ada, { mayApprove: false, isOwn: true }],
     ["shows that it was approved", approve, bob, { state: "approved", mayApprove: false }],
-    ["shows a cancelled one as declined", cancel, bob, { state: "declined", mayApprove: false }],
+    ["shows a cancelled one as withdrawn", cancel, bob, { state: "withdrawn", mayApprove: false }],
     [
       "shows the approval of a restore that was cancelled later",
       changeRow({ state: "cancelled", approvedAt: at(0) }),

@@ -185,9 +185,39 @@ describe("if a cluster's restores need an approval", () => {
     expect(await read(id)).toMatchObject({
       state: "declined",
       outcomeText: "bob declined the request: not tonight. Nothing was sent to Consul.",
+      approval: { state: "declined", byName: "bob", at: (await read(id)).finishedAt },
     });
     expect(await refusal(approve(id, bob))).toBe("conflict: This restore is no longer waiting for approval.");
     expect(await isUntouched()).toBe(true);
+  });
+
+  it("a withdrawn request says who withdrew it, and when", async () => {
+    const id = await request();
+    await snapkeep.execute("restores.cancel", { id }, ada);
+    const { approval, finishedAt } = await read(id);
+    expect(approval).toMatchObject({ state: "withdrawn", byName: "ada", at: finishedAt });
+  });
+
+  it("the approval of one request ends the other as outdated, and so does a change of the cluster", async () => {
+    const [first, second] = [await request(), await request()];
+    await approve(first, bob);
+    await expect
+      .poll(() => read(second, bob))
+      .toMatchObject({
+        state: "expired",
+        outcomeText:
+          "The request is outdated. dc1 has been restored since the preflight. Nothing was sent to Consul.",
+        approval: { state: "outdated", mayApprove: false },
+      });
+    await snapkeep.execute("restores.finishWatch", { id: first });
+    const third = await request();
+    await snapkeep.execute("clusters.update", { id: clusterId, removalPercent: 60 });
+    expect(await read(third)).toMatchObject({ approval: { state: "outdated" } });
+    await snapkeep.runtime.watch();
+    const { alarms } = await snapkeep.execute("alerts.list", {});
+    expect(
+      alarms.filter(({ title, endedAt }) => title.startsWith("A restore of") && endedAt === null),
+    ).toEqual([]);
   });
 
   it("two simultaneous approvals start only one restore", async () => {
@@ -247,6 +277,9 @@ describe("if a cluster's restores need an approval", () => {
     expect(await refusal(snapkeep.execute("restores.returnToSafety", back, ada))).toBe(
       `conflict: ada has already started this rollback. See ${first} for its result.`,
     );
+    expect(await read(id)).toMatchObject({ isRolledBack: true });
+    await ended((await snapkeep.execute("restores.returnToSafety", { ...back, id: first }, ada)).id);
+    expect([(await read(id)).isRolledBack, (await read(first)).isRolledBack]).toEqual([false, true]);
     const other = await request();
     await approve(other, bob);
     await ended(other);

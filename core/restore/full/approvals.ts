@@ -68,18 +68,24 @@ export function createRestoreApprovals(deps: Deps) {
     return remainingMs <= 0 || remainingMs > approvalValidMs + clockSlackMs;
   }
 
+  /** @returns null if the request can still be approved. */
+  async function explainUnusable(request: RestoreRecord): Promise<string | null> {
+    if (isExpired(request)) return "Nobody approved the request in time.";
+    const preflight = await store.findPreflight(request.preflightId ?? "");
+    const change = preflight && (await preflights.findChangeSincePreflight(preflight));
+    return change === null ? null : `The request is outdated. ${change}`;
+  }
+
   /** No user did this, so the log names Snapkeep itself. */
-  async function expireRequest(request: RestoreRecord): Promise<void> {
-    const text = "Nobody approved the request in time. Nothing was sent to Consul.";
-    await db.transaction(async (tx) => {
-      if (await endWaitingRequest(request.id, "expired", text, tx))
-        await audit.write(
-          createRestoreSubject(request, { action: "restore.request", by: "expiry" }),
-          "failed",
-          text,
-          tx,
-        );
-    });
+  async function expireRequest(request: RestoreRecord, reason: string, tx: Tx): Promise<void> {
+    const text = `${reason} Nothing was sent to Consul.`;
+    if (await endWaitingRequest(request.id, "expired", text, tx))
+      await audit.write(
+        createRestoreSubject(request, { action: "restore.request", by: "expiry" }),
+        "failed",
+        text,
+        tx,
+      );
   }
 
   /** Ends a request without anything having been sent. */
@@ -99,6 +105,13 @@ export function createRestoreApprovals(deps: Deps) {
 
   return {
     readRequestSource,
+
+    /** The row only names an approver. @returns null if nobody has declined or withdrawn the request. */
+    async readEnderName({ id, state, approvalExpiresAt, approvedAt }: RestoreRecord): Promise<string | null> {
+      if (approvalExpiresAt === null || approvedAt !== null) return null;
+      if (state === "declined") return audit.approvals.findEnderName(id, "restore.decline");
+      return state === "cancelled" ? audit.approvals.findEnderName(id, "restore.cancel") : null;
+    },
 
     /** @returns undefined if the restore doesn't wait for approval. */
     async checkMayApprove(request: RestoreRecord, viewer: Caller): Promise<boolean | undefined> {
@@ -155,9 +168,13 @@ export function createRestoreApprovals(deps: Deps) {
         throw createConflictError("This restore is no longer waiting for approval.");
     },
 
-    async expireOverdueRequests(): Promise<void> {
+    /** Ends the requests that nobody can approve any more. */
+    async endUnusableRequests(openTx?: Tx): Promise<void> {
       for (const request of await store.listWaiting()) {
-        if (isExpired(request)) await expireRequest(request);
+        const reason = await explainUnusable(request);
+        if (reason === null) continue;
+        const expire = (tx: Tx) => expireRequest(request, reason, tx);
+        await (openTx === undefined ? db.transaction(expire) : expire(openTx));
       }
     },
   };

@@ -83,6 +83,8 @@ export const rollbackInput = restoreRef.extend({
   withoutSafetyReason,
   token: oneTimeToken,
   tokenAfter: oneTimeToken,
+  /** As for a restore. */
+  saveTokenAfter: z.boolean().default(false),
   repair: z
     .boolean()
     .describe(
@@ -270,8 +272,10 @@ export const restoreDetail = restoreRow.extend({
   withoutSafety,
   approval: z
     .object({
-      state: z.enum(["waiting", "approved", "declined", "expired"]),
+      /** `outdated`: the cluster was changed or the datacenter restored while it waited. */
+      state: z.enum(["waiting", "approved", "declined", "withdrawn", "expired", "outdated"]),
       expiresAt: z.string().nullable(),
+      /** Who ended the wait, and when. */
       byName: z.string().nullable(),
       at: z.string().nullable(),
       /** Whether the caller can approve it: has restore.approve for the target and the snapshot, and isn't the requester. */

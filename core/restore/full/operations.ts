@@ -165,6 +165,7 @@ export function createRestoreOperations(
       audit: "long-act",
       auditAction: "restore.run",
       target: (_, input) => loadRollbackTarget(input.id),
+      before: restores.assertTokenAfterRollback,
       reason: (input) => input.reason,
       run: async (context, input) =>
         startJobAfterCommit(context, await restores.prepareRollback(input, toRequester(context), context.tx)),

@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Origin } from "#core/inspect/origin/contract.ts";
-import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
@@ -39,20 +39,20 @@ export function createPreflightBinding(deps: {
 }) {
   const { store, checks, clusters, clock, loadRecord } = deps;
 
-  /**
-   * Checks that the preflight is still valid: no restore has been sent since, and the cluster is the same.
-   * @throws AppError `conflict`.
-   */
+  /** @returns null if the preflight is still valid: no restore has been sent since, and the cluster is the same. */
+  async function findChangeSincePreflight(preflight: PreflightRecord): Promise<string | null> {
+    const cluster = await clusters.get(preflight.clusterId).catch(nullIfNotFound);
+    if (cluster === null) return "The cluster was removed.";
+    if (Date.parse(cluster.updatedAt) !== preflight.clusterUpdatedAt?.getTime())
+      return "The cluster settings have changed since the preflight.";
+    const isRestored = (await store.countRestoresSentSince(preflight, preflight.sendsBefore)) > 0;
+    return isRestored ? `${preflight.datacenter} has been restored since the preflight.` : null;
+  }
+
+  /** @throws AppError `conflict`. */
   async function assertPreflightNotOutdated(preflight: PreflightRecord): Promise<void> {
-    const { updatedAt } = await clusters.get(preflight.clusterId);
-    if (Date.parse(updatedAt) !== preflight.clusterUpdatedAt?.getTime())
-      throw createConflictError(
-        "The cluster settings have changed since the preflight. Run the checks again.",
-      );
-    if ((await store.countRestoresSentSince(preflight, preflight.sendsBefore)) > 0)
-      throw createConflictError(
-        `${preflight.datacenter} has been restored since the preflight. Run the checks again.`,
-      );
+    const change = await findChangeSincePreflight(preflight);
+    if (change !== null) throw createConflictError(`${change} Run the checks again.`);
   }
 
   /**
@@ -136,6 +136,7 @@ export function createPreflightBinding(deps: {
       return { liveIndex: preflight.liveIndex, accepted, withoutSafety, origin: findOriginInChecks(lines) };
     },
 
+    findChangeSincePreflight,
     assertPreflightNotOutdated,
 
     /** Checks the target again before the safety snapshot. */

@@ -26,7 +26,7 @@ export const preflightCheckView = z.object({
       "The warning follows from a copy of another datacenter or its rollback, so the console leaves it out. `accepted` still needs it.",
     )
     .optional(),
-  /** For `token`: the current token stops working, and `repair` can save the token that took the snapshot instead. */
+  /** For `token`, only if the current token stops working: whether `repair` can save the one that took the snapshot instead. */
   hasPreviousToken: z.boolean().optional(),
 });
 export type PreflightCheckView = z.infer<typeof preflightCheckView>;

@@ -205,6 +205,7 @@ export function createPreflightService(deps: PreflightsDeps) {
 
     ...createPreflightBinding({ store, checks, snapshots, clusters, clock, loadRecord }),
 
+    checkTokenInSnapshot: checks.checkToken,
     async checkToken(id: string, token: string): Promise<TokenCheck> {
       return checks.checkToken((await loadRecord(id)).snapshotId, token);
     },

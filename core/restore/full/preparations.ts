@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
 import type { createRestoreApprovals } from "./approvals.ts";
@@ -24,6 +24,15 @@ type Deps = Pick<RestoreRunDeps, "store" | "snapshots" | "clusters" | "clock" | 
 };
 
 type Requester = StartedBy & { subject?: AuditSubject };
+
+const toRequestedSecrets = (
+  input: Pick<z.output<typeof rollbackInput>, "token" | "tokenAfter" | "repair" | "saveTokenAfter">,
+  { subject }: Requester,
+) => ({
+  ...toRestoreSecrets(input),
+  repairFor: input.repair ? subject : undefined,
+  saveTokenFor: input.saveTokenAfter ? subject : undefined,
+});
 
 /** Decides whether a restore, a rollback or another comparison can start, and returns the work for after the commit. */
 export function createRestoreJobPreparer(deps: Deps) {
@@ -63,11 +72,7 @@ export function createRestoreJobPreparer(deps: Deps) {
       );
     const binding = await newRows.requireMatchingPreflight(input);
     await newRows.assertNoOtherWriter(input.clusterId, input.datacenter, tx);
-    const secrets = {
-      ...toRestoreSecrets(input),
-      repairFor: input.repair ? by.subject : undefined,
-      saveTokenFor: input.saveTokenAfter ? by.subject : undefined,
-    };
+    const secrets = toRequestedSecrets(input, by);
     const hasTypedToken = secrets.token !== undefined || secrets.tokenAfter !== undefined;
     const approvalExpiresAt = isRequest ? new Date(clock.nowMs() + approvalValidMs) : null;
     const newRow = { ...input, ...binding, returnOf: null, approvalExpiresAt, hasTypedToken };
@@ -82,7 +87,9 @@ export function createRestoreJobPreparer(deps: Deps) {
     const isWatched = restore.phase === "watching" && (restore.watchUntil?.getTime() ?? 0) > clock.nowMs();
     const sinceEndMs = Math.abs(clock.nowMs() - (restore.finishedAt?.getTime() ?? 0));
     const isOpen = restore.state === "unknown" && sinceEndMs <= deps.watchMs;
-    return !isWatched && !isOpen && restore.clusterId !== null && needsApproval(restore.clusterId);
+    if (isWatched || isOpen) return false;
+    // A restore outlives its cluster.
+    return (await needsApproval(restore.clusterId ?? "").catch(nullIfNotFound)) === true;
   }
 
   return {
@@ -140,8 +147,7 @@ export function createRestoreJobPreparer(deps: Deps) {
         by,
         tx,
       );
-      const secrets = { ...toRestoreSecrets(input), repairFor: input.repair ? by.subject : undefined };
-      return { id: created.id, start: jobs.createStarter(created, secrets) };
+      return { id: created.id, start: jobs.createStarter(created, toRequestedSecrets(input, by)) };
     },
 
     /**

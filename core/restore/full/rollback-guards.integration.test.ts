@@ -129,7 +129,7 @@ describe("a rollback without approval", () => {
       "is refused after it has succeeded",
       () => addRestore({ sendNumber: 2, returnOf: "r-1" }, "r-2"),
       {},
-      "has run since",
+      "already started this rollback. See r-2",
     ],
     [
       "is refused after another restore has failed",

@@ -98,6 +98,8 @@ export type RestoreDetailParts = RowParts & {
   copyRole: CopyRole;
   /** The scope of the snapshot while the restore waits for approval, and otherwise null. */
   requestSource: Scope | null;
+  /** Who has declined or withdrawn its request. */
+  enderName: string | null;
   tokenPlan: RestoreDetail["tokenPlan"];
   openRepairs: RestoreDetail["openRepairs"];
   nowMs: number;
@@ -124,7 +126,7 @@ export function toRestoreDetail(
     safetySnapshot: toSafetySnapshotView(parts.safety),
     withoutSafetyReason: row.withoutSafetyReason,
     withoutSafety: parts.withoutSafety,
-    approval: toApproval(row, parts.requestSource, viewer),
+    approval: toApproval(row, parts, viewer),
     accepted: parseAcceptedWarningNames(row),
     folded: parts.lines.filter(({ isFolded }) => isFolded).map(({ name }) => name),
     tokenPlan: parts.tokenPlan,
@@ -256,23 +258,30 @@ export function findRollbackObstacle(
   return "This restore is more than a day old. Start a new restore of the safety snapshot to review the impact first.";
 }
 
-function toApproval(row: RestoreRecord, source: Scope | null, viewer: Caller): RestoreDetail["approval"] {
+function toApprovalState({ state, approvedAt, startedAt, finishedAt }: RestoreRecord, expiresAt: Date) {
+  if (state === "waiting" || state === "declined") return state;
+  if (state === "cancelled" && approvedAt === null) return "withdrawn";
+  if (state !== "expired") return "approved";
+  // A request also expires early if the clock is set back to before its start.
+  return finishedAt !== null && finishedAt >= startedAt && finishedAt < expiresAt ? "outdated" : "expired";
+}
+
+function toApproval(
+  row: RestoreRecord,
+  { requestSource: source, enderName }: RestoreDetailParts,
+  viewer: Caller,
+): RestoreDetail["approval"] {
   if (row.approvalExpiresAt === null) return null;
-  const state =
-    row.state === "waiting"
-      ? "waiting"
-      : row.state === "declined" || row.state === "expired"
-        ? row.state
-        : "approved";
+  const state = toApprovalState(row, row.approvalExpiresAt);
   const obstacle =
     source === null
       ? "This request is no longer waiting for approval."
       : (findApprovalRefusal({ ...row, source }, viewer)?.text ?? null);
   return {
-    state: row.state === "cancelled" && row.approvedAt === null ? "declined" : state,
+    state,
     expiresAt: toIsoOrNull(row.approvalExpiresAt),
-    byName: row.approvedByName,
-    at: toIsoOrNull(row.approvedAt),
+    byName: row.approvedByName ?? enderName,
+    at: toIsoOrNull(row.approvedAt ?? (state === "expired" ? row.approvalExpiresAt : row.finishedAt)),
     mayApprove: obstacle === null,
     whyNot: obstacle,
     isOwn: isOwnRequest(row, viewer),

@@ -3,6 +3,7 @@ import { getIndexFacts } from "#core/engine/archive/changes/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import {
+  AppError,
   createConflictError,
   createNotFoundError,
   nullIfExpected,
@@ -20,6 +21,7 @@ import type {
   RestoreDetail,
   RestorePage,
   restoreListInput,
+  rollbackInput,
   WrittenAuthMethods,
 } from "./contract.ts";
 import { resolveCopyRole } from "./copy/role.ts";
@@ -56,6 +58,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     ...deps,
     saveAuthMethods: authMethods.saveLiveAuthMethodsIfAtRisk,
     repairs,
+    announceRestore: (restore) => endUnusableRequests().finally(() => deps.announceRestore(restore)),
   });
   const newRows = createRestoreRowWriter(deps);
   const approvals = createRestoreApprovals({
@@ -69,7 +72,8 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     jobs,
     newRows,
   });
-  const expiry = createRounds(approvals.expireOverdueRequests, {
+  let endOtherRequests = async (_openTx?: Tx): Promise<void> => undefined;
+  const expiry = createRounds(endUnusableRequests, {
     name: "restore requests",
     everyMs: expiryCheckEveryMs,
     firstAfterMs: 0,
@@ -91,6 +95,11 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     const roleText = dependentRestore.snapshotId === snapshotId ? "the source" : "the safety snapshot";
     return `This snapshot is ${roleText} of restore ${dependentRestore.id}, which hasn't finished yet.`;
   });
+
+  async function endUnusableRequests(openTx?: Tx): Promise<void> {
+    await approvals.endUnusableRequests(openTx);
+    await endOtherRequests(openTx);
+  }
 
   async function loadRecord(id: string): Promise<RestoreRecord> {
     const restore = await store.find(id);
@@ -177,6 +186,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         hasVault: await hasRestoredVault(deps, restore),
         copyRole,
         requestSource: await approvals.readRequestSource(restore),
+        enderName: await approvals.readEnderName(restore),
         tokenPlan: cluster && decideTokenPlan({ cluster, lines, secrets: jobs.typedSecrets.get(id) }),
         openRepairs: await repairs.readOpenRepairs(restore),
         nowMs: clock.nowMs(),
@@ -186,11 +196,23 @@ export function createRestoreService(deps: RestoreServiceDeps) {
 
     /** Takes too long for a transaction. @throws AppError `invalid_input`. */
     assertTokenAfter: newRows.assertNewTokenInSnapshot,
+    /** The same for a rollback. Without its safety snapshot, the rollback itself says what is wrong. */
+    async assertTokenAfterRollback({ id, tokenAfter }: z.output<typeof rollbackInput>): Promise<void> {
+      const safety = await findSafetySnapshot(await loadRecord(id));
+      if (!tokenAfter || safety?.state !== "verified") return;
+      const { inSnapshot, text } = await preflights.checkTokenInSnapshot(safety.id, tokenAfter);
+      if (!inSnapshot) throw new AppError({ code: "invalid_input", field: "tokenAfter", userMessage: text });
+    },
     ...preparer,
 
     async approve(id: string, approver: Caller, tx: Tx): Promise<PreparedJob> {
       jobs.assertNotStopping();
       return approvals.approveAndPrepareRestore(await loadRecord(id), approver, tx);
+    },
+    endUnusableRequests,
+    /** A restore also outdates the requests of `core/platform/approvals`, so both kinds are checked together. */
+    setOtherRequestCheck(check: typeof endOtherRequests): void {
+      endOtherRequests = check;
     },
     decline: approvals.decline,
     declineRequestsOfUser: approvals.declineRequestsOfUser,

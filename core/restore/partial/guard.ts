@@ -13,7 +13,7 @@ export type FullRestoreQueries = {
   countRestoresSentSince: (
     dc: { clusterId: string | null; datacenter: string },
     sendNumber: number,
-    more: { tx: Tx },
+    more?: { tx: Tx },
   ) => Promise<number>;
 };
 type PlannedTarget = Pick<
@@ -49,22 +49,23 @@ export function createPartialRestoreGuard({
       throw createRestoreRunningError(`A restore of ${datacenter} is running. Wait until it finishes.`);
   }
 
+  /** @returns null if the plan can still be applied. @throws AppError `not_found` if its cluster was removed. */
+  async function findChangeSincePlan(plan: PlannedTarget): Promise<string | null> {
+    const cluster = await clusters.get(plan.clusterId ?? "");
+    // The cluster may now be another Consul.
+    if (Date.parse(cluster.updatedAt) !== plan.clusterUpdatedAt?.getTime())
+      return "The cluster settings have changed since this plan was created.";
+    const isRestored = (await restoreStore.countRestoresSentSince(plan, plan.sendsBefore)) > 0;
+    return isRestored ? `${plan.datacenter} has been restored since this plan was created.` : null;
+  }
+
   return {
+    findChangeSincePlan,
+
     async assertMayApply(plan: PlannedTarget, tx: Tx): Promise<void> {
-      const { datacenter, sendsBefore } = plan;
       await assertNoRestore(plan, tx);
-      const cluster = await clusters.get(plan.clusterId ?? "");
-      // The cluster may now be another Consul.
-      if (Date.parse(cluster.updatedAt) !== plan.clusterUpdatedAt?.getTime())
-        throw createPublicError(
-          "conflict",
-          "The cluster settings have changed since this plan was created. Create a new plan.",
-        );
-      if ((await restoreStore.countRestoresSentSince(plan, sendsBefore, { tx })) > 0)
-        throw createPublicError(
-          "conflict",
-          `${datacenter} has been restored since this plan was created. Create a new plan.`,
-        );
+      const change = await findChangeSincePlan(plan);
+      if (change !== null) throw createPublicError("conflict", `${change} Create a new plan.`);
     },
 
     async assertMayUndo(plan: PlannedTarget, tx: Tx): Promise<void> {

@@ -1,4 +1,3 @@
-import { assertPlanNotStarted } from "./guard.ts";
 import type { z } from "zod";
 import type { OperationRunContext } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
@@ -12,6 +11,7 @@ import {
   type PartialRestoreWithApproval,
   type requestInput,
 } from "./contract.ts";
+import { assertPlanNotStarted } from "./guard.ts";
 import { findRevertedFolder, hasAclSelection } from "./selection/selection.ts";
 
 /** The approver may only see this sentence. */

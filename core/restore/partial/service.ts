@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { OriginDeps } from "#core/inspect/origin/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
-import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError, nullIfNotFound } from "#core/kernel/errors.ts";
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { pickScope } from "#core/kernel/operations/scope.ts";
@@ -28,7 +28,12 @@ import type {
   planInput,
   undoInput,
 } from "./contract.ts";
-import { assertPlanNotStarted, createPartialRestoreGuard, createRestoreRunningError, type FullRestoreQueries } from "./guard.ts";
+import {
+  assertPlanNotStarted,
+  createPartialRestoreGuard,
+  createRestoreRunningError,
+  type FullRestoreQueries,
+} from "./guard.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
 import { noUnrestoredItems } from "./outcome/missing.ts";
 import { createPartialRestoreFiles } from "./plan-files/files.ts";
@@ -175,6 +180,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       return {
         scopes: [pickScope(plan), await readPlanSourceScope(snapshots, plan)],
         expiresAt: new Date(computeValuesExpiryMs(plan)),
+        outdatedText: await guard.findChangeSincePlan(plan).catch(nullIfNotFound),
       };
     },
     values: createPlanValues({ snapshots, clusters, health, fingerprintKey, clock, db, files, guard }),

@@ -8,6 +8,7 @@ import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { RequestContext, TicketOwner } from "#core/kernel/operations/operation.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
+import { computeReach } from "#core/platform/access/contract.ts";
 import type { TicketUse } from "#core/platform/access/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
 import { createExportStreams } from "./export-streams.ts";
@@ -88,7 +89,7 @@ export function createStreams(deps: TicketRedeemerDeps & { contents: ContentsSer
       request: RequestContext,
       source: Readable,
       declaredBytes: number | null,
-    ): Promise<{ id: string }> {
+    ): Promise<{ id: string; isNew: boolean }> {
       const ticket = await redeem("upload", text, caller, request);
       const context = storedUpload.read(ticket.contextJson);
       const id = ticket.objectId;
@@ -105,17 +106,18 @@ export function createStreams(deps: TicketRedeemerDeps & { contents: ContentsSer
         if (declaredBytes !== null && declaredBytes !== context.bytes)
           throw createUploadLengthError(context.bytes, declaredBytes);
       });
-      await snapshots.receiveUpload(
+      const storedId = await snapshots.receiveUpload(
         {
           id,
           context,
           source,
           correlationId: ticket.correlationId,
           userId: caller.kind === "person" ? caller.userId : null,
+          reach: computeReach(caller, "snapshot.read"),
         },
         auditSubject,
       );
-      return { id };
+      return { id: storedId, isNew: storedId === id };
     },
   };
 }

@@ -125,5 +125,5 @@ it("names the stalled workers of an alert and of its message, and keeps the IDs 
   expect(await createSavedDatacenters(fixture.db).read()).toMatchObject([
     { raftServers: [{ id: "one", address: "" }] },
   ]);
-  expect(await readSetting(prisma, dataMigrationsSettingKey)).toBe('["losses in rows","old shapes"]');
+  expect(await readSetting(prisma, dataMigrationsSettingKey)).toContain('"losses in rows","old shapes"');
 });

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { createSnapshotStore } from "#core/backup/snapshots/index.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { upgradeLosses } from "#core/inspect/changes/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
@@ -12,10 +13,11 @@ export const dataMigrationsSettingKey = "migrations.data";
 const storedNames = defineStoredJson("the finished migrations of stored data", z.array(z.string()));
 
 /** The names are stored. Each step can be repeated, because a crash can come before its name is written. */
-const steps: Record<string, (deps: Deps) => Promise<void>> = {
+const steps: Record<string, (deps: Deps) => Promise<unknown>> = {
   "losses in rows": upgradeLosses,
   "old shapes": convertOldShapes,
   "safeguard records": recordEarlierProofs,
+  "no pins without an archive": ({ db }) => createSnapshotStore(db).unpinWithoutArchive(),
 };
 
 /** Runs the migrations that SQL can't express, each once, so that reads only know today's shapes. */

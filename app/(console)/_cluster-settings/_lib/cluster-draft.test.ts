@@ -43,6 +43,10 @@ describe("a cluster's draft", () => {
       draftToClusterInput({ ...toClusterDraft(saved), token: { act: "replace", value: "t" } }).token,
     ).toBe("t");
   });
+  it("keeps a secret whose replacement is empty", () => {
+    const input = draftToClusterInput({ ...toClusterDraft(saved), token: { act: "replace", value: " " } });
+    expect(input).not.toHaveProperty("token");
+  });
   it("splits addresses at lines and commas, keeps their order and skips empty ones", () => {
     expect(
       draftToClusterInput({ ...createEmptyClusterDraft(), addresses: " a:8500 \n\n b:8500, c:8500\n" })

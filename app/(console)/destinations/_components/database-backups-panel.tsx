@@ -122,7 +122,10 @@ const buildColumns = (dialog: DialogController<OpenDestinationDialog>): TableCol
   { head: "Destination", rowHead: true, className: "med", cell: ({ name }) => name },
   {
     head: "Latest backup",
-    cell: ({ backup }) => (backup === null ? <span className="t3">off</span> : <Latest backup={backup} />),
+    cell: ({ backup, hold }) => {
+      if (backup === null) return <span className="t3">off</span>;
+      return hold === null ? <Latest backup={backup} /> : <span className="t3">unknown while on hold</span>;
+    },
   },
   {
     head: "Required to restore Snapkeep",

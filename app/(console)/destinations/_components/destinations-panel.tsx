@@ -36,7 +36,7 @@ export function DestinationsPanel({
   const toHostRow = (folder: string): SnapkeepHostRow => ({
     id: "host",
     folder,
-    count: status?.storedCount ?? 0,
+    count: status?.localCount ?? 0,
     bytes: status?.storedBytes,
     freeBytes: status?.freeBytes ?? null,
   });

@@ -99,7 +99,12 @@ export function toStartRestoreInput(
 }
 
 export function toRollbackInput(id: string, draft: RestoreConfirmationDraft): RollbackInput {
-  return { id, repair: true, ...toConfirmationFields(draft) };
+  return {
+    id,
+    repair: true,
+    ...(isTokenToBeSaved(draft) && { saveTokenAfter: true }),
+    ...toConfirmationFields(draft),
+  };
 }
 
 function toConfirmationFields(draft: RestoreConfirmationDraft) {

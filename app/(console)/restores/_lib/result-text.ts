@@ -36,7 +36,8 @@ export type RestoreResultInput = Pick<
   | "samples"
   | "canCheckAgain"
   | "mayServersDiffer"
-> & { isCopy?: boolean };
+> &
+  Partial<Pick<RestoreDetail, "isCopy" | "consulStatus">>;
 type ResultText = { name: StateName; tone: UiTone; title: string; meaning: string };
 
 /**
@@ -122,10 +123,17 @@ function describeState(row: RestoreResultInput, times: Times): Sentences {
     case "unknown":
       return describeUnknownOutcome(row, times);
     case "cancelled":
+      if (row.approval?.state === "withdrawn")
+        return {
+          title: `The request to restore ${dc} was withdrawn`,
+          meaning: explainEndedRequest(row, "Withdrawn"),
+        };
       return { title: `The ${noun} of ${dc} was cancelled`, meaning: describeNothingSent(dc) };
     case "declined":
-      return { title: `The restore of ${dc} was declined`, meaning: explainDeclined(row) };
+      return { title: `The restore of ${dc} was declined`, meaning: explainEndedRequest(row, "Declined") };
     case "expired":
+      if (row.approval?.state === "outdated")
+        return { title: `The request to restore ${dc} is outdated`, meaning: explainOutdated(dc) };
       return { title: `The request to restore ${dc} has expired`, meaning: explainExpired(dc) };
     default:
       return row.state satisfies never;
@@ -133,11 +141,13 @@ function describeState(row: RestoreResultInput, times: Times): Sentences {
 }
 
 const describeNothingSent = (dc: string) => `Nothing was sent to Consul. No data in ${dc} was replaced.`;
+const explainOutdated = (dc: string) =>
+  `Its preflight no longer applies, so nobody can approve it. ${describeNothingSent(dc)}`;
 const explainExpired = (dc: string) => `Nobody approved it in time. ${describeNothingSent(dc)}`;
 
-function explainDeclined(row: RestoreResultInput): string {
+function explainEndedRequest(row: RestoreResultInput, verb: string): string {
   const by = row.approval?.byName;
-  return `${by ? `Declined by ${by}. ` : ""}${describeNothingSent(formatDatacenterLabel(row))}`;
+  return `${by ? `${verb} by ${by}. ` : ""}${describeNothingSent(formatDatacenterLabel(row))}`;
 }
 
 function explainWaiting(row: RestoreResultInput, times: Times): string {
@@ -302,6 +312,11 @@ function describeUnknownOutcome(row: RestoreResultInput, times: Times): Sentence
     };
   switch (row.verdict) {
     case null:
+      if (row.consulStatus === 200)
+        return {
+          title: `The state of ${dc} is unknown`,
+          meaning: `Consul accepted the archive, but Snapkeep hasn't been able to check ${dc} since. Assume that its data was replaced.`,
+        };
       return {
         title: `The state of ${dc} is unknown`,
         meaning: `Part of the archive was sent to Consul, and Snapkeep hasn't been able to check ${dc} since. Assume that its data was replaced${row.canCheckAgain ? ", and compare again as soon as it has a leader" : ""}.`,

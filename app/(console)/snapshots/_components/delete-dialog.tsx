@@ -1,5 +1,6 @@
 "use client";
 
+import { ApiError } from "#app/_client/requests/api.ts";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { isArchiveExpected } from "#app/_client/shared-data/snapshot-state.ts";
@@ -49,8 +50,7 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
   const copies = useSnapshotCopies(rowsToDelete.map(({ id }) => id));
   const isFinal = copies.isComplete && copies.rows.length === 0;
   const remove = useActionAndRefresh(async () => {
-    // One after another, so that the first error stops the rest.
-    for (const { id } of rowsToDelete) await awaitActionData(deleteSnapshot({ id }));
+    await deleteEach(rowsToDelete);
     return { ok: true, data: null };
   }, onDeleted);
   const sentence = `Delete ${describeSnapshots(rowsToDelete, times)}`;
@@ -104,6 +104,20 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
       )}
     </ActionDialog>
   );
+}
+
+/** A snapshot that is already gone counts as deleted, and one that is in use doesn't keep the others. */
+async function deleteEach(rows: readonly Row[]): Promise<void> {
+  let firstRefusal: ApiError | null = null;
+  for (const { id } of rows) {
+    try {
+      await awaitActionData(deleteSnapshot({ id }));
+    } catch (error) {
+      if (!(error instanceof ApiError) || !["not_found", "conflict"].includes(error.code)) throw error;
+      if (error.code === "conflict") firstRefusal ??= error;
+    }
+  }
+  if (firstRefusal !== null) throw firstRefusal;
 }
 
 function CopiesNote({ copies: { rows, isLoading, isComplete } }: { copies: SnapshotCopiesState }) {

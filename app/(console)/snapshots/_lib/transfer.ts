@@ -2,7 +2,7 @@
 export type FileUploadProgress = { sentBytes: number; totalBytes: number; bytesPerSecond: number | null };
 
 export type FileUploadResult =
-  | { kind: "stored"; id: string }
+  | { kind: "stored"; id: string; isNew: boolean }
   | { kind: "refused"; message: string; requestId: string | null }
   | { kind: "cancelled" };
 
@@ -67,7 +67,7 @@ async function parseUploadResponse(request: XMLHttpRequest): Promise<FileUploadR
     return typeof value === "string" && value !== "" ? value : null;
   };
   const id = getText("id");
-  if (request.status === 201 && id !== null) return { kind: "stored", id };
+  if (request.status === 201 && id !== null) return { kind: "stored", id, isNew: answer.isNew !== false };
   const serverMessage = getText("detail") ?? getText("message") ?? getText("title");
   const reason =
     serverMessage === null || getText("code") === "outcome_unknown"

@@ -65,7 +65,7 @@ async function sendUpload(item: UploadItem, facts: UploadFacts): Promise<void> {
   aborts.delete(key);
   switch (result.kind) {
     case "stored":
-      return patchUpload(key, { phase: "stored", id: result.id });
+      return patchUpload(key, { phase: "stored", id: result.id, isNew: result.isNew });
     case "cancelled":
       return patchUpload(key, { phase: "cancelled" });
     case "refused":

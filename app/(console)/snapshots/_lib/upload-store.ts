@@ -14,6 +14,8 @@ export type UploadItem = {
   requestId: string | null;
   /** The stored snapshot. */
   id: string | null;
+  /** false: Snapkeep already had this archive, as the snapshot `id`. */
+  isNew: boolean;
 };
 
 export type UploadState = { opened: boolean; items: readonly UploadItem[] };
@@ -74,6 +76,7 @@ export function addFilesAndOpenDialog(files: readonly File[], folderNames: reado
       message: explainUnsendableFile(file, folderNames),
       requestId: null,
       id: null,
+      isNew: true,
     }),
   );
   uploads.set({ opened: true, items: [...uploads.get().items, ...added] });

@@ -299,7 +299,7 @@ describe("a bucket", () => {
   it("locks copies for the configured time, and shows the same end as the bucket", async () => {
     nowMs = Date.now();
     await s3.createBucket("locked-backups", { isLocked: true });
-    const clear = await add(config({ lockDays: 60 }));
+    const clear = await add(config({ prefix: "unlocked/", lockDays: 60 }));
     await expect(snapkeep.execute("copies.test", { id: clear })).rejects.toThrow(/has no Object Lock/);
     await snapkeep.execute("copies.removeDestination", { id: clear });
     const id = await add(config({ bucket: "locked-backups", lockDays: 60 }));

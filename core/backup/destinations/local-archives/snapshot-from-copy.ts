@@ -28,7 +28,6 @@ export function createSnapshotFromCopyAdder(deps: {
     try {
       const source = await driver.open(copy.objectName, copy.version);
       if (source === null) throw createConflictError("The copy is missing.");
-      const snapshotId = newSnapshotId();
       const context = {
         fileName: `${copy.snapshotId}.snap`,
         bytes: Number(copy.bytes),
@@ -41,16 +40,16 @@ export function createSnapshotFromCopyAdder(deps: {
         requestId: subject.request.requestId,
       };
       const upload = {
-        id: snapshotId,
+        id: newSnapshotId(),
         context,
         source,
         correlationId: subject.correlationId,
         userId: by.userId,
+        reach: [{ clusterId: copy.clusterId, datacenter: copy.datacenter }],
       };
-      await snapshots
+      return await snapshots
         .receiveUpload(upload, { ...subject, action: "snapshot.upload" })
         .finally(() => source.destroy());
-      return snapshotId;
     } finally {
       driver.close();
     }

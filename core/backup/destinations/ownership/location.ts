@@ -21,6 +21,7 @@ export async function checkForWrongLocation(
   driver: Driver,
   marker: FoundMarker,
 ): Promise<LocationProblem | null> {
+  if (destination.heldFor === "confirmed") return null;
   if (marker !== null && marker !== "unreadable") {
     if (marker.installation !== (await store.readOrCreateInstallationId(randomUUID)))
       return { reason: "foreign", text: "Another Snapkeep installation uses this location." };

@@ -33,7 +33,8 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
     readArchiveLossTime: async (): Promise<Date> =>
       new Date((await readSetting(prisma, archivesLostKey)) ?? 0),
     forgetArchivesLost: (tx: Tx) => tx.setting.deleteMany({ where: { key: archivesLostKey } }),
-    forgetBackup: (id: string, tx: Tx) => tx.setting.deleteMany({ where: { key: toBackupSettingKey(id) } }),
+    forgetBackup: (id: string, tx: Tx = prisma) =>
+      tx.setting.deleteMany({ where: { key: toBackupSettingKey(id) } }),
     /** The id of this installation, which its markers carry. */
     async readOrCreateInstallationId(createId: () => string): Promise<string> {
       const storedId = await readSetting(prisma, installationKey);

@@ -150,6 +150,11 @@ export function buildPageIdsSql(
   );
 }
 
+export const toPositionAfter = (position: HistoryPosition, sort: SnapshotSort): HistoryPosition => ({
+  ...position,
+  takenAt: new Date(position.takenAt.getTime() + (isDescending(sort, false) ? -1 : 1)),
+});
+
 /** The number of matches, and how many of them come before the first row of a page. null: it is the first page. */
 export function buildPageCountsSql(
   dialect: SqlDialect,
@@ -172,7 +177,8 @@ export const isKeptSql = `"state" IN (${statesWithArchive.map((state) => `'${sta
 export function buildStoredTotalsSql(reach: Reach): SnapshotSql {
   const { text, params } = joinSqlWithAnd(reach === null ? [] : [joinSqlWithOr(reach.map(buildScopeSql))]);
   return snapshotSql(
-    `SELECT count(*) AS "count", CAST(coalesce(sum("archiveBytes") FILTER (WHERE "awayAt" IS NULL), 0) AS BIGINT) AS "bytes" FROM "Snapshot"
+    `SELECT count(*) AS "count", count(*) FILTER (WHERE "awayAt" IS NULL) AS "localCount",
+      CAST(coalesce(sum("archiveBytes") FILTER (WHERE "awayAt" IS NULL), 0) AS BIGINT) AS "bytes" FROM "Snapshot"
       WHERE ${isKeptSql} AND ${text}`,
     ...params,
   );

@@ -8,6 +8,7 @@ import {
   buildSnapshotFilterSql,
   buildStoredTotalsSql,
   buildPageCountsSql as pageCountsSql,
+  toPositionAfter,
 } from "./page-sql.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 
@@ -19,8 +20,14 @@ export function createPageStore(db: Database) {
   const { queryRows } = createSqlQueries(prisma);
 
   async function readStoredTotals(reach: Reach) {
-    const [stored] = await queryRows<{ count: bigint; bytes: number }>(buildStoredTotalsSql(reach));
-    return { storedCount: Number(stored?.count), storedBytes: Number(stored?.bytes) };
+    const [stored] = await queryRows<{ count: bigint; localCount: bigint; bytes: number }>(
+      buildStoredTotalsSql(reach),
+    );
+    return {
+      storedCount: Number(stored?.count),
+      localCount: Number(stored?.localCount),
+      storedBytes: Number(stored?.bytes),
+    };
   }
 
   async function loadRankedRows(idRows: readonly RankedId[]) {
@@ -41,23 +48,25 @@ export function createPageStore(db: Database) {
       const idRows = await queryRows<RankedId>(buildPageIdsSql(dialect, listing, cursor, input.limit + 1));
       const rows = await loadRankedRows(idRows.slice(0, input.limit));
       if (cursor?.isBackwards) rows.reverse();
-      const first = rows[0];
+      // All rows behind a cursor can have been deleted. The empty page then begins right after the last row.
+      const first =
+        rows[0] ?? (cursor === null || cursor.isBackwards ? undefined : toPositionAfter(cursor, sort));
       const isAll = cursor === null && idRows.length <= input.limit;
-      const [counts] =
-        isAll || first === undefined
-          ? [{ total: idRows.length, offset: 0 }]
-          : await queryRows<{ total: bigint; offset: bigint }>(
-              pageCountsSql(dialect, listing, cursor === null ? null : first),
-            );
+      const [counts] = isAll
+        ? [{ total: idRows.length, offset: 0 }]
+        : await queryRows<{ total: bigint; offset: bigint }>(
+            pageCountsSql(dialect, listing, cursor === null ? null : (first ?? null)),
+          );
       const { total, offset } = { total: Number(counts?.total), offset: Number(counts?.offset) };
-      const stored = await readStoredTotals(reach);
+      const { storedCount, storedBytes } = await readStoredTotals(reach);
       const last = rows.at(-1);
-      const hasNext = cursor?.isBackwards || idRows.length > input.limit;
+      const hasNext = cursor?.isBackwards ? offset + rows.length < total : idRows.length > input.limit;
       return {
         rows,
         total,
         offset,
-        ...stored,
+        storedCount,
+        storedBytes,
         nextCursor:
           last !== undefined && hasNext ? formatHistoryCursor({ ...last, isBackwards: false }, sort) : null,
         previousCursor:

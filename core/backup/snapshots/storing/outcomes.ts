@@ -8,7 +8,7 @@ import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { SnapshotState } from "../contract.ts";
 import { formatSnapshotFileName, parseTimeFromRaftId } from "../history/rows.ts";
-import type { SnapshotRecord, SnapshotStore } from "../store.ts";
+import { type SnapshotRecord, type SnapshotStore, withoutPin } from "../store.ts";
 
 /**
  * Builds the end of a snapshot, an upload or an import: the row's final state and the audit entry. Nothing is written
@@ -120,7 +120,7 @@ export function createSnapshotOutcomes({ store, clock }: { store: SnapshotStore;
       row: async (tx) => saveVerifiedSnapshot(await store.create(row, tx), archive, tx),
     }),
 
-    /** A failed or cancelled snapshot stays in the history with its reason. */
+    /** A failed or cancelled snapshot stays in the history with its reason. It has no archive to pin. */
     buildFailedEnd(
       row: SnapshotRecord,
       {
@@ -135,12 +135,21 @@ export function createSnapshotOutcomes({ store, clock }: { store: SnapshotStore;
         phase: "done",
         failureCode: failure.code,
         failureText: failure.userMessage,
+        ...withoutPin,
         durationMs,
         runner: null,
       } as const;
       const { userMessage: text } = failure;
       return { subject, outcome: "failed", text, row: (tx) => store.update(row.id, change, tx) };
     },
+
+    /** The upload of an archive that Snapkeep has only leaves its audit entry. */
+    endAsDuplicate: (row: SnapshotRecord, existing: SnapshotRecord, subject: AuditSubject): JobEnd => ({
+      subject,
+      outcome: "ok",
+      text: `already stored as ${existing.id}`,
+      row: (tx) => store.remove(row.id, tx),
+    }),
 
     /** A rejected upload only leaves its audit entry. */
     endAsRejected: (row: SnapshotRecord, failure: AppError, subject: AuditSubject): JobEnd => ({
@@ -157,9 +166,9 @@ export function createSnapshotOutcomes({ store, clock }: { store: SnapshotStore;
  * is reliable. A stale response without that time counts as too old.
  */
 export function classifyStaleness(row: SnapshotRecord): "verified" | "stale" {
-  if (row.mode === "file") return "verified";
   if (row.knownLeader === false || row.behindIndex !== null) return "stale";
-  if (row.mode !== "stale") return "verified";
+  // A file only has these facts if it is the archive of a stale snapshot.
+  if (row.mode === "consistent" || (row.mode === "file" && row.maxStaleMs === null)) return "verified";
   if (row.knownLeader === null || row.lastContactMs === null || row.maxStaleMs === null) return "stale";
   return Number(row.lastContactMs) > row.maxStaleMs ? "stale" : "verified";
 }

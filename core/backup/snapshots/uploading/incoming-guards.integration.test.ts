@@ -48,7 +48,7 @@ const adopt = ({ snapshots }: RetentionFixture, bytes = good) =>
 function upload({ snapshots }: RetentionFixture, bytes = good, change = {}) {
   const context = uploadContext.parse({ ...origin, fileName: name, bytes: bytes.length, ...change });
   return snapshots.receiveUpload(
-    { id, context, source: sourceOf(bytes), correlationId: "x", userId: null },
+    { id, context, source: sourceOf(bytes), correlationId: "x", userId: null, reach: null },
     subject,
   );
 }

@@ -356,7 +356,9 @@ describe("a silence", () => {
     await snapkeep.execute("clusters.remove", { id });
     expect(await scopes()).toEqual(["all alerts of dc1 in default"]);
     await look();
-    expect(await snapkeep.execute("clusters.create", lab)).toMatchObject({ id });
+    expect(await snapkeep.execute("clusters.create", { ...lab, continuesHistory: true })).toMatchObject({
+      id,
+    });
     expect(await scopes()).toEqual(["all alerts of dc1 in default"]);
     const report = await snapkeep.execute("evidence.report", { from: "2027-03-01", to: "2027-03-01" });
     expect(JSON.stringify(report)).toMatch(

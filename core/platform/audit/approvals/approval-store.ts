@@ -54,6 +54,18 @@ export function createApprovalEntryStore({ prisma }: Database) {
           outcome: { in: ["intent", "ok"] },
         },
       })) > 0,
+    /** Who first declined or cancelled a restore. The outcome of a cancellation is only written after its row. */
+    findEnderName: async (
+      targetId: string,
+      action: "restore.decline" | "restore.cancel",
+    ): Promise<string | null> =>
+      (
+        await prisma.auditEntry.findFirst({
+          where: { targetId, action, outcome: { in: ["intent", "ok"] } },
+          orderBy: { entry: "asc" },
+          select: { actorName: true },
+        })
+      )?.actorName ?? null,
     listRequests: (correlationId: string) =>
       prisma.auditEntry.findMany({
         where: { correlationId, action: { endsWith: ".request" } },

@@ -37,6 +37,7 @@ export function createApprovalReader(db: Database) {
   return {
     ...createPlanHistory(db),
     hasDecision: store.hasDecision,
+    findEnderName: store.findEnderName,
 
     async loadForEntries(entries: readonly EntryIds[]): Promise<ApprovalLookup> {
       const byCorrelation = new Map<string, ApprovedAction>();

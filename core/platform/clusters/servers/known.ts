@@ -2,12 +2,12 @@ import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { KnownDatacenter } from "../known-datacenters.ts";
 import type { ClusterService } from "../service.ts";
+import type { SnapshotServerReader } from "./removed.ts";
 
 export type KnownServers = Datacenter & { clusterName: string; servers: RaftServers };
 export type KnownServersDeps = {
   clusters: ClusterService;
-  /** The servers in the latest verified snapshot of each datacenter, by `toScopeKey`. */
-  readSnapshotServers: (datacenters: readonly Datacenter[]) => Promise<ReadonlyMap<string, RaftServers>>;
+  readSnapshotServers: SnapshotServerReader;
 };
 
 /**

@@ -163,7 +163,7 @@ function checkTokenSurvives(
       : "Have a token ready that is in the snapshot.",
     accept: "I can still sign in to Consul with a token that is in this snapshot",
   });
-  return hasPreviousToken ? { ...line, hasPreviousToken } : line;
+  return { ...line, hasPreviousToken };
 }
 
 function checkManagementTokens({

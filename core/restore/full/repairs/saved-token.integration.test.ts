@@ -4,6 +4,7 @@ import { createToken } from "#testing/consul/consul-token.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
 import { createLookingToken, quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { refusal } from "#testing/refusal.ts";
 import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 
@@ -82,4 +83,34 @@ it("a snapshot of rebuilt servers ends the claim that snapshots fail", async () 
   await snapkeep.stop();
   snapkeep = await startRuntime({ consulAddress: "", dataFolder: snapkeep.dataFolder });
   await expect.poll(() => words.read(id)).toMatchObject({ openRepairs: null });
+});
+
+it("a rollback onto new servers asks for their bootstrap token, and saves it", async () => {
+  const rebuilt = await startConsulServer({ acl: true, dev: true });
+  onTestFinished(rebuilt.stop);
+  const bootstrap = rebuilt.managementToken ?? "";
+  const cluster = { name: "rebuilt", addresses: [rebuilt.server.httpAddress], token: tokens.management };
+  const target = { clusterId: (await snapkeep.execute("clusters.create", cluster)).id, datacenter: "dc1" };
+  const { id, safetySnapshot } = await words.restore({ ...target, token: bootstrap });
+  const preflight = await snapkeep.execute("restores.startPreflight", {
+    ...target,
+    snapshotId: safetySnapshot?.id ?? "",
+  });
+  await expect
+    .poll(async () => (await snapkeep.execute("restores.preflight", preflight)).lines)
+    .toContainEqual(expect.objectContaining({ name: "token", hasPreviousToken: false }));
+  const rollBack = (tokenAfter: string) =>
+    snapkeep.execute("restores.returnToSafety", {
+      id,
+      confirmDatacenter: "dc1",
+      reason: "back",
+      tokenAfter,
+      saveTokenAfter: true,
+    });
+  expect(await refusal(rollBack(tokens.management))).toMatch(
+    /^invalid_input: This token isn't in the snapshot/,
+  );
+  const rollback = await words.ended((await rollBack(bootstrap)).id);
+  expect(rollback).toMatchObject({ state: "succeeded", openRepairs: null });
+  expect(await snapkeep.take(target)).toMatchObject({ state: "verified" });
 });

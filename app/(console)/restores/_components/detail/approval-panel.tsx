@@ -8,7 +8,9 @@ import type { RestoreDetail } from "#core/restore/full/contract.ts";
 const badges = {
   approved: { state: "ok", word: "Approved" },
   declined: { state: "declined", word: "Declined" },
+  withdrawn: { state: "cancelled", word: "Withdrawn" },
   expired: { state: "expired", word: "Expired" },
+  outdated: { state: "expired", word: "Outdated" },
 } as const;
 
 /** How the request for a restore has ended. */
@@ -20,7 +22,7 @@ export function ApprovalPanel({ row: { approval } }: { row: RestoreDetail }) {
       <FactList
         className={layout.facts}
         facts={[
-          { label: "By", value: approval.byName ?? "Nobody" },
+          ...(approval.byName === null ? [] : [{ label: "By", value: approval.byName }]),
           { label: "Time", value: <Time at={approval.at ?? approval.expiresAt} /> },
         ]}
       />

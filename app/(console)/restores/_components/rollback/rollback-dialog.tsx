@@ -31,6 +31,7 @@ import { ImpactPanel } from "../impact/impact-panel.tsx";
 import { RestoreConfirmationFields, SafetySnapshotField } from "../review/restore-confirmation-fields.tsx";
 import { useRestoreReview } from "../review/use-review.ts";
 import { RejectedTokenNote } from "../tokens/rejected-token-note.tsx";
+import { SaveTokenCheckbox } from "../tokens/save-token-checkbox.tsx";
 import { useClusterForTokenChange } from "../tokens/use-token-cluster.ts";
 
 type Props = {
@@ -55,6 +56,13 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
   const checkAgain = () => check.rerunPreflight(draft.token.trim());
   const blockers = check.preflight?.lines.filter(({ result }) => result === "block") ?? [];
   const lacksToken = row.openRepairs?.isTokenRejected === true && draft.token.trim() === "";
+  const { maySaveToken } = useClusterForTokenChange(row.clusterId);
+  const tokenWarning = check.preflight?.lines.find(
+    ({ name, result }) => name === "token" && result === "warning",
+  );
+  // On new servers, the safety snapshot was taken with a bootstrap token that Snapkeep didn't save.
+  const needsTokenAfter = tokenWarning?.hasPreviousToken === false;
+  const hasTokenAfter = draft.tokenAfter.trim() !== "";
   const name = formatDatacenterLabel(row);
   const point = formatRestorePoint(takenAt, times);
   return (
@@ -67,9 +75,14 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
       verb={`Roll back ${name} to ${point}`}
       failed="Could not start the rollback."
       blocked={
-        blockers[0]?.title ?? describeMissingRestoreInput(draft, name) ?? explainPreflightWait(check, draft)
+        blockers[0]?.title ??
+        (needsTokenAfter && !hasTokenAfter ? "Enter a token from the safety snapshot" : null) ??
+        describeMissingRestoreInput(draft, name) ??
+        explainPreflightWait(check, draft)
       }
-      onAct={() => rollBack.mutate(toRollbackInput(row.id, draft))}
+      onAct={() =>
+        rollBack.mutate(toRollbackInput(row.id, { ...draft, savesToken: draft.savesToken && maySaveToken }))
+      }
     >
       <Note tone="bad" title={`All data in ${name} will be reset to ${point}.`}>
         You lose everything written since then, including the data from this restore.
@@ -94,6 +107,12 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
             {ensureFullStop(line.detail)} <b>{line.todo}</b>
           </Note>
         ))}
+      {needsTokenAfter && (
+        <Note tone="warn" title="Snapkeep has no ACL token that works after the rollback.">
+          Enter one from the safety snapshot as the token after the restore. On new servers, that is their
+          bootstrap token.
+        </Note>
+      )}
       <SafetySnapshotField
         draft={draft}
         onChange={setDraft}
@@ -107,11 +126,22 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
         onChange={setDraft}
         name={name}
         blocked={false}
-        needsToken={lacksToken || hasTokenBlocker(check.preflight)}
+        needsToken={lacksToken || needsTokenAfter || hasTokenBlocker(check.preflight)}
         checkAgain={checkAgain}
       />
-      {check.preflight?.lines.some((line) => line.name === "token" && line.result === "warning") && (
-        <TokenAfterRollback row={row} isSavedToken={draft.token.trim() === ""} />
+      {hasTokenAfter && (
+        <SaveTokenCheckbox
+          clusterId={row.clusterId}
+          isOn={draft.savesToken}
+          onChange={(savesToken) => setDraft({ ...draft, savesToken })}
+        />
+      )}
+      {tokenWarning !== undefined && (
+        <TokenAfterRollback
+          row={row}
+          isSavedToken={draft.token.trim() === ""}
+          hasPreviousToken={tokenWarning.hasPreviousToken === true}
+        />
       )}
       {blockers.length === 0 && <Impact {...check} name={name} />}
       {rollBack.isError && check.preflight?.target.needsApproval && (
@@ -123,14 +153,22 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
   );
 }
 
-/** @param isSavedToken the token that stops working is the cluster's, and not one that was entered for the rollback */
-function TokenAfterRollback({ row, isSavedToken }: { row: RestoreDetail; isSavedToken: boolean }) {
+type TokenAfterProps = {
+  row: RestoreDetail;
+  /** The token that stops working is the cluster's, and not one that was entered for the rollback. */
+  isSavedToken: boolean;
+  hasPreviousToken: boolean;
+};
+
+function TokenAfterRollback({ row, isSavedToken, hasPreviousToken }: TokenAfterProps) {
   const { whyNot } = useClusterForTokenChange(row.clusterId);
   if (whyNot === null)
     return (
-      <p className="fs12 t3">
-        After the rollback, Snapkeep switches back to its previous ACL token, where needed.
-      </p>
+      hasPreviousToken && (
+        <p className="fs12 t3">
+          After the rollback, Snapkeep switches back to its previous ACL token, where needed.
+        </p>
+      )
     );
   if (!isSavedToken) return null;
   return (

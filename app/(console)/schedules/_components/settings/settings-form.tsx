@@ -7,8 +7,8 @@ import { useCan } from "#app/_client/session/use-viewer.ts";
 import { type SettingsPart, settingsParts } from "#app/_client/url/settings-url.ts";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { useZoneChoice } from "#app/_ui/text/zone-choice.ts";
 import { Note } from "#app/_ui/status/note.tsx";
+import { useZoneChoice } from "#app/_ui/text/zone-choice.ts";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
 import { saveScheduleRetentionAndDrills } from "../../_lib/save-settings.ts";
 import { fetchSchedulesAndRetentions, type SavedLists } from "../../_lib/saved-lists.ts";
@@ -35,6 +35,8 @@ export type SettingsRequest = {
   /** The form opens with this tab. */
   part: SettingsPart;
   turnsOn: boolean;
+  /** The user came to add a schedule, and may not know of an existing one. */
+  addsSchedule?: boolean;
   /** By default, the form edits the whole cluster if that part of the datacenter comes from there. */
   isWhole?: boolean | undefined;
   onClose: () => void;
@@ -70,8 +72,7 @@ export function SettingsForm({ dc, part, schedules, retentions, drills, onClose,
     );
   const before = toSavedDraft(lists);
   const hasSchedule = findEffectiveSetting(lists.schedules, target)?.datacenter === target.datacenter;
-  // Someone has turned a saved schedule off on purpose, and a user who came to add one may not know of it.
-  const editsSavedSchedule = request.turnsOn && part === "schedule" && hasSchedule;
+  const editsSavedSchedule = request.addsSchedule === true && hasSchedule;
   const turnsOn = request.turnsOn && !editsSavedSchedule;
   const suggested = turnsOn ? { ...before, [part]: { ...before[part], enabled: true } } : before;
   const whyLocked = {

@@ -9,6 +9,7 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
+import { toSnapshotStateName } from "#app/_ui/status/states.ts";
 import { formatBytes, formatRate } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { describeOriginSource } from "#core/inspect/origin/names.ts";
@@ -51,7 +52,7 @@ function Right({ item }: { item: UploadItem }) {
         </>
       );
     case "stored":
-      return <StoredArchiveText id={item.id} />;
+      return <StoredArchiveText item={item} />;
     case "refused":
       return <StateText state="failed" small />;
     case "cancelled":
@@ -87,17 +88,15 @@ function Moving({ item }: { item: UploadItem }) {
 }
 
 /** Where the archive is stored, and whether it was there before. */
-function StoredArchiveText({ id }: { id: string | null }) {
+function StoredArchiveText({ item: { id, isNew } }: { item: UploadItem }) {
   const { data } = useQuery({ ...snapshotDetailQuery(id ?? ""), enabled: id !== null });
-  const copy = data?.copies[0];
   return (
     <>
-      <StateText state="verified" small />
-      {data !== undefined && <span className="t3 fs12">{`saved as ${formatSnapshotDatacenter(data)}`}</span>}
-      {copy !== undefined && (
-        <Link className="link fs12" href={`/snapshots/${copy}`} onClick={closeUploadDialog}>
-          This archive already exists
-        </Link>
+      {data !== undefined && (
+        <>
+          <StateText state={toSnapshotStateName(data)} small />
+          <span className="t3 fs12">{`${isNew ? "saved" : "already stored"} as ${formatSnapshotDatacenter(data)}`}</span>
+        </>
       )}
       {id !== null && (
         <Link className="link fs12" href={`/snapshots/${id}`} onClick={closeUploadDialog}>
@@ -122,7 +121,7 @@ function Stop({ item }: { item: UploadItem }) {
 }
 
 function Below({ item }: { item: UploadItem }) {
-  if (item.id !== null) return <LabelCheck id={item.id} />;
+  if (item.id !== null) return item.isNew && <LabelCheck id={item.id} />;
   if (item.message !== null) {
     return (
       <div className={classes.reason} role="alert">
