@@ -10,7 +10,7 @@ const prefix = "payments/gateway/";
 test("a deleted prefix is found and restored using only the keyboard", async ({ page, world }) => {
   for (const name of ["limits", "url", "timeout"])
     await writeKey(world.dc1, `${prefix}${name}`, `the ${name}`);
-  const held = await take(page, { datacenter: "dc1", note: "before the slip" });
+  await take(page, { datacenter: "dc1", note: "before the slip" });
   await callConsul(world.dc1, "DELETE", `/v1/kv/${prefix}?recurse`);
   await take(page, { datacenter: "dc1", note: "after it" });
 
@@ -19,10 +19,9 @@ test("a deleted prefix is found and restored using only the keyboard", async ({ 
   await page.keyboard.press("Control+k");
   await page.keyboard.type("gateway/");
   await page.keyboard.press("Enter");
-  const { now, picked } = partsOf(page);
-  await expect(now).toContainText("It was last seen in the");
-  await expect(picked.getByRole("link", { name: "Details" })).toHaveAttribute("href", `/snapshots/${held}`);
-  await press(picked.getByRole("button", { name: "Restore selected…" }));
+  const history = page.getByRole("region", { name: "History of the folder" });
+  const lastFullStep = history.getByRole("listitem").filter({ hasText: "before the slip" });
+  await press(lastFullStep.getByRole("button", { name: "Put this folder back to here…" }));
   await applyPlan(page, "3 keys");
   expect(await readKey(world.dc1, `${prefix}url`)).toBe("the url");
 });
@@ -47,14 +46,14 @@ test("a snapshot lists the keys removed since the previous one, and so does the 
   await expectGoodLooks(page, "the history with changes");
 });
 
-test("the history of a key is accessible and fits the screen", async ({ page }) => {
+test("the history of a deleted folder is accessible and fits the screen", async ({ page }) => {
   await page.goto(dc1Page);
   const { timeline } = partsOf(page);
   await timeline.getByLabel("Find a key or folder").fill(` ${prefix} `);
   await page.keyboard.press("Enter");
-  await expect(timeline).toContainText(/snapshots searched/);
-  await timeline.getByRole("radio", { name: /Deleted between/ }).check();
-  await expectGoodLooks(page, "the history of a key");
+  const history = page.getByRole("region", { name: "History of the folder" });
+  await expect(history).toContainText(/3 keys deleted.*No keys.*url.*before the slip.*Same as now/);
+  await expectGoodLooks(page, "the history of a deleted folder");
 });
 
 test("removed records in a comparison can be restored from there", async ({ page }) => {

@@ -56,7 +56,7 @@ async function restoreWithTwoClicks(page: Page, demo: Demo): Promise<void> {
   await tryItOf(page).getByRole("button", { name: "Restore it…" }).click();
   await page.getByRole("button", { name: "Restore 30 keys in dc1" }).click();
   await expect(page.getByRole("heading", { name: "30 keys restored in dc1" })).toBeVisible();
-  await expect(tryItOf(page)).toContainText("2 of 7");
+  await expect(tryItOf(page)).toContainText("2 of 8");
   await page.getByRole("link", { name: "Back to dc1" }).click();
   await expect(partsOf(page).headline).toHaveText("dc1 is protected");
   await expectStatuses(page, { dc1: "protected", dc2: "protected" });
@@ -106,6 +106,13 @@ async function undoDeploy(page: Page): Promise<void> {
   await expect(page.getByRole("heading", { name: "2 keys restored in dc1" })).toBeVisible();
 }
 
+async function showFolderHistory(page: Page): Promise<void> {
+  await tryItOf(page).getByRole("button", { name: "Next step" }).click();
+  await tryItOf(page).getByRole("link", { name: "history of shop/" }).click();
+  const history = page.getByRole("region", { name: "History of the folder" });
+  await expect(history).toContainText(/restored 2 keys here.*3 keys changed.*after deploy 411.*cart-ttl/);
+}
+
 async function followLinks(page: Page): Promise<void> {
   await tryItOf(page).getByRole("button", { name: "Next step" }).click();
   for (const [name, text] of [
@@ -126,6 +133,8 @@ async function expectOnlyAllowedLinks(page: Page, demo: Demo): Promise<void> {
   await expect(tryItOf(page)).toContainText("Sign in as admin to see the line");
   await tryItOf(page).getByRole("button", { name: "Next step" }).click();
   await expect(tryItOf(page)).toContainText("Sign in as admin to undo the deploy");
+  await tryItOf(page).getByRole("button", { name: "Next step" }).click();
+  await expect(tryItOf(page)).toContainText("Sign in as admin to see the values");
   await tryItOf(page).getByRole("button", { name: "Next step" }).click();
   await expect(tryItOf(page).getByRole("link")).toHaveText(["history", "drills"]);
   await commandOf(page, "curl -o");
@@ -185,6 +194,7 @@ test("the demo opens with a lost folder, two clicks restore it, and each step to
     await restoreWithTwoClicks(page, demo);
     await restoreOverwrittenValue(page);
     await undoDeploy(page);
+    await showFolderHistory(page);
     await followLinks(page);
     await deleteAndRestore(page, demo);
     await saveAndUpload(page, demo);

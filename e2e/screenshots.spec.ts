@@ -148,6 +148,19 @@ async function showDeploy(page: Page): Promise<void> {
   await shoot(page, "differences");
 }
 
+async function showFolderHistory(page: Page): Promise<void> {
+  await page.goto(`${dc1Page}?key=shop/&since=7d`);
+  const steps = page.getByRole("region", { name: "History of the folder" }).locator("ol > li");
+  const deploy = steps.filter({ hasText: "after deploy 411" });
+  await expect(async () => {
+    await deploy.getByRole("button", { name: "3 keys changed", expanded: false }).click();
+    await expect(deploy.getByRole("button", { expanded: true })).toBeVisible({ timeout: 1_000 });
+  }).toPass();
+  await expect(deploy).toContainText("30m → 30s");
+  await deploy.locator("~ li").getByRole("button", { name: "Put this folder back to here…" }).first().focus();
+  await shoot(page, "folder-history");
+}
+
 async function showEvidence(page: Page): Promise<void> {
   await page.goto("/audit");
   await press(page, "Evidence report…");
@@ -194,6 +207,7 @@ test("a small laptop shows twelve snapshots in one line each, a deleted folder, 
     await shoot(page, "audit");
     await showEarlierValue(page);
     await showDeploy(page);
+    await showFolderHistory(page);
     await showEvidence(page);
 
     await takeWithoutLeader(page, demo, { pause, resume });

@@ -1,8 +1,13 @@
 import { infiniteQueryOptions, keepPreviousData } from "@tanstack/react-query";
 import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/requests/api-query.ts";
 import { choosePollInterval } from "#app/_client/requests/change-stream.ts";
+import { neverRefetch } from "#app/_client/requests/never-refetch.ts";
 import { buildDatacenterApiPath } from "#app/_client/shared-data/status-queries.ts";
-import { type DatacenterUrl, timelinePeriods } from "#app/_client/url/datacenter-url.ts";
+import {
+  type DatacenterUrl,
+  type TimelineUrlPeriod,
+  timelinePeriods,
+} from "#app/_client/url/datacenter-url.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type {
   CardList,
@@ -11,6 +16,7 @@ import type {
   PickedSnapshot,
   TimelinePage,
 } from "#core/monitoring/datacenters/contract.ts";
+import type { FolderLog } from "#core/restore/folders/contract.ts";
 
 /** @param cursor of a folded row, for its snapshots */
 export const timelineQuery = (
@@ -40,6 +46,44 @@ export const liveKeyComparisonQuery = (dc: Datacenter, key: string) => ({
   }),
   staleTime: 10_000,
 });
+
+/** Its first row reads the folder from Consul, so it also asks again without an event. @param since null: all snapshots */
+export const folderLogQuery = (
+  { clusterId, datacenter }: Datacenter,
+  folder: string,
+  since: TimelineUrlPeriod | null,
+) =>
+  infiniteQueryOptions({
+    ...apiPagesQuery<FolderLog>("snapshots", "/folders/log", {
+      clusterId,
+      datacenter,
+      folder,
+      since: since ?? undefined,
+    }),
+    refetchInterval: 30_000,
+    staleTime: 10_000,
+    placeholderData: keepPreviousData,
+  });
+
+/** All keys of one step. Each request for values is audited. */
+export const folderStepQuery = (
+  { clusterId, datacenter }: Datacenter,
+  folder: string,
+  step: string,
+  values: boolean,
+) =>
+  infiniteQueryOptions({
+    ...apiPagesQuery<FolderLog>("snapshots", "/folders/log", {
+      clusterId,
+      datacenter,
+      folder,
+      step,
+      values,
+      masked: true,
+    }),
+    ...neverRefetch,
+    gcTime: 0,
+  });
 
 export const datacenterCardsQuery = (timeZone: string) =>
   apiListQuery<CardList>("verdicts", "/verdicts/cards", { input: { timeZone } });

@@ -57,7 +57,7 @@ const icons: Partial<Record<TimelineRow["kind"], Icon>> = {
   lostWrites: IconHistory,
 };
 
-/** A snapshot with what changed in it, or a step in the history of a folder. Other rows are events. */
+/** A snapshot with what changed in it, or a step in the history of some keys. Other rows are events. */
 export function TimelineListRow({ row, view }: Props) {
   const times = useTimeFormatters();
   const isHydrated = useHydrated();

@@ -18,6 +18,7 @@ import type { DatacenterPage, TimelinePage } from "#core/monitoring/datacenters/
 import { isIncident } from "../_lib/incident.ts";
 import { actionButtonLooks } from "./action-button.tsx";
 import { KeyNowRow, TimelineNowRow } from "./now-row.tsx";
+import { formatPeriod, PeriodButtons } from "./period-buttons.tsx";
 import split from "./split.module.css";
 import css from "./timeline.module.css";
 import type { TimelineView } from "./timeline-row.tsx";
@@ -31,9 +32,6 @@ type Props = {
   onFind: (name: string) => void;
   onUrl: (change: Partial<DatacenterUrl>) => void;
 };
-
-/** `24 h` */
-const formatPeriod = (period: string): string => period.replace(/(\d+)/, "$1 ");
 
 function describeTimelineCount(
   { key, rows, snapshots }: TimelinePage,
@@ -61,18 +59,10 @@ export function TimelinePanel({ page, list, view, search, onFind, onUrl }: Props
         </h2>
         {search}
         {url.key === "" && (
-          <fieldset className={split.periods} aria-label="Period">
-            {timelinePeriods.map((period) => (
-              <button
-                key={period}
-                type="button"
-                aria-pressed={period === since && url.only === null}
-                onClick={() => onUrl({ since: period, only: null })}
-              >
-                {formatPeriod(period)}
-              </button>
-            ))}
-          </fieldset>
+          <PeriodButtons
+            pressed={url.only === null ? since : null}
+            onPress={(period) => onUrl({ since: period, only: null })}
+          />
         )}
       </header>
       <ol className={css.rows} aria-busy={list.isPlaceholderData}>

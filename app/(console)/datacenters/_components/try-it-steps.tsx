@@ -49,7 +49,7 @@ export function renderDemoSteps(
     <>
       <p>
         {aboutTheWeek}{" "}
-        {loss === null ? "Step 5 deletes a folder for you to restore." : `At its end, ${loss.headline}.`}
+        {loss === null ? "Step 6 deletes a folder for you to restore." : `At its end, ${loss.headline}.`}
       </p>
       {loss !== null && <RestoreButton dc={dc} action={loss.action} />}
     </>,
@@ -69,6 +69,13 @@ export function renderDemoSteps(
       ) : (
         "Sign in as admin to undo the deploy."
       )}
+    </p>,
+    <p key="folder">
+      A team sees what happened to its folder in the{" "}
+      <StepLink href={buildTimelineHref(dc, { key: "shop/", since: "7d" })}>history of shop/</StepLink>.{" "}
+      {may("folder.restore")
+        ? "Select a step to see its values, or put the folder back to it."
+        : "Sign in as admin to see the values and put the folder back."}
     </p>,
     <p key="week">
       {aboutTheWeek} See it in the <StepLink href="/snapshots">history</StepLink> and the{" "}

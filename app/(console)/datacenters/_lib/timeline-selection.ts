@@ -8,11 +8,11 @@ export type TimelineSelection = {
   snapshotId: string | null;
   /** The snapshot whose summary of changes is shown. */
   changeId: string | null;
-  /** The selected row, unless it is a snapshot's: a loss, lost writes, or a step in the history of a folder. */
+  /** The selected row, unless it is a snapshot's: a loss, lost writes, or a step in the history of the keys that start with the search. */
   row: TimelineRow | null;
   /** Tells the server which missing records to preselect. */
   rowId: string | null;
-  /** The snapshot whose missing records are listed. In the history of a folder, it can be the one before the change. */
+  /** The snapshot whose missing records are listed. In such a history, it can be the one before the change. */
   missingFromId: string | null;
 };
 
@@ -34,7 +34,7 @@ const selectSnapshot = (snapshotId: string | null): TimelineSelection => ({
 export const isSuggestingRestore = (page: DatacenterPage): boolean =>
   isIncident(page) || (page.toRestore !== null && page.toRestore.pick !== "latest");
 
-/** Until the user selects a row, the last snapshot that has all of the folder. Any change may be a hotfix or a good deploy. */
+/** Until the user selects a row, the last snapshot that has all of these keys. */
 function selectInHistory(
   url: DatacenterUrl,
   { key, rows }: Pick<TimelinePage, "key" | "rows">,
@@ -55,7 +55,7 @@ export function chooseTimelineSelection(
 ): TimelineSelection {
   const key = pages[0]?.key ?? null;
   const rows = pages.flatMap((timelinePage) => timelinePage.rows);
-  if (key?.versions !== undefined) return nothing;
+  if (key?.versions !== undefined || key?.folder != null) return nothing;
   if (url.key !== "") return selectInHistory(url, { key, rows });
   const row = rows.find(({ id }) => id === url.row) ?? null;
   const [, changeId] = /^(?:added|changed|removed):(.+)$/.exec(url.row ?? "") ?? [];

@@ -1,12 +1,8 @@
 import type { z } from "zod";
-import {
-  type ChangeService,
-  type CountedChange,
-  type LossService,
-  parseSummaryChanges,
-} from "#core/inspect/changes/index.ts";
+import type { ChangeService, LossService } from "#core/inspect/changes/index.ts";
 import type { HistoryStep, KeyHistory } from "#core/inspect/contents/contract.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
+import { findFolderNameFault } from "#core/kernel/consul/key-folders.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatByteSize, formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcShort, formatUtcTimeOfDay } from "#core/kernel/text/time-text.ts";
@@ -14,10 +10,8 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import type { KeyVersionList, Phrase, TimelinePage, TimelineRow, timelineInput } from "../contract.ts";
 import { buildPhrase, joinSentencePhrases, joinSentences, toNamePhrase, toPlainText } from "../phrase.ts";
 import type { DatacenterStore } from "../store.ts";
-import { describeChanges } from "../timeline/change-text.ts";
 import { describeIncludedRestore } from "../timeline/included-restore.ts";
 import { createTimelineRow } from "../timeline/timeline-rows.ts";
-import { selectFolderChanges } from "./folder-changes.ts";
 import { isAnyKeyPresent, type KeyPresence, readKeyPresence } from "./key-presence.ts";
 import { describeHistoryLimits, describePresenceLimit, describeSimilarKeyLimits } from "./limit-text.ts";
 
@@ -44,7 +38,6 @@ export const toStepRowId = ({ change, snapshotId }: HistoryStep): string => `${c
 function buildStepRow(
   step: HistoryStep,
   history: KeyHistory,
-  changes: CountedChange[],
   restoreTimes: readonly Date[],
   nowMs: number,
 ): TimelineRow {
@@ -57,7 +50,7 @@ function buildStepRow(
   const size = formatByteSize(valueBytes);
   const sizeText = kind === "folder" ? `${formatCountWithNoun(keys, "key")} in all, ${size}` : size;
   const details = [
-    ...(changes.length > 0 ? [toPlainText(describeChanges(changes))] : keys > 0 ? [sizeText] : []),
+    ...(keys > 0 ? [sizeText] : []),
     ...(modifyIndex === null ? [] : [`ModifyIndex ${modifyIndex}`]),
   ];
   const title = buildPhrase(
@@ -134,18 +127,6 @@ function buildKeyVersions(history: KeyHistory, nowMs: number): KeyVersionList | 
 
 /** The timeline of one key or folder: when it was added, changed and removed. */
 export function createKeyTimelineReader({ store, contents, changes, losses, clock }: Deps) {
-  /** By snapshot: what has changed in the folder, so that a user can tell a deploy from its hotfix. */
-  async function readFolderChanges(dc: Datacenter, name: string, { kind, steps }: KeyHistory) {
-    if (kind === "key") return new Map<string, CountedChange[]>();
-    const beforeIds = new Map(steps.map(({ snapshotId, before }) => [snapshotId, before?.snapshotId]));
-    const summaries = await store.listFullSummariesByIds(dc, [...beforeIds.keys()]);
-    return new Map(
-      summaries
-        .filter(({ id, beforeId }) => beforeId === beforeIds.get(id))
-        .map((summary) => [summary.id, selectFolderChanges(parseSummaryChanges(summary).changes, name)]),
-    );
-  }
-
   /** `shop` means the folder `shop/`, and not also `shop-admin/`, unless a key has that name. */
   async function readNamedHistory(dc: Datacenter, name: string) {
     const history = await contents.readKeyHistory({ ...dc, name });
@@ -171,7 +152,6 @@ export function createKeyTimelineReader({ store, contents, changes, losses, cloc
     // The deletion check can only be asked for whole keys, so a folder that no snapshot has is unknown.
     const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));
     const existsNow = presence === null ? byName : isAnyKeyPresent(presence);
-    const folderChanges = await readFolderChanges(dc, name, history);
     const oldestBefore = history.steps.findLast(({ before }) => before !== null)?.before;
     const restoreTimes = oldestBefore ? await store.listRestoreTimes(dc, new Date(oldestBefore.takenAt)) : [];
     const nowMs = clock.nowMs();
@@ -183,9 +163,7 @@ export function createKeyTimelineReader({ store, contents, changes, losses, cloc
       describeSimilarKeyLimits(similar),
     );
     return {
-      rows: history.steps.map((step) =>
-        buildStepRow(step, history, folderChanges.get(step.snapshotId) ?? [], restoreTimes, nowMs),
-      ),
+      rows: history.steps.map((step) => buildStepRow(step, history, restoreTimes, nowMs)),
       nextCursor: null,
       earlierCursor: null,
       snapshots: history.snapshots,
@@ -194,7 +172,7 @@ export function createKeyTimelineReader({ store, contents, changes, losses, cloc
         text: toPlainText(textParts),
         textParts,
         snapshotId,
-        folder: name.endsWith("/") && !isUnknown ? name : null,
+        folder: !isUnknown && findFolderNameFault(name) === null ? name : null,
         similar: similar?.rows.map(({ text }) => text) ?? [],
         versions: buildKeyVersions(history, nowMs),
       },

@@ -1,0 +1,118 @@
+"use client";
+
+import { ActionIcon, Button } from "@mantine/core";
+import { IconEye, IconX } from "@tabler/icons-react";
+import { useInfiniteQuery } from "@tanstack/react-query";
+import { type ReactNode, useState } from "react";
+import { pickPanelError } from "#app/_client/requests/staleness.ts";
+import { useCan } from "#app/_client/session/use-viewer.ts";
+import type { TimelineUrlPeriod } from "#app/_client/url/datacenter-url.ts";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
+import { KeyNameText } from "#app/_ui/values/key-name.tsx";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { folderLogQuery } from "../../queries.ts";
+import { actionButtonLooks } from "../action-button.tsx";
+import { formatPeriod, PeriodButtons } from "../period-buttons.tsx";
+import split from "../split.module.css";
+import css from "./folder.module.css";
+import { FolderSteps } from "./folder-steps.tsx";
+
+type Props = {
+  dc: Datacenter;
+  folder: string;
+  period: TimelineUrlPeriod;
+  /** The folder is still that of the previous search. */
+  isOutdated: boolean;
+  /** Whether the folder exists, and which snapshot last had it. */
+  presence: ReactNode;
+  search: ReactNode;
+  onClear: () => void;
+  onPeriod: (period: TimelineUrlPeriod) => void;
+};
+
+/** What happened to one folder, newest first, and the way back to each of its states. */
+export function FolderHistoryPanel({
+  dc,
+  folder,
+  period,
+  isOutdated,
+  presence,
+  search,
+  onClear,
+  onPeriod,
+}: Props) {
+  const times = useTimeFormatters();
+  const [unlimitedFolder, setUnlimitedFolder] = useState<string | null>(null);
+  const since = unlimitedFolder === folder ? null : period;
+  const log = useInfiniteQuery(folderLogQuery(dc, folder, since));
+  const canRestore = useCan("folder.restore", dc).allowed;
+  // While another period loads, the previous one stays. Another folder's steps must not.
+  const pages = log.data?.pages.filter((page) => page.folder === folder) ?? [];
+  const snapshots = pages.reduce((sum, page) => sum + page.snapshots, 0);
+  const unchecked = pages.reduce((sum, page) => sum + page.unchecked, 0);
+  const isWholePeriod = since !== null && !log.hasNextPage && !log.isPlaceholderData;
+  return (
+    <section className={css.panel} aria-label="History of the folder">
+      <header className={`${split.tools} ${css.head}`}>
+        <h2>
+          <KeyNameText text={folder} className="" dimsFolder />{" "}
+          <span className="t3 fs12">({times.city})</span>
+        </h2>
+        {search}
+        <PeriodButtons
+          pressed={since}
+          onPress={(pressed) => {
+            setUnlimitedFolder(null);
+            onPeriod(pressed);
+          }}
+        />
+        <ActionIcon variant="ghost" aria-label="Back to the timeline" onClick={onClear}>
+          <IconX size={14} aria-hidden />
+        </ActionIcon>
+      </header>
+      {pages.length > 0 && (
+        <div inert={isOutdated}>
+          <FolderSteps
+            key={folder}
+            view={{ dc, folder, canRestore }}
+            now={pages[0]?.now ?? null}
+            rows={pages.flatMap((page) => page.rows)}
+          />
+        </div>
+      )}
+      {pages.length > 0 && pages.every(({ rows }) => rows.length === 0) && (
+        <p className={split.note}>No snapshot of this period has a change. {presence}</p>
+      )}
+      {pages.length === 0 && !log.isError && <SkeletonList rows={6} height={48} />}
+      {pickPanelError(log) !== null && (
+        <ErrorNote title="Could not load the folder's history." error={log.error} />
+      )}
+      <footer className={`${split.foot} ${css.foot}`}>
+        <span className="grow">
+          {pages.length > 0 &&
+            `${formatCountWithNoun(snapshots, "snapshot")} ${isWholePeriod ? `in the last ${formatPeriod(period)}` : "searched"}`}
+          {unchecked > 0 &&
+            `. The folder is so large that ${formatCountWithNoun(unchecked, "snapshot")} could hide a write that kept a value's length.`}
+        </span>
+        {canRestore && (
+          <span className="row">
+            <IconEye size={14} aria-hidden />
+            Viewing values is recorded in the audit log.
+          </span>
+        )}
+        {(log.hasNextPage || pages.at(-1)?.hasEarlier) && (
+          <Button
+            {...actionButtonLooks.link}
+            loading={log.isFetchingNextPage || log.isPlaceholderData}
+            onClick={() => (log.hasNextPage ? void log.fetchNextPage() : setUnlimitedFolder(folder))}
+          >
+            Show earlier
+          </Button>
+        )}
+      </footer>
+    </section>
+  );
+}

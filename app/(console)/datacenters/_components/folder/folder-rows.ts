@@ -1,0 +1,57 @@
+import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import type {
+  FolderChanges,
+  FolderLog,
+  FolderRestoreRow,
+  FolderSnapshotRow,
+} from "#core/restore/folders/contract.ts";
+
+export type FolderRow = FolderLog["rows"][number];
+
+const verbs = { changed: "changed", written: "written", added: "added", removed: "deleted" } as const;
+
+export const countChangedKeys = ({ counts }: Pick<FolderChanges, "counts">): number =>
+  counts.added + counts.changed + counts.written + counts.removed;
+
+/** `1 key changed, 2 added` */
+export const formatStepCounts = ({ counts }: Pick<FolderChanges, "counts">): string =>
+  (["changed", "written", "added", "removed"] as const)
+    .filter((change) => counts[change] > 0)
+    .map(
+      (change, at) =>
+        `${at === 0 ? formatCountWithNoun(counts[change], "key") : formatCount(counts[change])} ${verbs[change]}`,
+    )
+    .join(", ");
+
+/** The snapshot before the oldest listed step. Without its row, that step couldn't be reverted. */
+export function findStartOfPeriod({ now, rows }: { now: FolderLog["now"]; rows: readonly FolderRow[] }) {
+  const oldest = rows.findLast((row) => row.type === "snapshot");
+  const step = oldest ?? now;
+  if (step === null || step.before === null || countChangedKeys(step) === 0) return null;
+  const hasKeys = oldest === undefined || oldest.keyCount - oldest.counts.added + oldest.counts.removed > 0;
+  return { ...step.before, hasKeys };
+}
+
+/** How many restores a step includes. They stand between it and its earlier snapshot. */
+export const countIncludedRestores = (
+  { at, before }: FolderSnapshotRow,
+  rows: readonly FolderRow[],
+): number =>
+  rows.filter((row) => row.type === "restore" && before !== null && row.at > before.takenAt && row.at <= at)
+    .length;
+
+/** `maria put this folder back to 16:00` */
+export function describeRestore(
+  { kind, byName, keyCount, snapshotTakenAt, isComplete }: FolderRestoreRow,
+  formatTime: (at: string) => string,
+): string {
+  const keys = formatCountWithNoun(keyCount ?? 0, "key");
+  const target = snapshotTakenAt === null ? "" : ` to ${formatTime(snapshotTakenAt)}`;
+  const [done, begun] = {
+    full: [`restored the whole datacenter${target}`, `began to restore the whole datacenter${target}`],
+    revert: [`put this folder back${target}`, `began to put this folder back${target}`],
+    partial: [`restored ${keys} here`, "began to restore keys here"],
+    undo: ["undid a restore here", "began to undo a restore here"],
+  }[kind];
+  return `${byName ?? "Someone"} ${isComplete ? done : begun}`;
+}
