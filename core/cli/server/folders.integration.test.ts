@@ -61,8 +61,8 @@ async function openPipeline(folder: string) {
   };
 }
 
-it.each([3, 2_000])(
-  "the README's two lines roll back %i keys with approvals on, while other teams write",
+it.each([1, 1_000])(
+  "the README's two lines roll back %i changed and as many added keys, and a deleted one, with approvals on, while other teams write",
   async (count) => {
     const folder = "config/prod/orders/";
     const toValues = (prefix: string, value: string) =>

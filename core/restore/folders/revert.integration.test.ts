@@ -4,7 +4,7 @@ import { callConsul, fetchArchive } from "#testing/consul-http.ts";
 import { deleteTree, readTree, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { openPipelineFixture, type PipelineFixture } from "#testing/fixtures/pipeline-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { administrator } from "#testing/runtime.ts";
+import { administrator, startRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 
@@ -311,4 +311,19 @@ describe("with approvals", () => {
     expect(await revertKeys("b/", 15, usersId)).toBe("applied");
     expect(await revertKeys("a/", 6, usersId)).toBe("planned");
   });
+});
+
+it("a revert that Snapkeep was killed in has an unknown result, even if all of its writes are done", async () => {
+  const { token, id } = await deploy("killed/");
+  const revert = await fixture.apply((await fixture.plan("killed/", id, token)).id, token);
+  const { dataFolder } = fixture.snapkeep;
+  await fixture.snapkeep.stop();
+  await askRecords(dataFolder, `UPDATE "Recovery" SET "state" = 'applying' WHERE "id" = ?`, revert.id);
+  const restarted = await startRuntime({
+    consulAddress: fixture.proxy.address,
+    token: fixture.target.token,
+    dataFolder,
+  });
+  const ended = await restarted.execute("folders.getRevert", { id: revert.id }).finally(restarted.stop);
+  expect(ended).toMatchObject({ state: "interrupted", counts: { applied: 3 } });
 });

@@ -130,3 +130,15 @@ it.each([
   expect(formatPartialRestoreTitle(row)).toBe(headline);
   expect(explainPartialRestore(row)).toMatch(/\. Create a new plan\.$/);
 });
+
+it("names the keys that differ after a revert, without saying that its writes are missing", () => {
+  const missing = { count: 1, names: ["shop/late"], todos: ["Revert it again."] };
+  const row = {
+    ...plan({ update: 2, applied: 2 }, []),
+    selections: [{ folder: "shop/" }],
+    state: "partial" as const,
+    missing,
+  };
+  expect(formatPartialRestoreTitle(row)).toBe("shop/late differs from the snapshot");
+  expect(explainPartialRestore(row)).toBe("2 keys restored. Revert it again.");
+});

@@ -139,6 +139,10 @@ export function findUnrestoredItems({ state, missing }: Row): UnrestoredItems | 
   return isAboutIt && missing !== undefined && missing.count > 0 ? missing : null;
 }
 
+/** Its `missing` has the keys that differed afterwards, also those that the plan didn't have. */
+const isDifferingRevert = ({ state, selections }: Row): boolean =>
+  state === "partial" && selections.some((selection) => "folder" in selection);
+
 /** The sentence that the page opens with. */
 export function formatPartialRestoreTitle(row: Row): string {
   const missing = findUnrestoredItems(row);
@@ -149,6 +153,8 @@ export function formatPartialRestoreTitle(row: Row): string {
     unnamedCount === 0 ? firstNames : [...firstNames, `${formatNumber(unnamedCount)} more`],
   );
   if (row.state === "planned") return `The plan doesn't include ${itemsText}`;
+  if (isDifferingRevert(row))
+    return `${itemsText} ${missing.count === 1 ? "differs" : "differ"} from the snapshot`;
   return `${itemsText} ${missing.count === 1 ? "wasn't" : "weren't"} restored`;
 }
 
@@ -172,7 +178,7 @@ function formatStateTitle(row: Row): string {
         : `${formatSelectedItemCount(row, counts.applied + counts.matched)} restored in ${datacenter}`;
     case "partial":
       if (counts.applied + counts.matched === 0) return "Nothing was written";
-      return `Only ${formatSelectedItemCount(row, counts.applied + counts.matched)} ${counts.delete > 0 ? "restored or deleted" : "restored"}`;
+      return `${isDifferingRevert(row) ? "" : "Only "}${formatSelectedItemCount(row, counts.applied + counts.matched)} ${counts.delete > 0 ? "restored or deleted" : "restored"}`;
     case "failed":
       return "Nothing was written";
     case "interrupted":

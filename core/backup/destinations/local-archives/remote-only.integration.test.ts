@@ -7,6 +7,7 @@ import { dayMs } from "#core/kernel/time/durations.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { clusterId } from "#testing/runtime.ts";
 
 let fixture: RestoreFixture;
 let nowMs: number;
@@ -34,7 +35,7 @@ function copyFile(): string {
 
 beforeAll(async () => {
   nowMs = Date.now();
-  fixture = await openRestoreFixture(async () => undefined, {
+  fixture = await openRestoreFixture((consul) => writeKey(consul.primary.target(), "app/level", "info"), {
     clock: { nowMs: () => nowMs, monotonicMs: () => performance.now() + nowMs },
   });
 });
@@ -86,6 +87,20 @@ it("can be browsed without its archive, which is downloaded for a download or a 
   nowMs += 2 * dayMs;
   await snapkeep().runtime.copy();
   expect(here()).toBe(false);
+});
+
+it("is downloaded for a revert, and never for a folder's log", async () => {
+  const input = { clusterId, datacenter: "dc1", folder: "app/" };
+  await writeKey(fixture.consul.primary.target(), "app/level", "debug");
+  const log = await snapkeep().execute("folders.log", { ...input, values: true });
+  expect(log.rows).toContainEqual(expect.objectContaining({ id: fixture.snapshotId }));
+  expect(here()).toBe(false);
+  const revert = await snapkeep().execute("folders.planRevert", { ...input, to: fixture.snapshotId });
+  await expect
+    .poll(() => snapkeep().execute("folders.getRevert", revert))
+    .toMatchObject({ state: "planned", counts: { update: 1 } });
+  await writeKey(fixture.consul.primary.target(), "app/level", "info");
+  nowMs += 2 * dayMs;
 });
 
 it("survives a restart in any intermediate state", async () => {
