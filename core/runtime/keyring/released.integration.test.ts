@@ -26,6 +26,7 @@ it.each([
   ["70579ca5", 7, firstKey],
   ["aa2b4550", 8, firstKey],
   ["cd8751078", 7, firstKey],
+  ["6d2dd6aac", 7, firstKey],
 ])(
   "the key of a data folder of release %s can be rotated, and its audit log still verifies",
   async (release, secrets, oldKey) => {
