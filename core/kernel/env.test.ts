@@ -141,6 +141,8 @@ describe("Snapkeep's variables", () => {
     ["snapkeep_host", "SNAPKEEP_HOST"],
     ["SNAPKEEP_RESTORE_APROVALS", "SNAPKEEP_RESTORE_APPROVAL"],
     ["SNAPKEEP_ARCHIVE", "SNAPKEEP_ARCHIVES"],
+    ["SNAPKEEP_DATA_DIR", "SNAPKEEP_DATA"],
+    ["SNAPKEEP_SETTINGS_FILE", "SNAPKEEP_SETTINGS"],
   ])("%s stops the start, because it resembles %s", (name, setting) => {
     expect(() => readEnv({ [name]: "1" })).toThrow(`${name}: looks like a misspelling of ${setting}`);
   });

@@ -338,6 +338,13 @@ function isMisspelling(name: string, setting: string): boolean {
   return distance(name, setting) <= (isShort && sortLetters(name) !== sortLetters(setting) ? 1 : 2);
 }
 
+/** People also add a word for what a path names, as in SNAPKEEP_DATA_DIR. */
+function findResemblingSetting(name: string, settings: readonly string[]): string | undefined {
+  const closestSetting = closest(name, settings);
+  const stem = name.replace(/_(?:DIR|FILE|FOLDER|PATH)$/, "");
+  return isMisspelling(name, closestSetting) ? closestSetting : settings.find((setting) => setting === stem);
+}
+
 /**
  * Without its setting, Snapkeep would use a default, such as another data folder or no approvals. Other unknown
  * variables, such as SNAPKEEP_VERSION of a deployment, are harmless.
@@ -346,8 +353,8 @@ function isMisspelling(name: string, setting: string): boolean {
 function assertNoMisspeltVariables(source: Variables): void {
   const settings = Object.keys(schema.shape);
   const lines = listUnknownVariables(source)
-    .map((name) => ({ name, setting: closest(name.toUpperCase(), settings) }))
-    .filter(({ name, setting }) => isMisspelling(name.toUpperCase(), setting))
+    .map((name) => ({ name, setting: findResemblingSetting(name.toUpperCase(), settings) }))
+    .filter(({ setting }) => setting !== undefined)
     .map(({ name, setting }) => `${name}: looks like a misspelling of ${setting}, so correct or remove it`);
   if (lines.length > 0) throw createInvalidEnvError(lines);
 }

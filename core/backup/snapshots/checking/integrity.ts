@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { VerifyReport } from "#core/engine/archive/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import { isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
@@ -45,6 +46,8 @@ type ArchiveFacts = Awaited<ReturnType<ArchiveStore["stat"]>>;
 /** Why an archive can't be used: it is damaged, or missing. */
 type Fault = { code: "archive_invalid" | typeof missingArchiveCode; text: string };
 
+const getFaultCode = ({ state, failureCode }: SnapshotRecord) => (state === "corrupt" ? failureCode : null);
+
 /**
  * Monitors the stored archives. A good archive can be damaged, truncated or deleted later. Other code reports such
  * problems here. A repaired archive counts as good again.
@@ -61,13 +64,14 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
   const outsideTransaction = new AsyncResource("integrity");
   /** The work of the next round. The first one compares the sizes, and later ones only if that has failed. */
   let steps = new Set([checkAllArchiveSizes]);
-  let pendingSaves = Promise.resolve();
+  const saves = createTurns();
 
-  function saveLater(end: JobEnd): void {
-    pendingSaves = pendingSaves
-      .then(() => saveEnd(end))
-      .catch((error: unknown) => log.warn({ err: error }, failure));
-  }
+  /** A preflight and the background check can find the same fault at the same moment. Only the first one logs it. */
+  const saveOnce = (id: string, fault: Fault | null, end: JobEnd): Promise<void> =>
+    saves.inTurn(async () => {
+      const current = await store.find(id);
+      if (current === null || getFaultCode(current) !== (fault?.code ?? null)) await saveEnd(end);
+    }, id);
 
   /** Saves the result of a check, with an audit entry if the state changes. */
   async function saveResult(
@@ -76,8 +80,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
     readAt?: Date,
   ): Promise<SnapshotRecord> {
     const checkedAt = readAt === undefined ? {} : { checkedAt: readAt };
-    const savedCode = row.state === "corrupt" ? row.failureCode : null;
-    const hasChanged = savedCode !== (fault?.code ?? null);
+    const hasChanged = getFaultCode(row) !== (fault?.code ?? null);
     if (!hasChanged) {
       if (readAt !== undefined) await store.updateIfInState(row.id, [...statesWithArchive], checkedAt);
       return row;
@@ -97,9 +100,12 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
       text,
       row: (tx) => store.updateIfInState(id, [...statesWithArchive], { ...columns, ...checkedAt }, tx),
     };
-    if (!deps.isInTransaction()) await saveEnd(end);
+    if (!deps.isInTransaction()) await saveOnce(id, fault, end);
     // Written separately after the caller's transaction, which may be rolled back because of this result.
-    else outsideTransaction.runInAsyncScope(() => saveLater(end));
+    else
+      outsideTransaction.runInAsyncScope(
+        () => void saveOnce(id, fault, end).catch((error: unknown) => log.warn({ err: error }, failure)),
+      );
     return { ...row, ...columns };
   }
 
@@ -238,7 +244,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
     start: rounds.start,
     async stop(): Promise<void> {
       await rounds.stop();
-      await pendingSaves;
+      await saves.idle();
       await runningChecks.settled();
     },
   };
