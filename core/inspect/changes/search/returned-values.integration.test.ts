@@ -92,7 +92,7 @@ it("restores only the absent keys with its button, and judges the rest by the us
   const [loss] = (await check()).losses;
   expect((await readPage()).verdict).toMatchObject({
     sentence: expect.stringContaining("3 keys exist again with other values."),
-    actions: [{ label: "Restore 17 keys…" }, { label: "Review differences…" }],
+    actions: [{ label: "Restore 17 keys…" }, { label: "Review differences…" }, { kind: "intended" }],
   });
   expect(await restore(loss)).toBe(17);
   expect((await askConsul(consul.target(), "GET", `/v1/kv/${folder}0?raw`)).text).toBe("default");

@@ -89,6 +89,6 @@ it.each<[string, () => Promise<unknown>]>([
   await wait();
   expect(await readStatus()).toMatchObject({
     sentence: expect.stringContaining("couldn't check whether ACL tokens were deleted"),
-    actions: [{ label: "Restore 1 ACL policy…" }],
+    actions: [{ label: "Restore 1 ACL policy…" }, { kind: "intended" }],
   });
 });
