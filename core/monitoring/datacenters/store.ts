@@ -77,6 +77,11 @@ export function createDatacenterStore(db: Database) {
       }),
     findChangeSummary: (dc: Datacenter, id: string) =>
       prisma.snapshotChange.findFirst({ where: { ...pickScope(dc), id }, select: summaryColumns }),
+    /** A summary outlives its snapshot, so it shows that a good snapshot existed in a period. */
+    hasSummaryBetween: async (dc: Datacenter, after: Date, before: Date): Promise<boolean> =>
+      (await prisma.snapshotChange.count({
+        where: { ...pickScope(dc), isTaken: true, takenAt: { gt: after, lt: before } },
+      })) > 0,
     /** The first summary from a time on. */
     findNextChangeSummary: (dc: Datacenter, from: Date) =>
       prisma.snapshotChange.findFirst({

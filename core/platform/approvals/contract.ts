@@ -61,7 +61,7 @@ export const waitingApproval = z.object({
 export const approvalList = z.object({ waiting: z.array(waitingApproval) });
 export type ApprovalList = z.infer<typeof approvalList>;
 export const approvalRef = z.object({ id: z.string().min(1).max(60) });
-export const declineApprovalInput = approvalRef.extend({ reason: z.string().trim().max(500).optional() });
+export const decisionInput = approvalRef.extend({ reason: z.string().trim().max(500).optional() });
 /** `waiting`: nothing has changed yet, because another user must approve it. */
 export const savedRef = z.object({ id: z.string(), waiting: z.boolean().default(false) });
 /** The response of an operation that waits for approval. The ID is that of the request. */

@@ -2,7 +2,7 @@ import { defineOperation, type OperationRunContext } from "#core/engine/db/index
 import { createNotFoundError } from "#core/kernel/errors.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import { toRequestTarget } from "./audience.ts";
-import { approvalList, approvalRef, declineApprovalInput } from "./contract.ts";
+import { approvalList, approvalRef, decisionInput } from "./contract.ts";
 import { type ApprovalService, createDecidedError } from "./service.ts";
 
 export function createApprovalOperations({
@@ -13,7 +13,8 @@ export function createApprovalOperations({
   audit: Pick<AuditService, "approvals">;
 }) {
   const decisionDefaults = {
-    input: approvalRef,
+    input: decisionInput,
+    reason: (input: { reason?: string | undefined }) => input.reason || null,
     output: approvalRef,
     // The minimum permission for a decision. The permission for the change itself is checked when it is made or declined.
     permission: "alert.silence",
@@ -48,9 +49,7 @@ export function createApprovalOperations({
     "approvals.decline": defineOperation({
       api: ["POST /approvals/{id}/decline", "Decline a change, or withdraw your own"],
       ...decisionDefaults,
-      input: declineApprovalInput,
       auditAction: "approval.decline",
-      reason: (input) => input.reason || null,
       run: async (context, { id }) => {
         await approvals.decline(id, context.caller);
         return { id };
