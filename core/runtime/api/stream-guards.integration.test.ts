@@ -53,7 +53,7 @@ it.each<[Exclude<TicketKind, "folder-export">, string, string, UserCaller]>([
   const runIfPostponedAndGet = vi.fn(async () => comparison);
   const comparisons = { ...fixture.services.comparisons, get: () => comparison, runIfPostponedAndGet };
   const streams = createStreams({ ...fixture.services, tickets, comparisons });
-  const context = kind === "upload" ? upload : { format: "csv" };
+  const context = kind === "upload" ? upload : { format: "csv", id: "s-1" };
   const { text } = await tickets.issue(
     { kind, context, objectId: "s-1", userId: "ada", correlationId: "x" },
     fixture.prisma,
