@@ -51,7 +51,7 @@ it.each([
 });
 
 it.each([
-  ["leastDays 1 instead of 9", { leastDays: 9 }, { leastDays: 1 }],
+  ["minimum age in days 1 instead of 9", { leastDays: 9 }, { leastDays: 1 }],
   ["delete old snapshots automatically", { enabled: false }, { enabled: true }],
 ])("retention needs approval for: %s", async (text, before, after) => {
   expect(await requestFor("retention.save", { clusterId, daily: 7 }, before, after)).toContain(text);

@@ -118,7 +118,9 @@ describe("retention", () => {
   const numbers = { last: 5, hourly: 5, daily: 5, weekly: 5, monthly: 5, yearly: 5, leastDays: 5 };
 
   it.each(Object.keys(numbers))("is weaker with a lower %s", (name) => {
-    expect(of([numbers], [{ ...numbers, [name]: 4 }])).toBe(`keep fewer snapshots: ${name} 4 instead of 5`);
+    expect(of([numbers], [{ ...numbers, [name]: 4 }])).toBe(
+      `keep fewer snapshots: ${name.replace("leastDays", "minimum age in days")} 4 instead of 5`,
+    );
     expect(of([numbers], [{ ...numbers, [name]: 6 }])).toBeNull();
   });
 

@@ -161,7 +161,10 @@ function findRetentionWeakenings(before: RetentionSettings | null, after: Retent
 
 function describeFewerKept(start: string, before: RetentionRules, after: RetentionRules): string | false {
   const fewer = [...ruleNames, "leastDays" as const].filter((name) => after[name] < before[name]);
-  const words = fewer.map((name) => `${name} ${after[name]} instead of ${before[name]}`);
+  const words = fewer.map(
+    (name) =>
+      `${name === "leastDays" ? "minimum age in days" : name} ${after[name]} instead of ${before[name]}`,
+  );
   return fewer.length > 0 && `${start}: ${words.join(", ")}`;
 }
 
