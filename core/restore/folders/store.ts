@@ -17,7 +17,15 @@ export function createFolderStore({ prisma }: Database) {
   /** An upload can be from anywhere, and a stale snapshot can be older than the one before it. */
   const toLoggedFilter = (dc: Datacenter) =>
     ({ ...pickScope(dc), state: "verified", mode: { not: "file" } }) as const;
-  const select = { id: true, takenAt: true, note: true, byName: true, source: true, awayAt: true } as const;
+  const select = {
+    id: true,
+    takenAt: true,
+    note: true,
+    byName: true,
+    source: true,
+    awayAt: true,
+    stateSha256: true,
+  } as const;
 
   return {
     /** The snapshots of the log, newest first. `newest` is included, and `since` isn't. */

@@ -25,6 +25,15 @@ export function createArchiveOpener({
   /** @throws AppError `not_found` */
   requireRow: (id: string) => Promise<SnapshotRecord>;
 }) {
+  const toStoredArchive = ({
+    id,
+    stateSha256,
+  }: Pick<SnapshotRecord, "id" | "stateSha256">): StoredArchive => ({
+    id,
+    store: archives,
+    stateSha256: stateSha256 ?? "",
+  });
+
   /** A row whose archive is there. @throws AppError `not_found`. */
   async function checkAndRequireArchive(
     id: string,
@@ -87,14 +96,15 @@ export function createArchiveOpener({
 
     /** For reading an archive's contents. @throws AppError `not_found`. */
     async findStoredArchive(id: string): Promise<StoredArchive> {
-      const { found: snapshot } = await checkAndRequireArchive(id);
-      return { id, store: archives, stateSha256: snapshot.stateSha256 ?? "" };
+      return toStoredArchive((await checkAndRequireArchive(id)).found);
     },
 
     /** Like `findStoredArchive`, for callers that only read the index. Doesn't check whether the archive still exists. */
     async findStoredArchiveUnchecked(id: string): Promise<StoredArchive> {
-      return { id, store: archives, stateSha256: (await requireRow(id)).stateSha256 ?? "" };
+      return toStoredArchive(await requireRow(id));
     },
+    /** The same for a row that the caller has already read. */
+    toStoredArchive,
 
     /** The latest good archives of a datacenter, oldest first. */
     async listGoodSnapshots(
@@ -103,10 +113,7 @@ export function createArchiveOpener({
       limit: number,
     ): Promise<{ archive: StoredArchive; takenAt: Date }[]> {
       const rows = await store.listGoodSnapshots(clusterId, datacenter, limit);
-      return rows.reverse().map(({ id, takenAt, stateSha256 }) => ({
-        archive: { id, store: archives, stateSha256: stateSha256 ?? "" },
-        takenAt,
-      }));
+      return rows.reverse().map((row) => ({ archive: toStoredArchive(row), takenAt: row.takenAt }));
     },
 
     /**

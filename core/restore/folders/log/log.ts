@@ -46,10 +46,9 @@ export function createFolderLogReader(deps: FolderLogDeps) {
 
   /** @param snapshots newest first */
   async function readHistory(folder: string, snapshots: readonly LoggedSnapshot[]): Promise<History> {
-    const searched = snapshots.map(({ id, takenAt }) => ({
-      id,
-      takenAt,
-      open: () => openLoggedIndex(deps, id),
+    const searched = snapshots.map((snapshot) => ({
+      ...snapshot,
+      open: () => openLoggedIndex(deps, snapshot),
     }));
     // An index takes more keys for locks than a revert does, so the steps decide which ones to leave out.
     const { steps, states, unchecked } = await readHistorySteps(folder, searched.reverse(), {
@@ -66,7 +65,7 @@ export function createFolderLogReader(deps: FolderLogDeps) {
   /** The latest readable snapshot up to a position, apart from the one at that position. */
   async function findBase({ dc }: LogRequest, newest: TimeCursor | null): Promise<LoggedSnapshot | null> {
     for (const snapshot of await store.listSnapshots(dc, { newest, since: null, limit: baseCandidatesMax }))
-      if (snapshot.id !== newest?.id && (await openLoggedIndex(deps, snapshot.id)) !== null) return snapshot;
+      if (snapshot.id !== newest?.id && (await openLoggedIndex(deps, snapshot)) !== null) return snapshot;
     return null;
   }
 

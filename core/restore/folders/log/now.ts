@@ -105,7 +105,7 @@ export async function readNowStep(
     before: latest && { snapshotId: latest.id, takenAt: latest.takenAt.toISOString() },
   };
   try {
-    const index = latest && (await openLoggedIndex(deps, latest.id));
+    const index = latest && (await openLoggedIndex(deps, latest));
     if (latest === null || index === null)
       throw createPublicError("not_found", "There is no readable snapshot to compare it with.");
     if ((await index.kv.readTotals(folder)).keys > plannedKeysMax) throw createTooLargeError();

@@ -6,6 +6,7 @@ import { toFixedError } from "#core/kernel/operations/fixed-error.ts";
 import { type Caller, findFolderToken } from "#core/kernel/operations/operation.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { NamedDatacenter } from "../contract.ts";
+import type { LoggedSnapshot } from "../store.ts";
 
 /** What all parts of one page of the log need to know. */
 export type LogRequest = {
@@ -17,7 +18,7 @@ export type LogRequest = {
   subject: AuditSubject;
 };
 export type IndexDeps = {
-  snapshots: Pick<SnapshotService, "findStoredArchiveUnchecked">;
+  snapshots: Pick<SnapshotService, "toStoredArchive">;
   contents: Pick<ContentsService, "openExisting">;
 };
 
@@ -27,12 +28,9 @@ const indexCacheBytes = 256 * 1024;
 /** null: it is missing or damaged, or the snapshot has just been deleted. No archive is downloaded for it. */
 export const openLoggedIndex = (
   { snapshots, contents }: IndexDeps,
-  id: string,
+  snapshot: LoggedSnapshot,
 ): Promise<ContentsIndex | null> =>
-  snapshots.findStoredArchiveUnchecked(id).then(
-    (archive) => contents.openExisting(archive, indexCacheBytes),
-    () => null,
-  );
+  contents.openExisting(snapshots.toStoredArchive(snapshot), indexCacheBytes);
 
 /**
  * The text for a part of the log that could not be read. A folder's token gets a fixed one, and the audit log the cause.

@@ -32,9 +32,9 @@ export async function createStepReader(deps: StepDeps, request: LogRequest, live
   const mayReadNote = ({ id, byName }: LoggedSnapshot): boolean =>
     ownIds === null || (ownIds.has(id) && byName === caller.name);
 
-  async function isSameAsNow({ id, keys, valueBytes }: ReadSnapshot): Promise<boolean> {
-    if (live === null || keys !== live.size || valueBytes !== liveBytes) return false;
-    const index = await openLoggedIndex(deps, id);
+  async function isSameAsNow(snapshot: ReadSnapshot): Promise<boolean> {
+    if (live === null || snapshot.keys !== live.size || snapshot.valueBytes !== liveBytes) return false;
+    const index = await openLoggedIndex(deps, snapshot);
     const versions = index && (await readFolderVersions(index, folder).catch(ignoreDamagedIndex));
     return (
       versions !== null &&
@@ -51,8 +51,8 @@ export async function createStepReader(deps: StepDeps, request: LogRequest, live
       after: LoggedSnapshot,
       query: KeyPageQuery,
     ): Promise<FolderChanges> {
-      const earlierIndex = await openLoggedIndex(deps, before.id);
-      const laterIndex = await openLoggedIndex(deps, after.id);
+      const earlierIndex = await openLoggedIndex(deps, before);
+      const laterIndex = await openLoggedIndex(deps, after);
       const page =
         earlierIndex &&
         laterIndex &&

@@ -44,7 +44,7 @@ async function readArchivedValues(
       "conflict",
       `The archive of ${snapshot.id} is only in a destination, so its values weren't read.`,
     );
-  const records = await readArchivedKeys(await snapshots.findStoredArchiveUnchecked(snapshot.id), keys);
+  const records = await readArchivedKeys(snapshots.toStoredArchive(snapshot), keys);
   return new Map(
     records.map(({ value, flags }, at) => [keys[at]?.name ?? "", { value, flags: String(flags) }]),
   );
