@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { minuteMs } from "#core/kernel/time/durations.ts";
@@ -7,6 +7,7 @@ import { writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
+import { anchorsName } from "./backup-file-names.ts";
 
 let disk: string;
 let snapkeep: TestRuntime;
@@ -114,4 +115,15 @@ it.each<[string, () => unknown]>([
   await change();
   await passTenMinutes();
   expect(countParts()).toBe(partsBefore + 1);
+});
+
+it("each new anchor of the audit log reaches the next backup", async () => {
+  const anchorsFile = path.join(snapkeep.dataFolder, anchorsName);
+  mkdirSync(path.dirname(anchorsFile), { recursive: true });
+  for (let round = 0; round < 2; round += 1) {
+    const filesBefore = listBackupFiles();
+    appendFileSync(anchorsFile, "\n");
+    await passTenMinutes();
+    expect(listBackupFiles()).not.toEqual(filesBefore);
+  }
 });

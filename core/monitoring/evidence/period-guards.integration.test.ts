@@ -5,6 +5,7 @@ import { mergeMissing, toMissingJson } from "#core/inspect/changes/losses/missin
 import { createLogger } from "#core/kernel/logger.ts";
 import { createAuditService } from "#core/platform/audit/index.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
+import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import { actOf } from "#testing/fixtures/audit-fixture.ts";
 import { type CopyChange, daysAgo, dc1, type SnapshotChange } from "#testing/fixtures/deletion-fixture.ts";
 import { type HistoryFixture, prepareHistoryFixtures } from "#testing/fixtures/history-fixture.ts";
@@ -222,4 +223,11 @@ it.each([
   await openAudit().write(actOf({ action: "recovery.apply", target }), "ok");
   const { entries } = await store.readPartialRestores(span, dc1);
   expect(entries.filter(({ targetId }) => targetId === target.id)).toHaveLength(count);
+});
+
+it("a restore proves the datacenter that its snapshot is from, and not its target", async () => {
+  const source = { clusterId: "c-staging", clusterName: "staging", datacenter: "dc2" };
+  const originJson = JSON.stringify({ kind: "other", source });
+  await fixture.db.prisma.restore.create({ data: restoreRow("r-1", { ...dc1, originJson }) });
+  expect(await store.listProvingRestores()).toMatchObject([{ clusterId: "c-staging", datacenter: "dc2" }]);
 });
