@@ -57,7 +57,8 @@ export async function gatherAlerts(
 
 function toReportLoss(loss: ReportedLoss): EvidenceReport["losses"][number] {
   const { clusterName, datacenter, endedAt, followedUntil, markedBy } = loss;
-  const endedOutcome = markedBy === null ? "back" : "intended";
+  const backOutcome = loss.isBackByName ? "uncompared" : "back";
+  const endedOutcome = markedBy === null ? backOutcome : "intended";
   const openOutcome = followedUntil === null ? "missing" : "unknown";
   return {
     clusterName,

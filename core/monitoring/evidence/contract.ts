@@ -211,8 +211,11 @@ export const evidenceReport = z.object({
   /** The losses of records that were open in the period, except for small ones, and who marked one as intended. */
   losses: z.array(
     alert.extend({
-      /** As of today. `unknown`: Snapkeep stopped following it while it was open, or only has its alert. */
-      outcome: z.enum(["back", "intended", "missing", "unknown"]),
+      /**
+       * As of today. `uncompared`: the records exist again, but Snapkeep has neither restored nor compared all of them.
+       * `unknown`: Snapkeep stopped following it while it was open, or only has its alert.
+       */
+      outcome: z.enum(["back", "uncompared", "intended", "missing", "unknown"]),
       intended: z.array(z.object({ byName: z.string(), reason: z.string() })),
     }),
   ),

@@ -18,6 +18,7 @@ const healthy = {
 const withPeriod = (row: "snapshots" | "offHost" | "proofs", state: string) => ({
   calendar: { ...healthy.calendar, [row]: [{ state }] },
 });
+const withoutSnapshot = { snapshots: { ...snapshots, good: 0, daysWithout: [{}] } };
 const restore = (state: string, rollbackOf: string | null = null) => ({ restores: [{ state, rollbackOf }] });
 
 function expectExceptions(change: object, kinds: string[]): void {
@@ -46,7 +47,8 @@ it.each<[string, string[], object]>([
   ["a restore with an unknown result", ["restores"], restore("unknown")],
   ["a failed partial restore", ["restores"], { partialRestores: [{ outcome: "failed" }] }],
   ["a rollback", ["rollbacks"], restore("succeeded", "r-1")],
-  ["no good snapshot", ["no-snapshot"], { snapshots: { ...snapshots, good: 0, daysWithout: [{}] } }],
+  ["no good snapshot", ["no-snapshot"], { ...withoutSnapshot, ...withPeriod("snapshots", "exception") }],
+  ["no snapshot in a period that is shorter than its RPO", [], withoutSnapshot],
   ["a long gap", ["objective"], withPeriod("snapshots", "exception")],
   ["a damaged archive", ["damaged"], { snapshots: { ...snapshots, corrupt: 1 } }],
   ["a damaged copy", ["damaged"], { copies: [{ bad: 1 }] }],

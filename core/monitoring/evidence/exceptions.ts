@@ -42,6 +42,7 @@ function describeChainFault({ state, breaks: [firstBreak] }: Figures["chain"]): 
 function describeLossOutcomes(losses: Figures["losses"]): string {
   const texts = {
     back: "the data came back",
+    uncompared: "the records exist again, with values that weren't compared",
     intended: "the deletion was intended",
     missing: "data is still missing",
     unknown: "it is unknown whether the data came back",
@@ -65,7 +66,7 @@ const rules: Record<ExceptionKind, Rule> = {
     text: (_, { chain }) => `The hash chain of the audit log ${describeChainFault(chain)}.`,
   },
   "no-snapshot": {
-    find: countPerDatacenter((datacenter) => wasCovered(datacenter) && datacenter.snapshots.good === 0),
+    find: countPerDatacenter((datacenter) => datacenter.snapshots.good === 0 && hasMissedRpo(datacenter)),
     text: (count) => `${formatCountWithNoun(count, "datacenter")} had no good snapshot.`,
   },
   objective: {

@@ -166,6 +166,7 @@ it.each<[string, boolean, Partial<Prisma.AlarmCreateManyInput>, "ok" | "denied"]
   expect(losses[0]?.intended).toHaveLength(Number(isIntended));
 });
 
+const fallsJson = JSON.stringify([{ name: "kv", usual: 100, left: 0 }]);
 const unconfirmed = { isSeenTwice: false, endedAt: daysAgo(29) };
 const withRecords = (isBackByName: boolean) => ({
   missingJson: toMissingJson({ ...mergeMissing([]), isBackByName }),
@@ -173,7 +174,10 @@ const withRecords = (isBackByName: boolean) => ({
 
 it.each<[string, Partial<Prisma.LossCreateManyInput>, string[], string[]]>([
   ["is open", {}, ["missing"], ["unknown"]],
-  ["has ended", { endedAt: daysAgo(29) }, ["back"], ["back"]],
+  ["has ended", { endedAt: daysAgo(29), ...withRecords(false) }, ["back"], ["back"]],
+  ["was large", { endedAt: daysAgo(29), ...withRecords(false), fallsJson }, ["back"], ["back"]],
+  ["has ended by its names", { endedAt: daysAgo(29), ...withRecords(true) }, ["uncompared"], ["uncompared"]],
+  ["1.x has ended without a restore", { endedAt: daysAgo(29) }, ["uncompared"], ["uncompared"]],
   ["was marked as intended", { endedAt: daysAgo(29), markedBy: "ada" }, ["intended"], ["intended"]],
   ["was restored before its alert", { ...unconfirmed, ...withRecords(false) }, ["back"], ["back"]],
   ["a deploy wrote again before its alert", { ...unconfirmed, ...withRecords(true) }, [], []],
@@ -205,7 +209,8 @@ it.each<[string, Partial<Prisma.LossCreateManyInput>, string[], string[]]>([
       );
     expect(await listOutcomes()).toEqual(outcomes);
     await lossStore.removeExpired(daysAgo(0), daysAgo(0));
-    expect([await fixture.db.prisma.loss.count(), await listOutcomes()]).toEqual([0, laterOutcomes]);
+    expect(await listOutcomes()).toEqual(laterOutcomes);
+    expect(await fixture.db.prisma.loss.count()).toBe(Number("fallsJson" in change));
   },
 );
 

@@ -21,6 +21,7 @@ CREATE TABLE "PastLoss" (
     "text" TEXT COLLATE "C" NOT NULL,
     "startedAt" TIMESTAMP(3) NOT NULL,
     "endedAt" TIMESTAMP(3),
+    "isBackByName" BOOLEAN NOT NULL,
     "followedUntil" TIMESTAMP(3) NOT NULL,
     "markedBy" TEXT COLLATE "C",
     "reason" TEXT COLLATE "C",

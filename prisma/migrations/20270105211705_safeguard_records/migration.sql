@@ -19,6 +19,7 @@ CREATE TABLE "PastLoss" (
     "text" TEXT NOT NULL,
     "startedAt" DATETIME NOT NULL,
     "endedAt" DATETIME,
+    "isBackByName" BOOLEAN NOT NULL,
     "followedUntil" DATETIME NOT NULL,
     "markedBy" TEXT,
     "reason" TEXT,

@@ -16,6 +16,7 @@ export type ReportedLoss = Pick<
   | "alertKey"
 > & {
   text: string;
+  isBackByName: boolean;
   /** When Snapkeep stopped following it. null: it still does. */
   followedUntil: Date | null;
 };
@@ -30,7 +31,13 @@ export const isReportedLoss = (loss: TrackedLoss): boolean =>
     loss.missing?.isBackByName === false ||
     wasLargeLoss(loss));
 
-export function toReportedLoss(loss: StoredLoss): ReportedLoss {
+/** Whether Snapkeep has neither restored nor compared some of the records that came back. */
+export const isLossBackByName = ({
+  missing,
+  restoredBy,
+}: Pick<TrackedLoss, "missing" | "restoredBy">): boolean => missing?.isBackByName ?? restoredBy === null;
+
+export function toReportedLoss(loss: TrackedLoss): ReportedLoss {
   const { id, clusterId, clusterName, datacenter, startedAt, endedAt, markedBy, reason, alertKey } = loss;
   const text =
     formatLossCounts(getLargestLossParts(loss)) || describeLostCounts(loss.lostCounts) || "records";
@@ -45,6 +52,7 @@ export function toReportedLoss(loss: StoredLoss): ReportedLoss {
     reason,
     alertKey,
     text,
+    isBackByName: isLossBackByName(loss),
     followedUntil: null,
   };
 }

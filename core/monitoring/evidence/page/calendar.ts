@@ -103,7 +103,7 @@ function summarizeCopies({ calendar, offHost }: ReportDatacenter): string {
     return `${formatLength(unknownMinutes)} unknown`;
   return offHost.lastRecentAt === null
     ? "None on record"
-    : `Last on ${formatReportDay(offHost.lastRecentAt)}`;
+    : `Met until ${formatReportDay(offHost.lastRecentAt)}`;
 }
 
 function summarizeProofs({ calendar, drills, proof }: ReportDatacenter): string {

@@ -26,6 +26,7 @@ function describeLossOutcome({ outcome, intended }: EvidenceReport["losses"][num
   const marks = intended.map(({ byName, reason }) => `by ${byName}${reason === "" ? "" : `: ${reason}`}`);
   return {
     back: "the data came back",
+    uncompared: "the records exist again, but their values weren't compared",
     intended: `marked as intended ${marks.join("; ")}`,
     missing: "data is still missing",
     unknown: "unknown",
