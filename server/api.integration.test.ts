@@ -281,7 +281,7 @@ describe("invalid requests", () => {
       [
         "POST",
         "/sign-in",
-        { ...as("viewer"), raw: Buffer.from('{"username":{"toString":1},"password":"x"}') },
+        { headers: { Origin: server.origin }, body: { username: { toString: 1 }, password: "x" } },
         400,
       ],
       ["GET", "/snapshots?cursor=nonsense", as("viewer"), 400],

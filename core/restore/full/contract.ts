@@ -161,6 +161,9 @@ export const openRepairs = z.object({
 });
 export type OpenRepairs = z.infer<typeof openRepairs>;
 
+/** `outdated`: the cluster was changed or the datacenter restored while it waited. */
+const approvalState = z.enum(["waiting", "approved", "declined", "withdrawn", "expired", "outdated"]);
+
 // A restore in the list.
 
 export const restoreRow = z.object({
@@ -178,6 +181,8 @@ export const restoreRow = z.object({
   reason: z.string(),
   byName: z.string(),
   approvedByName: z.string().nullable(),
+  /** Only if it needed approval. */
+  requestState: approvalState.optional(),
   startedAt: z.string(),
   finishedAt: z.string().nullable(),
   /** Without the wait for approval. null until it has ended, and if it was never approved. */
@@ -272,8 +277,7 @@ export const restoreDetail = restoreRow.extend({
   withoutSafety,
   approval: z
     .object({
-      /** `outdated`: the cluster was changed or the datacenter restored while it waited. */
-      state: z.enum(["waiting", "approved", "declined", "withdrawn", "expired", "outdated"]),
+      state: approvalState,
       expiresAt: z.string().nullable(),
       /** Who ended the wait, and when. */
       byName: z.string().nullable(),

@@ -68,6 +68,7 @@ export function toRestoreRow(
     snapshotDatacenter: redactHiddenDatacenter(row, origin, reach),
     origin: redactHiddenOrigin(origin, reach),
     isRolledBack,
+    requestState: row.approvalExpiresAt === null ? undefined : toApprovalState(row, row.approvalExpiresAt),
     durationMs: computeRestoreDurationMs(row),
     phase: live?.phase ?? row.phase,
     bytesSent: live !== null && live.bytesSent > 0 ? live.bytesSent : row.bytesSent,

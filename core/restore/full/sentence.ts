@@ -22,12 +22,13 @@ const tenses = {
  * @param source where the data is from, or null if that is the target.
  */
 export function describeFullRestore(
-  { state, returnOf }: Pick<RestoreRow, "state" | "returnOf">,
+  { state, returnOf, requestState }: Pick<RestoreRow, "state" | "returnOf" | "requestState">,
   time: string,
   source: string | null,
 ): string {
+  const tense = requestState === "withdrawn" ? "asked" : tenses[state];
   if (returnOf !== null)
-    return `${formatVerb("roll back", tenses[state])} to the ${time && `${time} `}safety snapshot`;
+    return `${formatVerb("roll back", tense)} to the ${time && `${time} `}safety snapshot`;
   const point = source === null ? time && ` to ${time}` : ` from ${source}${time && ` at ${time}`}`;
-  return `${formatVerb("restore", tenses[state])} everything${point}`;
+  return `${formatVerb("restore", tense)} everything${point}`;
 }

@@ -27,8 +27,8 @@ export function RequestedChange({ change: { fields, snapshotRules, copyRules } }
             label: formatSettingName(field),
             value: (
               <>
-                <bdi className="t2">{formatSettingValue(before)}</bdi> →{" "}
-                <bdi className="med">{formatSettingValue(after)}</bdi>
+                <bdi className="t2">{formatSettingValue(field, before)}</bdi> →{" "}
+                <bdi className="med">{formatSettingValue(field, after)}</bdi>
               </>
             ),
           }))}

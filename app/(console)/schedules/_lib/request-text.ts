@@ -1,4 +1,5 @@
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
+import { describeCronRepeat } from "#app/_ui/timetable/repeats.ts";
 import type { RetentionEffect } from "#core/backup/retention/contract.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 
@@ -7,6 +8,7 @@ const settingNames: Readonly<Record<string, string>> = {
   adopts: "import snapshots found here",
   checkDays: "days between checks",
   clusterId: "cluster",
+  cron: "schedule",
   giveUpDays: "remove local archives after days",
   leastDays: "minimum age in days",
   leastSeverity: "severity",
@@ -28,8 +30,11 @@ export function formatSettingName(field: string): string {
   return `${name.charAt(0).toUpperCase()}${name.slice(1)}`;
 }
 
-export const formatSettingValue = (value: string | null): string =>
-  value === "true" ? "on" : value === "false" ? "off" : (value ?? "not set");
+export function formatSettingValue(field: string, value: string | null): string {
+  if (value === null) return "not set";
+  if (field.endsWith("cron")) return describeCronRepeat(value, value);
+  return value === "true" ? "on" : value === "false" ? "off" : value;
+}
 
 export function describeRequestedDeletions(
   { deleted, freedBytes, kept, held, expiring = 0 }: RetentionEffect & { expiring?: number },

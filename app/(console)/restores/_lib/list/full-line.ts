@@ -10,7 +10,7 @@ import type { RestoreLine } from "./restore-line.ts";
 
 export function toFullRestoreLine(row: RestoreRow, times: Times, nowMs: number): RestoreLine {
   const { startedAt, durationMs, snapshotTakenAt, approvedByName } = row;
-  const state = row.isRolledBack ? rolledBackBadge : toRestoreBadge(row.state);
+  const state = chooseBadge(row);
   const approval = approvedByName === null ? "" : `Approved by ${approvedByName}`;
   const timeLeft = formatTimeLeft(row.watchUntil, nowMs);
   const monitoring = isRestoreMonitored(row) ? `Monitoring${timeLeft && `, ${timeLeft}`}` : "";
@@ -33,6 +33,13 @@ export function toFullRestoreLine(row: RestoreRow, times: Times, nowMs: number):
       durationMs === null ? "" : `Took ${formatDuration(durationMs)}`,
     ],
   };
+}
+
+function chooseBadge({ isRolledBack, state, requestState }: RestoreRow): RestoreLine["state"] {
+  if (isRolledBack) return rolledBackBadge;
+  const badge = toRestoreBadge(state);
+  if (requestState === "withdrawn") return { ...badge, word: "Withdrawn" };
+  return requestState === "outdated" ? { ...badge, word: "Outdated" } : badge;
 }
 
 function describeAction(row: RestoreRow, times: Times): string {

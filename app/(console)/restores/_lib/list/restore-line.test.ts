@@ -127,6 +127,8 @@ it.each<[string, Partial<RestoreRow>]>([
   ],
   ["ada is restoring everything to 12:00", { state: "running" }],
   ["ada asked to restore everything to 12:00 | Expired", { state: "expired" }],
+  ["ada asked to restore everything to 12:00 | Outdated", { state: "expired", requestState: "outdated" }],
+  ["ada asked to restore everything to 12:00 | Withdrawn", { state: "cancelled", requestState: "withdrawn" }],
   ["ada tried to restore everything | Outcome unknown", { state: "unknown", snapshotTakenAt: null }],
 ])("%s", (text, more) => {
   const row = {
