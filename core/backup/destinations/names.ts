@@ -18,8 +18,8 @@ export type CopyState = (typeof copyStates)[number];
 export const restoreNeeds = ["kit", "secret", "kit and secret", "key"] as const;
 
 /**
- * Whether a destination that isn't for all clusters gets Snapkeep's database. `inherited`: an earlier version sent it
- * there, and an administrator has yet to decide.
+ * Whether a destination that isn't for all clusters gets Snapkeep's database. `inherited`: it already has such
+ * backups, and an administrator has yet to decide.
  */
 export type DatabaseChoice = "chosen" | "refused" | "inherited";
 

@@ -9,7 +9,7 @@ import type { BackupFile } from "./series.ts";
 /** The folders whose files go to destinations: archived audit entries, and the files of partial restores. */
 const sentFolders = ["audit", "recoveries"];
 
-/** Earlier versions also sent the temporary snapshots with which a restore is compared. */
+/** A stored backup can also list other files: the temporary snapshots with which a restore is compared. */
 export const isSentToDestinations = (name: string): boolean => sentFolders.includes(path.posix.dirname(name));
 /** Whether a file contains values of Consul: those that a partial restore writes and replaces. */
 export const containsConsulValues = (name: string): boolean => name.endsWith(".plan");

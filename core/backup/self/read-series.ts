@@ -22,7 +22,7 @@ export async function restoreSeriesDatabase(reading: SeriesReading): Promise<Rea
   const { damage, installation } = await checkDatabaseForDamage(reading, appliedParts.about);
   if (damage === null)
     return { ...appliedParts, installation, faults: appliedParts.fault === null ? [] : [appliedParts.fault] };
-  // Earlier versions went on uploading a damaged database. Damage stays, so the last whole part is found by halving.
+  // A stored series can end in parts of a damaged database. Damage stays, so the last whole part is found by halving.
   let goodCount = 0;
   let badCount = appliedParts.count;
   while (badCount - goodCount > 1) {

@@ -71,7 +71,7 @@ const idPattern = /^(\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\d)Z-\w{8}(?:-(\w{8})-(\w{8
 export type BackupPart = ListedObject & { part: number };
 export type BackupSeries = {
   id: string;
-  /** null: an earlier version wrote it. */
+  /** null for a series whose name has no owner. */
   owner: SeriesOwner | null;
   /** By the clock of its owner. */
   begunAt: Date;

@@ -44,7 +44,7 @@ async function connect(name: "production" | "staging"): Promise<Datacenter> {
   return dc;
 }
 
-/** Versions up to 1.10 stored any label, and so does this one until it knows the file's servers. */
+/** A file can have any label if it was stored by 1.10 or earlier, or before its servers were known. */
 async function storeWithLabel(archive: Buffer, { clusterId }: Scope): Promise<string> {
   const id = await uploadArchive(snapkeep, toAnotherFile(archive), everywhere);
   if (clusterId !== null)

@@ -30,7 +30,7 @@ export async function gatherAlerts(
       if (condition === "loss" || condition === "removal") {
         if (storedIds.has(alert.key) || storedIds.has(alert.key.slice(alert.key.lastIndexOf("/") + 1)))
           continue;
-        // Before 2.0, only its alert was left of a loss after 30 days.
+        // A loss from before 2.0 can have an alert, but no row of its own.
         const intended = marks
           .filter((mark) => mark.clusterId === clusterId && mark.datacenter === datacenter)
           // A loss can be marked after its alert has closed. Only the keys of earlier versions don't name theirs.

@@ -153,7 +153,7 @@ async function countDeletions(
   const others: EvidenceReport["deletedOthers"] = [];
   for await (const slice of splitIntoTimeSlices(span, store.ends.entries)) {
     const rows = (await store.listDeletions(slice, scope)).sort((a, b) => a[4] - b[4]);
-    // Earlier versions logged both of two requests that arrived at the same moment.
+    // The log can have two entries for one deletion, from requests that arrived at the same moment.
     const deletedIds = new Set<string | null>();
     for (const row of rows) {
       const [clusterId, datacenter, byName, id, , action] = row;

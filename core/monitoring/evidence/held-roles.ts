@@ -9,7 +9,7 @@ export type RoleHistory = {
     holder: { name: string; roles: readonly string[] } | null;
     cause?: string;
   }[];
-  /** Older versions didn't record roles from groups. Until then, the next known roles are assumed. */
+  /** Older entries lack the roles from groups. Until this time, the next known roles are assumed. */
   assumedUntilMs: number;
 };
 

@@ -230,7 +230,7 @@ describe("every change that reduces backups waits for an approval, through any i
 
   it("and is made if it was requested before an upgrade", async () => {
     const { id } = await snapkeep.execute("schedules.save", { clusterId, cron: "0 */2 * * *" }, ada);
-    // Earlier versions stored the input without encryption.
+    // The input of an older request isn't encrypted.
     const older = JSON.stringify({ clusterId, cron: "0 */2 * * *" });
     const sql = `UPDATE "Approval" SET "sealedInput" = NULL, "inputJson" = ? WHERE "id" = ?`;
     await askRecords(snapkeep.dataFolder, sql, older, id);

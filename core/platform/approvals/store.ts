@@ -13,7 +13,7 @@ export function createApprovalStore({ prisma }: Database) {
     create: (data: ApprovalRecord, tx: Tx) => tx.approval.create({ data }),
     removeBefore: (time: Date, tx: Tx) => tx.approval.deleteMany({ where: { at: { lt: time } } }),
     /**
-     * Up to 1.10, a plan could get several requests, which one decision ends together.
+     * A plan from 1.10 or earlier can have several requests, which one decision ends together.
      * @returns false if it was already gone.
      */
     async remove({ id, operation, state }: ApprovalRecord, tx: Tx = prisma): Promise<boolean> {

@@ -85,7 +85,7 @@ const sentenceFields = {
   approval: auditApproval.nullable(),
   /** The API token that acted. */
   token: auditToken.nullable(),
-  /** Only for the deletion of a snapshot. Versions up to 1.3 didn't record it. */
+  /** Only for the deletion of a snapshot. Entries from 1.3 or earlier lack it. */
   deletedSnapshot: deletedSnapshot.nullable(),
 };
 

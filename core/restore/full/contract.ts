@@ -173,7 +173,7 @@ export const restoreRow = z.object({
   snapshotId: z.string(),
   snapshotTakenAt: z.string().nullable(),
   snapshotDatacenter: z.string().nullable(),
-  /** Whether the snapshot is from the target. null: an earlier version didn't record that. */
+  /** Whether the snapshot is from the target. null for older restores, whose rows don't say. */
   origin: origin.nullable(),
   clusterId: z.string().nullable(),
   clusterName: z.string(),

@@ -13,7 +13,7 @@ export async function readPlanSourceScope(
   if (currentScope !== null) return currentScope;
   const { snapshotScope, origin } = parseStoredPlanFacts(plan);
   if (snapshotScope !== null) return snapshotScope;
-  // An older version didn't store the scope, so the snapshot may have been from anywhere.
+  // An older plan has no stored scope, so the snapshot may have been from anywhere.
   if (plan.appliedAt === null) return everywhere;
   // A team must still see and undo its own restores, so only a source that is known to be another one hides them.
   return pickScope(origin?.source?.clusterId ? origin.source : plan);

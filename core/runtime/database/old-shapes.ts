@@ -19,7 +19,7 @@ const defineConverter =
 const convertEach = (convert: Converter): Converter =>
   defineConverter(z.array(z.unknown()), (items) => items.map(convert));
 
-/** Up to 1.4, alerts named stalled workers only by these words. */
+/** Alerts from 1.4 or earlier name stalled workers only by these words. */
 const taskTexts = {
   schedules: "take scheduled snapshots",
   alerts: "keep its alerts up to date",
@@ -63,14 +63,14 @@ const addWorkerNames = convertEach(
   ),
 );
 
-/** Earlier versions took every server for Community Edition, and so an Enterprise snapshot's sameness groups for a problem. */
+/** A stored load problem can wrongly name an Enterprise snapshot's sameness groups, which only Community Edition rejects. */
 const samenessDetail =
   /(?:The snapshot contains sameness groups|Sameness groups are there), .*?(?:rejects these entries(?: since 1\.16)?|refuses every entry of it)\. ?/;
 const samenessFix = "Delete these entries: consul config delete -kind sameness-group -name <name>. ";
 
 /** By table and column. null as a result empties the column. */
 export const columnConverters: Record<string, Record<string, Converter>> = {
-  // Before 1.2, a receipt was only a time.
+  // A receipt from before 1.2 is only a time.
   Alarm: {
     toldJson: defineConverter(z.record(z.string(), z.unknown()), (receipts) =>
       Object.fromEntries(
@@ -83,7 +83,7 @@ export const columnConverters: Record<string, Record<string, Converter>> = {
       Object.fromEntries(Object.entries(message).map(([name, alerts]) => [name, addWorkerNames(alerts)])),
     ),
   },
-  // 1.2 stored only the ages.
+  // A row from 1.2 has only the ages.
   SnapshotAges: {
     agesJson: defineConverter(z.record(z.string(), z.number()), (ages) =>
       Object.keys(ages).length === 0 ? ages : { ages },
@@ -98,7 +98,7 @@ export const columnConverters: Record<string, Record<string, Converter>> = {
       },
     ),
   },
-  // Up to 1.4, this check had no reason.
+  // In a preflight from 1.4 or earlier, this check has no reason.
   RestorePreflight: {
     linesJson: convertEach(
       defineConverter(z.looseObject({ title: z.literal("ACLs are disabled in the target") }), (line) => ({
@@ -109,7 +109,7 @@ export const columnConverters: Record<string, Record<string, Converter>> = {
   },
 };
 
-/** Up to 1.4, only the IDs of a datacenter's servers were stored. */
+/** A datacenter from 1.4 or earlier has only the IDs of its servers. */
 const addRaftServers = convertEach(
   defineConverter(z.looseObject({ serverIds: z.array(z.string()) }), ({ serverIds, ...datacenter }) => ({
     raftServers: serverIds.map((id) => ({ id, address: "" })),

@@ -10,7 +10,7 @@ const verifiedName = "postgresql.verified";
 const earlierLine = "It was used by an earlier version, which ignored ?schema= in the URL.\n";
 const hasDataFile = (env: Env, name: string): boolean => existsSync(path.resolve(env.SNAPKEEP_DATA, name));
 
-/** Earlier versions wrote no mark. Their traces are the URL saved by a move, or audit anchors without a SQLite file. */
+/** Older data folders have no mark. Their traces are the URL saved by a move, or audit anchors without a SQLite file. */
 const usedPostgresqlWithoutMarker = (env: Env): boolean =>
   !hasDataFile(env, postgresqlMarkName) &&
   (hasDataFile(env, "database.url") ||
@@ -51,7 +51,7 @@ export function createPostgresqlSource(env: Env, url: string): PostgresqlSource 
       // Before the first start, there is no folder. The next connection tries again.
     }
   }
-  // Earlier versions verified every certificate.
+  // A data folder without the mark has no list of verified servers, and relies on every certificate being verified.
   const verified = {
     has: (server: string) => wasServerVerified(server) || usedPostgresqlWithoutMarker(env),
     add: rememberVerifiedServer,

@@ -145,8 +145,8 @@ function compareWithLastStart(
   const hasRun =
     applied === null ? hasRunBeforeUpgrade(before, marks) : translateMark(applied.textMark) === textMark;
   const stored = new Set([...parseAppliedMarks(before, text, marks)].map(translateMark));
-  // If the file had duplicate entries, the remaining one may never have been applied. Earlier versions didn't record
-  // that.
+  // If the file had duplicate entries, the remaining one may never have been applied. Older rows don't say whether
+  // it had any.
   const hadDoubts = applied?.hasDoubts ?? [...stored].some((mark) => !marks.includes(mark));
   const appliedMarks = hadDoubts && doubts.length === 0 ? new Set<string>() : stored;
   return {
@@ -209,7 +209,7 @@ function createSettingsSigner({ boxes: [newest, ...earlier] }: Keyring) {
 }
 
 /**
- * Earlier versions stored nothing about the file's own text. Their marks change with a renewed secret or a new field,
+ * Older rows say nothing about the file's own text. Their marks change with a renewed secret or a new field,
  * so only their number is compared.
  */
 function hasRunBeforeUpgrade(before: string | null, marks: readonly string[]): boolean {
@@ -217,7 +217,7 @@ function hasRunBeforeUpgrade(before: string | null, marks: readonly string[]): b
   return before !== null && before !== "";
 }
 
-/** Earlier versions stored one hash of the whole file. */
+/** The stored value is a list of marks, or in older rows one hash of the whole file. */
 function parseAppliedMarks(before: string | null, text: string, marks: string[]): ReadonlySet<string> {
   if (before?.startsWith("[")) return new Set(storedMarks.readOr(before, []));
   return new Set(before === createHash("sha256").update(text).digest("hex") ? marks : []);

@@ -10,7 +10,7 @@ const lastApplied = z.object({
   textMark: z.string(),
   ids: z.array(z.string()),
   hasDoubts: z.boolean(),
-  /** The fields that the entry of each item had, by the item's ID. Versions before 2.0 didn't record them. */
+  /** The fields that the entry of each item had, by the item's ID. Rows from before 2.0 have none. */
   fields: z.record(z.string(), z.array(z.string())).default({}),
 });
 export type LastApplied = z.infer<typeof lastApplied>;

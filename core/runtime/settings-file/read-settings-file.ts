@@ -86,7 +86,7 @@ export type SettingsFile = {
   /** `written` is the file's own text. `text` is its JSON, with the secrets from their files. */
   written: string;
   text: string;
-  /** Duplicate or unknown settings and similar mistakes, as parts of sentences. Earlier versions accepted them. */
+  /** Duplicate or unknown settings and similar mistakes, as parts of sentences. A file that is in use can have them. */
   doubts: string[];
   fileFields: FileField[];
 };

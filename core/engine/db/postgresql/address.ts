@@ -15,7 +15,7 @@ export type PostgresqlAddress = {
 };
 
 const defaultPort = 5432;
-/** Without a host, libpq uses a socket. Earlier versions of Snapkeep used localhost. */
+/** Without a host, libpq uses a socket. Saved URLs without a host can also mean localhost. */
 const defaultHosts = ["localhost", "/var/run/postgresql"];
 
 const createInvalidUrlError = (why: string) =>
@@ -61,7 +61,7 @@ export function parsePostgresqlUrl(
   };
 }
 
-/** In earlier versions, a URL with the file of a certificate was verified, whatever `PGSSLMODE` said. */
+/** Saved URLs with the file of a certificate rely on being verified, so `PGSSLMODE` can't weaken them. */
 function chooseDefaultSslMode(
   { ssl, sslrootcert, sslcert }: PostgresqlAddress["parameters"],
   mode: string | undefined,

@@ -23,7 +23,7 @@ export type PostgresqlSource = {
   /** The URL as its file has it now. New connections use its user and password. */
   renewedUrl?: (() => string | undefined) | undefined;
   verified?: { has(server: string): boolean; add(server: string): unknown } | undefined;
-  /** Earlier versions ignored the schema of the URL, so their tables are in `public` and have to be found there. */
+  /** An existing database can have its tables in `public`, although its URL names another schema. */
   keepsTables?: boolean | undefined;
 };
 

@@ -55,7 +55,7 @@ function readTlsFiles({
  * How to connect to a server, in libpq's order.
  *
  * @param wasVerified whether its certificate has passed the full check before. It then has to pass again, because
- * earlier versions of Snapkeep treated `allow`, `prefer`, `require` and `verify-ca` as `verify-full`.
+ * saved URLs with `allow`, `prefer`, `require` or `verify-ca` can rely on the checks of `verify-full`.
  */
 export function planTlsAttempts(
   parameters: PostgresqlAddress["parameters"],

@@ -56,7 +56,7 @@ export function createAgesStore({ prisma }: Database) {
 
   return {
     listRecordAgesSince,
-    /** The time of the first snapshot with ages. Earlier versions stored none. */
+    /** The time of the first snapshot with ages. Older snapshots can have none. */
     async findFirstSnapshotTime(dc: Datacenter): Promise<Date | null> {
       const first = await prisma.snapshotAges.findFirst({
         where: buildTakenAfterFilter(dc, new Date(0)),

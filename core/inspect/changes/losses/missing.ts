@@ -119,7 +119,7 @@ export const mergeMissing = (missingSets: readonly MissingRecordSet[]): MissingR
   shortfalls: missingSets.flatMap(({ shortfalls }) => shortfalls),
 });
 
-/** An earlier version has decided not to send these records. */
+/** For a stored notice that doesn't say which records are excused, so that it stays a notice. */
 export const markAllAsExpectedDeletions = (missing: MissingRecordSet): MissingRecordSet => ({
   ...missing,
   excusedKeys: missing.keys,

@@ -49,7 +49,7 @@ function suppressUpgradeAlert(loss: TrackedLoss, clock: SeenClock): TrackedLoss 
   return { ...loss, alertedAt: loss.isSeenTwice ? new Date(clock.nowMs()) : null };
 }
 
-/** 1.0 stored all losses of a datacenter in one text. Each keeps its ID, its snapshot, and the key of its open alert. */
+/** In data from 1.0, a datacenter's losses are one text. Each keeps its ID, its snapshot, and the key of its open alert. */
 async function moveFormerLossesToRows(deps: Deps): Promise<void> {
   const { store, clock } = deps;
   if ((await store.listFormerReports()).length === 0) return;

@@ -78,7 +78,7 @@ export async function judgeDeletion(deletion: DeletionFacts, falls: CountFalls) 
   const byKind = [...groupBy(unclaimed, ({ kind }) => kind)];
   const amounts = [...shortfalls, ...byKind.map(([kind, { length }]) => ({ kind, count: length }))];
   const isUnusual = createUnusualLossTest(summaries, deletion, amounts);
-  // 1.1 stored no lessons. For a week after the upgrade, its amounts still excuse keys and tokens.
+  // Summaries from 1.1 have no lessons. For a week, their amounts still excuse keys and tokens.
   const summariesBeforeLessons = summaries.filter(
     ({ takenAt }) => firstLessonAt === null || new Date(takenAt) < firstLessonAt,
   );

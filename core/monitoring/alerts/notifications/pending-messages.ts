@@ -26,7 +26,7 @@ export function isSubscribedTo(
   alert: Pick<AlertRecord, "clusterId" | "condition" | "datacenter" | "severity">,
 ): boolean {
   const only = parseChosenAlerts(onlyJson);
-  // The notices of losses used to be warnings, and a channel that names losses has asked for them.
+  // A channel that is saved with warnings and names losses has asked for their notices, too.
   const isNamedLoss = alert.condition === "loss" && only.includes("loss") && leastSeverity === "warning";
   if (!isNamedLoss && isMoreSevere(leastSeverity, alert.severity)) return false;
   if (!isConditionChosen(only, alert.condition)) return false;

@@ -6,7 +6,7 @@ export type ScryptCost = { ln: number; r: number; p: number };
 
 /** One of OWASP's five equivalent settings. It takes 16 MB, where the first one takes 128 MB. */
 const owaspCost: ScryptCost = { ln: 14, r: 8, p: 5 };
-/** Earlier versions stored `salt:key` with this cost. */
+/** The cost of stored hashes in the form `salt:key`. */
 const formerCost: ScryptCost = { ln: 14, r: 16, p: 1 };
 const keyBytes = 64;
 const memoryBytesMax = 64 * 2 ** 20;

@@ -65,7 +65,7 @@ export async function readLockoutWarning({
   return `This policy can lock out ${formatShortList(names, 20)}. ${provider} may not have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`;
 }
 
-/** Earlier versions only recorded it in the session. */
+/** For a user without the stored setting, only the latest session says so. */
 async function wasTwoFactorReported(store: AccessStore, userId: string, tx: Tx): Promise<boolean> {
   const recorded = await store.readSetting(userKeys.reportedTwoFactor(userId), tx);
   if (recorded !== null) return recorded === "true";

@@ -100,7 +100,7 @@ async function readOtherApprovedActions(
   return actions;
 }
 
-/** Versions up to 1.6 didn't link a request to its approval. It is one of those with the same plan and reason. */
+/** A request from 1.6 or earlier has no link to its approval. It is one of those with the same plan and reason. */
 async function findUnlinkedRequests(store: ApprovalEntryStore, start: LinkedEntry): Promise<LinkedEntry[]> {
   return (await store.listRestoreSteps([start.targetId ?? ""])).filter(
     ({ action, outcome, reason, actorName }) =>

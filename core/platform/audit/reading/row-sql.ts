@@ -36,6 +36,6 @@ export const buildIntentColumnSql = (column: AuditColumn): string =>
   `(SELECT max("intent"."${column}") FILTER (WHERE "intent"."outcome" = 'intent') FROM "AuditEntry" AS "intent"
     WHERE "intent"."correlationId" = "row"."correlationId")`;
 
-/** Earlier versions wrote many outcomes without the cluster and the datacenter that their intents have. */
+/** Many older outcomes lack the cluster and the datacenter that their intents have. */
 export const buildOwnOrIntentSql = (column: "clusterId" | "datacenter"): string =>
   `coalesce("row"."${column}", ${buildIntentColumnSql(column)})`;

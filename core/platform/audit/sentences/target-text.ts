@@ -75,7 +75,7 @@ function toSelectionPart(stored: string): SentencePart {
     : toCodePart(stored.replace(/\/\*$/, "/"));
 }
 
-/** `part of s-7f3k (payments/*, app/name) into dc1 in prod`. Earlier versions wrote no selection. */
+/** `part of s-7f3k (payments/*, app/name) into dc1 in prod`. Older entries have no selection. */
 function parseSelection(label: string, entry: SentenceEntry) {
   const [, selected, datacenter] = /^part of \S+ (?:\((.*)\) )?into (.*)$/s.exec(label) ?? [];
   if (datacenter === undefined) return null;
@@ -110,7 +110,7 @@ function toSelectionParts(label: string, entry: SentenceEntry): Parts {
   ];
 }
 
-/** With the numbers of the outcome, which earlier versions wrote as "2 of 2 recovered". */
+/** With the numbers of the outcome, which older entries have as "2 of 2 recovered". */
 function toPartialRestoreResultParts(label: string, entry: SentenceEntry): Parts {
   const { outcome, detail } = entry;
   const parsedSelection = parseSelection(label, entry);

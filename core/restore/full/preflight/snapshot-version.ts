@@ -3,8 +3,8 @@ import { findSnapshotVersion, listCurrentServerVersions } from "#core/engine/arc
 import { findNewestConsulVersion, findOldestConsulVersion } from "#core/kernel/consul/consul-version.ts";
 
 /**
- * The version that may have written a snapshot. Its archive decides, because older versions of Snapkeep labelled a
- * snapshot with any of its servers.
+ * The version that may have written a snapshot. Its archive decides, because a stored label can be the version of
+ * any of its servers.
  */
 export function resolveSnapshotVersion(inspection: Inspection, label: string | null): string | null {
   const currentVersions = listCurrentServerVersions(inspection);
