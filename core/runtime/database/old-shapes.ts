@@ -63,7 +63,7 @@ const addWorkerNames = convertEach(
   ),
 );
 
-/** A stored load problem can wrongly name an Enterprise snapshot's sameness groups, which only Community Edition rejects. */
+/** A stored load problem can wrongly name the sameness groups of an Enterprise snapshot. */
 const samenessDetail =
   /(?:The snapshot contains sameness groups|Sameness groups are there), .*?(?:rejects these entries(?: since 1\.16)?|refuses every entry of it)\. ?/;
 const samenessFix = "Delete these entries: consul config delete -kind sameness-group -name <name>. ";
