@@ -1,8 +1,8 @@
 import { Textarea } from "@mantine/core";
-import { restoreReasonCharsMax, restoreReasonCharsMin } from "#core/restore/full/names.ts";
+import { restoreReasonCharsMax } from "#core/restore/full/names.ts";
 
 export const validateReason = (reason: string): string | null =>
-  reason.trim().length < restoreReasonCharsMin ? "Enter a reason" : null;
+  reason.trim() === "" ? "Enter a reason" : null;
 
 type Props = { value: string; onChange: (reason: string) => void };
 

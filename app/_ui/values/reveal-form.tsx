@@ -3,7 +3,7 @@ import { Button, TextInput } from "@mantine/core";
 import { IconEye, IconEyeOff } from "@tabler/icons-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { useCanInAllScopes } from "#app/_client/session/use-can-all.ts";
-import { revealReasonCharsMax, revealReasonCharsMin } from "#core/inspect/contents/names.ts";
+import { revealReasonCharsMax } from "#core/inspect/contents/names.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { Tip } from "../popups/tip.tsx";
 import { ErrorNote } from "../status/error-panel.tsx";
@@ -28,7 +28,7 @@ type Props = {
 export function RevealForm({ title, what, scopes, pending, error, onReveal }: Props) {
   const verdict = useCanInAllScopes("secret.reveal", scopes);
   const [reason, setReason] = useState("");
-  const ready = reason.trim().length >= revealReasonCharsMin;
+  const ready = reason.trim() !== "";
   return (
     <form
       className={css.form}

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
-import { folderCharsMax, revealReasonCharsMax, revealReasonCharsMin } from "./names.ts";
+import { folderCharsMax, revealReasonCharsMax } from "./names.ts";
 
 export * from "./names.ts";
 
@@ -259,7 +259,7 @@ export const fieldDifference = z.object({
 export const revealReason = z
   .string()
   .trim()
-  .min(revealReasonCharsMin, "Enter a reason, e.g. the incident number")
+  .min(1, "Enter a reason, e.g. the incident number")
   .max(revealReasonCharsMax, `At most ${revealReasonCharsMax} characters`);
 
 export const revealValueInput = keyInput.extend({ reason: revealReason });

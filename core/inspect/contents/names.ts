@@ -6,7 +6,6 @@ export const shownValueBytesMax = 1024 * 1024;
 export const maskText = "••••••••";
 /** The longest name of a folder that can be downloaded. */
 export const folderCharsMax = 2_000;
-export const revealReasonCharsMin = 3;
 export const revealReasonCharsMax = 300;
 /** How long a page shows a revealed value, in seconds. */
 export const revealSeconds = 60;

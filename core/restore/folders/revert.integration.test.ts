@@ -3,10 +3,13 @@ import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { callConsul, fetchArchive } from "#testing/consul-http.ts";
 import { deleteTree, readTree, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { openPipelineFixture, type PipelineFixture } from "#testing/fixtures/pipeline-fixture.ts";
+import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { refusal } from "#testing/refusal.ts";
 import { administrator, startRuntime } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
+
+runPeriodically("restore requests");
 
 let fixture: PipelineFixture;
 beforeAll(async () => {
@@ -259,6 +262,23 @@ describe("with approvals", () => {
       expect(await fixture.readValues(folder)).toEqual(before);
     },
   );
+
+  it("approving one of two requests for a revert ends the other, and the token's log names it", async () => {
+    const { id } = await deploy("twice/");
+    const token = await fixture.createFolderToken("twice/");
+    const first = await fixture.plan("twice/", id, token);
+    await fixture.apply(first.id, token);
+    const [request] = await listRequests();
+    await fixture.apply((await fixture.plan("twice/", id, token)).id, token);
+    expect(await listRequests()).toHaveLength(2);
+
+    const approver = { ...administrator, userId: "u-bob", name: "bob" };
+    await fixture.snapkeep.execute("approvals.agree", { id: request?.id ?? "" }, approver);
+    await fixture.waitForRevert(first.id, token);
+    await expect.poll(listRequests).toEqual([]);
+    const { rows } = await fixture.snapkeep.execute("folders.log", { folder: "twice/" }, token);
+    expect(rows.filter(({ type }) => type === "restore")).toMatchObject([{ byName: token.name }]);
+  });
 
   it("the list of restores has the plans that were applied or requested, and no others", async () => {
     const { token, id } = await deploy("listed/");

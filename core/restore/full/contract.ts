@@ -8,7 +8,6 @@ import {
   preflightNames,
   restorePhases,
   restoreReasonCharsMax,
-  restoreReasonCharsMin,
   restoreStates,
   restoreSteps,
   withoutSafetyReasonCharsMin,
@@ -23,7 +22,7 @@ export const restoreRef = z.object({ id: z.string().min(1).max(60) });
 
 // Start, approve, roll back
 
-const reason = z.string().trim().min(restoreReasonCharsMin, "Enter a reason").max(restoreReasonCharsMax);
+const reason = z.string().trim().min(1, "Enter a reason").max(restoreReasonCharsMax);
 const withoutSafetyReason = z
   .string()
   .trim()

@@ -35,7 +35,6 @@ export const restorePhases = [
 ] as const;
 export type RestorePhase = (typeof restorePhases)[number];
 
-export const restoreReasonCharsMin = 3;
 export const restoreReasonCharsMax = 500;
 export const withoutSafetyReasonCharsMin = 10;
 /** An older preflight must run again before a restore. */

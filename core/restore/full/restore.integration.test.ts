@@ -133,7 +133,7 @@ describe("a restore is refused before anything is sent or stored", () => {
         "invalid_input: This doesn't match the datacenter name",
       );
     }
-    for (const reason of ["", "   ", "no"]) {
+    for (const reason of ["", "   "]) {
       expect(await refusal(fixture.begin({ ...input, reason }))).toBe("invalid_input: Enter a reason");
     }
     expect(await refusal(fixture.begin({ snapshotId: "s-missing" }))).toMatch(/^not_found: /);

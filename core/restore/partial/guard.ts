@@ -1,7 +1,9 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, createConflictError, createPublicError } from "#core/kernel/errors.ts";
 import { areAllAddressesNew, type ClusterService } from "#core/platform/clusters/index.ts";
-import type { PartialRestoreRecord } from "./store.ts";
+import { findRevertedFolder } from "./names.ts";
+import { parseSelections } from "./rows.ts";
+import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
 /** What partial restores need to know about full restores. */
 export type FullRestoreQueries = {
@@ -39,8 +41,10 @@ export function assertPlanNotStarted(plan: {
 /** Checks outside of a plan that can prevent planning, applying or undoing. Each throws an AppError `conflict`. */
 export function createPartialRestoreGuard({
   clusters,
+  store,
   restoreStore,
 }: {
+  store: Pick<PartialRestoreStore, "hasAppliedSameSelection">;
   clusters: ClusterService;
   restoreStore: FullRestoreQueries;
 }) {
@@ -61,6 +65,14 @@ export function createPartialRestoreGuard({
 
   return {
     findChangeSincePlan,
+
+    /** A pipeline that runs again requests its revert again, and the first approval settles both. */
+    async findRevertSincePlan(plan: PartialRestoreRecord): Promise<string | null> {
+      const isRevert = findRevertedFolder(parseSelections(plan)) !== null;
+      return isRevert && (await store.hasAppliedSameSelection(plan))
+        ? "The folder has been reverted since this plan was created."
+        : null;
+    },
 
     async assertMayApply(plan: PlannedTarget, tx: Tx): Promise<void> {
       await assertNoRestore(plan, tx);

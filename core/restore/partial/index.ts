@@ -2,6 +2,7 @@ export type { PlanApplier } from "./approval.ts";
 export { createHiddenKeysError, streamLiveKeys } from "./keys/list-keys.ts";
 export { isLock } from "./keys/locks.ts";
 export { type LiveKeyResult, type PlanConnection, readLiveKeys } from "./keys/read-keys.ts";
+export { findRevertedFolder } from "./names.ts";
 export { createPartialRestoreOperations } from "./operations.ts";
 export { estimateRemovedByUndo } from "./outcome/removed-by-undo.ts";
 export { takeSnapshotsAfterRestores } from "./outcome/snapshot-after.ts";
@@ -16,7 +17,6 @@ export { requestPlanApproval } from "./request-approval.ts";
 export { readApprovalRequests } from "./requests.ts";
 export { parseSelections, parseStoredPlanFacts } from "./rows.ts";
 export {
-  findRevertedFolder,
   keyToLatin1,
   latin1ToKey,
   toBulkChoice,

@@ -1,5 +1,7 @@
 // Lists and limits, without zod: the browser imports these.
 
+import type { PlannedSelection } from "./contract.ts";
+
 /** The kinds besides keys. Each has its own endpoint in Consul. */
 export const restorableKinds = [
   "prepared-query",
@@ -79,3 +81,7 @@ export const partialRestoreResults = [
 /** Whether a plan shows the values of an item. It stores none for an item that it doesn't write. */
 export const canShowItemValues = ({ kind, action }: { kind: string; action: string }): boolean =>
   action !== "unchanged" && ["kv", "config-entry", "acl-policy"].includes(kind);
+
+/** @returns null if the plan isn't a revert. */
+export const findRevertedFolder = (selections: readonly PlannedSelection[]): string | null =>
+  selections.find((selection) => "folder" in selection)?.folder ?? null;

@@ -12,7 +12,8 @@ import {
   type requestInput,
 } from "./contract.ts";
 import { assertPlanNotStarted } from "./guard.ts";
-import { findRevertedFolder, hasAclSelection } from "./selection/selection.ts";
+import { findRevertedFolder } from "./names.ts";
+import { hasAclSelection } from "./selection/selection.ts";
 
 /** The approver may only see this sentence. */
 function describeRequestedPlan(plan: PartialRestore): string {

@@ -180,7 +180,9 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       return {
         scopes: [pickScope(plan), await readPlanSourceScope(snapshots, plan)],
         expiresAt: new Date(computeValuesExpiryMs(plan)),
-        outdatedText: await guard.findChangeSincePlan(plan).catch(nullIfNotFound),
+        outdatedText:
+          (await guard.findChangeSincePlan(plan).catch(nullIfNotFound)) ??
+          (await guard.findRevertSincePlan(plan)),
       };
     },
     values: createPlanValues({ snapshots, clusters, health, fingerprintKey, clock, db, files, guard }),
@@ -260,7 +262,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const facts = parseStoredPlanFacts(claimed);
       const countsJson = toFactsJson({
         ...facts,
-        folderToken: by.folderToken ?? null,
+        folderToken: by.isApproved ? facts.folderToken : (by.folderToken ?? null),
         unacceptedText: checkWarningsAccepted(facts.warnings, input, by.isApproved),
       });
       await store.update(id, { sendsBefore, countsJson }, tx);

@@ -84,6 +84,11 @@ export function createPartialRestoreStore(db: Database) {
         orderBy: { appliedAt: "asc" },
         select: { id: true, selectionJson: true },
       }),
+    /** Whether another plan with the same selection has succeeded since this one was created. */
+    hasAppliedSameSelection: async ({ clusterId, datacenter, selectionJson, plannedAt }: Row) =>
+      (await prisma.recovery.count({
+        where: { clusterId, datacenter, selectionJson, state: "applied", appliedAt: { gte: plannedAt } },
+      })) > 0,
     /** The latest that was applied in a datacenter since then. */
     findLastApplied: ({ clusterId, datacenter }: Datacenter, since: Date) =>
       prisma.recovery.findFirst({

@@ -12,12 +12,13 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
+import { validateReason } from "#app/_ui/restores/reason-field.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { restoreReasonCharsMax, restoreReasonCharsMin } from "#core/restore/full/names.ts";
+import { restoreReasonCharsMax } from "#core/restore/full/names.ts";
 import type { PartialRestoreWithApproval } from "#core/restore/partial/contract.ts";
-import { countWrites } from "#core/restore/partial/names.ts";
+import { countWrites, findRevertedFolder } from "#core/restore/partial/names.ts";
 import { describeDeletions, formatPartialRestoreButton } from "../_lib/partial-restore-text.ts";
 import { applyPartialRestore, requestPartialRestore } from "../actions.ts";
 
@@ -105,8 +106,10 @@ export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval })
           </div>
         </div>
         <p className="fs12 t3">
-          {describeDeletions(row)} You can undo the restore afterwards. Locks are only restored if you select
-          them by name.
+          {describeDeletions(row)} You can undo the restore afterwards.{" "}
+          {findRevertedFolder(row.selections) === null
+            ? "Locks are only restored if you select them by name."
+            : "Locks are left alone."}
         </p>
       </div>
     </Panel>
@@ -121,5 +124,5 @@ function explainApplyBlocker(
   if (countWrites(row.counts) === 0) return "Nothing to restore";
   if (!row.canApply) return "This plan has expired. Create a new plan";
   if (accepted.length < row.warnings.length) return "Accept the warnings";
-  return reason.trim().length < restoreReasonCharsMin ? "Enter a reason" : null;
+  return validateReason(reason);
 }

@@ -42,7 +42,7 @@ export function PartialRestoreResultPanel({ row, list }: { row: PartialRestoreDe
           <EventText verb="Undone" event={undo} />
         )
       }
-      errorText={hasCountsInTitle(row) ? null : row.outcomeText}
+      errorText={hasCountsInTitle(row) || isPartialRestoreInProgress(row) ? null : row.outcomeText}
       actions={<BackToDatacenter row={row} />}
     >
       {isPartialRestoreInProgress(row) && (

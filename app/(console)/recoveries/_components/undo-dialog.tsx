@@ -27,8 +27,8 @@ export function UndoDialog({ row, ...common }: Props) {
       onAct={() => undo.mutate({ id: row.id, reason: reason.trim(), ...(token === "" ? {} : { token }) })}
     >
       <p>
-        Snapkeep deletes the keys and records that the restore created, and resets the others to their
-        previous values. Anything changed since the restore is skipped and listed.
+        Snapkeep deletes the keys and records that the restore created, and brings back what it overwrote or
+        deleted. Anything changed since the restore is skipped and listed.
       </p>
       <ReasonField value={reason} onChange={setReason} />
       <OneOffTokenField value={token} onChange={setToken} purpose="this action" />

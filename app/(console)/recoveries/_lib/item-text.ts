@@ -5,6 +5,7 @@ import type {
   PartialRestoreDetail,
   PartialRestoreItem,
 } from "#core/restore/partial/contract.ts";
+import { countWrites } from "#core/restore/partial/names.ts";
 
 type Action = PartialRestoreItem["action"];
 type Result = NonNullable<PartialRestoreItem["result"]>;
@@ -59,12 +60,9 @@ export function listItemFilters(counts: PartialRestoreCounts): PlanItemFilter[] 
   return filters.filter(({ count }) => count > 0);
 }
 
-/** The list of a request leaves out the unchanged items, which get one row at its end. null: it lists everything. */
-export const findDefaultFilter = ({
-  request,
-  counts,
-}: Pick<PartialRestoreDetail, "request" | "counts">): string | null =>
-  request !== null && counts.unchanged > 0 ? "create,update,delete" : null;
+/** Unchanged items would hide the writes, so they get one row at the end of the list. null: it lists everything. */
+export const findDefaultFilter = ({ counts }: Pick<PartialRestoreDetail, "counts">): string | null =>
+  countWrites(counts) > 0 && counts.unchanged > 0 ? "create,update,delete" : null;
 
 const shows: readonly string[] = [...Object.keys(itemActionTexts), ...Object.keys(resultStates)];
 

@@ -12,7 +12,7 @@ import type {
   PlannedSelection,
   UnrestoredItems,
 } from "#core/restore/partial/contract.ts";
-import { countWrites } from "#core/restore/partial/names.ts";
+import { countWrites, findRevertedFolder } from "#core/restore/partial/names.ts";
 
 const stateNames = {
   planning: ["running", "Planning"],
@@ -141,7 +141,7 @@ export function findUnrestoredItems({ state, missing }: Row): UnrestoredItems | 
 
 /** Its `missing` has the keys that differed afterwards, also those that the plan didn't have. */
 const isDifferingRevert = ({ state, selections }: Row): boolean =>
-  state === "partial" && selections.some((selection) => "folder" in selection);
+  state === "partial" && findRevertedFolder(selections) !== null;
 
 /** The sentence that the page opens with. */
 export function formatPartialRestoreTitle(row: Row): string {

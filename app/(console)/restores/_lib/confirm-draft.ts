@@ -1,5 +1,5 @@
 import type { PreflightView, RollbackInput, StartRestoreInput } from "#core/restore/full/contract.ts";
-import { restoreReasonCharsMin, withoutSafetyReasonCharsMin } from "#core/restore/full/names.ts";
+import { withoutSafetyReasonCharsMin } from "#core/restore/full/names.ts";
 import { hasBlocker, isPreflightOutdated, isTargetEmpty, needsUserDecision } from "./preflight-text.ts";
 
 /** The user's input before a restore or a rollback. */
@@ -34,7 +34,7 @@ export function describeMissingRestoreInput(
   if (!draft.safety && draft.withoutSafetyReason.trim().length < withoutSafetyReasonCharsMin) {
     return "Enter a reason for skipping the safety snapshot (at least 10 characters)";
   }
-  if (draft.reason.trim().length < restoreReasonCharsMin) return "Enter a reason";
+  if (draft.reason.trim() === "") return "Enter a reason";
   return draft.typed.trim() === datacenter ? null : `Type ${datacenter} to confirm`;
 }
 

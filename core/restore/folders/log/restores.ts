@@ -51,9 +51,10 @@ async function readPartialRestoreRows(deps: RestoreRowDeps, request: LogRequest,
     const { written: keyCount } = await deps.partialRestores.countWritesInFolder(plan, folder);
     if (keyCount === 0) continue;
     const { folderToken, missing } = parseStoredPlanFacts(plan);
-    const approval =
-      token === null ? (await deps.audit.approvals.loadForPartialRestores([plan.id]))(plan.id) : null;
-    const isNamed = token === null || folderToken?.id === token.tokenId;
+    const approval = (await deps.audit.approvals.loadForPartialRestores([plan.id]))(plan.id);
+    const byName = approval?.requestedBy ?? plan.byName;
+    // Someone else can request approval for a token's plan.
+    const isNamed = token === null || (folderToken?.id === token.tokenId && byName === caller.name);
     const revertedFolder = findRevertedFolder(parseSelections(plan));
     rows.push({
       ...toSharedFields(request, plan),
@@ -62,7 +63,7 @@ async function readPartialRestoreRows(deps: RestoreRowDeps, request: LogRequest,
       at: plan.appliedAt?.toISOString() ?? "",
       keyCount,
       isComplete: missing.count === 0 && plan.state !== "applying" && plan.state !== "interrupted",
-      ...(isNamed ? { byName: approval?.requestedBy ?? plan.byName, reason: plan.reason } : anonymous),
+      ...(isNamed ? { byName, reason: plan.reason } : anonymous),
     });
   }
   return rows;

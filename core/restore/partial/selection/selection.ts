@@ -74,10 +74,6 @@ export const toKindAndIdentity = (kind: string, identity: string): string => `${
 export const isDirectSelection = (selection: PlannedSelection): selection is PartialRestoreSelection =>
   !("differences" in selection || "folder" in selection);
 
-/** @returns null if the plan isn't a revert. */
-export const findRevertedFolder = (selections: readonly PlannedSelection[]): string | null =>
-  selections.find((selection) => "folder" in selection)?.folder ?? null;
-
 export const hasAclSelection = (selections: readonly PlannedSelection[]): boolean =>
   selections.some((selection) => "kind" in selection && isAclKind(selection.kind));
 

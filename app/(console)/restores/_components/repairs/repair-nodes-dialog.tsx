@@ -6,12 +6,12 @@ import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { useAction, useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { validateReason } from "#app/_ui/restores/reason-field.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { NodeRepairPlan, RestoreDetail } from "#core/restore/full/contract.ts";
-import { restoreReasonCharsMin } from "#core/restore/full/names.ts";
 import { planNodeRepair, repairNodes } from "../../actions.ts";
 import classes from "../restores.module.css";
 import { RestoreReasonField } from "../review/restore-confirmation-fields.tsx";
@@ -70,7 +70,7 @@ function explainRepairBlocker(
   draft: { reason: string; endSessions: boolean },
 ): string | null {
   if (nodes.length === 0 && !draft.endSessions) return "Nothing to repair";
-  return draft.reason.trim().length < restoreReasonCharsMin ? "Enter a reason" : null;
+  return validateReason(draft.reason);
 }
 
 function Nodes({ plan: { nodes, source } }: { plan: NodeRepairPlan }) {
