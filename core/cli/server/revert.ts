@@ -119,7 +119,7 @@ function judgeRevert(revert: FolderRevert, failedCode: ExitCode): RevertEnd {
   return {
     revert,
     code: exitCodes.unproven,
-    text: `The revert ${id} is ${state}. ${outcomeText ?? ""}`.trim(),
+    text: `${`The revert ${id} is ${state}. ${outcomeText ?? ""}`.trim()} Run the command again.`,
   };
 }
 

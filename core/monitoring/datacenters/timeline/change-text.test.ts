@@ -21,6 +21,10 @@ it.each<[string, MadeUpChanges]>([
     "1 key changed in apps/a0/, 1 in apps/a1/, 78 elsewhere in apps/",
     { keys: listKeys("apps/a{n}/port", 80) },
   ],
+  [
+    "80 keys changed in config/prod/big/, 1 in config/prod/billing/",
+    { keys: [...listKeys("config/prod/big/g{n}/port", 80), ...billing] },
+  ],
   ["1 key changed in a0/, 1 in a1/, 3 elsewhere", { keys: listKeys("a{n}/port", 5) }],
   ["3 keys changed in config/prod/shop/, 1 elsewhere", { keys: [...shop, ["motd", "changed"]] }],
   ["9 keys deleted from shop/beats/", { keys: listKeys("shop/beats/old-{n}", 9, "removed") }],

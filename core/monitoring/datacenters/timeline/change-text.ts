@@ -40,13 +40,36 @@ export const groupByDeepestFolder = (changes: readonly CountedChange[]) =>
     ),
   );
 
+type Place = ReturnType<typeof groupByDeepestFolder>[number];
+
+/** The deepest folder that has more than half of the keys. Empty if there is none. */
+function findMainFolder(places: readonly Place[]): string {
+  const counts = new Map<string, number>();
+  for (const { folder, count } of places)
+    for (let parent = folder; parent !== ""; parent = getDeepestFolder(parent.slice(0, -1)))
+      counts.set(parent, (counts.get(parent) ?? 0) + count);
+  const half = sumCounts(places) / 2;
+  const mainFolders = [...counts].filter(([, count]) => count > half).map(([folder]) => folder);
+  return mainFolders.sort((a, b) => b.length - a.length)[0] ?? "";
+}
+
+/** Two small subfolders would say little about a deploy that has written many, so their common folder replaces them. */
+function mergeScatteredPlaces(places: readonly Place[]): readonly Place[] {
+  if (sumCounts(places.slice(0, namedMax)) * 2 >= sumCounts(places)) return places;
+  const folder = findMainFolder(places);
+  const others = places.filter((place) => !place.folder.startsWith(folder));
+  if (others.length === 0) return places;
+  const group = places.filter((place) => place.folder.startsWith(folder)).flatMap((place) => place.group);
+  return [{ group, folder, count: sumCounts(group) }, ...others];
+}
+
 /** `3 keys changed in config/prod/shop/, 1 in config/prod/billing/`. A third part has all other folders. */
 function describeKeyChanges(changes: readonly CountedChange[]): Phrase {
   const [first] = changes;
   if (first === undefined) return [];
   if (changes.length === 1 && first.scope === "key")
     return buildPhrase(toSubjectPhrase(first), ` ${verbs[first.change]}`);
-  const places = groupByDeepestFolder(changes);
+  const places = mergeScatteredPlaces(groupByDeepestFolder(changes));
   const namedFolders = places.filter(({ folder }) => folder !== "").slice(0, namedMax);
   if (namedFolders.length === 0) {
     const keys = changes.every(({ scope }) => scope === "key") ? changes.map(toSubjectPhrase) : [];
