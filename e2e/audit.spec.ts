@@ -80,7 +80,7 @@ test("entries can be filtered by day and by period", async ({ page }) => {
   await page.goto("/audit");
   await expect(rows(page)).not.toHaveCount(0);
   await page.getByRole("button", { name: /^Time/ }).click();
-  await page.getByRole("button", { name: "Last 24 h" }).click();
+  await page.getByRole("menuitemradio", { name: "Last 24 h" }).click();
   await expect(page).toHaveURL(/time=24h/);
   await expect(rows(page)).not.toHaveCount(0);
   await page.goto("/audit?time=2001-01-01..2001-01-02");

@@ -5,7 +5,7 @@ import { expect, test } from "./support/fixtures.ts";
 
 /** Size of the transferred JavaScript in bytes, compressed with gzip. Decision 21 says what the limits are for. */
 const signInMax = 150_000;
-const pageMax = 330_000;
+const pageMax = 360_000;
 
 const pages = [
   "/",

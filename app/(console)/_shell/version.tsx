@@ -1,6 +1,6 @@
 "use client";
+import { Menu } from "@mantine/core";
 import { createContext, type ReactNode, useContext } from "react";
-import popup from "#app/_ui/popups/popup.module.css";
 
 const Version = createContext("");
 
@@ -10,5 +10,5 @@ export function VersionProvider({ version, children }: { version: string; childr
 }
 
 export function VersionNote() {
-  return <div className={popup.note}>Snapkeep {useContext(Version)}</div>;
+  return <Menu.Label>Snapkeep {useContext(Version)}</Menu.Label>;
 }

@@ -3,7 +3,7 @@
 import { InputBase } from "@mantine/core";
 import { IconChevronDown } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { type ReactNode, useId, useRef } from "react";
+import type { ReactNode } from "react";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
@@ -47,8 +47,6 @@ export function DatacenterSelect({
   disabled = false,
 }: Props) {
   const datacenters = useQuery(datacentersQuery).data?.datacenters ?? [];
-  const id = useId();
-  const anchor = useRef<HTMLButtonElement>(null);
   const chosenKey = value === null ? "" : toScopeKey(value);
   const chosen = datacenters.find((dc) => toScopeKey(dc) === chosenKey);
   const options: ListOption[] = [
@@ -67,47 +65,44 @@ export function DatacenterSelect({
     onChange(dc === undefined ? null : { clusterId: dc.clusterId, datacenter: dc.datacenter });
   };
 
+  const button = (
+    <InputBase
+      component="button"
+      type="button"
+      pointer
+      label={
+        <>
+          {label}
+          {none !== undefined && <OptionalMark />}
+        </>
+      }
+      description={description}
+      disabled={disabled}
+      rightSection={<IconChevronDown size={14} aria-hidden />}
+      rightSectionPointerEvents="none"
+    >
+      {value === null ? (
+        <span className="t3">{none ?? "Select a datacenter"}</span>
+      ) : (
+        <span className="row between">
+          <DatacenterLabel dc={value} className="med" />
+          {chosen !== undefined && <LeaderText health={chosen} />}
+        </span>
+      )}
+    </InputBase>
+  );
   return (
-    <>
-      <InputBase
-        ref={anchor}
-        component="button"
-        type="button"
-        pointer
-        label={
-          <>
-            {label}
-            {none !== undefined && <OptionalMark />}
-          </>
-        }
-        description={description}
-        disabled={disabled}
-        rightSection={<IconChevronDown size={14} aria-hidden />}
-        rightSectionPointerEvents="none"
-        aria-haspopup={popupRole}
-        popoverTarget={id}
-      >
-        {value === null ? (
-          <span className="t3">{none ?? "Select a datacenter"}</span>
-        ) : (
-          <span className="row between">
-            <DatacenterLabel dc={value} className="med" />
-            {chosen !== undefined && <LeaderText health={chosen} />}
-          </span>
-        )}
-      </InputBase>
-      <Popup id={id} anchor={anchor} role={popupRole} label={label}>
-        {(close) => (
-          <OptionList
-            label={label}
-            role="listbox"
-            options={options}
-            value={chosenKey}
-            close={close}
-            onPick={selectDatacenterByKey}
-          />
-        )}
-      </Popup>
-    </>
+    <Popup button={button} role={popupRole} label={label}>
+      {(close) => (
+        <OptionList
+          label={label}
+          role="listbox"
+          options={options}
+          value={chosenKey}
+          close={close}
+          onPick={selectDatacenterByKey}
+        />
+      )}
+    </Popup>
   );
 }

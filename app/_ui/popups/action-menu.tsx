@@ -1,9 +1,9 @@
 "use client";
+import { Menu } from "@mantine/core";
 import type { Icon } from "@tabler/icons-react";
 import type { ComponentProps } from "react";
 import { Link } from "../controls/link.tsx";
 import { MenuButton } from "./menu-button.tsx";
-import css from "./popup.module.css";
 
 export type MenuAction = {
   label: string;
@@ -25,71 +25,51 @@ export function ActionMenu({
   actions,
   ...button
 }: Omit<ComponentProps<typeof MenuButton>, "children"> & Actions) {
-  return <MenuButton {...button}>{(close) => <ActionItems actions={actions} close={close} />}</MenuButton>;
+  return (
+    <MenuButton {...button}>
+      <ActionItems actions={actions} />
+    </MenuButton>
+  );
 }
 
 /** Disabled items stay visible with the reason. */
-export function ActionItems({ actions, close }: Actions & { close: () => void }) {
+export function ActionItems({ actions }: Actions) {
   const reasons = [
     ...new Set(actions.map((action) => action.disabledReason).filter((reason) => typeof reason === "string")),
   ];
   return (
     <>
       {actions.map((action) => (
-        <ActionItem key={action.label} action={action} close={close} />
+        <ActionItem key={action.label} action={action} />
       ))}
       {reasons.map((reason) => (
-        <p key={reason} className={css.note}>
-          {reason}
-        </p>
+        <Menu.Label key={reason}>{reason}</Menu.Label>
       ))}
     </>
   );
 }
 
-function ActionItem({ action, close }: { action: MenuAction; close: () => void }) {
+function ActionItem({ action }: { action: MenuAction }) {
+  const isDisabled = (action.disabledReason ?? null) !== null;
+  const icon = action.icon !== undefined && <action.icon aria-hidden />;
   return (
     <>
-      {action.rule === true && <hr className={css.rule} />}
-      {action.href !== undefined && (action.disabledReason ?? null) === null ? (
-        <Link href={action.href} role="menuitem" className={css.item} data-popup-item onClick={close}>
-          <ItemText action={action} />
-        </Link>
+      {action.rule === true && <Menu.Divider role="separator" />}
+      {action.href !== undefined && !isDisabled ? (
+        <Menu.Item component={Link} href={action.href}>
+          {icon}
+          {action.label}
+        </Menu.Item>
       ) : (
-        <ItemButton action={action} close={close} />
+        <Menu.Item
+          disabled={isDisabled}
+          data-danger={action.danger || undefined}
+          onClick={() => action.onSelect?.()}
+        >
+          {icon}
+          {action.label}
+        </Menu.Item>
       )}
-    </>
-  );
-}
-
-function ItemButton({ action, close }: { action: MenuAction; close: () => void }) {
-  const off = (action.disabledReason ?? null) !== null;
-  return (
-    <button
-      type="button"
-      role="menuitem"
-      className={css.item}
-      data-popup-item
-      data-danger={action.danger || undefined}
-      aria-disabled={off}
-      onClick={(event) => {
-        // A menu in a row must not open the row.
-        event.stopPropagation();
-        if (off) return;
-        close();
-        action.onSelect?.();
-      }}
-    >
-      <ItemText action={action} />
-    </button>
-  );
-}
-
-function ItemText({ action }: { action: MenuAction }) {
-  return (
-    <>
-      {action.icon !== undefined && <action.icon aria-hidden />}
-      {action.label}
     </>
   );
 }

@@ -1,48 +1,28 @@
 "use client";
 import { ActionIcon } from "@mantine/core";
 import { IconDots } from "@tabler/icons-react";
-import { type ReactNode, useId, useRef } from "react";
-import { Popup, type PopupPlacement } from "./popup.tsx";
+import type { ReactNode } from "react";
+import { Popup } from "./popup.tsx";
 
 type Props = {
   /** The accessible name: "Actions for dc1 02:32:04". */
   label: string;
-  children: (close: () => void) => ReactNode;
+  children: ReactNode;
   icon?: ReactNode;
   size?: "xs" | "sm";
   variant?: "ghost" | "default";
-  placement?: PopupPlacement;
 };
 
-/**
- * The three dots of a row or page. Supports arrow keys, Home, End and Esc.
- */
-export function MenuButton({
-  label,
-  children,
-  icon,
-  size = "xs",
-  variant = "ghost",
-  placement = "bottom-end",
-}: Props) {
-  const id = useId();
-  const anchor = useRef<HTMLButtonElement>(null);
+/** The three dots of a row or page. */
+export function MenuButton({ label, children, icon, size = "xs", variant = "ghost" }: Props) {
+  const button = (
+    <ActionIcon size={size} variant={variant} aria-label={label}>
+      {icon ?? <IconDots aria-hidden />}
+    </ActionIcon>
+  );
   return (
-    <>
-      <ActionIcon
-        ref={anchor}
-        size={size}
-        variant={variant}
-        aria-label={label}
-        aria-haspopup="menu"
-        popoverTarget={id}
-        onClick={(event) => event.stopPropagation()}
-      >
-        {icon ?? <IconDots aria-hidden />}
-      </ActionIcon>
-      <Popup id={id} anchor={anchor} placement={placement} role="menu" label={label} width={220}>
-        {children}
-      </Popup>
-    </>
+    <Popup button={button} position="bottom-end" role="menu" label={label} width={220}>
+      {children}
+    </Popup>
   );
 }

@@ -1,8 +1,9 @@
 "use client";
-import { IconCheck } from "@tabler/icons-react";
+import { Menu } from "@mantine/core";
 import { type KeyboardEvent, type ReactNode, useState } from "react";
 import { filterRows } from "../table/arrange.ts";
 import { toMidSentenceCase } from "../text/format.ts";
+import { ChoiceItem } from "./choice-item.tsx";
 import { needsSearchField } from "./has-search.ts";
 import popup from "./popup.module.css";
 
@@ -24,10 +25,6 @@ export function OptionList({ label, role, options, value, onPick, close }: Props
   const withSearch = needsSearchField(options);
   const matches = filterRows(options, query, (option) => option.label);
   const searchLabel = `Search ${toMidSentenceCase(label)}`;
-  const pickOptionAndClose = (option: ListOption) => {
-    close();
-    onPick(option.value);
-  };
   const closeOnTab = ({ key }: KeyboardEvent) => key === "Tab" && close();
   const onSearchKey = (event: KeyboardEvent) => {
     closeOnTab(event);
@@ -36,7 +33,9 @@ export function OptionList({ label, role, options, value, onPick, close }: Props
     event.preventDefault();
     // `prod/dc1` also matches `preprod/dc1`, which comes first.
     const match = matches.find((option) => option.label === query.trim()) ?? matches[0];
-    if (match !== undefined && query.trim() !== "") pickOptionAndClose(match);
+    if (match === undefined || query.trim() === "") return;
+    close();
+    onPick(match.value);
   };
   return (
     <>
@@ -47,8 +46,6 @@ export function OptionList({ label, role, options, value, onPick, close }: Props
           placeholder="Search"
           aria-label={searchLabel}
           data-autofocus
-          // Esc closes the list, not the dialog around it.
-          data-mantine-stop-propagation="true"
           autoComplete="off"
           spellCheck={false}
           onChange={(event) => setQuery(event.currentTarget.value)}
@@ -56,36 +53,23 @@ export function OptionList({ label, role, options, value, onPick, close }: Props
         />
       )}
       <div className={popup.list} {...(withSearch ? { role, "aria-label": label } : { role: "none" })}>
-        {matches.length === 0 && (
-          <p className={popup.note}>{query === "" ? "Nothing to select" : "No matches"}</p>
-        )}
-        {matches.map((option) => {
-          const isChosen = option.value === value;
-          return (
-            <button
-              key={option.value}
-              type="button"
-              {...(role === "menu"
-                ? { role: "menuitemradio", "aria-checked": isChosen }
-                : { role: "option", "aria-selected": isChosen })}
-              className={popup.item}
-              data-popup-item
-              data-mantine-stop-propagation="true"
-              data-autofocus={(!withSearch && isChosen) || undefined}
-              onClick={() => pickOptionAndClose(option)}
-              onKeyDown={closeOnTab}
-            >
-              {option.icon}
-              <span className="trunc-start" title={option.label}>
-                <bdi>{option.label}</bdi>
-              </span>
-              {option.hint !== undefined && <span className={popup.hint}>{option.hint}</span>}
-              {isChosen && option.hint === undefined && (
-                <IconCheck size={14} className={popup.end} aria-hidden />
-              )}
-            </button>
-          );
-        })}
+        {matches.length === 0 && <Menu.Label>{query === "" ? "Nothing to select" : "No matches"}</Menu.Label>}
+        {matches.map((option) => (
+          <ChoiceItem
+            key={option.value}
+            role={role === "menu" ? "menuitemradio" : "option"}
+            checked={option.value === value}
+            hint={option.hint}
+            data-autofocus={(!withSearch && option.value === value) || undefined}
+            onClick={() => onPick(option.value)}
+            onKeyDown={closeOnTab}
+          >
+            {option.icon}
+            <span className="trunc-start" title={option.label}>
+              <bdi>{option.label}</bdi>
+            </span>
+          </ChoiceItem>
+        ))}
       </div>
     </>
   );

@@ -1,6 +1,6 @@
 "use client";
 import { IconChevronDown, IconX } from "@tabler/icons-react";
-import { type ReactNode, useId, useRef } from "react";
+import { type ReactNode, useRef } from "react";
 import css from "../controls/chip.module.css";
 import { toMidSentenceCase } from "../text/format.ts";
 import { Popup } from "./popup.tsx";
@@ -19,20 +19,18 @@ type Props = {
 
 /** `State: any ⌄`: the button of a filter with its popup. */
 export function PopupChip({ label, on, words, popup, onClear, children }: Props) {
-  const id = useId();
-  const anchor = useRef<HTMLButtonElement>(null);
+  const chipRef = useRef<HTMLButtonElement>(null);
+  const button = (
+    <button ref={chipRef} type="button" className={on ? `${css.chip} ${css.on}` : css.chip}>
+      {label}: <b>{words}</b>
+      {!on && <IconChevronDown aria-hidden />}
+    </button>
+  );
   return (
     <span className={css.group}>
-      <button
-        ref={anchor}
-        type="button"
-        className={on ? `${css.chip} ${css.on}` : css.chip}
-        aria-haspopup={popup.role}
-        popoverTarget={id}
-      >
-        {label}: <b>{words}</b>
-        {!on && <IconChevronDown aria-hidden />}
-      </button>
+      <Popup button={button} {...popup}>
+        {children}
+      </Popup>
       {on && (
         <button
           type="button"
@@ -40,15 +38,12 @@ export function PopupChip({ label, on, words, popup, onClear, children }: Props)
           aria-label={`Clear ${toMidSentenceCase(label)}`}
           onClick={() => {
             onClear();
-            anchor.current?.focus();
+            chipRef.current?.focus();
           }}
         >
           <IconX size={13} aria-hidden />
         </button>
       )}
-      <Popup id={id} anchor={anchor} {...popup}>
-        {children}
-      </Popup>
     </span>
   );
 }

@@ -1,170 +1,102 @@
 "use client";
-import {
-  type KeyboardEvent,
-  type ReactNode,
-  type RefObject,
-  type ToggleEvent,
-  useCallback,
-  useEffect,
-  useEffectEvent,
-  useRef,
-  useState,
-} from "react";
-import { flushSync } from "react-dom";
+import { Menu, type MenuProps, Popover } from "@mantine/core";
+import { type KeyboardEvent, type ReactElement, type ReactNode, useRef, useState } from "react";
 import css from "./popup.module.css";
 
-export type PopupPlacement = "bottom-start" | "bottom-end" | "top-start";
-
 type Props = {
-  id: string;
-  /** The button with `popoverTarget={id}`. The popup opens beside it and returns the focus to it. */
-  anchor: RefObject<HTMLElement | null>;
-  placement?: PopupPlacement;
+  /** Opens the popup, and gets the focus back. */
+  button: ReactElement;
+  position?: "bottom-start" | "bottom-end" | "top-start";
+  /** A popup with a field is a `dialog`. */
   role: "menu" | "dialog" | "listbox";
   label: string;
   width?: number;
-  onOpenChange?: (opened: boolean) => void;
-  /** Rendered only while open. */
-  children: (close: () => void) => ReactNode;
+  /** Mounted only while open. A `Menu.Item` closes the popup on its own. */
+  children: ReactNode | ((close: () => void) => ReactNode);
 };
 
-const gapPx = 4;
-const edgePx = 8;
-const minWidthPx = 160;
+const menuProps = {
+  classNames: { item: css.item, itemLabel: css.itemLabel, divider: css.rule, label: css.note },
+  offset: 4,
+  middlewares: {
+    flip: { padding: 8, crossAxis: false, flipAlignment: false },
+    shift: { padding: 8, crossAxis: true },
+    size: {
+      apply: ({ rects, elements }) =>
+        elements.floating.style.setProperty("--button-width", `${rects.reference.width}px`),
+    },
+  },
+  // In the top layer instead of a portal, it stays after its button and in its dialog, for Tab and screen readers.
+  withinPortal: false,
+  floatingStrategy: "fixed",
+  hideDetached: false,
+  // Mantine moves the focus after timers, which is too late for a fast key and for a dialog that an item opens.
+  trapFocus: false,
+  returnFocus: false,
+  withInitialFocusPlaceholder: false,
+  transitionProps: { duration: 0 },
+  menuItemTabIndex: 0,
+} satisfies MenuProps;
 
-/**
- * A small popup based on the browser's popover, which handles layers, Esc and clicks outside. Mantine's Menu, Popover
- * and Combobox add 38 kB of code to a page, this 1 kB.
- */
-export function Popup({
-  id,
-  anchor,
-  placement = "bottom-start",
-  role,
-  label,
-  width,
-  onOpenChange,
-  children,
-}: Props) {
-  const popup = useRef<HTMLDivElement>(null);
+/** A button with Mantine's Menu, which can also hold a list of options or a small form. */
+export function Popup({ button, position = "bottom-start", role, label, width, children }: Props) {
   const [opened, setOpened] = useState(false);
-  const close = useCallback(() => popup.current?.hidePopover(), []);
-  const opening = useEffectEvent(() => {
-    setOpened(true);
-    onOpenChange?.(true);
-    requestAnimationFrame(() => positionAndFocus(popup.current, anchor.current, placement));
-  });
-  // The browser can open the popup before this code is loaded. The content is added then.
-  useEffect(() => {
-    if (popup.current?.matches(":popover-open") === true) opening();
-  }, []);
-  useEffect(() => {
-    if (!opened) return;
-    const reposition = () => positionPopup(popup.current, anchor.current, placement);
-    addEventListener("resize", reposition);
-    return () => removeEventListener("resize", reposition);
-  }, [opened, anchor, placement]);
-  const onBeforeToggle = (event: ToggleEvent<HTMLDivElement>) => {
-    if (event.target !== event.currentTarget || event.newState !== "open") return;
-    // Render the content before measuring the popup.
-    flushSync(() => setOpened(true));
-    onOpenChange?.(true);
-    requestAnimationFrame(() => positionAndFocus(popup.current, anchor.current, placement));
-  };
-  const onToggle = (event: ToggleEvent<HTMLDivElement>) => {
-    if (event.target !== event.currentTarget || event.newState !== "closed") return;
-    // Not earlier: the browser returns the focus only while it is inside the popup.
+  const buttonRef = useRef<HTMLElement>(null);
+  const close = () => {
+    // If the user has moved on to another control, it keeps the focus.
+    if (document.activeElement?.matches("body, [popover], [popover] *"))
+      buttonRef.current?.focus({ preventScroll: true });
     setOpened(false);
-    onOpenChange?.(false);
   };
+  const targetProps = {
+    ref: buttonRef,
+    popupType: role,
+    onKeyDown: ({ key }: KeyboardEvent) => key === "Escape" && setOpened(false),
+  };
+  // `Menu.Dropdown` always has the role `menu`.
+  const Dropdown = role === "menu" ? Menu.Dropdown : Popover.Dropdown;
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: its role is the caller's
-    // biome-ignore lint/a11y/useAriaPropsSupportedByRole: every one of them takes a label
-    <div
-      ref={popup}
-      id={id}
-      popover="auto"
-      role={role}
-      aria-label={label}
-      tabIndex={-1}
-      className={css.popup}
-      style={width === undefined ? undefined : { width }}
-      onBeforeToggle={onBeforeToggle}
-      onToggle={onToggle}
-      onKeyDown={(event) => onMenuKey(event, close)}
+    <Menu
+      {...menuProps}
+      position={position}
+      width={width ?? "max-content"}
+      opened={opened}
+      onChange={(isOpening) => (isOpening ? setOpened(true) : close())}
     >
-      {opened && children(close)}
-    </div>
+      <Menu.Target {...targetProps}>{button}</Menu.Target>
+      {opened && (
+        <Dropdown
+          ref={showAndFocus}
+          popover="manual"
+          role={role}
+          aria-label={label}
+          // Mantine would name the popup after its button, and ignores `undefined`.
+          aria-labelledby=""
+          data-menu-dropdown
+          className={css.popup}
+          onKeyDown={(event) => (event.key === "Tab" && role !== "dialog" ? close() : enterItems(event))}
+        >
+          {typeof children === "function" ? children(close) : children}
+        </Dropdown>
+      )}
+    </Menu>
   );
 }
 
-function positionAndFocus(
-  popup: HTMLElement | null,
-  anchor: HTMLElement | null,
-  placement: PopupPlacement,
-): void {
-  if (popup === null) return;
-  positionPopup(popup, anchor, placement);
-  // In a slow browser, the user can already be in a field, and Enter would then pick the first item.
-  if (popup.contains(document.activeElement)) return;
+function listEnabledItems(popup: Element): HTMLElement[] {
+  return [...popup.querySelectorAll<HTMLElement>("[data-menu-item]:not([data-disabled])")];
+}
+
+function showAndFocus(popup: HTMLElement | null): void {
+  if (popup === null || popup.matches(":popover-open")) return;
+  popup.showPopover();
   (popup.querySelector<HTMLElement>("[data-autofocus]") ?? listEnabledItems(popup)[0] ?? popup).focus();
 }
 
-/** Places the popup below the button, or above it if there is no room, and inside the window. */
-function positionPopup(
-  popup: HTMLElement | null,
-  anchor: HTMLElement | null,
-  placement: PopupPlacement,
-): void {
-  if (popup === null || anchor === null) return;
-  const at = anchor.getBoundingClientRect();
-  // At least as wide as the button, which can be a wide field.
-  popup.style.minWidth = `${Math.max(minWidthPx, at.width)}px`;
-  const { width, height } = popup.getBoundingClientRect();
-  const left = placement === "bottom-end" ? at.right - width : at.left;
-  const below = at.bottom + gapPx;
-  const above = at.top - gapPx - height;
-  const up =
-    placement === "top-start"
-      ? above >= edgePx
-      : below + height > window.innerHeight - edgePx && above >= edgePx;
-  popup.style.left = `${Math.max(edgePx, Math.min(left, window.innerWidth - width - edgePx))}px`;
-  popup.style.top = `${Math.max(edgePx, Math.min(up ? above : below, window.innerHeight - height - edgePx))}px`;
-}
-
-/** The enabled items, for the arrow keys. */
-function listEnabledItems(popup: Element): HTMLElement[] {
-  return [...popup.querySelectorAll<HTMLElement>("[data-popup-item]:not([aria-disabled='true'])")];
-}
-
-function onMenuKey(event: KeyboardEvent<HTMLDivElement>, close: () => void): void {
-  if (event.key === "Tab" && event.currentTarget.role !== "dialog") {
-    close();
-    return;
-  }
-  const list = listEnabledItems(event.currentTarget);
-  const active = document.activeElement;
-  const index = active instanceof HTMLElement ? list.indexOf(active) : -1;
-  // Home and End belong to the text while a search field has the focus.
-  const typing = active instanceof HTMLInputElement && active.type !== "radio";
-  const target = findItemForKey(event.key, index, list, typing);
-  if (target === undefined) return;
+/** Leads from a field to the items. Between the items, Mantine handles the arrow keys. */
+function enterItems(event: KeyboardEvent): void {
+  if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
   event.preventDefault();
-  event.stopPropagation();
-  target.focus();
-}
-
-function findItemForKey(
-  key: string,
-  index: number,
-  list: readonly HTMLElement[],
-  typing: boolean,
-): HTMLElement | undefined {
-  const count = list.length;
-  if (count === 0) return undefined;
-  if (key === "ArrowDown") return list[(index + 1) % count];
-  if (key === "ArrowUp") return list[(index <= 0 ? count : index) - 1];
-  if (key === "Home" && !typing) return list[0];
-  if (key === "End" && !typing) return list[count - 1];
-  return undefined;
+  const items = listEnabledItems(event.currentTarget);
+  items.at(event.key === "ArrowDown" ? 0 : -1)?.focus();
 }

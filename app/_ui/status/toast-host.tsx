@@ -8,7 +8,10 @@ import css from "./toast-host.module.css";
 
 const icons = { good: IconCircleCheck, warn: IconAlertTriangle, bad: IconCircleX };
 
-/** Shown at the bottom left, away from the headline and from the buttons of pages and dialogs. */
+/**
+ * Shown at the bottom left, away from the headline and from the buttons of pages and dialogs. @mantine/notifications
+ * doesn't fit: its list closes a message that has the focus, and never closes one that appears under a resting pointer.
+ */
 export function ToastHost() {
   const visibleToasts = toasts.useValue((currentToasts) => currentToasts);
   const client = useQueryClient();

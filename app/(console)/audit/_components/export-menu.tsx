@@ -1,9 +1,8 @@
 "use client";
 
-import { Button } from "@mantine/core";
+import { Button, Menu } from "@mantine/core";
 import { IconChevronDown, IconDownload } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
-import { useId, useRef } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { startDownload } from "#app/_client/server-actions/start-download.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
@@ -21,47 +20,28 @@ const formats: readonly { format: ExportFormat; label: string; hint: string }[] 
 
 /** Exports all rows of the filter as a file. */
 export function ExportMenu({ url }: { url: AuditUrl }) {
-  const id = useId();
-  const anchor = useRef<HTMLButtonElement>(null);
   const download = useDownloadAuditExport(url);
+  const button = (
+    <Button
+      leftSection={<IconDownload size={16} aria-hidden />}
+      rightSection={<IconChevronDown size={16} aria-hidden />}
+      loading={download.isPending}
+    >
+      Export
+    </Button>
+  );
   return (
-    <>
-      <Button
-        ref={anchor}
-        leftSection={<IconDownload size={16} aria-hidden />}
-        rightSection={<IconChevronDown size={16} aria-hidden />}
-        loading={download.isPending}
-        aria-haspopup="menu"
-        popoverTarget={id}
-      >
-        Export
-      </Button>
-      <Popup id={id} anchor={anchor} placement="bottom-end" role="menu" label="Export" width={240}>
-        {(close) => (
-          <>
-            {formats.map(({ format, label, hint }) => (
-              <button
-                key={format}
-                type="button"
-                role="menuitem"
-                className={popup.item}
-                data-popup-item
-                onClick={() => {
-                  close();
-                  download.mutate(format);
-                }}
-              >
-                {label}
-                <span className={popup.hint}>{hint}</span>
-              </button>
-            ))}
-            <p className={popup.note}>
-              {url.filtered ? "All entries that match the filters." : "All entries in the log."}
-            </p>
-          </>
-        )}
-      </Popup>
-    </>
+    <Popup button={button} position="bottom-end" role="menu" label="Export" width={240}>
+      {formats.map(({ format, label, hint }) => (
+        <Menu.Item key={format} onClick={() => download.mutate(format)}>
+          {label}
+          <span className={popup.hint}>{hint}</span>
+        </Menu.Item>
+      ))}
+      <Menu.Label>
+        {url.filtered ? "All entries that match the filters." : "All entries in the log."}
+      </Menu.Label>
+    </Popup>
   );
 }
 

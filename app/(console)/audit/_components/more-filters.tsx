@@ -2,7 +2,7 @@
 
 import { Button } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
-import { type FormEvent, useId, useRef, useState } from "react";
+import { type FormEvent, useState } from "react";
 import chip from "#app/_ui/controls/chip.module.css";
 import { ToggleChip } from "#app/_ui/controls/chip.tsx";
 import { Popup } from "#app/_ui/popups/popup.tsx";
@@ -39,8 +39,12 @@ type Props = { filters: IdFilters; onChange: (next: Partial<IdFilters>) => void 
 
 /** Rare filters for exact IDs. Active ones are shown as chips, the others are behind the button. */
 export function MoreFilters({ filters, onChange }: Props) {
-  const id = useId();
-  const anchor = useRef<HTMLButtonElement>(null);
+  const button = (
+    <button type="button" className={`${chip.chip} ${css.dash}`}>
+      <IconPlus aria-hidden />
+      Filter
+    </button>
+  );
   return (
     <>
       {fields.map(({ name, chip: label }) => {
@@ -59,17 +63,7 @@ export function MoreFilters({ filters, onChange }: Props) {
           />
         );
       })}
-      <button
-        ref={anchor}
-        type="button"
-        className={`${chip.chip} ${css.dash}`}
-        aria-haspopup="dialog"
-        popoverTarget={id}
-      >
-        <IconPlus aria-hidden />
-        Filter
-      </button>
-      <Popup id={id} anchor={anchor} role="dialog" label="More filters" width={300}>
+      <Popup button={button} role="dialog" label="More filters" width={300}>
         {(close) => (
           <IdFields
             filters={filters}

@@ -1,13 +1,15 @@
 "use client";
 
+import { Menu } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { IconBroadcast, IconCheck } from "@tabler/icons-react";
+import { IconBroadcast } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { useEffect, useRef, useState } from "react";
+import { useState } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { snapshotListQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { isArchiveExpected, isSnapshotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
+import { ChoiceItem } from "#app/_ui/popups/choice-item.tsx";
 import popup from "#app/_ui/popups/popup.module.css";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { getStateSpec, toSnapshotStateName } from "#app/_ui/status/states.ts";
@@ -59,14 +61,10 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
       isArchiveExpected(row) &&
       (!isTime || formatSideName(toDisplayedSide(row), times).toLowerCase().includes(q.toLowerCase())),
   );
-  // The field is rendered after its popup, which therefore can't focus it.
-  const field = useRef<HTMLInputElement>(null);
-  useEffect(() => field.current?.focus(), []);
   const label = "Search snapshots";
   return (
     <>
       <input
-        ref={field}
         className={popup.search}
         value={text}
         placeholder="Note, time, index, ID…"
@@ -80,7 +78,7 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
         {name === "B" && other?.snapshotId != null && q === "" && (
           <LiveChoice dc={liveDc} checked={chosen === liveChoice} onPick={() => onPick(liveChoice)} />
         )}
-        {list.data !== undefined && rows.length === 0 && <p className={popup.note}>No matching snapshots</p>}
+        {list.data !== undefined && rows.length === 0 && <Menu.Label>No matching snapshots</Menu.Label>}
         {rows.map((row) => (
           <Choice
             key={row.id}
@@ -91,15 +89,9 @@ export function SidePicker({ name, chosen, other, liveDc, onPick }: Props) {
           />
         ))}
         {datacenterFilter.datacenter !== undefined && (
-          <button
-            type="button"
-            role="menuitem"
-            className={popup.item}
-            data-popup-item
-            onClick={() => setShowsEveryDatacenter(true)}
-          >
+          <Menu.Item closeMenuOnClick={false} onClick={() => setShowsEveryDatacenter(true)}>
             <span className="t2">Show other datacenters</span>
-          </button>
+          </Menu.Item>
         )}
       </div>
     </>
@@ -117,14 +109,11 @@ function Choice({ row, checked, taken, onPick }: ChoiceProps) {
       ? null
       : getStateSpec(toSnapshotStateName(row)).word.toLowerCase();
   return (
-    <button
-      type="button"
-      role="menuitemradio"
-      aria-checked={checked}
-      aria-disabled={disabledReason !== null}
-      className={`${popup.item} ${classes.choice}`}
-      data-popup-item
-      onClick={() => disabledReason === null && onPick(row.id)}
+    <ChoiceItem
+      checked={checked}
+      disabled={disabledReason !== null}
+      className={classes.choice}
+      onClick={() => onPick(row.id)}
     >
       <StateIcon state={toSnapshotStateName(row)} label={getStateSpec(toSnapshotStateName(row)).word} />
       <span className="stack grow">
@@ -136,8 +125,7 @@ function Choice({ row, checked, taken, onPick }: ChoiceProps) {
         </span>
         <span className="fs12 t3 trunc">{describeSideDetails(side)}</span>
       </span>
-      {checked && <IconCheck size={14} aria-hidden />}
-    </button>
+    </ChoiceItem>
   );
 }
 
@@ -150,14 +138,11 @@ type LiveProps = {
 function LiveChoice(props: LiveProps) {
   const take = useCan("snapshot.take", props.dc ?? undefined);
   return (
-    <button
-      type="button"
-      role="menuitemradio"
-      aria-checked={props.checked}
-      aria-disabled={!take.allowed}
-      className={`${popup.item} ${classes.choice}`}
-      data-popup-item
-      onClick={() => take.allowed && props.onPick()}
+    <ChoiceItem
+      checked={props.checked}
+      disabled={!take.allowed}
+      className={classes.choice}
+      onClick={props.onPick}
     >
       <IconBroadcast aria-hidden />
       <span className="stack grow">
@@ -168,7 +153,6 @@ function LiveChoice(props: LiveProps) {
           {take.allowed ? "Takes a temporary snapshot for this comparison" : take.reason}
         </span>
       </span>
-      {props.checked && <IconCheck size={14} aria-hidden />}
-    </button>
+    </ChoiceItem>
   );
 }

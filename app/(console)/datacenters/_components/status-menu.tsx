@@ -9,11 +9,10 @@ type Props = {
   page: DatacenterPage;
   toActionBehavior: (action: DatacenterAction) => DatacenterActionBehavior;
   onSilence: () => void;
-  close: () => void;
 };
 
 /** The status's actions after the main one, and the items for its alerts. */
-export function StatusMenu({ page, toActionBehavior, onSilence, close }: Props) {
+export function StatusMenu({ page, toActionBehavior, onSilence }: Props) {
   const decide = useAccessDecider();
   const toMenuAction = (label: string, { permission, run }: DatacenterActionBehavior): MenuAction => {
     const decision = decide(permission, page);
@@ -32,5 +31,5 @@ export function StatusMenu({ page, toActionBehavior, onSilence, close }: Props) 
     { label: "Show alerts", href: "/alerts", rule: others.length > 0 },
     toMenuAction("Silence…", { permission: "alert.silence", run: { onClick: onSilence } }),
   ];
-  return <ActionItems actions={items} close={close} />;
+  return <ActionItems actions={items} />;
 }

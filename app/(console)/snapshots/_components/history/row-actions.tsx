@@ -30,10 +30,10 @@ export type SnapshotRowHandlers = {
   remove: (rows: readonly SnapshotRow[]) => void;
 };
 
-type Props = { row: SnapshotRow; acts: SnapshotRowHandlers; close: () => void };
+type Props = { row: SnapshotRow; acts: SnapshotRowHandlers };
 
 /** The actions of one row. Disabled ones stay visible with the reason. */
-export function RowActions({ row, acts, close }: Props) {
+export function RowActions({ row, acts }: Props) {
   const disabledReasons = useDisabledReasons(row);
   const actions: MenuAction[] = [
     { label: "Open", icon: IconFolderOpen, href: `/snapshots/${row.id}` },
@@ -64,7 +64,7 @@ export function RowActions({ row, acts, close }: Props) {
       onSelect: () => acts.remove([row]),
     },
   ];
-  return <ActionItems actions={actions} close={close} />;
+  return <ActionItems actions={actions} />;
 }
 
 /** The reason why each action is disabled, permissions first; null if it is enabled. */
