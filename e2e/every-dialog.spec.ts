@@ -132,11 +132,16 @@ async function openDialog(address: string, { menu, label }: Opener): Promise<Loc
     hasText: label,
     visible: true,
   });
+  // An item can also add a choice of a datacenter to the page.
+  const selects = page.locator("main button[aria-haspopup=listbox]");
+  await controls.last().waitFor();
+  const selectCount = await selects.count();
   await controls.last().click();
   const dialog = page.locator("[role=dialog][aria-modal]");
   const hasPageChanged = async (): Promise<boolean> =>
     new URL(page.url()).pathname !== pathname ||
     (menu === null && (await controls.count()) === 0) ||
+    (menu !== null && (await selects.count()) > selectCount) ||
     (await page.locator("main :focus:is(input, textarea)").count()) > 0;
   await expect.poll(async () => (await dialog.count()) > 0 || hasPageChanged()).toBe(true);
   return (await dialog.count()) > 0 ? dialog : null;
