@@ -70,7 +70,7 @@ export function Popup({ button, position = "bottom-start", role, label, width, c
           popover="manual"
           role={role}
           aria-label={label}
-          // Mantine would name the popup after its button, and ignores `undefined`.
+          // biome-ignore lint/a11y/useValidAriaValues: Mantine would name it after its button, and ignores `undefined`
           aria-labelledby=""
           data-menu-dropdown
           className={css.popup}
