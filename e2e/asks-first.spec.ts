@@ -1,7 +1,7 @@
 import type { DestinationList } from "#core/backup/destinations/contract.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { expectGoodLooks } from "./support/accessible.ts";
-import { send, stored, take } from "./support/acts.ts";
+import { removeSchedules, send, stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test("removing a datacenter's own rules shows what the cluster's would delete", async ({ page }) => {
@@ -16,6 +16,7 @@ test("removing a datacenter's own rules shows what the cluster's would delete", 
   await dialog.getByLabel("Remove the rules").click();
   await expect(dialog).toContainText(/Retention will delete \d snapshots? \(.+\) one hour after you save/);
   await expectGoodLooks(page, "the removal of a schedule");
+  await removeSchedules(page);
 });
 
 test("a destination without a decision about encryption asks for one", async ({ page }) => {
@@ -30,4 +31,5 @@ test("a destination without a decision about encryption asks for one", async ({ 
   await expect(question).toHaveCount(0);
   const { destinations } = await stored<DestinationList>(page, "/api/v1/destinations");
   expect(destinations).toMatchObject([{ encryptionState: "none" }]);
+  await send(page, "delete", `/destinations/${destinations[0]?.id}`, {});
 });

@@ -1,5 +1,5 @@
 import { expectGoodLooks } from "./support/accessible.ts";
-import { chooseAction, openTake, send, take } from "./support/acts.ts";
+import { chooseAction, openTake, removeSchedules, send, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 test("a row's menu works with keys, doesn't open the row, and returns the focus", async ({ page }) => {
@@ -55,6 +55,7 @@ test("a long filter is searched, and the arrow keys lead from its field to its i
   const schedule = { clusterId: "c-environment", datacenter: "dc1", cron: "0 0 1 1 *" };
   await send(page, "put", "/schedules", schedule);
   await send(page, "put", "/drill-schedules", schedule);
+  await removeSchedules(page);
   await page.goto(`/snapshots/${await take(page, { datacenter: "dc1" })}`);
   await chooseAction(page, "Pin");
   await expect(page.getByText("Pinned snapshots can't be deleted", { exact: true })).toBeVisible();

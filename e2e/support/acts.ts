@@ -130,3 +130,12 @@ export async function chooseAction(page: Page, name: string): Promise<void> {
 export async function openSnapshotTab(page: Page, name: string): Promise<void> {
   await page.getByRole("navigation", { name: "Parts of the snapshot" }).getByRole("link", { name }).click();
 }
+
+/** Removes all schedules and retention rules, because the other tests of a worker expect none. */
+export async function removeSchedules(page: Page): Promise<void> {
+  const lists = { retention: "retentions", schedules: "schedules", "drill-schedules": "schedules" };
+  for (const [path, field] of Object.entries(lists)) {
+    const rows = (await stored<Record<string, { id: string }[]>>(page, `/api/v1/${path}`))[field];
+    for (const { id } of rows ?? []) await send(page, "delete", `/${path}/${id}`, {});
+  }
+}

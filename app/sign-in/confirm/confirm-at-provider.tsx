@@ -15,7 +15,7 @@ type Props = { ways: ConfirmationView; provider: string; onConfirmed: () => void
 
 /** The sign-in happens in another tab, so that this page keeps its input. It replaces the cookie of both tabs. */
 export function ConfirmAtProvider({ ways, provider, onConfirmed }: Props) {
-  const begin = useAction({ mutationFn: redirectTabToProvider });
+  const begin = useAction({ mutationFn: openProviderInNewTab });
   const { data: now } = useQuery({
     queryKey: ["confirmation", "now"],
     queryFn: () => awaitActionData(getConfirmation({})),
@@ -34,8 +34,7 @@ export function ConfirmAtProvider({ ways, provider, onConfirmed }: Props) {
         variant="primary"
         leftSection={<IconIdBadge2 aria-hidden />}
         loading={begin.isPending}
-        // Browsers only open a tab during the click itself.
-        onClick={() => begin.mutate(window.open("", "_blank"))}
+        onClick={() => begin.mutate()}
         data-autofocus
       >
         Continue with {provider}
@@ -51,7 +50,9 @@ export function ConfirmAtProvider({ ways, provider, onConfirmed }: Props) {
   );
 }
 
-async function redirectTabToProvider(tab: Window | null): Promise<void> {
+async function openProviderInNewTab(): Promise<void> {
+  // Browsers only open a tab right after the click, so that can't wait for the server.
+  const tab = window.open("", "_blank");
   if (tab === null) throw new Error("The browser blocked the new tab. Allow pop-ups for this site.");
   try {
     tab.location.assign(await awaitActionData(beginProviderAgain()));

@@ -92,18 +92,17 @@ it("of a simultaneous pin and deletion only one succeeds, as shown in the row", 
   else expect(row).toMatchObject({ state: "verified", pinned: true });
 });
 
-it("two simultaneous deletions remove the archive, and both succeed", async () => {
+it("two simultaneous deletions remove the archive, and only the first counts", async () => {
   const { id } = await snapkeep.takeIndexed();
   const held = hold.next("remove:before");
   const first = remove(id);
   await held.reached;
-  await remove(id);
+  const second = expect(remove(id)).rejects.toMatchObject({ code: "not_found" });
   hold.release();
-  await first;
+  await Promise.all([first, second]);
   expect(await snapkeep.snapshotRow(id)).toBeNull();
   expect(filesOf(id)).toEqual([]);
-  const outcomes = (await deletesOf(id)).filter((entry) => entry.outcome !== "intent");
-  expect(outcomes.map((entry) => entry.outcome)).toEqual(["ok", "ok"]);
+  expect((await deletesOf(id)).filter((entry) => entry.outcome === "ok")).toHaveLength(1);
 });
 
 it("a snapshot that is being deleted can't be pinned or downloaded", async () => {
