@@ -162,7 +162,9 @@ test("a cluster under a removed one's name continues it by choice, and an approv
   });
   await page.goto("/schedules");
   await expect(page.getByRole("main")).toContainText(/This would delete \w+ of 3 snapshots/);
-  await expect(page.getByRole("main")).toContainText(/Cronnot set → 0 0 \* \* 1.*Retention: lastnot set → 1/);
+  await expect(page.getByRole("main")).toContainText(
+    /Schedulenot set → Mondays at 00:00.*Retention: lastnot set → 1/,
+  );
   await expectGoodLooks(page, "a request with its fields");
 });
 

@@ -234,11 +234,14 @@ export function createApprovalService(deps: {
     record: ApprovalRecord,
     readVersions: SettingVersionReader,
   ): Promise<string | null> {
+    const planId = findPlanId(record);
+    const plan = planId === null ? null : await deps.findPlan(planId);
+    // It has already ended as expired.
+    if (plan !== null && plan.expiresAt.getTime() <= clock.nowMs()) return null;
     const cluster = await clusters.get(record.clusterId).catch(nullIfNotFound);
     if (cluster === null) return "The cluster was removed.";
     if (cluster.restoreApproval !== "second-person") return "The cluster no longer requires approval.";
-    const planId = findPlanId(record);
-    if (planId !== null) return (await deps.findPlan(planId))?.outdatedText ?? null;
+    if (planId !== null) return plan?.outdatedText ?? null;
     for (const [key, version] of Object.entries(readDetails(record)?.versions ?? {}))
       if (((await readVersions()).get(key)?.updatedAt ?? null) !== version) return settingsChangedText;
     return null;

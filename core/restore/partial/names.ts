@@ -1,7 +1,5 @@
 // Lists and limits, without zod: the browser imports these.
 
-import type { PlannedSelection } from "./contract.ts";
-
 /** The kinds besides keys. Each has its own endpoint in Consul. */
 export const restorableKinds = [
   "prepared-query",
@@ -83,5 +81,5 @@ export const canShowItemValues = ({ kind, action }: { kind: string; action: stri
   action !== "unchanged" && ["kv", "config-entry", "acl-policy"].includes(kind);
 
 /** @returns null if the plan isn't a revert. */
-export const findRevertedFolder = (selections: readonly PlannedSelection[]): string | null =>
-  selections.find((selection) => "folder" in selection)?.folder ?? null;
+export const findRevertedFolder = (selections: readonly object[]): string | null =>
+  selections.find((selection): selection is { folder: string } => "folder" in selection)?.folder ?? null;
