@@ -42,15 +42,6 @@ const repeatedOnPostgresql = [
   "core/backup/snapshots/delete",
 ].map((name) => `${name}.integration.test.ts`);
 
-/** CI repeats these with a second Node, which loads the other SQLite driver. */
-const onBothDrivers = [
-  "core/engine/db/*",
-  "core/runtime/database/{damaged-*,data-folder,disk-reserve,full-disk-start,locked-*}.integration",
-  "core/platform/audit/**/{odd-texts,pages,service,verify}.integration",
-  "core/backup/self/{part-guards,series.integration}",
-  "testing/released-data",
-].map((name) => `${name}.test.ts`);
-
 /** The integration tests of `npm test`: the guards and the main job. They need no program but Consul. */
 const quick = [
   "core/**/*guards",
@@ -91,7 +82,7 @@ const integrationTests = {
   setupFiles: ["testing/seed.ts", "testing/each-file.ts", "testing/pause-rounds.ts"],
   tags,
   // Transforming the sources again would be a third of the time for one test file.
-  experimental: { fsModuleCache: true },
+  fsModuleCache: true,
   // A test may hold several restores or drills, each waited for up to 90 s; a busy machine must not fail them.
   testTimeout: 240_000,
   hookTimeout: 240_000,
@@ -157,16 +148,6 @@ export default defineConfig({
           sequence: { groupOrder: 2 },
           include: onBoth,
           globalSetup: ["testing/on-postgresql.ts"],
-          ...integrationTests,
-          env: { ...withoutBuild },
-        },
-      },
-      {
-        test: {
-          name: "other-driver",
-          sequence: { groupOrder: 2 },
-          include: onBothDrivers,
-          globalSetup: ["testing/bundled-programs.ts"],
           ...integrationTests,
           env: { ...withoutBuild },
         },

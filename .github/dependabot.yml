@@ -17,10 +17,8 @@ updates:
       others:
         update-types: [minor, patch]
     ignore:
-      # These follow the oldest supported version of Node.
+      # It follows the oldest supported version of Node.
       - dependency-name: "@types/node"
-        update-types: ["version-update:semver-major"]
-      - dependency-name: "better-sqlite3*"
         update-types: ["version-update:semver-major"]
 
   - package-ecosystem: github-actions

@@ -7,7 +7,6 @@ import type { DrillPage } from "#core/restore/drills/contract.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { pathOfProgram } from "#testing/programs/find-program.mjs";
 import { stored, take, takeInDialog } from "./support/acts.ts";
 import { startDemo } from "./support/demo.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
@@ -23,7 +22,6 @@ let folder: string;
 let packageFile: string;
 
 test.beforeAll(async () => {
-  // Creating the package may compile a driver.
   test.setTimeout(900_000);
   folder = makeTempFolder("snapkeep-installed-");
   chmodSync(folder, 0o755);
@@ -71,7 +69,6 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   const sbom = readFileSync(path.join(home, "node_modules/snapkeep/dist/app/sbom.cdx.json"), "utf8");
   const names = (JSON.parse(sbom) as { components: { name: string }[] }).components.map(({ name }) => name);
   expect(names).toEqual(expect.arrayContaining(["undici", "pg", "@mantine/core", "next", "better-sqlite3"]));
-  for (const major of [12, 13]) expect(sbom).toContain(`pkg:npm/better-sqlite3@${major}.`);
   // Pages run the React inside Next.
   expect(sbom).toContain("pkg:npm/react-server-dom-turbopack@19.");
   // NOTICE has a line for each of them, and for each library inside of them.
@@ -121,28 +118,15 @@ test("the npm package, installed offline by an unprivileged user, takes and dril
   }
 });
 
-test("each SQLite driver of the package restores a snapshot that the other one has taken", async ({
-  browser,
-}) => {
+test("the package runs without npm, and restores a snapshot after a restart", async ({ browser }) => {
   test.slow();
   await run("tar", ["-xzf", packageFile, "-C", folder]);
   const modules = path.join(folder, "package/dist/app/node_modules");
-  expect(readdirSync(path.join(modules, "better-sqlite3-13/prebuilds")).sort()).toEqual(
+  expect(readdirSync(path.join(modules, "better-sqlite3/prebuilds")).sort()).toEqual(
     ["darwin", "linux", "linuxmusl"].flatMap((system) => [`${system}-arm64.node`, `${system}-x64.node`]),
   );
-  expect(readdirSync(path.join(modules, "better-sqlite3-12/lib/binding"))).toEqual(
-    expect.arrayContaining([115, 137].map((abi) => `node-v${abi}-${process.platform}-${process.arch}`)),
-  );
-  const nodes = [await pathOfProgram("node"), process.execPath];
-  const choices = await Promise.all(
-    nodes.map((node) =>
-      run(node, ["--print", 'String(require("./better-sqlite3").isFallback)'], { cwd: modules }),
-    ),
-  );
-  expect(choices.map(({ stdout }) => stdout.trim()).sort()).toEqual(["false", "true"]);
 
   const consul = await startConsulServer();
-  // Without npm on the PATH, it can't install a driver.
   const snapkeep = await startSnapkeep(
     { PATH: folder, CONSUL_HTTP_ADDR: consul.server.httpAddress },
     undefined,
@@ -152,14 +136,12 @@ test("each SQLite driver of the package restores a snapshot that the other one h
   );
   const page = await browser.newPage({ baseURL: snapkeep.baseUrl, storageState: await signUp(snapkeep) });
   try {
-    for (const node of nodes) {
-      await writeKey(consul.target(), "restored-by", node);
-      const id = await take(page, { datacenter: "dc1" });
-      await writeKey(consul.target(), "restored-by", "a mistake");
-      await snapkeep.restart(undefined, node);
-      await restoreEverything(page, id);
-      expect(await readKey(consul.target(), "restored-by")).toBe(node);
-    }
+    await writeKey(consul.target(), "config/port", "8080");
+    const id = await take(page, { datacenter: "dc1" });
+    await writeKey(consul.target(), "config/port", "a mistake");
+    await snapkeep.restart();
+    await restoreEverything(page, id);
+    expect(await readKey(consul.target(), "config/port")).toBe("8080");
   } finally {
     await page.close();
     await Promise.all([snapkeep.stop(), consul.stop()]);

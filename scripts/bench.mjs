@@ -40,7 +40,6 @@ import { measureValues } from "./bench/value-figures.mjs";
 import { ensureBuilt, readAppFolder } from "./build.mjs";
 import { bundle } from "./lib/build/bundle.mjs";
 import { readFreeBytes } from "./lib/free-bytes.mjs";
-import { checkNode } from "./lib/install/bootstrap.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { say, withStep } from "./lib/say.mjs";
 import { runMain, ScriptError } from "./lib/script-error.mjs";
@@ -152,7 +151,6 @@ function readArguments() {
 }
 
 async function checkMachine(size) {
-  checkNode();
   if (!(await canStart("curl", ["--version"])))
     throw new ScriptError("The bench needs curl, which isn't installed.");
   const freeBytes = readFreeBytes(os.tmpdir());

@@ -4,13 +4,12 @@
 // during a build, and a failed build changes nothing.
 import { copyFileSync, existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
 import { withLock } from "../testing/programs/lock.mjs";
 import { buildStartProgram, isInUse } from "./lib/build/build-users.mjs";
 import { bundle } from "./lib/build/bundle.mjs";
 import { computeCommandStamp, markProgram } from "./lib/build/checkout-command.mjs";
 import { fileProgram, recordsProgram } from "./lib/command-names.mjs";
-import { ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/install/bootstrap.mjs";
+import { ensureGenerated, ensurePackages } from "./lib/install/bootstrap.mjs";
 import { repoRoot, toRepoPath } from "./lib/paths.mjs";
 import { runNode } from "./lib/run.mjs";
 import { say, withStep } from "./lib/say.mjs";
@@ -26,8 +25,8 @@ const sources = [
   "prisma",
   "public",
   "scripts/lib/build/bundle.mjs",
+  "scripts/lib/require-node.mjs",
   "scripts/package",
-  "scripts/sqlite-chooser",
   "instrumentation-client.ts",
   "package.json",
   "package-lock.json",
@@ -48,7 +47,7 @@ function computeBuildStamp() {
     ...listFiles(repoRoot, sources, isIrrelevantToBuild),
     ...listFiles(repoRoot, manualFiles, () => false),
   ];
-  return hashFiles(repoRoot, files, process.versions.modules);
+  return hashFiles(repoRoot, files);
 }
 
 const getBuildFolder = (stamp) => toRepoPath("dist", stamp.slice(0, 12));
@@ -107,15 +106,14 @@ function publish(folder) {
   }
 }
 
-/** @param {Promise<void>} driverReady */
-async function build(driverReady) {
+async function build() {
   // Calculated before the build, so that edits during the build cause another one.
   const stamp = computeBuildStamp();
   const commands = [recordsProgram, fileProgram].map((name) => ({ name, stamp: computeCommandStamp(name) }));
   const partial = toRepoPath("dist", ".new");
   rmSync(partial, { recursive: true, force: true });
   const bundled = await withStep("Bundling the server", () => bundle(partial));
-  await Promise.all([withStep("Building the pages (next build)", buildPages), driverReady]);
+  await withStep("Building the pages (next build)", buildPages);
   await completeAppFolder(partial, bundled);
   const folder = getBuildFolder(stamp);
   rmSync(folder, { recursive: true, force: true });
@@ -125,30 +123,22 @@ async function build(driverReady) {
   for (const command of commands) markProgram(command.name, command.stamp);
 }
 
-/** @param {Promise<void>} driverReady @returns {Promise<boolean>} */
-async function buildIfOutdated(driverReady) {
+/** Installs and builds what is missing or outdated. @returns {Promise<boolean>} whether a build was necessary */
+export async function ensureBuilt() {
+  await ensurePackages();
   await ensureGenerated();
   return withLock(
     "build",
     () => say("Waiting for another build to finish"),
     async () => {
       if (isBuildFresh()) return false;
-      await build(driverReady);
+      await build();
       return true;
     },
   );
 }
 
-/** Installs and builds what is missing or outdated. @returns whether a build was necessary. */
-export async function ensureBuilt() {
-  await ensureDownloaded();
-  // Compiling the SQLite driver uses one core for a minute or two, and only the last step of a build needs it.
-  const driverReady = ensurePackages();
-  const [wasOutdated] = await Promise.all([buildIfOutdated(driverReady), driverReady]);
-  return wasOutdated;
-}
-
-if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) {
+if (import.meta.main) {
   await runMain(async () => {
     say((await ensureBuilt()) ? "Build finished. Run `npm start`." : "The build is up to date.");
   });

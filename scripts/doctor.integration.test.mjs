@@ -3,7 +3,6 @@ import { createServer } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { loadDriver } from "./lib/install/checkout-driver.mjs";
 import { runNode } from "./lib/run.mjs";
 
 it("npm run doctor passes on a host that has the requirements, and names those that are missing", async () => {
@@ -22,10 +21,5 @@ it("npm run doctor passes on a host that has the requirements, and names those t
   const { code, output } = await runNode(["scripts/doctor.mjs"], { env: { ...env, PATH: folder } });
   expect(code).toBe(1);
   expect(output).toMatch(/^✗ npm +npm is missing/m);
-  expect(output).toMatch(
-    (await loadDriver()).driver === "portable"
-      ? /^✓ Compiler +not needed/m
-      : /^! Compiler +python3, make, g\+\+: needed where no prebuilt/m,
-  );
   expect(output).toMatch(/^✗ Port .* is in use/m);
 });

@@ -1,13 +1,11 @@
 // npm run doctor: shows what is installed, what is missing and how to install it. Works before any installation.
-import { constants, existsSync, promises as fs, readFileSync } from "node:fs";
+import { constants, existsSync, promises as fs } from "node:fs";
 import path from "node:path";
 import { findProgram, programsOfThisSystem, sourcesOf } from "../testing/programs/find-program.mjs";
 import { programs } from "../testing/programs/programs.mjs";
 import { isBuildFresh, isBuilt } from "./build.mjs";
 import { readFreeBytes } from "./lib/free-bytes.mjs";
-import { arePackagesReady, checkNode, isClientReady } from "./lib/install/bootstrap.mjs";
-import { loadDriver } from "./lib/install/checkout-driver.mjs";
-import { compilerHint, listMissingCompilerParts } from "./lib/install/install.mjs";
+import { arePackagesReady, isClientReady } from "./lib/install/bootstrap.mjs";
 import { formatShortPath, toRepoPath } from "./lib/paths.mjs";
 import { isPortFree, readWantedAddress } from "./lib/port.mjs";
 import { run } from "./lib/run.mjs";
@@ -28,33 +26,9 @@ async function readVersion(command) {
   return code === 0 ? output.trim().split("\n")[0] : null;
 }
 
-function checkNodeVersion() {
-  try {
-    checkNode();
-    const version = process.versions.node;
-    const lastDays = JSON.parse(
-      readFileSync(toRepoPath("core/runtime/doctor/node-support-ends.json"), "utf8"),
-    );
-    return Date.now() > Date.parse(lastDays[Number.parseInt(version, 10)])
-      ? toMissingLine(`${version} no longer gets security fixes. Install Node 24.`)
-      : toOkLine(version);
-  } catch (error) {
-    return toBlockingLine(error.message);
-  }
-}
-
 async function checkNpm() {
   const version = await readVersion("npm");
   return version === null ? toBlockingLine("npm is missing. It comes with Node.") : toOkLine(version);
-}
-
-async function checkCompiler() {
-  const parts = listMissingCompilerParts();
-  if (parts.length === 0) return toOkLine("python3, make, g++");
-  if ((await loadDriver()).driver === "portable")
-    return toOkLine("not needed, because the portable SQLite driver loads");
-  const text = `${parts.join(", ")}: needed where no prebuilt better-sqlite3 can be fetched. ${compilerHint}`;
-  return toMissingLine(text);
 }
 
 function checkPackages() {
@@ -133,9 +107,8 @@ async function checkGit() {
 
 const dataFolder = path.resolve(toRepoPath(), process.env.SNAPKEEP_DATA?.trim() || ".snapkeep");
 const lines = {
-  Node: checkNodeVersion,
+  Node: () => toOkLine(process.versions.node),
   npm: checkNpm,
-  Compiler: checkCompiler,
   Packages: checkPackages,
   "Prisma client": checkClient,
   Build: checkBuild,

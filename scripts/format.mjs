@@ -1,11 +1,11 @@
 // npm run format: formats the sources, sorts their imports, and applies the linter's safe fixes.
-import { ensureDownloaded } from "./lib/install/bootstrap.mjs";
+import { ensurePackages } from "./lib/install/bootstrap.mjs";
 import { toRepoPath } from "./lib/paths.mjs";
 import { runNode } from "./lib/run.mjs";
 import { runMain } from "./lib/script-error.mjs";
 
 await runMain(async () => {
-  await ensureDownloaded();
+  await ensurePackages();
   const biome = toRepoPath("node_modules/@biomejs/biome/bin/biome");
   const { code } = await runNode([biome, "check", "--write", ...process.argv.slice(2)], { show: true });
   process.exitCode = code ?? 1;

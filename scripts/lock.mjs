@@ -2,12 +2,10 @@
 // platforms that the registry didn't have. Without them, `npm ci` fails in a new clone. Also renews the list of the
 // files that Next's server loads.
 import { readFileSync, writeFileSync } from "node:fs";
-import { denyNodeGyp } from "./lib/install/deny-node-gyp.mjs";
 import { completeLock } from "./lib/install/lock-file.mjs";
 import { toRepoPath } from "./lib/paths.mjs";
 import { writeServerFileList } from "./package/next-files.mjs";
 
-denyNodeGyp();
 await writeServerFileList();
 const file = toRepoPath("package-lock.json");
 const { lock, added, unknown } = completeLock(JSON.parse(readFileSync(file, "utf8")));

@@ -4,12 +4,10 @@ import { createHash } from "node:crypto";
 import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { dirtyMark, readCurrentCommit } from "./lib/build/commit.mjs";
-import { denyNodeGyp } from "./lib/install/deny-node-gyp.mjs";
 import { toRepoPath } from "./lib/paths.mjs";
 import { run } from "./lib/run.mjs";
 import { say } from "./lib/say.mjs";
 import { runMain, ScriptError } from "./lib/script-error.mjs";
-import { listMissingFallbacks } from "./package/fallback-drivers.mjs";
 import { sbomName } from "./package/sbom.mjs";
 
 const { name, version } = JSON.parse(readFileSync(toRepoPath("package.json"), "utf8"));
@@ -17,9 +15,6 @@ const packageName = `${name}-${version}.tgz`;
 const ownSbomName = `${name}-${version}.cdx.json`;
 
 function requireCleanCommit() {
-  // Each update by Dependabot drops that field, so only a release insists on it.
-  if (denyNodeGyp())
-    throw new ScriptError("package-lock.json lacked `gypfile: false`, and has it now. Commit that change.");
   const commit = readCurrentCommit();
   if (commit === null)
     throw new ScriptError(
@@ -37,11 +32,6 @@ async function pack(folder) {
   const args = ["pack", "--ignore-scripts=false", "--foreground-scripts", "--loglevel=error"];
   const { code } = await run("npm", [...args, `--pack-destination=${folder}`], { show: true });
   if (code !== 0) throw new ScriptError("npm pack failed. See the output above.");
-  const missing = listMissingFallbacks(toRepoPath("dist", "app"));
-  if (missing.length > 0)
-    throw new ScriptError(
-      `The package has no fallback SQLite driver for Node ${missing.join(" and ")}. See the output above.`,
-    );
 }
 
 /** In the format of `sha256sum --check`. */

@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 // The command `snapkeep`, in a checkout and in an installed package. `snapkeep serve` runs the console.
+import "./lib/require-node.mjs";
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
@@ -39,8 +40,12 @@ if (isPacked && !process.env.SNAPKEEP_DATA?.trim()) {
 }
 
 if (isPacked && (isServer || isDemo || program === recordsProgram)) {
-  const { ensureDriver } = await import("./package/driver.mjs");
-  ensureDriver(packed);
+  const { findDriverFault } = await import("./package/driver.mjs");
+  const fault = findDriverFault(packed);
+  if (fault !== null) {
+    console.error(fault);
+    process.exit(1);
+  }
 }
 
 async function runServer() {

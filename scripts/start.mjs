@@ -3,7 +3,6 @@
 import { existsSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { ensureBuilt, isBuildFresh, isBuilt } from "./build.mjs";
-import { checkNode } from "./lib/install/bootstrap.mjs";
 import { repoRoot, toRepoPath } from "./lib/paths.mjs";
 import { isPortFree, readWantedAddress } from "./lib/port.mjs";
 import { leaveSignals } from "./lib/run.mjs";
@@ -31,7 +30,6 @@ async function checkPort() {
 }
 
 await runMain(async () => {
-  checkNode();
   await prepare();
   await checkPort();
   // From here on, the server handles its own shutdown.

@@ -7,7 +7,7 @@
 // --only <step>     a single step by its ID, with optional filters: --only unit core/engine/archive
 
 import { checkSecrets } from "./lib/checks/secrets-check.mjs";
-import { checkNode, ensureDownloaded, ensureGenerated, ensurePackages } from "./lib/install/bootstrap.mjs";
+import { ensureGenerated, ensurePackages } from "./lib/install/bootstrap.mjs";
 import { withProcessorTime } from "./lib/processor-time.mjs";
 import { endOnSignals, stopAll } from "./lib/run.mjs";
 import { formatDuration, progress, say } from "./lib/say.mjs";
@@ -57,9 +57,8 @@ function indent(text) {
   return text.replace(/^/gm, "    ");
 }
 
-/** If one of these fails, all later ones would fail for the same reason. */
-const vital = new Set(["packages", "build"]);
-const isMissing = (outcome) => vital.has(outcome.id) && outcome.result.failed > 0;
+/** If the build fails, the checks that wait for it would fail for the same reason. */
+const isMissing = (outcome) => outcome.id === "build" && outcome.result.failed > 0;
 
 /**
  * Runs two checks at a time, in order. Tests with real servers often wait for elections or pages, and another check can
@@ -113,7 +112,7 @@ function printSummary(outcomes, total, startedAt) {
 }
 
 /**
- * The first step, so that a missing program doesn't show up after minutes. With filters, the run continues without it,
+ * Before the tests, so that a missing program doesn't show up after minutes. With filters, the run continues without it,
  * and the chosen tests fail if they need it.
  *
  * @returns {Promise<Record<string, string> | null>} the programs' variables, or null if the run can't continue
@@ -121,8 +120,6 @@ function printSummary(outcomes, total, startedAt) {
 async function preparePrograms(chosen, filters) {
   const ids = chosen.flatMap((check) => check.programs ?? []);
   if (ids.length === 0) return {};
-  // Playwright's browser is found and fetched through its package.
-  if (ids.includes("chromium")) await ensureDownloaded();
   const step = progress.begin("programs for tests");
   const { variables, missing } = await fetchPrograms(ids);
   if (missing.length === 0) step.done();
@@ -138,11 +135,9 @@ async function main() {
   for (const option of ["all", "long"])
     if (args.length === 0 && process.env[`npm_config_${option}`] === "true") args.push(`--${option}`);
   const { chosen, filters, part } = planTests(args, checks);
-  checkNode();
+  await ensurePackages();
   const programs = await preparePrograms(chosen, filters);
   if (programs === null) return finish({ passed: 0, failed: 1, skipped: 0 });
-  // Otherwise, the first check compiles packages while others run that don't need them.
-  await (args[0] === "--only" ? ensurePackages() : ensureDownloaded());
   await ensureGenerated();
   const sandbox = new TestSandbox();
   endOnSignals(async () => {

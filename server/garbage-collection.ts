@@ -6,6 +6,3 @@ import { setFlagsFromString } from "node:v8";
 setFlagsFromString("--heap-growing-percent=10");
 // The young generation is too small to share among threads, which spin while they wait for each other on a busy host.
 setFlagsFromString("--no-parallel-scavenge");
-// Node 24 collects no young garbage while a full collection is in progress, and lets the young generation grow instead.
-// Earlier versions don't do that, and Node 26 no longer has this flag.
-if (process.versions.node.startsWith("24.")) setFlagsFromString("--no-separate-gc-phases");

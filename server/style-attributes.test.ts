@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createStyleAttributeRenamer } from "./style-attributes.ts";
 
@@ -19,9 +19,9 @@ describe("style attributes", () => {
     expect(renamed([page])).toBe(page);
   });
 
-  it("are found wherever the HTML is split into chunks", () => {
+  it("are found wherever the HTML is split into chunks", async () => {
     const word = fc.constantFrom(' style="', " style", 'style="', " ", "é", "<b>", ' style="x" style="');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word), fc.array(fc.nat(60)), (words, cuts) => {
         const text = Buffer.from(words.join(""));
         const positions = [...new Set(cuts.map((cut) => Math.min(cut, text.length)))].sort((a, b) => a - b);

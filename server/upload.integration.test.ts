@@ -163,7 +163,7 @@ describe("an archive that doesn't verify", () => {
       }
       expect(answer.status).toBe(422);
       expect(said).toMatchObject({ code: "archive_invalid" });
-      await expectNothingLeft(id, new RegExp(escaped(said.detail)));
+      await expectNothingLeft(id, new RegExp(RegExp.escape(said.detail)));
     },
   );
 
@@ -372,7 +372,3 @@ describe("an upload that is interrupted", () => {
     await expectNothingLeft(id, /^Snapkeep stopped before the snapshot was complete\. Nothing was stored\.$/);
   });
 });
-
-function escaped(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
-}

@@ -157,7 +157,7 @@ describe("the client's address", () => {
     expect(await findNotice()).toBeUndefined();
     await ask("GET", "/", { "X-Forwarded-For": "10.44.2.9" });
     expect(snapkeep.logLines.filter((line) => line.includes("SNAPKEEP_TRUSTED_PROXIES"))).toHaveLength(1);
-    await expect.poll(findNotice).toContain("Set SNAPKEEP_TRUSTED_PROXIES");
+    await expect.poll(() => findNotice()).toContain("Set SNAPKEEP_TRUSTED_PROXIES");
     expect(await findNotice(userWith("viewer"))).toBeUndefined();
   });
 

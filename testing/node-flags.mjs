@@ -2,10 +2,11 @@
  * Tests run much code only a few hundred times, so optimizing it costs more than it saves. With a higher threshold,
  * they need a seventh less processor time, and busy loops are still optimized.
  */
-const optimizeLaterByNode = new Map([
-  [20, ["--interrupt-budget=1000000"]],
-  [24, ["--invocation-count-for-maglev=3000", "--invocation-count-for-turbofan=22000"]],
-]);
+const optimizeLater = [
+  "--invocation-count-for-maglev=3000",
+  "--invocation-count-for-turbofan=22000",
+  "--wasm-tiering-budget=100000000",
+];
 /** A larger heap needs fewer garbage collections, and helper threads only compete with other tests. */
 const collectLess = [
   "--initial-old-space-size=700",
@@ -17,15 +18,9 @@ const collectLess = [
 ];
 
 /**
- * Flags for the Node processes of tests, and for the demo's story. Node refuses a flag that its V8 doesn't have, so other
+ * Flags for the Node processes of tests, and for the demo's story. Node refuses a flag that its V8 doesn't have, so later
  * versions get none.
  *
- * @param {string} version
- * @returns {string[]}
+ * @type {string[]}
  */
-function flagsOfNode(version) {
-  const optimizeLater = optimizeLaterByNode.get(Number.parseInt(version, 10));
-  return optimizeLater ? [...optimizeLater, "--wasm-tiering-budget=100000000", ...collectLess] : [];
-}
-
-export const nodeFlags = flagsOfNode(process.versions.node);
+export const nodeFlags = process.versions.node.startsWith("26.") ? [...optimizeLater, ...collectLess] : [];

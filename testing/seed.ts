@@ -1,5 +1,5 @@
 // Runs before each test file. Property tests try the same cases in every run, unless `npm run soak` chooses a seed.
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Shrinking a case that needs real servers takes minutes, so only a soak does it. */
 export const isSoaking = Boolean(process.env.SOAK_SEED);

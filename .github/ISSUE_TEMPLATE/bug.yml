@@ -26,7 +26,7 @@ body:
     id: host
     attributes:
       label: Node version and installation
-      placeholder: Node 24 in a container, with SQLite
+      placeholder: Node 26 in a container, with SQLite
     validations:
       required: true
   - type: textarea

@@ -17,15 +17,11 @@ concurrency:
 
 jobs:
   newcomer:
-    name: Demo and npm test on ${{ matrix.os }}, Node ${{ matrix.node }}
+    name: Demo and npm test on ${{ matrix.os }}
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { os: ubuntu-24.04, node: 20 }
-          - { os: ubuntu-24.04-arm, node: 22 }
-          - { os: macos-15, node: 24 }
-          - { os: ubuntu-24.04, node: 26 }
+        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-15]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -34,7 +30,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm run demo -- --once
       - run: npm test
@@ -56,6 +52,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       # The build bundles its libraries, so they are all devDependencies, and --omit=dev would audit nothing.
       - run: npm audit --include=dev --package-lock-only

@@ -46,7 +46,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: Check that the tag is the version of the package
         run: test "$GITHUB_REF" = "refs/tags/v$(node --print 'require("./package.json").version')"
       - run: npm run release

@@ -30,7 +30,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       # The tests fetch MinIO with it.
       - uses: mamba-org/setup-micromamba@v3

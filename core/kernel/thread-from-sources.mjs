@@ -55,7 +55,7 @@ async function makeBundle() {
     metafile: true,
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: "node26",
   });
   const sources = Object.keys(metafile.inputs);
   const file = resolveBundlePath(sources);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { workerNames } from "#core/kernel/workers/worker-names.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => consul?.stop());
 
-const sampledStories = fc.sample(stories, { numRuns: 1, unbiased: true }).flat();
+const sampledStories = (await fc.sample(fc.noBias(stories), { numRuns: 1 })).flat();
 type Story = (typeof sampledStories)[number];
 type Failure = { begun: string[]; cause: unknown };
 
@@ -90,7 +90,7 @@ if (playsAll)
     it("no archive is lost, and no alert is resolved while its fault lasts", async () => {
       const world = await startBucketWorld(consul, s3, "all in the bucket");
       onTestFinished(world.end);
-      for (const step of fc.sample(bucketStory, { numRuns: 1, unbiased: true }).flat()) await step(world);
+      for (const step of (await fc.sample(fc.noBias(bucketStory), { numRuns: 1 })).flat()) await step(world);
       await checkAllArchives(world);
     });
 

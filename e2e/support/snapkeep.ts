@@ -14,8 +14,8 @@ export type Snapkeep = {
   dataFolder: string;
   setupToken: string;
   setupLink: string;
-  /** Restarts it with the same data and address. @param node another program than the Node of the tests */
-  restart(whileStopped?: () => void | Promise<void>, node?: string): Promise<void>;
+  /** Restarts it with the same data and address. */
+  restart(whileStopped?: () => void | Promise<void>): Promise<void>;
   stop(): Promise<void>;
 };
 
@@ -35,8 +35,8 @@ export async function startSnapkeep(
   if (uid !== undefined) chownSync(dataFolder, uid, uid);
   const reserved = own === undefined ? await reservePorts(1) : null;
   const baseUrl = own ?? `http://127.0.0.1:${reserved?.ports[0] ?? 0}`;
-  const begin = (node = process.execPath) => {
-    const started = spawn(node, [...(node === process.execPath ? nodeFlags : []), ...args], {
+  const begin = () => {
+    const started = spawn(process.execPath, [...nodeFlags, ...args], {
       ...(uid === undefined ? {} : { uid, gid: uid }),
       env: {
         ...withoutConsul(process.env),
@@ -59,10 +59,10 @@ export async function startSnapkeep(
     dataFolder,
     setupLink: /Setup link: (\S+)/.exec(output)?.[1] ?? "",
     setupToken: /Setup token: (\S+)/.exec(output)?.[1] ?? "",
-    restart: async (whileStopped, node) => {
+    restart: async (whileStopped) => {
       await end(child);
       await whileStopped?.();
-      child = begin(node);
+      child = begin();
       child.stdout?.on("data", (chunk: Buffer) => keepLog(chunk.toString()));
       await waitFor("it to answer again", async () => ((await fetch(`${baseUrl}/healthz`)).ok ? true : null));
     },

@@ -61,5 +61,5 @@ try {
 } catch (error) {
   process.send?.({ kind: "failed", text: error instanceof Error ? error.message : String(error) });
   process.exitCode = 1;
-  process.disconnect();
+  process.disconnect?.();
 }

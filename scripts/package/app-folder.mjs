@@ -4,15 +4,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "no
 import path from "node:path";
 import { gzipSync } from "node:zlib";
 import { repoRoot, toRepoPath } from "../lib/paths.mjs";
-import {
-  chooserFolder,
-  compiledFile,
-  fallbackFolder,
-  getBindingPath,
-  lockName,
-  portableFolder,
-} from "./driver.mjs";
-import { buildFallbackLock } from "./fallback-drivers.mjs";
+import { driverFolder } from "./driver.mjs";
 import { listNextFiles } from "./next-files.mjs";
 import { buildNotice, findPackageFolder, listPackagesOfPages } from "./notice.mjs";
 import { buildSbom, sbomName } from "./sbom.mjs";
@@ -20,9 +12,9 @@ import { buildSbom, sbomName } from "./sbom.mjs";
 /** Files that only Next's next build needs. */
 const besidePages = /^(?:cache|types|diagnostics|build|trace.*|turbopack|lock|dev|required-server-files.*)$/;
 const pagesSettings = ".next/required-server-files.json";
-const drivers = [portableFolder, fallbackFolder];
-const fallbackLoaders = ["node_modules/bindings", "node_modules/file-uri-to-path"];
-const portableSystems = ["linux", "linuxmusl", "darwin"].flatMap((system) => [
+/** Only exists if the user has compiled the driver, for a host that none of its own binaries runs on. */
+const compiledDriver = `${driverFolder}/build/Release/better_sqlite3.node`;
+const driverSystems = ["linux", "linuxmusl", "darwin"].flatMap((system) => [
   `${system}-x64`,
   `${system}-arm64`,
 ]);
@@ -61,18 +53,11 @@ function compressFiles(folder) {
   }
 }
 
-/** @param {string} folder gets both SQLite drivers, without their sources in C and C++ */
-function addDrivers(folder) {
-  for (const name of [chooserFolder, ...fallbackLoaders]) add(folder, name);
-  for (const driver of drivers) for (const name of ["lib", "package.json"]) add(folder, `${driver}/${name}`);
-  for (const system of portableSystems) add(folder, `${portableFolder}/prebuilds/${system}.node`);
-  if (existsSync(toRepoPath(fallbackFolder, compiledFile)))
-    add(
-      folder,
-      `${fallbackFolder}/${compiledFile}`,
-      `${fallbackFolder}/${getBindingPath(process.versions.modules)}`,
-    );
-  writeFileSync(path.join(folder, fallbackFolder, lockName), buildFallbackLock());
+/** @param {string} folder gets the SQLite driver, without its sources in C and C++ */
+function addDriver(folder) {
+  for (const name of ["lib", "package.json"]) add(folder, `${driverFolder}/${name}`);
+  for (const system of driverSystems) add(folder, `${driverFolder}/prebuilds/${system}.node`);
+  if (existsSync(toRepoPath(compiledDriver))) add(folder, compiledDriver);
 }
 
 /**
@@ -87,15 +72,14 @@ export async function completeAppFolder(folder, bundled) {
   add(folder, "public");
   add(folder, "prisma/migrations", "migrations");
   add(folder, "prisma/migrations-postgresql", "migrations-postgresql");
-  addDrivers(folder);
+  addDriver(folder);
   const files = await listNextFiles();
   for (const file of files) add(folder, file);
   const packages = [
     ...bundled,
     ...listPackagesOfPages(),
-    ...drivers,
-    ...fallbackLoaders,
-    // The portable driver's binaries contain it.
+    driverFolder,
+    // The driver's binaries contain it.
     "node_modules/node-addon-api",
     ...files.flatMap((file) => findPackageFolder(file) ?? []),
   ];

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { toRepoPath } from "../lib/paths.mjs";
-import { fallbackFolder, portableFolder } from "./driver.mjs";
+import { driverFolder } from "./driver.mjs";
 
 const compiled = "node_modules/next/dist/compiled";
 
@@ -27,8 +27,7 @@ export function listNamesInPages(folder) {
   return [...names];
 }
 
-/** @param {string} driverFolder */
-function readSqliteManifest(driverFolder) {
+function readSqliteManifest() {
   const header = readFileSync(toRepoPath(driverFolder, "deps/sqlite3/sqlite3.h"), "utf8");
   const [, version] = /#define SQLITE_VERSION\s+"([\d.]+)"/.exec(header) ?? [];
   const cpe = `cpe:2.3:a:sqlite:sqlite:${version}:*:*:*:*:*:*:*`;
@@ -79,5 +78,5 @@ function listContainedInNext(files) {
  */
 export function listLibrariesInside(folder, files) {
   if (folder === "node_modules/next") return [...listContainedInNext(files), readCoreJsManifest()];
-  return [portableFolder, fallbackFolder].includes(folder) ? [readSqliteManifest(folder)] : [];
+  return folder === driverFolder ? [readSqliteManifest()] : [];
 }

@@ -1,17 +1,13 @@
 // npm's `prepare`. Before npm packs Snapkeep, for `npm pack` and for an installation from git, it builds Snapkeep and
-// copies the contents of the package to dist/app. After an install in the checkout, it prepares the database driver.
-// npm also calls it for `npx snapkeep` there, which package.json leaves out.
-import { cpSync, existsSync, rmSync } from "node:fs";
+// copies the contents of the package to dist/app. npm also calls it after an install in the checkout, where it has
+// nothing to do, and for `npx snapkeep` there, which package.json leaves out.
+import { cpSync, rmSync } from "node:fs";
 import { ensureBuilt, readAppFolder } from "../build.mjs";
 import { bundleInto } from "../lib/build/bundle.mjs";
 import { readCurrentCommit, replaceCommit } from "../lib/build/commit.mjs";
-import { prepareDriver } from "../lib/install/checkout-driver.mjs";
-import { denyNodeGyp } from "../lib/install/deny-node-gyp.mjs";
 import { repoRoot, toRepoPath } from "../lib/paths.mjs";
 import { progress, withStep } from "../lib/say.mjs";
 import { runMain } from "../lib/script-error.mjs";
-import { fallbackFolder } from "./driver.mjs";
-import { addFallbacks, optimizeOwnFallback } from "./fallback-drivers.mjs";
 import { leaveGlobalInstall } from "./global-place.mjs";
 import { openVisibleOutput } from "./visible-output.mjs";
 
@@ -21,14 +17,8 @@ const demoPrograms = {
   "demo-story": "scripts/lib/demo/demo-story.ts",
 };
 
-async function prepareCheckout() {
-  if (!existsSync(toRepoPath(fallbackFolder))) return;
-  denyNodeGyp();
-  // package.json keeps npm from compiling the fallback, which would show no progress and lack object-wrap.h.
-  await prepareDriver();
-}
-
 async function preparePackage() {
+  progress.showOn(openVisibleOutput());
   leaveGlobalInstall(repoRoot);
   await ensureBuilt();
   const folder = toRepoPath("dist", "app");
@@ -38,11 +28,6 @@ async function preparePackage() {
     await bundleInto(folder, demoPrograms);
     replaceCommit(folder, readCurrentCommit());
   });
-  // An installation from git is only for this host.
-  await (process.env.npm_command === "install" ? optimizeOwnFallback(folder) : addFallbacks(folder));
 }
 
-await runMain(async () => {
-  progress.showOn(openVisibleOutput());
-  await (process.env.npm_package_resolved ? preparePackage() : prepareCheckout());
-});
+if (process.env.npm_package_resolved) await runMain(preparePackage);

@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { expect, it } from "vitest";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { toRepoPath } from "../lib/paths.mjs";
-import { chooserFolder, fallbackFolder, portableFolder } from "./driver.mjs";
+import { driverFolder } from "./driver.mjs";
 
 const semver = createRequire(import.meta.url)("next/dist/compiled/semver");
 const read = (file) => readFileSync(toRepoPath(file), "utf8");
@@ -22,29 +22,19 @@ it("the samples, the manual and the changelog have the version of the package", 
   expect(read("CHANGELOG.md")).toContain(`\n## ${version}\n`);
 });
 
-it("engines has exactly the versions of Node that all dependencies support", () => {
-  // Only tools load these: Prisma's development server, and the check of the layers.
-  const notInPackage = ["node_modules/@prisma/streams-local", "node_modules/watskeburt"];
-  // An older Node gets the fallback instead of the portable SQLite driver.
-  const exceptions = [...notInPackage, portableFolder];
-  const ranges = Object.entries(JSON.parse(read("package-lock.json")).packages)
-    .filter(([name, { optional }]) => name !== "" && !optional && !exceptions.includes(name))
-    .flatMap(([, entry]) => entry.engines?.node ?? []);
-  const nodes = Array.from({ length: 12 * 25 }, (_, n) => `${18 + Math.floor(n / 25)}.${n % 25}.0`);
-  const parsed = [...new Set(ranges)].map((range) => new semver.Range(range));
-  const supported = nodes.filter((node) => parsed.every((range) => range.test(node)));
-  expect(nodes.filter((node) => semver.satisfies(node, engines.node))).toEqual(supported);
+it("all dependencies support the oldest Node that engines allows", () => {
+  const oldest = semver.minVersion(engines.node);
+  const unsupported = Object.entries(JSON.parse(read("package-lock.json")).packages).filter(
+    ([, entry]) => !entry.optional && !semver.satisfies(oldest, entry.engines?.node ?? "*"),
+  );
+  expect(unsupported.map(([folder]) => folder)).toEqual([]);
+  expect(read("scripts/lib/require-node.mjs")).toContain(`< ${oldest.major})`);
 });
 
-it("no dependency gets an SQLite driver of its own, and npm can't leave one out as optional", () => {
-  const drivers = Object.entries(JSON.parse(read("package-lock.json")).packages)
-    .filter(([folder]) => folder.includes("node_modules/better-sqlite3") && /sqlite3[^/]*$/.test(folder))
-    .map(([folder, { link, dev, optional }]) => ({ folder, link, dev, optional }));
-  expect(drivers).toEqual([
-    { folder: chooserFolder, link: true },
-    { folder: fallbackFolder, dev: true },
-    { folder: portableFolder, dev: true },
-  ]);
+// File locks belong to the process, so two copies of SQLite in it would release each other's locks.
+it("no dependency gets an SQLite driver of its own", () => {
+  const folders = Object.keys(JSON.parse(read("package-lock.json")).packages);
+  expect(folders.filter((folder) => folder.endsWith(driverFolder))).toEqual([driverFolder]);
 });
 
 it("the package takes in no .env file and no earlier package", () => {

@@ -9,7 +9,7 @@ export interface ReadMember {
 export function readArchiveMembers(archive: Buffer): ReadMember[] {
   const tar = gunzipSync(archive);
   const members: ReadMember[] = [];
-  for (let at = 0; tar[at] !== 0 && at < tar.length; ) {
+  for (let at = 0; tar[at] !== 0 && at < tar.length;) {
     const name = tar.toString("latin1", at, at + 100).replace(/\0.*$/s, "");
     const bytes = Number.parseInt(tar.toString("latin1", at + 124, at + 135), 8);
     members.push({ name, content: Buffer.from(tar.subarray(at + 512, at + 512 + bytes)) });

@@ -7,7 +7,7 @@ const { SOAK_SEED = "1", SOAK_SEEDS = "20", STORY, SHRINK } = process.env;
 const seeds = Array.from({ length: Number(SOAK_SEEDS) }, (_, at) => Number(SOAK_SEED) + at);
 const stories: [string, StoryEvent[]][] = STORY
   ? STORY.split(",").map((text, at) => [`story ${at + 1}`, parseStory(text)])
-  : seeds.map((seed) => [`seed ${seed}`, generateStory(seed)]);
+  : await Array.fromAsync(seeds, async (seed) => [`seed ${seed}`, await generateStory(seed)]);
 
 const consul = await startStoryConsul();
 const counts = new Map<string, number>();

@@ -1,5 +1,5 @@
 // A story is a list of events, written as `drop:1 hotfix:4! follow`.
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 // The numbers are weights.
 const ordinaryLife = { write: 12, configure: 5, tidy: 4, revoke: 5, hour: 16, day: 3, restart: 3, upload: 2 };
@@ -42,8 +42,8 @@ const dice = fc.array(fc.record({ lot: fc.nat(), choice: fc.nat(9), haste: fc.na
 });
 
 /** People only react while an accident is open, and only undo what they have restored. */
-export function generateStory(seed: number): StoryEvent[] {
-  const [rolls = []] = fc.sample(dice, { seed, numRuns: 1, unbiased: true });
+export async function generateStory(seed: number): Promise<StoryEvent[]> {
+  const [rolls = []] = await fc.sample(fc.noBias(dice), { seed, numRuns: 1 });
   let [isAccidentOpen, hasVisited] = [false, false];
   return rolls.map(({ lot, choice, haste }) => {
     const weights = {

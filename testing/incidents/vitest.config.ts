@@ -6,7 +6,7 @@ export default defineConfig({
     include: ["testing/incidents/incidents.soak.ts"],
     setupFiles: ["testing/each-file.ts", "testing/pause-rounds.ts"],
     execArgv: nodeFlags,
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     testTimeout: 2 * 3_600_000,
     hookTimeout: 240_000,
   },

@@ -1,5 +1,4 @@
 import { expect } from "vitest";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { actorOf, type Point, withFaults } from "./points.ts";
 import type { Scene } from "./scenes.ts";
 import { expectWellAgain } from "./well-again.ts";
@@ -58,7 +57,7 @@ export function createTrials(scene: Scene) {
       say(`${problems.at(-1)}`);
     }
     for (let pass = 0; pass < passesMax; pass++) {
-      const queues = [...groupBy(left, (point) => isShared && actorOf(point)).values()];
+      const queues = [...Map.groupBy(left, (point) => isShared && actorOf(point)).values()];
       while (queues.some((queue) => queue.length > 0))
         await attempt(queues.flatMap((queue) => queue.shift() ?? []));
     }

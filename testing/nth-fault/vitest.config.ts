@@ -3,7 +3,7 @@ import { defineConfig } from "vitest/config";
 const test = {
   include: ["testing/nth-fault/nth-fault.soak.ts"],
   setupFiles: ["testing/each-file.ts"],
-  experimental: { fsModuleCache: true },
+  fsModuleCache: true,
   testTimeout: 2 * 3_600_000,
   hookTimeout: 240_000,
 };

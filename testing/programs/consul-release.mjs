@@ -46,7 +46,7 @@ export async function downloadConsul(folder, release = consulRelease, { platform
 }
 
 /**
- * Prefers curl, which uses the system's proxy and CAs. Node 20 can use neither, but Alpine has no curl.
+ * Prefers curl, which uses the system's proxy and CAs. Node uses neither by default, but Alpine has no curl.
  *
  * @param {string} url
  * @param {string} folder for a temporary file

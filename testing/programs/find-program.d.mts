@@ -1,5 +1,5 @@
 export type ProgramId =
-  "consul" | "postgresql" | "s3" | "azurite" | "chromium" | "nginx" | "node" | "age" | "promtool" | "systemd";
+  "consul" | "postgresql" | "s3" | "azurite" | "chromium" | "nginx" | "age" | "promtool" | "systemd";
 export type InstalledProgram = { path: string; version: string };
 export type FindOptions = { fetch?: boolean; say?: (text: string) => void; cacheFolder?: string };
 

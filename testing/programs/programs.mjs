@@ -5,7 +5,6 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { repoRoot, toRepoPath } from "./checkout.mjs";
 import { findOnPath, outputOf, versionOf } from "./commands.mjs";
-import { nodeReleases } from "./node-releases.mjs";
 import {
   aptPackage,
   condaPackage,
@@ -13,7 +12,6 @@ import {
   debiansConsul,
   hashicorpsConsul,
   npmPackages,
-  pinnedNode,
   playwrightsChromium,
 } from "./sources.mjs";
 
@@ -31,11 +29,6 @@ import {
  */
 
 const azuriteLists = toRepoPath("testing", "azurite");
-/** The Node that loads the other SQLite driver than this one. */
-const secondNode =
-  Number(process.versions.napi) >= 10
-    ? { major: 20, condaVersion: "20.20.2", release: nodeReleases[20] }
-    : { major: 24, condaVersion: "24.16.0", release: nodeReleases[24] };
 /** @param {string} name */
 const everywhere = (name) => ({ "apt-get": name, dnf: name, apk: name, pacman: name, brew: name });
 
@@ -115,15 +108,6 @@ export const programs = {
     sources: [debiansChromium, playwrightsChromium],
     packages: { "apt-get": "chromium", dnf: "chromium", apk: "chromium", pacman: "chromium" },
     otherwise: "Run `npx playwright install --with-deps chromium`",
-  },
-  node: {
-    name: `Node ${secondNode.major}`,
-    variable: "SECOND_NODE_BIN",
-    paths: async (cache) => [path.join(cache, "bin", "node")],
-    version: (file) => versionOf(file, "--version", new RegExp(`v(${secondNode.major}\\.[\\d.]+)`)),
-    sources: [condaPackage(`nodejs==${secondNode.condaVersion}`), pinnedNode(secondNode.release)],
-    packages: {},
-    otherwise: "Install it from https://nodejs.org/en/download",
   },
   nginx: {
     name: "nginx",

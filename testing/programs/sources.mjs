@@ -7,7 +7,6 @@ import { repoRoot } from "./checkout.mjs";
 import { findOnPath, outputOf } from "./commands.mjs";
 import { consulRelease, downloadConsul } from "./consul-release.mjs";
 import { fillFolder } from "./fill-folder.mjs";
-import { downloadNode } from "./node-releases.mjs";
 
 /**
  * @typedef {object} Source
@@ -30,12 +29,6 @@ export const hashicorpsConsul = {
   name: `HashiCorp's release ${consulRelease.version}`,
   fetch: (folder) => downloadConsul(folder),
 };
-
-/** @type {(release: import("./node-releases.mjs").NodeRelease) => Source} */
-export const pinnedNode = (release) => ({
-  name: "npm",
-  fetch: (folder) => downloadNode(release, folder),
-});
 
 /** @type {(name: string, programs: RegExp) => Source} */
 export const aptPackage = (name, programs) => ({

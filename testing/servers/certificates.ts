@@ -1,4 +1,4 @@
-import { webcrypto } from "node:crypto";
+import "reflect-metadata";
 import * as x509 from "@peculiar/x509";
 import { dayMs } from "#core/kernel/time/durations.ts";
 
@@ -9,7 +9,7 @@ export interface Issued {
 
 export interface IssuedBy extends Issued {
   name: string;
-  signingKey: webcrypto.CryptoKey;
+  signingKey: CryptoKey;
   /** Its certificate from before a renewal, with the same name and key. */
   expiredPem(): Promise<string>;
   /** Issues a server certificate for these names and dates. */
@@ -20,8 +20,8 @@ const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
 
 /** A certificate authority that can also issue expired certificates, which `consul tls` refuses. With a parent, it is an intermediate one. */
 export async function createAuthority(parent?: IssuedBy): Promise<IssuedBy> {
-  const keys = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
-  const name = `CN=Test Authority ${webcrypto.randomUUID()}`;
+  const keys = await crypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
+  const name = `CN=Test Authority ${crypto.randomUUID()}`;
   const certify = (notAfter: Date) =>
     x509.X509CertificateGenerator.create({
       subject: name,
@@ -41,7 +41,7 @@ export async function createAuthority(parent?: IssuedBy): Promise<IssuedBy> {
     certPem: ca.toString("pem"),
     keyPem: await toPem(keys.privateKey),
     async issue({ names, notBefore, notAfter }) {
-      const own = await webcrypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
+      const own = await crypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
       const certificate = await x509.X509CertificateGenerator.create({
         subject: "CN=server",
         issuer: name,
@@ -57,7 +57,7 @@ export async function createAuthority(parent?: IssuedBy): Promise<IssuedBy> {
   };
 }
 
-async function toPem(key: webcrypto.CryptoKey): Promise<string> {
-  const pkcs8 = await webcrypto.subtle.exportKey("pkcs8", key);
+async function toPem(key: CryptoKey): Promise<string> {
+  const pkcs8 = await crypto.subtle.exportKey("pkcs8", key);
   return x509.PemConverter.encode(pkcs8, "PRIVATE KEY");
 }

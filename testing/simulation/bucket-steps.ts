@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { s3Refusal } from "../data/bucket-rules.ts";
 import type { BucketWorld } from "./bucket-world.ts";

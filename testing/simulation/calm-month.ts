@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { type Repeat, rebuildCronForRepeat } from "#app/_ui/timetable/repeats.ts";
 import { buildDefaultBackupPlan } from "#app/(console)/schedules/_lib/default-schedules.ts";
@@ -22,9 +22,9 @@ const timeZone = "Europe/Berlin";
 export const octoberMs = Date.UTC(new Date().getUTCFullYear() + 1, 9, 2);
 
 /** Each run is up to ten minutes late, and about three of them follow a restart. */
-function chances(numRuns: number): { lateMinutes: number; restarts: boolean }[] {
+function chances(numRuns: number): Promise<{ lateMinutes: number; restarts: boolean }[]> {
   const restarts = fc.nat(numRuns - 1).map((die) => die < 3);
-  return fc.sample(fc.record({ lateMinutes: fc.nat(10), restarts }), { numRuns, unbiased: true });
+  return fc.sample(fc.noBias(fc.record({ lateMinutes: fc.nat(10), restarts })), { numRuns });
 }
 
 /** Lets the time pass until the next run, which Snapkeep takes itself, and perhaps a drill. */
@@ -53,7 +53,7 @@ export async function liveCalmMonth(world: BucketWorld, repeat: Repeat): Promise
   await liveThroughRun(world, 0);
 
   await save({ cron: rebuildCronForRepeat(schedule.cron, repeat), timeZone });
-  for (const { lateMinutes, restarts } of chances(runsOf[repeat])) {
+  for (const { lateMinutes, restarts } of await chances(runsOf[repeat])) {
     if (restarts) await world.restart();
     await liveThroughRun(world, lateMinutes);
   }
@@ -67,7 +67,7 @@ export async function liveCalmMonth(world: BucketWorld, repeat: Repeat): Promise
 /** A program takes a snapshot each day, with the API's objective of 24 hours. The clocks change on the last day. */
 export async function liveMonthWithoutSchedule(world: BucketWorld): Promise<void> {
   await world.snapkeep.execute("retention.save", { clusterId, ...buildDefaultBackupPlan("UTC").retention });
-  for (const [day, { lateMinutes, restarts }] of chances(31).entries()) {
+  for (const [day, { lateMinutes, restarts }] of (await chances(31)).entries()) {
     if (restarts) await world.restart();
     const minutes = day % 2 === 0 ? lateMinutes : -lateMinutes;
     await world.live((day === 30 ? 25 : 24) + minutes / 60);

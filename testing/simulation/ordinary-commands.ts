@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { isAppError } from "#core/kernel/errors.ts";
 import { checkTruths, type Destination, type Model } from "./ordinary-truths.ts";
 import { disks, type OrdinaryWorld } from "./ordinary-world.ts";

@@ -1,6 +1,6 @@
 import { copyFileSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { waitFor } from "../wait-for.ts";
 import { change, disk, note, one, pick, type Step, step, take, unlessRefused } from "./ordinary-commands.ts";

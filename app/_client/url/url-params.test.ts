@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   createEnumListParam,
@@ -11,8 +11,8 @@ import {
 
 const words = ["added", "changed", "removed"] as const;
 
-it("values written to an address are read back unchanged", () => {
-  fc.assert(
+it("values written to an address are read back unchanged", async () => {
+  await fc.assert(
     fc.property(
       fc.string(),
       fc.nat(),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { classifyValueBytes } from "#core/engine/archive/compare/index.ts";
 import { compareValues } from "./compare-values.ts";
@@ -28,11 +28,11 @@ const compare = (before: string, after: string) =>
   compareValues({ before: open(before), after: open(after) });
 const joinParts = ({ parts }: TextDiffLine): string => parts.map(({ text }) => text).join("");
 
-it("the numbered lines are the whole value on each side", () => {
+it("the numbered lines are the whole value on each side", async () => {
   const someLines = fc.array(fc.constantFrom("a: 1", "a: 2", "  b", "größe 🦊", "c\rd", ""), {
     maxLength: 30,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(someLines, someLines, (a, b) => {
       const [before, after] = [
         [...a, "old"],

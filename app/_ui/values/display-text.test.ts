@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { classifyValueBytes } from "#core/engine/archive/compare/index.ts";
 import {
@@ -40,10 +40,10 @@ it.each([
   expect([chooseValueForm(value), toCopiedText(toDisplayText(value))]).toEqual([form, text]);
 });
 
-it("the text of any value stands for exactly its bytes", () => {
+it("the text of any value stands for exactly its bytes", async () => {
   const toBytes = (character: string): Buffer =>
     /[\udc80-\udcff]/u.test(character) ? Buffer.of(character.charCodeAt(0) & 0xff) : Buffer.from(character);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array(), fc.string({ unit: "binary" }), (bytes, text) => {
       const value = Buffer.concat([bytes, Buffer.from(text)]);
       expect(Buffer.concat([...toDisplayText(open(value))].map(toBytes))).toEqual(value);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { KeptSnapshot } from "#core/backup/snapshots/index.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
@@ -77,9 +77,9 @@ const rules = fc.record({
   leastDays: fc.nat(4),
 });
 
-it("changing the clock by days, once or repeatedly, deletes nothing that a correct clock would keep", () => {
+it("changing the clock by days, once or repeatedly, deletes nothing that a correct clock would keep", async () => {
   const days = fc.integer({ min: -4_000, max: 4_000 }).map((count) => count * dayMs);
-  fc.assert(
+  await fc.assert(
     fc.property(stepsWith(days).filter(hasFewLeaps), rules, (steps, some) => {
       const all = { ...noRules, ...some };
       const left = live(steps, all);
@@ -93,10 +93,10 @@ it("changing the clock by days, once or repeatedly, deletes nothing that a corre
   );
 });
 
-it("the latest and recent snapshots survive clock changes and downtime, and daily ones survive a few changes", () => {
+it("the latest and recent snapshots survive clock changes and downtime, and daily ones survive a few changes", async () => {
   const any = fc.integer({ min: -400 * 24 * 60, max: 400 * 24 * 60 }).map((minutes) => minutes * 60_000);
   const off = fc.oneof({ weight: 3, arbitrary: fc.constant(0) }, fc.nat(400));
-  fc.assert(
+  await fc.assert(
     fc.property(stepsWith(any, off), rules, (steps, some) => {
       const left = live(steps, { ...noRules, ...some });
       const taken: number[] = [];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { noRules } from "./names.ts";
@@ -148,8 +148,8 @@ const steps = fc.array(fc.oneof(fc.integer({ min: 1, max: 90 }), fc.integer({ mi
   maxLength: 120,
 });
 
-it("a snapshot stays at least until its certain date, whatever happens later", () => {
-  fc.assert(
+it("a snapshot stays at least until its certain date, whatever happens later", async () => {
+  await fc.assert(
     fc.property(rules, steps, (some, quarters) => {
       let atMs = Date.parse("2026-01-01T00:07:00Z");
       let left: RetentionCandidate[] = [];
@@ -173,8 +173,8 @@ it("a snapshot stays at least until its certain date, whatever happens later", (
   );
 });
 
-it("deleting after each snapshot has the same result as deleting once at the end", () => {
-  fc.assert(
+it("deleting after each snapshot has the same result as deleting once at the end", async () => {
+  await fc.assert(
     fc.property(rules, steps, (some, quarters) => {
       let atMs = Date.parse("2026-01-01T00:07:00Z");
       const all: RetentionCandidate[] = [];
@@ -198,13 +198,13 @@ describe("an upload", () => {
     expect(keptOf(history, { daily: 2 })).toHaveLength(3);
   });
 
-  it("never displaces a snapshot that Snapkeep took, and is kept whenever such a snapshot would be", () => {
+  it("never displaces a snapshot that Snapkeep took, and is kept whenever such a snapshot would be", async () => {
     const entries = fc.uniqueArray(fc.tuple(fc.nat(24 * 20), fc.boolean()), {
       selector: ([hours]) => hours,
       maxLength: 30,
     });
     const counts = fc.record({ last: fc.nat(3), hourly: fc.nat(3), daily: fc.nat(3), weekly: fc.nat(2) });
-    fc.assert(
+    await fc.assert(
       fc.property(entries, counts, (ages, rules) => {
         const history = ages.map(([hours, isUpload]) => snapshot(now - hours * hourMs, { isUpload }));
         const withoutUploads = keptOf(

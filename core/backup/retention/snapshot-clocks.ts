@@ -47,7 +47,6 @@ export function withSnapshotClocks<
     const beginIndex = periodStarts.findIndex((begin) => takenAt >= begin);
     return beginIndex === -1 ? periodStarts.length - 1 : beginIndex;
   };
-  // The spread comes last: with fields after it, Node 20 needs ten times as long.
   return rows.map((row) => ({
     nowByItsClock: projectClockToNow(row.receivedAt, row.seenAt, { wallMs, seenMs }),
     clockSetBacks: row.isFile ? countSetBacksSince(row.takenAt) : (setBacks.get(row.id) ?? 0),

@@ -1,5 +1,5 @@
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { openDatabase } from "#core/engine/db/index.ts";
@@ -45,7 +45,7 @@ it("whenever the clock passes a time of the schedule, a snapshot is taken, howev
   await db.prisma.$queryRawUnsafe("PRAGMA synchronous = OFF");
   const store = createScheduleStore(db);
   await fc.assert(
-    fc.asyncProperty(spans, async (all) => {
+    fc.property(spans, async (all) => {
       await db.prisma.scheduleRun.deleteMany();
       const taken = new Set<number>();
       let [trueMs, wrongMs] = [begin, 0];

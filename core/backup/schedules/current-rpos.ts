@@ -1,6 +1,5 @@
 import { z } from "zod";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
@@ -107,7 +106,7 @@ export function createCurrentRpoResolver({ db, store, clock, log }: Deps) {
     // First, so that a call with outdated schedules can't record them after newer ones.
     const recorded = await history.read();
     const current = new Map<string, RpoRecord[]>();
-    const schedules = groupBy(await store.list(), ({ clusterId }) => clusterId);
+    const schedules = Map.groupBy(await store.list(), ({ clusterId }) => clusterId);
     const before = (await readSetting(db.prisma, settingKey)) ?? "{}";
     const rpos = storedCurrentRpos.readOr(before, {});
     const byId = new Map(clusters.map((cluster) => [cluster.id, cluster]));

@@ -140,7 +140,7 @@ async function writeNewFileAndHash(file: string, content: Content): Promise<stri
     inheritFolderOwner(file);
     for await (const chunk of content) {
       hash.update(chunk);
-      for (let done = 0; done < chunk.length; ) done += (await handle.write(chunk, done)).bytesWritten;
+      for (let done = 0; done < chunk.length;) done += (await handle.write(chunk, done)).bytesWritten;
     }
     await handle.sync();
   } finally {

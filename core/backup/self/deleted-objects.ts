@@ -17,8 +17,7 @@ export type DestinationContents = {
  * deletes versions, so what it has removed doesn't return.
  */
 export async function listWithDeletedObjects(driver: RemovableDriver): Promise<DestinationContents> {
-  const visible: ListedObject[] = [];
-  for await (const object of driver.list("", (folder) => !isBackupFolder(folder))) visible.push(object);
+  const visible = await Array.fromAsync(driver.list("", (folder) => !isBackupFolder(folder)));
   const hidden = new Map<string, HiddenObject>();
   let hiddenFault: string | null = null;
   try {

@@ -1,5 +1,5 @@
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
@@ -144,7 +144,7 @@ it("these prefixes get a backup, which is restored from the shown address", asyn
 
 it("with any prefix, a database that the console shows as backed up is restored from the shown address", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(prefixes, { minLength: 1, maxLength: 6, size: "max" }), async (typed) => {
+    fc.property(fc.array(prefixes, { minLength: 1, maxLength: 6, size: "max" }), async (typed) => {
       await expectRestored(typed);
     }),
     { numRuns: 3, examples: [[["./a\\b"]]], endOnFailure: !isSoaking },

@@ -23,7 +23,7 @@ export async function createTarFile(
   const sums = new Map<string, string>();
   let isBroken = false;
   const writeChunk = async (chunk: Buffer): Promise<void> => {
-    for (let done = 0; done < chunk.length; ) done += (await handle.write(chunk, done)).bytesWritten;
+    for (let done = 0; done < chunk.length;) done += (await handle.write(chunk, done)).bytesWritten;
     onBytes(chunk.length);
   };
   const write = async (chunks: AsyncIterable<Buffer>): Promise<void> => {
@@ -49,13 +49,10 @@ export async function createTarFile(
   async function add(name: string, bytes: number, source: AsyncIterable<Buffer> | Iterable<Buffer>) {
     const hash = createHash("sha256");
     const header = { name, size: bytes, mode: 0o600, mtime: new Date() };
-    let settleEntry: (error?: Error | null) => void = () => undefined;
-    const ended = new Promise<void>((resolve, reject) => {
-      settleEntry = (error) => (error ? reject(error) : resolve());
-    });
+    const { promise: ended, resolve: endEntry, reject: failEntry } = Promise.withResolvers<void>();
     ended.catch(() => undefined);
     const writeEntry = async () => {
-      const sink = tar.entry(header, (error) => settleEntry(error));
+      const sink = tar.entry(header, (error) => (error ? failEntry(error) : endEntry()));
       for await (const chunk of source) {
         hash.update(chunk);
         if (!sink.write(chunk)) await new Promise<void>((resolve) => sink.once("drain", resolve));

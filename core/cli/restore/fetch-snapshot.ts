@@ -72,7 +72,7 @@ async function* writeThrough(
   write: (chunk: Buffer) => Promise<{ bytesWritten: number }>,
 ): AsyncGenerator<Buffer> {
   for await (const chunk of body) {
-    for (let rest = chunk; rest.length > 0; ) rest = rest.subarray((await write(rest)).bytesWritten);
+    for (let rest = chunk; rest.length > 0;) rest = rest.subarray((await write(rest)).bytesWritten);
     yield chunk;
   }
 }

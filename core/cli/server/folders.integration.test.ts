@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { chmodSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
@@ -276,7 +276,7 @@ it("a revert changes nothing outside its folder, and exits with 0 exactly if the
     [...(await readTree(consul.target()))].filter(([name]) => !name.startsWith(folder));
   const codes = new Set<number | null>();
   await fc.assert(
-    fc.asyncProperty(edits(30), edits(30), edits(4), async (initial, deployed, late) => {
+    fc.property(edits(30), edits(30), edits(4), async (initial, deployed, late) => {
       await deleteTree(consul.target(), "");
       await write({ [`${folder}version`]: "1" });
       await applyEdits(initial);

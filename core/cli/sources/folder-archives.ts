@@ -1,7 +1,6 @@
 import path from "node:path";
 import { parseCopyName, toSafeFolderName } from "#core/backup/destinations/index.ts";
 import { detectFileKind, inspectArchive } from "#core/engine/archive/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
@@ -56,7 +55,7 @@ export async function listArchives(folder: string, keys: readonly string[], io: 
     const archive = copy ?? (await readArchiveFacts(folderFile, keys, io));
     if (archive !== null) archives.push(archive);
   }
-  for (const copiesInFolder of groupBy(copies, ({ file }) => path.dirname(file)).values())
+  for (const copiesInFolder of Map.groupBy(copies, ({ file }) => path.dirname(file)).values())
     await correctDatacenters(copiesInFolder, keys, io);
   // Names only have seconds. Within one, the file that was written last comes first.
   return archives.reverse().sort((a, b) => b.takenMs - a.takenMs);

@@ -24,7 +24,7 @@ export async function downloadArchive(id: string, flags: ServerFlags, io: Comman
   if (!isIntact) throw new RequestFailed(describeDamagedDownload(snapshot), false);
 
   async function* read(): AsyncGenerator<Buffer> {
-    for (let at = 0; ; ) {
+    for (let at = 0; ;) {
       const { buffer, bytesRead } = await handle.read(Buffer.allocUnsafe(readBytes), 0, readBytes, at);
       if (bytesRead === 0) return;
       at += bytesRead;

@@ -87,7 +87,7 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
           findDamage,
           async read(from, to) {
             const piece = Buffer.allocUnsafe(to - from);
-            for (let filledBytes = 0; filledBytes < piece.length; ) {
+            for (let filledBytes = 0; filledBytes < piece.length;) {
               const { bytesRead } = await read(
                 handle,
                 piece,

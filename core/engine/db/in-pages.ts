@@ -10,7 +10,7 @@ export async function* readInPages<Row extends { id: string }>(
   readPage: (page: Page) => Promise<Row[]>,
   rowsAtOnce = 500,
 ): AsyncGenerator<Row[]> {
-  for (let after: string | undefined = ""; after !== undefined; ) {
+  for (let after: string | undefined = ""; after !== undefined;) {
     const id: { gt: string } = { gt: after };
     const rows: Row[] = await readPage((where) => ({
       where: { AND: [where, { id }] },

@@ -19,10 +19,7 @@ type Turn = {
   transaction: object | null;
 };
 
-/**
- * Shared by all databases of this process. Up to Node 22, each AsyncLocalStorage slows down all promises from its first
- * use on, and tests open hundreds of databases.
- */
+/** Shared by all databases of this process. */
 const turns = new AsyncLocalStorage<Turn>();
 
 /**
@@ -37,10 +34,8 @@ export function createTransactionGate(onWritten: (tables: ReadonlySet<string>) =
 
   function acquire(): Promise<() => void> {
     const previousTurn = tail;
-    let release: () => void = () => undefined;
-    tail = new Promise((resolve) => {
-      release = resolve;
-    });
+    const { promise, resolve: release } = Promise.withResolvers<void>();
+    tail = promise;
     return previousTurn.then(letOthersRun).then(() => release);
   }
 

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { Decrypter, Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
 import { calculateEncryptedSize, decrypt, encrypt } from "./age.ts";
 
@@ -54,7 +54,7 @@ describe("an encrypted copy", () => {
     const encrypted = await all(encrypt(inPieces(plain, 50_000), recipients));
     const position = fc.integer({ min: 0, max: encrypted.length - 1 });
     await fc.assert(
-      fc.asyncProperty(position, fc.boolean(), async (at, isCut) => {
+      fc.property(position, fc.boolean(), async (at, isCut) => {
         const changed = Buffer.from(isCut ? encrypted.subarray(0, at) : encrypted);
         if (!isCut) changed[at] = (changed[at] ?? 0) ^ 1;
         expect(await words(all(decrypt(inPieces(changed, 100_000), identities)))).not.toBe("opened");

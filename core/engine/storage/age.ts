@@ -36,7 +36,7 @@ async function* splitIntoPieces(
   let filled = 0;
   const joinParts = (): Buffer => (parts.length === 1 && parts[0]) || Buffer.concat(parts);
   for await (const chunk of source) {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       if (filled === bytes) {
         yield [joinParts(), false];
         parts = [];

@@ -17,8 +17,12 @@ export function createHttpAgent(
   const options = { keepAlive: true, maxSockets: 8, lookup: targets.lookup, timeout: idleMs };
   const agent = protocol === "https:" ? new HttpsAgent(options) : new HttpAgent(options);
   const open = agent.createConnection.bind(agent);
-  const connect: typeof open = (to, done) =>
-    open({ ...to, ...(protocol === "https:" && { secureContext: loadSecureContext({ ca }) }) }, done);
+  // The types also allow for agents that only pass their socket to the callback. Node's own return it.
+  const connect = (...[to, done]: Parameters<typeof open>): Duplex =>
+    open(
+      { ...to, ...(protocol === "https:" && { secureContext: loadSecureContext({ ca }) }) },
+      done,
+    ) as Duplex;
 
   function addIdleTimeoutAndCaHint(socket: Duplex): Duplex {
     const late = Object.assign(new Error("The connection has stalled"), { code: "ETIMEDOUT" });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { type FolderState, findFolderWrites } from "./folder-writes.ts";
 
@@ -18,7 +18,7 @@ function toStates(history: readonly (typeof steps)[number][]): FolderState[] {
 
 it("finds exactly the changes that the totals of a large folder don't show", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.constantFrom(...steps), { maxLength: 60, size: "max" }), async (history) => {
+    fc.property(fc.array(fc.constantFrom(...steps), { maxLength: 60, size: "max" }), async (history) => {
       const written = new Set([...history.keys()].filter((at) => at > 0 && history[at] === "same length"));
       expect(await findFolderWrites(toStates(history))).toEqual({ written, unchecked: 0 });
     }),

@@ -70,7 +70,7 @@ export async function findFolderWrites(states: readonly FolderState[], keysMax =
       await bisectForWrites(from, middle);
     }
   }
-  for (let to = states.length - 1; to > 0; ) {
+  for (let to = states.length - 1; to > 0;) {
     let from = to;
     while (states[from - 1]?.totals === states[to]?.totals) from -= 1;
     if (from < to && (states[to]?.keys ?? 0) > smallFolderKeys) await bisectForWrites(from, to);

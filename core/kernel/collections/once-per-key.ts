@@ -3,13 +3,8 @@ export function memoizeByKey<Input extends unknown[], Result>(
   keyOf: (...input: Input) => unknown,
   calculate: (...input: Input) => Result,
 ): (...input: Input) => Result {
-  const results = new Map<unknown, { result: Result }>();
-  return (...input) => {
-    const key = keyOf(...input);
-    const entry = results.get(key) ?? { result: calculate(...input) };
-    results.set(key, entry);
-    return entry.result;
-  };
+  const results = new Map<unknown, Result>();
+  return (...input) => results.getOrInsertComputed(keyOf(...input), () => calculate(...input));
 }
 
 /** The same for a function whose only argument is the key. */

@@ -1,7 +1,7 @@
 import { statfs } from "node:fs/promises";
 
 /**
- * Blocks are counted in `frsize`, which only newer versions of Node report. `bsize` is usually the same, but 256 times
+ * Blocks are counted in `frsize`. `bsize` is usually the same, but 256 times
  * as large in a shared folder of Docker Desktop.
  */
 export function toDiskSize(stats: { bavail: number; blocks: number; bsize: number; frsize?: number }) {

@@ -9,8 +9,9 @@ export function createDispatcher(
   route: TunnelRoute,
   { ca, ...limits }: { timeout?: number; ca?: string | undefined } = {},
 ): Agent {
-  const options = { ...limits, ...(route.lookup && { lookup: route.lookup }) };
+  const options = { ...limits, allowH2: false, ...(route.lookup && { lookup: route.lookup }) };
   return new Agent({
+    allowH2: false,
     connect(to, done) {
       const isTls = to.protocol === "https:";
       const connect = buildConnector({
@@ -38,19 +39,14 @@ export function installGlobalFetchDispatcher(env: Env, url: string | undefined):
   );
 }
 
-/** Node's own proxy setting may be the only way out of the network. Older versions of Node ignore it. */
+/** Node's own proxy setting may be the only way out of the network. */
 function isNodeProxyEnabled(): boolean {
-  const flag = "--use-env-proxy";
-  const isSupported = process.allowedNodeEnvironmentFlags.has(flag) || process.version.startsWith("v24.");
-  return (
-    isSupported &&
-    (process.env.NODE_USE_ENV_PROXY === "1" ||
-      [process.env.NODE_OPTIONS, ...process.execArgv].join().includes(flag))
-  );
+  const flags = [process.env.NODE_OPTIONS, ...process.execArgv].join();
+  return process.env.NODE_USE_ENV_PROXY === "1" || flags.includes("--use-env-proxy");
 }
 
 /** The same dispatcher as Node's, but with the host's CAs. */
 function createEnvProxyAgent(): EnvHttpProxyAgent {
   const tls = { secureContext: loadSecureContext() };
-  return new EnvHttpProxyAgent({ connect: tls, requestTls: tls, proxyTls: tls });
+  return new EnvHttpProxyAgent({ allowH2: false, connect: tls, requestTls: tls, proxyTls: tls });
 }

@@ -39,12 +39,10 @@ function isUnexpired(pem: string): boolean {
   }
 }
 
-/** Since 22.15, Node can list what its flags have added, and the keychain of macOS. */
+/** Node's own CAs, what its flags have added, and the keychain of macOS. */
 function listNodeCas(): readonly string[] {
-  const node: typeof tls & { getCACertificates?: (store: "default" | "system") => string[] } = tls;
-  if (node.getCACertificates === undefined) return tls.rootCertificates;
-  const keychain = process.platform === "darwin" ? node.getCACertificates("system") : [];
-  return [...node.getCACertificates("default"), ...keychain];
+  const keychain = process.platform === "darwin" ? tls.getCACertificates("system") : [];
+  return [...tls.getCACertificates("default"), ...keychain];
 }
 
 function listFiles(folder: string): string[] {

@@ -68,7 +68,7 @@ function toEncodingsPattern(letter: string): string {
       .replace(/[a-f]/g, (digit) => `[${digit}${digit.toUpperCase()}]`);
   const bytes = [...Buffer.from(letter)];
   const code = letter.codePointAt(0) ?? 0;
-  const plain = letter.replace(/[\\^$.*+?()[\]{}|/-]/g, "\\$&");
+  const plain = RegExp.escape(letter);
   const entity = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&apos;" }[letter];
   const forms = [
     // Longer forms first: some begin with the letter itself.

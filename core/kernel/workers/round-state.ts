@@ -4,10 +4,7 @@ import type { WorkerName } from "./worker-names.ts";
 /** Runs one round of a worker, and records how it goes. */
 export type RunRound = (work: () => Promise<void>) => Promise<void>;
 
-/**
- * Lets code at any depth report to `supervisor.ts`. It is one store for starts and rounds, because up to Node 22 each
- * one slows down all promises.
- */
+/** Lets code at any depth report to `supervisor.ts`. */
 export const supervision = new AsyncLocalStorage<{
   /** Set while the workers start. */
   enroll?: (name: WorkerName) => RunRound;

@@ -1,5 +1,4 @@
 import { setTimeout as after } from "node:timers/promises";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { CallerRoles } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
@@ -110,7 +109,7 @@ async function readSentNotifications(
   );
   const sent =
     times.size === 0 ? [] : await store.listDeliveriesByTimes([...times].map((time) => new Date(time)));
-  const alertsByCause = groupBy(alerts, ({ key }) => toCauseKey(key));
+  const alertsByCause = Map.groupBy(alerts, ({ key }) => toCauseKey(key));
   const collectLatestMessages = ({ key }: AlertRecord) =>
     new Map(
       alertsByCause

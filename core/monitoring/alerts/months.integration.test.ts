@@ -1,5 +1,5 @@
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type Database, openDatabase } from "#core/engine/db/index.ts";
 import { createLogger } from "#core/kernel/logger.ts";
@@ -95,7 +95,7 @@ it("in 100 days of outages, each alert is raised once, repeated while it lasts, 
     { datacenter, kind: "takes", fromMs: begin + 6 * hourMs, hours: 36 },
     { datacenter, kind: "leader", fromMs: begin + 48 * hourMs, hours: 12 },
   ]);
-  const outages = [...certain, ...fc.sample(outage, { numRuns: 12, unbiased: true })];
+  const outages = [...certain, ...(await fc.sample(fc.noBias(outage), { numRuns: 12 }))];
   let nowMs = begin;
   const told: { key: string; kind: ChannelMessage["kind"]; atMs: number }[] = [];
   const lastGood = new Map([

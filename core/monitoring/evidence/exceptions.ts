@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { formatAndList, formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { type ExceptionKind, exceptionKinds } from "./names.ts";
@@ -47,7 +46,7 @@ function describeLossOutcomes(losses: Figures["losses"]): string {
     missing: "data is still missing",
     unknown: "it is unknown whether the data came back",
   };
-  const groups = [...groupBy(losses, ({ outcome }) => outcome)];
+  const groups = [...Map.groupBy(losses, ({ outcome }) => outcome)];
   return formatAndList(
     groups.map(([outcome, { length }]) =>
       groups.length === 1 ? texts[outcome] : `in ${formatCount(length)}, ${texts[outcome]}`,

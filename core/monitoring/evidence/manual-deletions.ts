@@ -35,8 +35,15 @@ export function createManualDeletions() {
       const before = changes?.before;
       const at = new Date(storedAt).toISOString();
       const key = JSON.stringify([clusterId, datacenter, byName, action, at.slice(0, 10)]);
-      const group = groups.get(key) ?? { clusterId, datacenter, byName, action, at, count: 0, snapshots: [] };
-      groups.set(key, group);
+      const group = groups.getOrInsertComputed(key, () => ({
+        clusterId,
+        datacenter,
+        byName,
+        action,
+        at,
+        count: 0,
+        snapshots: [],
+      }));
       group.count += 1;
       if (namedCount === namedSnapshotsMax) return;
       namedCount += 1;

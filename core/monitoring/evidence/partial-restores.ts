@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { withoutKeyNames } from "#core/platform/audit/names.ts";
 import {
   formatListedWrites,
@@ -16,7 +15,7 @@ type Listed = EvidenceReport["datacenters"][number]["partialRestores"][number];
 /** Lists partial restores from the audit log, the only record of who approved them, and who undid them and why. */
 export function listPartialRestores({ entries, plans, findApproval }: Stored, { from, until }: ReportSpan) {
   const plansById = new Map(plans.map((plan) => [plan.id, plan]));
-  const byCorrelation = groupBy(entries, ({ correlationId }) => correlationId);
+  const byCorrelation = Map.groupBy(entries, ({ correlationId }) => correlationId);
   return entries
     .filter(({ outcome }) => outcome === "intent")
     .filter(({ at }) => at >= from && at < until)

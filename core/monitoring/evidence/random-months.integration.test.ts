@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
@@ -144,7 +144,7 @@ async function playMonths(
 it("the report of any period agrees with what the console showed then, and with its own calendar", async () => {
   const day = fc.nat(dayCount - 1);
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(dayEvent, { minLength: dayCount, maxLength: dayCount }),
       fc.array(fc.tuple(day, day), { minLength: 6, maxLength: 6 }),
       playMonths,

@@ -14,7 +14,7 @@ export async function* splitIntoTimeSlices(
   span: ReportSpan,
   ...ends: readonly SliceEnd[]
 ): AsyncGenerator<ReportSpan> {
-  for (let { from } = span; from < span.until; ) {
+  for (let { from } = span; from < span.until;) {
     let untilMs = span.until.getTime();
     for (const findEnd of ends)
       untilMs = (await findEnd({ from, until: new Date(untilMs) }))?.getTime() ?? untilMs;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { splitSpans, type TimeSpan } from "./time-spans.ts";
 
@@ -7,8 +7,8 @@ const spanLists = fc.array(fc.record({ fromMs: fc.nat(39), untilMs: fc.nat(39) }
 const contains = (spans: readonly TimeSpan[], ms: number) =>
   spans.some(({ fromMs, untilMs }) => fromMs <= ms && ms < untilMs);
 
-it("each moment is inside or outside, whatever the order and overlap of the spans", () => {
-  fc.assert(
+it("each moment is inside or outside, whatever the order and overlap of the spans", async () => {
+  await fc.assert(
     fc.property(spanLists, spanLists, (spans, covers) => {
       const { inside, outside } = splitSpans(spans, covers);
       for (const ms of moments) {

@@ -1,4 +1,4 @@
-import { Counter, Gauge, Registry } from "prom-client";
+import { Counter, Gauge, Registry } from "@prometheus-io/client";
 
 /** Metrics of one datacenter. Times in seconds since 1970. null: no value, so the metric is left out. */
 export type DatacenterMetrics = {

@@ -1,5 +1,4 @@
 import { countRowAsBookkeeping, type Database, type Tx } from "#core/engine/db/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
 import type { SafeguardName } from "./names.ts";
 
@@ -34,7 +33,7 @@ export function createSafeguardRecordStore(db: Database) {
     /** A new end is no reason for a backup: without it, a restored database only knows less. */
     save: (ends: readonly SafeguardRecordEnd[], newRecords: NewSafeguardRecord[]) =>
       db.transaction(async (tx) => {
-        for (const [untilMs, group] of groupBy(ends, ({ untilAt }) => untilAt.getTime())) {
+        for (const [untilMs, group] of Map.groupBy(ends, ({ untilAt }) => untilAt.getTime())) {
           const where = { id: { in: group.map(({ id }) => id) } };
           const { count } = await tx.safeguardRecord.updateMany({
             where,

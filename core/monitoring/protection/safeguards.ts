@@ -48,8 +48,7 @@ const linkToChannels = createLinkFactory("/alerts", "alert.manage");
 /** Reading a cron expression takes longer than all five safeguards, and a fleet has few different ones. */
 const cronDescriptions = new Map<string, string>();
 function describeTimetable({ cron, timeZone }: { cron: string; timeZone: string }): string {
-  const words = cronDescriptions.get(cron) ?? describeCron(cron);
-  cronDescriptions.set(cron, words);
+  const words = cronDescriptions.getOrInsertComputed(cron, () => describeCron(cron));
   return /\d:\d/.test(words) ? `${words} (${timeZone})` : words;
 }
 

@@ -1,5 +1,5 @@
 import path from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { copyToPostgresql, hashedNull, openDatabase } from "#core/engine/db/index.ts";
 import { fillLog, plausibleRows } from "#testing/data/audit-log.ts";
@@ -30,7 +30,7 @@ const oddCharacter = fc.oneof(
 const oddText = fc.string({ unit: oddCharacter, maxLength: 40 });
 
 it("any text can be written without breaking the chain, and is read as it was stored", async () => {
-  const texts = fc.sample(oddText, { numRuns: 400 });
+  const texts = await fc.sample(oddText, { numRuns: 400 });
   for (const reason of texts) await fixture.audit.write(actOf({ reason }), "ok");
   expect(await fixture.audit.verify()).toMatchObject({ state: "intact", entries: texts.length });
   for (const [at, reason] of texts.entries())
@@ -38,7 +38,7 @@ it("any text can be written without breaking the chain, and is read as it was st
 });
 
 it("a log with any text still verifies after a move from SQLite, which stored the character 0", async () => {
-  const sampled = fc.sample(oddText, { numRuns: 2_000 });
+  const sampled = await fc.sample(oddText, { numRuns: 2_000 });
   // SQLite has no lone surrogates either.
   const texts = sampled.map((text) => Buffer.from(text.replaceAll(hashedNull, "")).toString());
   const rows = [...plausibleRows(texts.length, Date.UTC(2026, 0, 1))].map(

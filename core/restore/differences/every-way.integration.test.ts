@@ -1,6 +1,6 @@
 // A partial restore changes what its button says, and nothing else: from a loss, from the list of differences, and from a
 // selection in the snapshot. Each story follows a week of recurring deletions.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { PartialRestoreSelection, RestorableKind } from "#core/restore/partial/contract.ts";
@@ -241,7 +241,7 @@ const seeds = Array.from({ length: isSoaking ? 20 : 4 }, (_, at) => firstSeed + 
 it.each(seeds)(
   "each way restores its selection, changes nothing else, and can be undone (seed %i)",
   async (seed) => {
-    const property = fc.asyncProperty(stories, async (story) => {
+    const property = fc.property(stories, async (story) => {
       const snapkeep = await startRuntime({
         consulAddress: consul.server.httpAddress,
         token: consul.target().token,
@@ -257,9 +257,8 @@ it.each(seeds)(
     await fc.assert(property, {
       seed,
       numRuns: 1,
-      unbiased: true,
+      plugins: [fc.unbiased(), fc.defaultReporter({ includeErrorInReport: true })],
       endOnFailure: true,
-      includeErrorInReport: true,
     });
   },
 );

@@ -30,8 +30,7 @@ export function createLeftOutTally(formatLabel: (line: DifferenceLine) => string
   const returnedRecords = createReturnedRecordCollector(formatLabel);
   return {
     add({ reason, lostLine: line }: LeftOutDifference): void {
-      const entry = entries.get(reason) ?? { reason, count: 0 };
-      entries.set(reason, entry);
+      const entry = entries.getOrInsertComputed(reason, () => ({ reason, count: 0 }));
       entry.count += 1;
       if (line === undefined || isRecreatedAutomatically(reason, line)) return;
       if (reason === "returned") {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { compareHistories } from "#core/engine/archive/changes/index.ts";
 import { differencesOf, replay, toHistory, type Write } from "#testing/data/raft-history.ts";
@@ -34,7 +34,7 @@ async function judge(snapshotWrites: Write[], liveWrites: Write[], survivorIndex
 
 it("a history that only moves forward gives no proof", async () => {
   await fc.assert(
-    fc.asyncProperty(anyWrites, anyWrites, async (first, more) => {
+    fc.property(anyWrites, anyWrites, async (first, more) => {
       expect(await contradictionsOf(first, [...first, ...more])).toBe(0);
     }),
   );
@@ -50,7 +50,7 @@ it("after any fork, old versions are preselected, and nothing that was written s
     isForkKnown: fc.boolean(),
   });
   await fc.assert(
-    fc.asyncProperty(story, async ({ history, hotfixes, forkAt, snapshotAt, repeats, isForkKnown }) => {
+    fc.property(story, async ({ history, hotfixes, forkAt, snapshotAt, repeats, isForkKnown }) => {
       const fork = forkAt % (history.length + 1);
       const saved = history.slice(0, history.length - (snapshotAt % 4));
       // A job repeats some lost writes, with the same values at the same indexes.

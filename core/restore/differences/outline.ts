@@ -69,9 +69,7 @@ function createFolderIdAssigner() {
   const ids = new Map<string, string>();
   return ({ section, groupId, reason, relation, title, line }: DifferencePlacement): string => {
     const name = `${section} ${groupId} ${reason} ${relation} ${line.kind} ${title}`;
-    const id = ids.get(name) ?? `${section}-${ids.size}`;
-    ids.set(name, id);
-    return id;
+    return ids.getOrInsertComputed(name, () => `${section}-${ids.size}`);
   };
 }
 
@@ -172,8 +170,7 @@ async function countByFolder(
     const kind = kinds.get(line.kind) ?? { kind: line.kind, title: formatKindTitle(line), count: 0 };
     kinds.set(line.kind, kind);
     kind.count += 1;
-    const folder = folders.get(id) ?? createFolder(id, placement);
-    folders.set(id, folder);
+    const folder = folders.getOrInsertComputed(id, () => createFolder(id, placement));
     folder.size += 1;
     if (!matches(line)) continue;
     if (folder.count === 0 && section !== "churn") Object.assign(folder, findPaths(placement));

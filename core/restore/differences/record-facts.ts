@@ -12,7 +12,6 @@ import {
   toRecordName,
 } from "#core/engine/archive/index.ts";
 import { readLinkedAclIds } from "#core/inspect/changes/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { isAclKind, restorableKinds } from "#core/restore/partial/contract.ts";
 import {
   compareStoredRecords,
@@ -69,7 +68,7 @@ async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFact
   const links = [...after.values()].some(({ kind }) => isAclKind(kind))
     ? await readAclLinkNamesAndIds(a, b)
     : noLinks;
-  const added = groupBy(
+  const added = Map.groupBy(
     [...after.values()].filter((record) => !before.has(toIdentityKey(record))),
     toNameKey,
   );

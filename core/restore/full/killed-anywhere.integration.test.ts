@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { it } from "vitest";
 import { createStoryArbitrary, playKilledRestore } from "#testing/fixtures/killed-restore-story.ts";
 import { isSoaking } from "#testing/seed.ts";
@@ -8,7 +8,7 @@ it.concurrent.each(["empty", "live"] as const)(
   "a restore onto %s servers that is killed before Consul's response has succeeded, whatever the agents do",
   { timeout: isSoaking ? 1_800_000 : 300_000 },
   (target) =>
-    fc.assert(fc.asyncProperty(createStoryArbitrary([target], ["applied"]), playKilledRestore), {
+    fc.assert(fc.property(createStoryArbitrary([target], ["applied"]), playKilledRestore), {
       numRuns: 1,
       endOnFailure: !isSoaking,
     }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { it } from "vitest";
 import {
   createStoryArbitrary,
@@ -11,7 +11,7 @@ it(
   "a restore that is killed at any point gets a result that agrees with Consul",
   { timeout: 3_600_000 },
   () =>
-    fc.assert(fc.asyncProperty(createStoryArbitrary(["empty", "live"], killPoints), playKilledRestore), {
+    fc.assert(fc.property(createStoryArbitrary(["empty", "live"], killPoints), playKilledRestore), {
       // A soak repeats this file for each of its seeds.
       numRuns: isSoaking ? 3 : 12,
       endOnFailure: !isSoaking,

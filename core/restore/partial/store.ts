@@ -131,7 +131,7 @@ export function createPartialRestoreStore(db: Database) {
     async listPage(query: PageQuery & { withoutUnused: boolean }, reach: Reach): Promise<Row[]> {
       if (!query.withoutUnused) return listRows(query, reach);
       const rows: Row[] = [];
-      for (let { before } = query; ; ) {
+      for (let { before } = query; ;) {
         const batch = await listRows({ ...query, before }, reach);
         rows.push(...(await dropUnusedPlans(batch)));
         const last = batch.at(query.limit);

@@ -183,9 +183,7 @@ function liftDefinitions(document: Json, schemas: Record<string, unknown>): Json
   const names = new Map<string, string>();
   const assignSharedName = (definition: unknown): string => {
     const text = JSON.stringify(definition);
-    const name = names.get(text) ?? `Shared${names.size + 1}`;
-    names.set(text, name);
-    return name;
+    return names.getOrInsertComputed(text, () => `Shared${names.size + 1}`);
   };
   const hoistNestedDefinitions = (value: unknown, local: Record<string, string>): unknown => {
     if (Array.isArray(value)) return value.map((item) => hoistNestedDefinitions(item, local));

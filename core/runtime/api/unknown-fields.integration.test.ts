@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
 import { z } from "zod";
 import { startClosedServer } from "#testing/faults/closed-server.ts";
@@ -55,7 +55,7 @@ it("refuses and names each misspelt field of each endpoint, and changes nothing"
     maxLength: fields.length,
   });
   await fc.assert(
-    fc.asyncProperty(fc.noShrink(choices), async (kinds) => {
+    fc.property(fc.noShrink(choices), async (kinds) => {
       for (const [at, { name, path }] of fields.entries()) {
         const misspeltPath = [
           ...path.slice(0, -1),

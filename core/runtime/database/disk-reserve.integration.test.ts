@@ -49,7 +49,7 @@ function fill(): string {
   const file = getPathOnDisk("of-another-program");
   const handle = openSync(file, "w");
   try {
-    for (let bytes = 1024 * 1024; bytes >= 512; )
+    for (let bytes = 1024 * 1024; bytes >= 512;)
       try {
         writeSync(handle, Buffer.alloc(bytes, 1));
       } catch {

@@ -13,7 +13,7 @@ export function createOldShapeStore(db: Database) {
       rewrite: (text: string, id: string) => string | null,
     ): Promise<void> {
       const select = `SELECT "id", "${column}" AS "text" FROM "${table}" WHERE "id" > ? AND "${column}" IS NOT NULL ORDER BY "id" LIMIT ${rowsAtOnce}`;
-      for (let lastId: string | undefined = ""; lastId !== undefined; ) {
+      for (let lastId: string | undefined = ""; lastId !== undefined;) {
         const afterId: string = lastId;
         lastId = await db.transaction(async (tx) => {
           const rows = await tx.$queryRawUnsafe<{ id: string; text: string }[]>(select, afterId);

@@ -17,7 +17,6 @@ import { formatOwnAddress } from "../services/platform.ts";
 import { checkPostgresql } from "./check-postgresql.ts";
 import { checkSettingsFile, compareSettingsFileWithDatabase } from "./check-settings-file.ts";
 import type { DoctorFinding } from "./finding.ts";
-import nodeSupportEnds from "./node-support-ends.json" with { type: "json" };
 
 const answerMs = 15_000;
 const lowBytes = 1e9;
@@ -86,14 +85,13 @@ export async function* checkInstallation({
   yield* checkClustersAndCloseRuntime(local);
 }
 
-/** Snapkeep still runs on versions that no longer get fixes. */
+/** Node 26 gets its last security fixes in April 2029. */
 export function checkNodeSupport(version = process.versions.node, nowMs = Date.now()): DoctorFinding {
-  const lastDays: Readonly<Record<string, string>> = nodeSupportEnds;
-  const isOld = nowMs > Date.parse(lastDays[Number.parseInt(version, 10)] ?? "");
+  const isOld = version.startsWith("26.") && nowMs > Date.parse("2029-04-30");
   return {
     name: "Node",
     result: isOld ? "warning" : "pass",
-    text: isOld ? `${version} no longer gets security fixes. Install Node 24.` : version,
+    text: isOld ? `${version} no longer gets security fixes. Install a later version.` : version,
   };
 }
 

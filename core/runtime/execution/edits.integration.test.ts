@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -160,7 +160,7 @@ it.each(Object.entries(edits) as [OperationName, Edit][])(
       Object.fromEntries(names.map((field) => [field, edit.values[field]?.[at]]));
     const examples = fields.map((omitted): [string[]] => [fields.filter((field) => field !== omitted)]);
     await fc.assert(
-      fc.asyncProperty(fc.subarray(fields), async (sentFields) => {
+      fc.property(fc.subarray(fields), async (sentFields) => {
         await save(name, { ...identity, ...pickValues(fields, 0) });
         await save(name, { ...identity, ...pickValues(sentFields, 1) });
         expect(await edit.read(identity)).toMatchObject({

@@ -62,8 +62,7 @@ export function createRefusalSummarizer(deps: {
       const { caller, action } = refusal.subject;
       if (caller === null || caller.kind === "system") return refusal.detail;
       const key = `${requireTicketOwnerId(caller)} ${action} ${refusal.outcome}`;
-      const series = seriesByKey.get(key) ?? { count: 0, lastMs: 0, pending: null };
-      seriesByKey.set(key, series);
+      const series = seriesByKey.getOrInsertComputed(key, () => ({ count: 0, lastMs: 0, pending: null }));
       series.count += 1;
       series.lastMs = clock.monotonicMs();
       if (series.count < singleEntriesMax) return refusal.detail;

@@ -17,8 +17,10 @@ export function runOrJoinQueuedRun(
   input: unknown,
 ): unknown {
   if (operation.sharesRun !== true) return operation.run(context, input);
-  const queue = queues.get(operation) ?? { last: Promise.resolve(), waiting: new Map() };
-  queues.set(operation, queue);
+  const queue = queues.getOrInsertComputed(operation, () => ({
+    last: Promise.resolve(),
+    waiting: new Map(),
+  }));
   const key = JSON.stringify([context.caller, input]);
   const waitingRun = queue.waiting.get(key);
   if (waitingRun !== undefined) return waitingRun;

@@ -60,10 +60,7 @@ async function runWithLease<T>(options: Options & { url: string }, work: Work<T>
   const { env, url, log } = options;
   const source = createPostgresqlSource(env, url);
   const refused = new AbortController();
-  let rejectAsLost: (error: Error) => void = () => undefined;
-  const lost = new Promise<never>((_, reject) => {
-    rejectAsLost = reject;
-  });
+  const { promise: lost, reject: rejectAsLost } = Promise.withResolvers<never>();
   lost.catch(() => undefined);
   let firstMs: number | null = null;
   const lease = await acquireAndKeepLease({

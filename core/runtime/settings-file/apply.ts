@@ -2,7 +2,6 @@ import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
@@ -116,7 +115,7 @@ function mapIdsByName(entries: readonly AppliedEntry[]) {
 /** Names the saved values that the file doesn't show: `prod under clusters: liveCheck, token`. */
 async function describeKeptFields(entries: readonly AppliedEntry[], deps: SavedItemDeps): Promise<string[]> {
   const texts: string[] = [];
-  for (const [kind, entriesOfKind] of groupBy(entries, (applied) => applied.kind)) {
+  for (const [kind, entriesOfKind] of Map.groupBy(entries, (applied) => applied.kind)) {
     const items = await readSavedItems(kind, deps);
     for (const { id, entry, fields, refusedMove } of entriesOfKind) {
       const saved = items.find((item) => item.id === id);

@@ -7,7 +7,6 @@ import {
   youngRecordMs,
 } from "#core/inspect/changes/rule/ages.ts";
 import { judgeDeletion } from "#core/inspect/changes/rule/judge.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import { type MadeDeleted, madeDeletion, noFalls } from "#testing/fixtures/made-deletion.ts";
@@ -22,11 +21,11 @@ const computeAge = (hour: number, createdAt: number): number =>
   getRaftIndex(hour - 1) - getRaftIndex(createdAt) + 1;
 
 export async function replay({ records }: Cluster) {
-  const namesakes = groupBy(records, formatFullName);
-  const created = groupBy(records, ({ createdAt }) => createdAt);
-  const deleted = groupBy(records, ({ deletedAt }) => deletedAt);
+  const namesakes = Map.groupBy(records, formatFullName);
+  const created = Map.groupBy(records, ({ createdAt }) => createdAt);
+  const deleted = Map.groupBy(records, ({ deletedAt }) => deletedAt);
   const byLevel = [-2, -3].map((level) =>
-    groupBy(records, (record) => listFolderOrKindGroups(record).at(level)),
+    Map.groupBy(records, (record) => listFolderOrKindGroups(record).at(level)),
   );
   const lessons: (Lesson & { atMs: number })[] = [];
 

@@ -12,12 +12,13 @@ export const companionPrograms = {
 };
 /** The bundled programs by file name. */
 const programs = { main: "server/main.ts", "snapkeep-admin": "core/cli/admin/main.ts", ...companionPrograms };
-/** Programs that consist of a single file and run on any Node without node_modules. */
+/** Programs that consist of a single file and run without node_modules. */
 const singleFilePrograms = { snapkeep: "core/cli/main.ts" };
 
 /** CommonJS packages load Node's own modules with `require`, which ES modules don't have. */
 const requireBanner =
   'import { createRequire as createRequireHere } from "node:module";\nconst require = createRequireHere(import.meta.url);';
+const nodeCheck = readFileSync(toRepoPath("scripts/lib/require-node.mjs"), "utf8");
 
 /**
  * Packages with native code or additional files. All others are bundled, because the program then starts three times as
@@ -82,9 +83,9 @@ export async function bundleInto(folder, entries, unused = []) {
     bundle: true,
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: "node26",
     external: [...externalPackages, ...unused],
-    banner: { js: `${formatCommitLine(readCurrentCommit())}\n${requireBanner}` },
+    banner: { js: `${formatCommitLine(readCurrentCommit())}\n${nodeCheck}${requireBanner}` },
     legalComments: "none",
     minifyWhitespace: true,
     logLevel: "warning",

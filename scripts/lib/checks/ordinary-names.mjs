@@ -1,4 +1,5 @@
-import ts from "typescript";
+import * as ts from "typescript/ast";
+import { parseSource } from "./parse-source.mjs";
 
 /** They say nothing about what a variable holds. */
 const pronouns = new Set("one all found known its own kept held shown asked told given named".split(" "));
@@ -21,7 +22,7 @@ const declaresFunction = (node) =>
  */
 const declaresVariable = (node) =>
   ts.isVariableDeclaration(node) ||
-  ts.isParameter(node) ||
+  ts.isParameterDeclaration(node) ||
   (ts.isBindingElement(node) && (node.propertyName !== undefined || ts.isArrayBindingPattern(node.parent)));
 
 /**
@@ -75,7 +76,7 @@ function findFault(node) {
  * @returns {string[]}
  */
 export function findUnclearNames(file, source) {
-  const parsed = ts.createSourceFile(file, source, ts.ScriptTarget.Latest, true);
+  const parsed = parseSource(file, source);
   /** @type {string[]} */
   const faults = [];
   /** @param {ts.Node} node */
@@ -83,7 +84,7 @@ export function findUnclearNames(file, source) {
     const fault = findFault(node);
     if (fault !== null)
       faults.push(`${file}:${parsed.getLineAndCharacterOfPosition(node.getStart()).line + 1} ${fault}`);
-    ts.forEachChild(node, visit);
+    node.forEachChild(visit);
   }
   visit(parsed);
   return faults;

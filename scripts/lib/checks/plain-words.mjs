@@ -1,9 +1,10 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
-import ts from "typescript";
+import * as ts from "typescript/ast";
 import { toRepoPath } from "../paths.mjs";
 import { createFailedResult, createPassedResult } from "../tests/test-reports.mjs";
 import { findUnclearNames } from "./ordinary-names.mjs";
+import { parseSource } from "./parse-source.mjs";
 
 /** Phrases that readers have to decode, and the usual words. Only phrases that mean nothing else in this product. */
 const glossary = [
@@ -83,7 +84,7 @@ const isName = (text) => /^["'`]?(?:[A-Z]+ \/)?[^\sA-Z]*$/.test(text);
 /** Outside of `app`, a text that begins in lower case is usually a log message or the name of a worker. */
 const isLogText = (text) => /^["'`][a-z]/.test(text);
 const isText = (node) =>
-  ts.isStringLiteralLike(node) ||
+  ts.isStringLiteralLikeNode(node) ||
   ts.isTemplateHead(node) ||
   ts.isTemplateMiddleOrTemplateTail(node) ||
   ts.isJsxText(node);
@@ -95,7 +96,7 @@ export function findOldWordsInCode(file, source) {
   const rules = file.startsWith("scripts") ? glossary : [...glossary, ...jargon];
   const near = rules.filter(({ phrase }) => code.search(phrase) !== -1);
   if (near.length === 0) return [];
-  const parsed = ts.createSourceFile(file, source, ts.ScriptTarget.Latest);
+  const parsed = parseSource(file, source);
   const faults = [];
   const visit = (node) => {
     if (ts.isTypeNode(node) || ts.isImportDeclaration(node)) return;
@@ -109,7 +110,7 @@ export function findOldWordsInCode(file, source) {
           faults.push(`${file}:${line + 1} "${old.replaceAll(/\s+/g, " ")}": use ${use}`);
         }
     }
-    ts.forEachChild(node, visit);
+    node.forEachChild(visit);
   };
   visit(parsed);
   return faults;

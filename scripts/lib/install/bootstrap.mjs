@@ -1,3 +1,4 @@
+import "../require-node.mjs";
 import { existsSync, readFileSync } from "node:fs";
 import { withLock } from "../../../testing/programs/lock.mjs";
 import { writeColumnTypes } from "../database/column-types.mjs";
@@ -7,30 +8,14 @@ import { runNode } from "../run.mjs";
 import { say, withStep } from "../say.mjs";
 import { ScriptError } from "../script-error.mjs";
 import { hashFiles, readStamp, removeStamp, writeStamp } from "../stamp.mjs";
-import { prepareDriver } from "./checkout-driver.mjs";
 import { downloadPackages, prismaEnvironment } from "./install.mjs";
 
-const nodeMinimum = [20, 19];
 const packagesStamp = toRepoPath("node_modules", ".snapkeep-stamp");
-const downloadStamp = toRepoPath("node_modules", ".snapkeep-download");
 const generatedStamp = toRepoPath("core", "engine", "db", "generated", ".snapkeep-stamp");
 
-export function isNodeNewEnough(version = process.versions.node) {
-  const [major, minor] = version.split(".").map(Number);
-  return major > nodeMinimum[0] || (major === nodeMinimum[0] && minor >= nodeMinimum[1]);
-}
-
-export function checkNode() {
-  if (isNodeNewEnough()) return;
-  throw new ScriptError(
-    `Snapkeep requires Node ${nodeMinimum.join(".")} or later (24 recommended). You are running ${process.versions.node}.`,
-  );
-}
-
-/** Native modules depend on Node's ABI and the platform, so both are a part of the stamp. */
+/** Some packages are for one platform, so that is a part of the stamp. */
 function computePackagesStamp() {
-  const machine = `${process.platform}-${process.arch}-${process.versions.modules}`;
-  return hashFiles(repoRoot, ["package-lock.json"], machine);
+  return hashFiles(repoRoot, ["package-lock.json"], `${process.platform}-${process.arch}`);
 }
 
 export function arePackagesReady() {
@@ -67,37 +52,22 @@ async function isInstalledByHand() {
   return (await runNode(["--eval", 'require("esbuild").transformSync("")'])).code === 0;
 }
 
-const withPackagesLock = (work) =>
-  withLock("packages", () => say("Waiting for another command to finish installing packages"), work);
-
-/** Installs all packages of package-lock.json, but leaves the SQLite driver to {@link ensurePackages}. */
-export async function ensureDownloaded() {
-  checkNode();
-  const isThere = () => arePackagesReady() || readStamp(downloadStamp) === computePackagesStamp();
-  if (isThere()) return;
-  await withPackagesLock(async () => {
-    if (isThere()) return;
-    if (await isInstalledByHand()) {
-      writeStamp(downloadStamp, computePackagesStamp());
-      return;
-    }
-    if (existsSync(toRepoPath("node_modules"))) say("Installed packages don't match package-lock.json.");
-    removeStamp(packagesStamp);
-    removeStamp(downloadStamp);
-    await downloadPackages();
-    writeStamp(downloadStamp, computePackagesStamp());
-  });
-}
-
 /** Makes node_modules match package-lock.json. Fast if it already does. */
 export async function ensurePackages() {
-  await ensureDownloaded();
   if (arePackagesReady()) return;
-  await withPackagesLock(async () => {
-    if (arePackagesReady()) return;
-    await prepareDriver();
-    writeStamp(packagesStamp, computePackagesStamp());
-  });
+  await withLock(
+    "packages",
+    () => say("Waiting for another command to finish installing packages"),
+    async () => {
+      if (arePackagesReady()) return;
+      if (!(await isInstalledByHand())) {
+        if (existsSync(toRepoPath("node_modules"))) say("Installed packages don't match package-lock.json.");
+        removeStamp(packagesStamp);
+        await downloadPackages();
+      }
+      writeStamp(packagesStamp, computePackagesStamp());
+    },
+  );
 }
 
 function computeClientStamp() {

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { hashFiles, listFiles } from "../stamp.mjs";
-import { isNodeNewEnough, matchesLockFile } from "./bootstrap.mjs";
-import { explainInstallFailure, findOwnHeaders } from "./install.mjs";
+import { matchesLockFile } from "./bootstrap.mjs";
+import { explainInstallFailure } from "./install.mjs";
 
 let folder;
 
@@ -19,13 +19,6 @@ function write(name, text) {
   writeFileSync(path.join(folder, name), text);
 }
 
-describe("the Node version", () => {
-  it("is enough from 20.19 on", () => {
-    expect(["20.19.0", "20.20.2", "22.1.0", "24.0.0"].every(isNodeNewEnough)).toBe(true);
-    expect(["18.20.0", "20.18.3", "16.0.0"].some(isNodeNewEnough)).toBe(false);
-  });
-});
-
 describe("installed packages", () => {
   const wanted = { "": {}, "node_modules/a": { version: "1.0.0", integrity: "x" } };
 
@@ -39,29 +32,13 @@ describe("installed packages", () => {
     const optional = { ...wanted, "node_modules/b": { version: "1.0.0", optional: true } };
     expect(matchesLockFile(optional, { "node_modules/a": { version: "1.0.0", integrity: "x" } })).toBe(true);
   });
-
-  it("are built with Node's own headers only where these are of the running version", () => {
-    write("bin/node", "");
-    expect(findOwnHeaders(path.join(folder, "bin/node"), "115")).toBeNull();
-    write("include/node/node.h", "");
-    write("include/node/node_version.h", "#define NODE_MODULE_VERSION 115\n");
-    expect(findOwnHeaders(path.join(folder, "bin/node"), "115")).toBe(folder);
-    expect(findOwnHeaders(path.join(folder, "bin/node"), "127")).toBeNull();
-  });
 });
 
 describe("a failed installation", () => {
-  it("names the missing compiler", () => {
-    const text = explainInstallFailure("npm error gyp ERR! find Python", ["python3", "make"]);
-    expect(text).toContain("missing: python3, make.");
-    expect(text).toContain("apt-get install python3 make g++");
-    expect(explainInstallFailure("gyp ERR! Could not find any Python", [])).toContain("missing: python3.");
-  });
-
   it("names the network, the disk or the permissions as the cause", () => {
-    expect(explainInstallFailure("npm error code ENOTFOUND", [])).toContain("does not reach its registry");
-    expect(explainInstallFailure("npm error code ENOSPC", [])).toContain("disk is full");
-    expect(explainInstallFailure("npm error code EACCES", [])).toContain("may not write");
+    expect(explainInstallFailure("npm error code ENOTFOUND")).toContain("does not reach its registry");
+    expect(explainInstallFailure("npm error code ENOSPC")).toContain("disk is full");
+    expect(explainInstallFailure("npm error code EACCES")).toContain("may not write");
   });
 });
 

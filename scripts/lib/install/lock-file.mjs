@@ -19,23 +19,6 @@ function resolvePackageFolder(packages, location, name) {
   }
 }
 
-/** A lock file for one package and its dependencies, with the versions of the complete one. An alias gets its real name. */
-export function extractLock({ packages, lockfileVersion }, name) {
-  const wanted = new Set([`node_modules/${name}`]);
-  for (const folder of wanted)
-    for (const needed of Object.keys(packages[folder].dependencies ?? {})) {
-      const neededFolder = resolvePackageFolder(packages, folder, needed);
-      if (neededFolder !== null) wanted.add(neededFolder);
-    }
-  const { name: realName = name, version } = packages[`node_modules/${name}`];
-  const entries = [...wanted].map((folder) => {
-    const { dev: _, ...entry } = packages[folder];
-    return [folder.replace(new RegExp(`^node_modules/${name}(?=/|$)`), `node_modules/${realName}`), entry];
-  });
-  const root = { dependencies: { [realName]: version } };
-  return { lockfileVersion, requires: true, packages: { "": root, ...Object.fromEntries(entries) } };
-}
-
 /** Every optional dependency that the lock file doesn't name, as `{ name, version, by }`. */
 export function listMissingOptionals(lock) {
   return Object.entries(lock.packages).flatMap(([folder, entry]) =>

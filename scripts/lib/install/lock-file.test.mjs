@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { toRepoPath } from "../paths.mjs";
-import { completeLock, extractLock, listMissingOptionals } from "./lock-file.mjs";
+import { completeLock, listMissingOptionals } from "./lock-file.mjs";
 
 describe("package-lock.json", () => {
   it("lists every optional package, so that `npm ci` works on each platform (else: node scripts/lock.mjs)", () => {
@@ -57,35 +57,5 @@ describe("completing a lock file", () => {
       },
     };
     expect(listMissingOptionals(nested)).toEqual([]);
-  });
-});
-
-it("a lock file for one package contains its dependencies, from where Node would find them", () => {
-  const packages = {
-    "": { devDependencies: { driver: "1.0.0", other: "1.0.0" } },
-    "node_modules/driver": { version: "1.0.0", dev: true, dependencies: { tool: "^2.0.0" } },
-    "node_modules/driver/node_modules/tool": { version: "2.1.0", dev: true, dependencies: { part: "*" } },
-    "node_modules/other": { version: "1.0.0", dev: true },
-    "node_modules/part": { version: "3.0.0", dev: true },
-    "node_modules/tool": { version: "1.0.0", dev: true },
-  };
-  expect(extractLock({ lockfileVersion: 3, packages }, "driver").packages).toEqual({
-    "": { dependencies: { driver: "1.0.0" } },
-    "node_modules/driver": { version: "1.0.0", dependencies: { tool: "^2.0.0" } },
-    "node_modules/driver/node_modules/tool": { version: "2.1.0", dependencies: { part: "*" } },
-    "node_modules/part": { version: "3.0.0" },
-  });
-});
-
-it("the lock file of an aliased package has its real name", () => {
-  const driver = { name: "driver", version: "1.0.0", dependencies: { tool: "*" } };
-  const packages = {
-    "node_modules/driver-1": driver,
-    "node_modules/driver-1/node_modules/tool": { version: "2.1.0" },
-  };
-  expect(extractLock({ lockfileVersion: 3, packages }, "driver-1").packages).toEqual({
-    "": { dependencies: { driver: "1.0.0" } },
-    "node_modules/driver": driver,
-    "node_modules/driver/node_modules/tool": { version: "2.1.0" },
   });
 });

@@ -1,8 +1,5 @@
-import { pathOfProgram } from "../../../testing/programs/find-program.mjs";
 import { ensureBuilt } from "../../build.mjs";
-import { addFallbacks } from "../../package/fallback-drivers.mjs";
-import { ensurePackages } from "../install/bootstrap.mjs";
-import { codeFolders, repoRoot, toRepoPath } from "../paths.mjs";
+import { codeFolders, toRepoPath } from "../paths.mjs";
 import { runCheckCommands } from "./check-commands.mjs";
 import { createPassedResult } from "./test-reports.mjs";
 import { runBrowserTests, runVitest } from "./test-steps.mjs";
@@ -10,13 +7,13 @@ import { runBrowserTests, runVitest } from "./test-steps.mjs";
 const getToolPath = (...parts) => toRepoPath("node_modules", ...parts);
 
 /** A check of the sources, which counts as one test. */
-function defineSourceCheck(id, name, commands, after = []) {
+function defineSourceCheck(id, name, commands) {
   const run = (_, { environment }, step) =>
     runCheckCommands(name, commands, {
       env: environment,
       onLine: (line) => line.trim() !== "" && step.detail(line),
     });
-  return { id, name, after, run };
+  return { id, name, run };
 }
 
 /** @param {string[]} projects of vitest.config.ts */
@@ -35,10 +32,8 @@ const biome = [
   "--diagnostic-level=error",
   ".",
 ];
-/**
- * The native compiler reports the same errors with a sixth of the work, especially with a single thread on two cores.
- */
-const tsc = [getToolPath("typescript-native/bin/tsc"), "--noEmit", "--singleThreaded"];
+/** On two cores, a single thread needs much less processor time. */
+const tsc = [getToolPath("typescript/bin/tsc"), "--noEmit", "--singleThreaded"];
 /** knip exits right after its busiest work, and Node can deadlock if V8 is still optimizing in the background then. */
 const knip = ["--no-concurrent-recompilation", getToolPath("knip/bin/knip.js"), "--no-progress"];
 
@@ -50,31 +45,13 @@ const knip = ["--no-concurrent-recompilation", getToolPath("knip/bin/knip.js"), 
  */
 export const checks = [
   {
-    id: "packages",
-    name: "packages",
-    run: async () => {
-      await ensurePackages();
-      return createPassedResult();
-    },
-  },
-  {
-    id: "drivers",
-    name: "drivers for the package",
-    after: ["packages"],
-    run: async () => {
-      await addFallbacks(repoRoot);
-      return createPassedResult();
-    },
-  },
-  {
     id: "quick",
     name: "guards and main job",
-    after: ["packages"],
     programs: ["consul"],
     hasFiles: true,
     run: createVitestRun("quick"),
   },
-  { id: "unit", name: "unit", after: ["packages"], hasFiles: true, run: createVitestRun("unit") },
+  { id: "unit", name: "unit", hasFiles: true, run: createVitestRun("unit") },
   // tsc needs the generated types of the routes.
   defineSourceCheck("types", "types", [
     [getToolPath("next/dist/bin/next"), "typegen"],
@@ -88,23 +65,20 @@ export const checks = [
   {
     id: "wording",
     name: "plain words",
-    after: ["packages"],
     // Loaded later, because it needs TypeScript, which a new clone doesn't have yet.
     run: async (name) => (await import("../checks/plain-words.mjs")).checkWording(name),
   },
   defineSourceCheck("dead-code", "dead code", [knip]),
-  defineSourceCheck("migrations", "SQLite migrations", checkMigrations("sqlite"), ["packages"]),
+  defineSourceCheck("migrations", "SQLite migrations", checkMigrations("sqlite")),
   {
-    ...defineSourceCheck("postgresql-migrations", "PostgreSQL migrations", checkMigrations("postgresql"), [
-      "packages",
-    ]),
+    ...defineSourceCheck("postgresql-migrations", "PostgreSQL migrations", checkMigrations("postgresql")),
     programs: ["postgresql"],
   },
   {
     id: "build",
     name: "build",
     // Next also generates the types of the routes in the same folder.
-    after: ["packages", "drivers", "types"],
+    after: ["types"],
     run: async () => {
       await ensureBuilt();
       return createPassedResult();
@@ -113,42 +87,29 @@ export const checks = [
   {
     id: "integration",
     name: "integration",
-    after: ["drivers", "build"],
-    programs: ["consul", "postgresql", ...s3, "azurite", "age", "promtool", "systemd", "node"],
+    after: ["build"],
+    programs: ["consul", "postgresql", ...s3, "azurite", "age", "promtool", "systemd"],
     hasFiles: true,
     run: createVitestRun("integration", "quick", "built"),
   },
   {
     id: "e2e",
     name: "end to end",
-    after: ["drivers", "build"],
-    programs: ["consul", "chromium", "nginx", "node", ...s3],
+    after: ["build"],
+    programs: ["consul", "chromium", "nginx", ...s3],
     hasFiles: true,
     run: runBrowserTests,
   },
   {
     id: "postgresql",
     name: "on PostgreSQL",
-    after: ["packages"],
     programs: ["consul", "postgresql", ...s3],
     hasFiles: true,
     run: createVitestRun("postgresql"),
   },
   {
-    id: "other-driver",
-    name: "on the other SQLite driver",
-    after: ["drivers"],
-    programs: ["consul", "node"],
-    hasFiles: true,
-    run: async (name, context, step) => {
-      await addFallbacks(repoRoot);
-      return runVitest(name, ["other-driver"], context, step, await pathOfProgram("node"));
-    },
-  },
-  {
     id: "long",
     name: "long tests",
-    after: ["packages"],
     programs: ["consul", "postgresql", ...s3],
     hasFiles: true,
     run: createVitestRun("long", "long-postgresql"),
@@ -156,7 +117,6 @@ export const checks = [
   {
     id: "long-e2e",
     name: "long browser tests",
-    after: ["drivers"],
     programs: ["consul", "chromium"],
     run: (name, context, step) => runBrowserTests(name, { ...context, filters: ["--grep=@long"] }, step),
   },

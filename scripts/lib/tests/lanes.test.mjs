@@ -25,7 +25,7 @@ it("a step that waits for another one leaves its lane to a later step", async ()
 });
 
 it("a step doesn't wait for one that wasn't chosen", async () => {
-  expect(await runInLanes([{ id: "unit", after: ["packages"] }], 2, async ({ id }) => id)).toEqual(["unit"]);
+  expect(await runInLanes([{ id: "unit", after: ["build"] }], 2, async ({ id }) => id)).toEqual(["unit"]);
 });
 
 it("steps that wait for each other fail instead of hanging", async () => {

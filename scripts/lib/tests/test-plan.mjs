@@ -1,14 +1,14 @@
 import { ScriptError } from "../script-error.mjs";
 
 const sourceSteps = ["unit", "types", "lint", "architecture", "wording", "dead-code", "migrations"];
-const slowSteps = ["postgresql-migrations", "build", "integration", "e2e", "postgresql", "other-driver"];
+const slowSteps = ["postgresql-migrations", "build", "integration", "e2e", "postgresql"];
 
 /** The steps of each option of `npm test`. The step `integration` includes the files of `quick`. */
 const runs = new Map([
-  [undefined, ["packages", "quick", ...sourceSteps]],
-  ["--all", ["packages", "drivers", ...sourceSteps, ...slowSteps]],
-  ["--long", ["packages", "drivers", "long", "long-e2e"]],
-  ["--fast", ["packages", ...sourceSteps]],
+  [undefined, ["quick", ...sourceSteps]],
+  ["--all", [...sourceSteps, ...slowSteps]],
+  ["--long", ["long", "long-e2e"]],
+  ["--fast", [...sourceSteps]],
 ]);
 
 export const whatAllAdds =

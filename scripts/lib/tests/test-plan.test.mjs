@@ -17,10 +17,8 @@ it("--all and --long only leave out the step that the integration tests include"
 it("a later part has all steps with test files and the build, and no check of the sources", () => {
   const idsOf = (...args) => planTests(args, checks).chosen.map(({ id }) => id);
   expect(idsOf("--all", "1/5")).toEqual(idsOf("--all"));
-  expect(idsOf("--all", "2/5").join(" ")).toBe(
-    "packages drivers unit build integration e2e postgresql other-driver",
-  );
-  expect(idsOf("--long", "2/2")).toEqual(["packages", "long"]);
+  expect(idsOf("--all", "2/5").join(" ")).toBe("unit build integration e2e postgresql");
+  expect(idsOf("--long", "2/2")).toEqual(["long"]);
 });
 
 it.each([1, 2, 5, 9])("each file is in exactly one of %i parts", (count) => {

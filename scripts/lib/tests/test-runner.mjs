@@ -11,13 +11,13 @@ export const silenceMsMax = 10 * 60_000;
  * Runs a test runner until it ends or until no test has finished for too long.
  *
  * @param {string[]} args for Node
- * @param {{ node?: string, env?: Record<string, string>, onProgress: (line: string) => void, onFailed: (line: string) => void }} options
+ * @param {{ env?: Record<string, string>, onProgress: (line: string) => void, onFailed: (line: string) => void }} options
  * @returns {Promise<{ code: number | null, output: string, hung: string | null }>} `hung`: why it was ended, or null
  */
-export async function runTestRunner(args, { node = process.execPath, env, onProgress, onFailed }) {
+export async function runTestRunner(args, { env, onProgress, onFailed }) {
   /** @type {string | null} */
   let hung = null;
-  const runner = start(node, args, {
+  const runner = start(process.execPath, args, {
     env,
     onLine: (line) => {
       if (isFilesLeftLine(line)) onProgress(line);

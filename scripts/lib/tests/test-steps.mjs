@@ -22,11 +22,10 @@ function readReport(file) {
 }
 
 /** Runs a test runner that leaves a JSON report; failures show at once, and the step says how many files are left. */
-async function runTests({ file, node, args, env }, step) {
+async function runTests({ file, args, env }, step) {
   mkdirSync(resultFolder, { recursive: true });
   rmSync(file, { force: true });
   const ended = await runTestRunner(args, {
-    node,
     env,
     onProgress: (line) => step.detail(line),
     onFailed: (line) => say(`  ${line.trim()}`),
@@ -40,17 +39,11 @@ async function runTests({ file, node, args, env }, step) {
 }
 
 /** @param {string[]} projects of vitest.config.ts */
-export async function runVitest(
-  name,
-  projects,
-  { environment, filters, part },
-  step,
-  node = process.execPath,
-) {
+export async function runVitest(name, projects, { environment, filters, part }, step) {
   function run(reportName, chosenProjects, selection) {
     const file = toRepoPath("test-results", `${reportName}.json`);
     const args = [
-      ...(node === process.execPath ? nodeFlags : []),
+      ...nodeFlags,
       toRepoPath("node_modules/vitest/vitest.mjs"),
       "run",
       ...chosenProjects.map((project) => `--project=${project}`),
@@ -61,7 +54,7 @@ export async function runVitest(
       `--outputFile.json=${file}`,
       ...selection,
     ];
-    return runTests({ file, node, args, env: environment }, step);
+    return runTests({ file, args, env: environment }, step);
   }
   const repeat = (repeatable, file) => run(`${projects[0]}-repeat`, repeatable, [file]);
 
@@ -86,7 +79,7 @@ export async function runBrowserTests(name, { environment, filters, part }, step
     filters.length > 0 ? filters : ["--grep-invert=@long", ...(part ? listBrowserFiles(part) : [])];
   const args = [...nodeFlags, toRepoPath("node_modules/@playwright/test/cli.js"), "test", ...selection];
   const file = toRepoPath("test-results", "e2e.json");
-  const ended = await runTests({ file, node: process.execPath, args, env: environment }, step);
+  const ended = await runTests({ file, args, env: environment }, step);
   return {
     ...judgeRun(name, readPlaywrightReport(ended.report), ended),
     times: listPlaywrightTimes(ended.report),

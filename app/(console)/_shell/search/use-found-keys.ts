@@ -4,7 +4,6 @@ import { apiPagesQuery } from "#app/_client/requests/api-query.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { FoundKeys } from "#core/inspect/changes/contract.ts";
 import { createKeyHitComparator } from "#core/inspect/changes/names.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
@@ -35,7 +34,7 @@ export function useFoundKeys(words: string, datacenters: readonly DatacenterHeal
   }, [goesOn, isFetching, fetchNextPage, data]);
   const matchingKeys = useMemo(() => {
     // A key that was deleted twice can be on two pages. The first has its latest deletion.
-    const byKey = groupBy(
+    const byKey = Map.groupBy(
       data?.pages.flatMap(({ rows }) => rows) ?? [],
       (row) => `${toScopeKey(row)} ${row.keyId}`,
     );

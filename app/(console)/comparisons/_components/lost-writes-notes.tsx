@@ -2,7 +2,6 @@ import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import strip from "#app/_ui/layout/cli-strip.module.css";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DifferenceList, ReturnedRecords } from "#core/restore/differences/contract.ts";
 import { describeLeftOutWrites } from "../_lib/left-out-writes.ts";
@@ -92,7 +91,7 @@ function RecordsToCheck({ tokens, others, unnamedCount }: ReturnedRecords) {
           ACL token {label}, AccessorID <code>{accessorId}</code>
         </p>
       ))}
-      {[...groupBy(others, ({ kind }) => getRecordKindLabels(kind, "").title)].map(([title, records]) => (
+      {[...Map.groupBy(others, ({ kind }) => getRecordKindLabels(kind, "").title)].map(([title, records]) => (
         <p key={title}>
           {title}: {records.map(({ label }) => label).join(", ")}
         </p>

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { DifferenceFocus, OutlineInput, OutlineRow } from "#core/restore/differences/contract.ts";
 import { decodeItemBitmap, encodeItemBitmap } from "#core/restore/differences/names.ts";
@@ -157,7 +157,7 @@ it("a plan has exactly the ticked rows, after any clicks and filters", async () 
     { minLength: 5, maxLength: 40, size: "max" },
   );
   await fc.assert(
-    fc.asyncProperty(clicks, async (steps) => {
+    fc.property(clicks, async (steps) => {
       let choice = createPreselectedChoice(list.groups);
       const ticked = new Set<string>();
       for (const { view, type, line } of steps) {

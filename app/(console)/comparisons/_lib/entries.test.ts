@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { OutlineFolder } from "#core/restore/differences/contract.ts";
 import { listEntryItemIds, toDifferenceEntries } from "./entries.ts";
@@ -104,11 +104,11 @@ it("rows leave out the folders that their folder's line shows", () => {
   ]);
 });
 
-it("two different keys never look the same", () => {
+it("two different keys never look the same", async () => {
   const part = fc.constantFrom("a".repeat(40), "a", "b", "/", "loadbalancer/servers/");
   const label = fc.array(part, { minLength: 1 }).map((parts) => parts.join(""));
   // Names that aren't valid UTF-8 can even have the same text.
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(label, { minLength: 2, maxLength: 60, size: "max" }), (labels) => {
       expect(new Set(listVisibleNames(labels, "traefik/").slice(1)).size).toBe(labels.length);
     }),

@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { findCommonFolder, getDeepestFolder, getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import type { OutlineFolder, OutlineRow } from "#core/restore/differences/contract.ts";
 import { countSelectedItems, type DifferenceChoice, listMatchingItemIds } from "./difference-choice.ts";
@@ -46,7 +45,7 @@ function toListedFolder(parts: readonly OutlineFolder[]): ListedFolder {
  * @param parentPath the folder that has all of them
  */
 export function arrangeFolders(folders: readonly OutlineFolder[], parentPath = ""): ListedFolder[] {
-  const byNextLevel = groupBy(
+  const byNextLevel = Map.groupBy(
     folders,
     ({ kind, title, path = "" }) => getTopFolder(path.slice(parentPath.length)) || `${kind} ${title}`,
   );

@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { describeDifferenceFolder, describeDifferenceRow } from "./difference-text.ts";
 import type { DifferenceListEntry } from "./entries.ts";
 import { findLineTag, formatLineName, type LineName } from "./line-text.ts";
@@ -40,7 +39,7 @@ export function fitLineNames(
 ): Map<string, LineName> {
   const names = new Map<string, LineName>();
   const lines = entries.map((entry) => toNamedLine(entry, widthPx)).filter((line) => line !== null);
-  for (const siblings of groupBy(lines, ({ context }) => context).values()) {
+  for (const siblings of Map.groupBy(lines, ({ context }) => context).values()) {
     const texts = shortenNames(siblings);
     const numbersByText = new Map<string, Map<string, number>>();
     for (const [position, { id, owner }] of siblings.entries()) {

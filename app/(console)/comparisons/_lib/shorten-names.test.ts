@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { shortenNames } from "./shorten-names.ts";
 
@@ -50,14 +50,14 @@ it("keeps both ends of paths that differ there", () => {
   `);
 });
 
-it("a name never needs more columns than it has, and is never cut inside a letter", () => {
+it("a name never needs more columns than it has, and is never cut inside a letter", async () => {
   const name = fc.string({
     unit: fc.constantFrom("a", "b", "/", "-", "ö", "界", "😀"),
     minLength: 1,
     maxLength: 80,
     size: "max",
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(name), fc.integer({ min: 14, max: 40 }), (texts, columns) => {
       for (const text of shorten(texts, columns)) {
         expect([...text.replace(/[界😀]/gu, "xx")].length).toBeLessThanOrEqual(columns);

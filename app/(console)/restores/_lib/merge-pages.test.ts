@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { mergePagesNewestFirst } from "./merge-pages.ts";
 
@@ -10,8 +10,8 @@ function pageOf(ids: readonly string[], cursor: string) {
   return { rows, nextCursor: left.length > pageSize ? (rows.at(-1)?.id ?? null) : null };
 }
 
-it("paging through two merged lists shows every row once, newest first", () => {
-  fc.assert(
+it("paging through two merged lists shows every row once, newest first", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.boolean(), { maxLength: 30, size: "max" }), (isFull) => {
       const ids = isFull.map((_, index) => String(98 - index));
       const lists = [true, false].map((kind) => ids.filter((_, index) => isFull[index] === kind));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { planRetention, type RetentionCandidate, type RetentionRules } from "#core/backup/retention/index.ts";
 import { noRules } from "#core/backup/retention/names.ts";
@@ -99,8 +99,8 @@ const history = fc.array(
   { minLength: 1, maxLength: 80 },
 );
 
-it("every copy in the plan exists, and no lock lasts longer than the plan by more than its initial period", () => {
-  fc.assert(
+it("every copy in the plan exists, and no lock lasts longer than the plan by more than its initial period", async () => {
+  await fc.assert(
     fc.property(someRules, history, (rules, steps) => {
       let atMs = Date.parse("2026-01-01T00:07:00Z");
       const taken: RetentionCandidate[] = [];

@@ -34,7 +34,7 @@ export function createFoundFileStore({ prisma, dialect }: Database) {
     readKnownObjectsByCopyIds,
     /** The known objects in a destination, except for some IDs. */
     async *listKnownObjects(destinationId: string, except: ReadonlySet<string>): AsyncGenerator<KnownObject> {
-      for (let after = ""; ; ) {
+      for (let after = ""; ;) {
         // IDs begin with the destination's, so this reads a range of the primary key.
         const id = { gt: after || `${destinationId}/`, lt: `${destinationId}0` };
         const rows = await prisma.copy.findMany({

@@ -148,9 +148,6 @@ export function parseRetainedCopies(json: string, { clusterId, datacenter }: Dat
       leftSeenAt: parseTimeMs(endValues[1]),
       lockedUntil: parseTimeMs(endValues[2]),
       nextTryAt: parseTimeMs(endValues[3]),
-      // Node 20 needs many times as long to add fields to a copy of an object as to replace them.
-      nowByItsClock: undefined,
-      clockSetBacks: undefined,
     }),
   );
 }

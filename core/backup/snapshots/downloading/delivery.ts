@@ -62,7 +62,7 @@ export function createClientDelivery() {
 
     /** All bytes in order, for the client. @throws AppError before the last bytes if the snapshot failed. */
     async *readPieces(): AsyncGenerator<Buffer> {
-      for (let at = 0; ; ) {
+      for (let at = 0; ;) {
         if (failure !== null) throw failure;
         if (isClosed) throw createClientGoneError();
         const end = isVerified ? allBytes : allBytes - heldBackBytes;
@@ -103,7 +103,7 @@ export function createClientDelivery() {
     },
     /** Reads the part of the archive that is in the file. */
     async *readStored(): AsyncGenerator<Buffer> {
-      for (let at = 0; at < fileBytes; ) {
+      for (let at = 0; at < fileBytes;) {
         const piece = await readFile(at, fileBytes);
         at += piece.length;
         yield piece;

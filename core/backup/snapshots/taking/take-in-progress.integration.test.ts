@@ -259,7 +259,7 @@ describe("a clock set back by an hour during a snapshot", () => {
     const times = all.map((row) => Date.parse(row.takenAt));
     expect(times).toEqual([...times].sort((a, b) => b - a));
     const paged: string[] = [];
-    for (let cursor: string | undefined; ; ) {
+    for (let cursor: string | undefined; ;) {
       const page = await snapkeep.execute("snapshots.list", { limit: 2, ...(cursor ? { cursor } : {}) });
       paged.push(...page.rows.map((row) => row.id));
       if (page.nextCursor === null) break;

@@ -1,6 +1,5 @@
 // Counts changed keys in the groups by which the timeline tells background writes. Names have one character for each
 // byte (latin1), because a key needn't be valid UTF-8.
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { findCommonFolder, getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
 import type { ChangeType, KeyGroupScope, PackedKeyGroups } from "./contract.ts";
 import type { OldKeys } from "./old-keys.ts";
@@ -23,13 +22,15 @@ const splitIntoSingleKeys = ({ firstKeys, ...group }: TalliedGroup): KeyGroup[] 
     : [group];
 
 const packGroups = (groups: readonly KeyGroup[]): PackedKeyGroups =>
-  [...groupBy(groups, ({ change, scope, count }) => `${change} ${scope} ${count}`).values()].map((alike) => {
-    const { change = "changed", scope = "key", count = 0 } = alike[0] ?? {};
-    const names = alike.map(({ name, shared }): string | [string, string] =>
-      shared === name ? name : [name, shared.slice(name.length)],
-    );
-    return [change, scope, count, names];
-  });
+  [...Map.groupBy(groups, ({ change, scope, count }) => `${change} ${scope} ${count}`).values()].map(
+    (alike) => {
+      const { change = "changed", scope = "key", count = 0 } = alike[0] ?? {};
+      const names = alike.map(({ name, shared }): string | [string, string] =>
+        shared === name ? name : [name, shared.slice(name.length)],
+      );
+      return [change, scope, count, names];
+    },
+  );
 
 export function createGroupTally({ isOld, findHomeFolder }: OldKeys) {
   const groups = new Map<string, TalliedGroup>();

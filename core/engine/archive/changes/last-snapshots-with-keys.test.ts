@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   createTestIndexSource,
@@ -45,7 +45,7 @@ const name = fc
 it("counts every key that any snapshot had and the latest lacks, once", async () => {
   const states = fc.array(fc.uniqueArray(name, { maxLength: 40 }), { minLength: 2, maxLength: 5 });
   await fc.assert(
-    fc.asyncProperty(states, async (all) => {
+    fc.property(states, async (all) => {
       const { keyPaths, isWhole } = await missingIn(
         all.map((names, at) => Object.fromEntries(names.map((one) => [one, at]))),
       );

@@ -67,7 +67,7 @@ export function readArchiveIntoSink(
 
   const feedArchiveToVerifier = async (): Promise<VerifyReport> => {
     for await (const chunk of source) {
-      for (let at = 0; at < chunk.length; ) {
+      for (let at = 0; at < chunk.length;) {
         await flow.until(() => !sink.full());
         signal.throwIfAborted();
         const piece = chunk.subarray(at, at + pace.pieceBytes());

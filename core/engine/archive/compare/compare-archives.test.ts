@@ -3,7 +3,7 @@ import { createReadStream } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeMsgpack, kvsEntry, type MsgpackValue, writeArchive } from "#testing/data/archive-writer.ts";
 import { type CompareArchivesOptions, compareArchives } from "./compare-archives.ts";
@@ -340,7 +340,7 @@ describe("compareArchives", () => {
         .map(([key, { value, index }]) => kv(key, value, index))
         .sort((a, b) => Buffer.compare(keyOf(a), keyOf(b)));
     await fc.assert(
-      fc.asyncProperty(keys, keys, fc.integer({ min: 1, max: 400 }), async (a, b, pieceBytes) => {
+      fc.property(keys, keys, fc.integer({ min: 1, max: 400 }), async (a, b, pieceBytes) => {
         const archives = [a, b].map((map) => inPieces(writeArchive({ records: sorted(map) }), pieceBytes));
         const [first = inPieces(Buffer.alloc(0), 1), second = first] = archives;
         const { summary } = await compareArchives(first, second);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { DecodedFieldValue, RecordFields } from "../records/visitor.ts";
 import { toCanonicalRecord } from "./canonical.ts";
@@ -34,8 +34,8 @@ function turned(from: DecodedFieldValue): DecodedFieldValue {
 }
 
 describe("diffFields", () => {
-  it("finds a difference exactly where the comparison finds one, churn or not", () => {
-    fc.assert(
+  it("finds a difference exactly where the comparison finds one, churn or not", async () => {
+    await fc.assert(
       fc.property(fields, fields, (before, after) => {
         const found = diffRecordFields(before, after);
         const [a, b] = [toCanonicalRecord(before, {}), toCanonicalRecord(after, {})];
@@ -45,7 +45,7 @@ describe("diffFields", () => {
     );
   });
 
-  it("attributes the same differences to Consul as the comparison does, for any names", () => {
+  it("attributes the same differences to Consul as the comparison does, for any names", async () => {
     const names = [
       "Service",
       "TaggedAddresses",
@@ -69,7 +69,7 @@ describe("diffFields", () => {
       { kind: "service", identity: "n/s" } as const,
       { kind: "config-entry", identity: "proxy-defaults/global" } as const,
     );
-    fc.assert(
+    await fc.assert(
       fc.property(some, some, owners, (before, after, owner) => {
         const [a, b] = [toCanonicalRecord(before, owner), toCanonicalRecord(after, owner)];
         const isSomebodys = diffRecordFields(before, after, owner).some(({ churn }) => !churn);
@@ -79,8 +79,8 @@ describe("diffFields", () => {
     );
   });
 
-  it("ignores the order of maps", () => {
-    fc.assert(
+  it("ignores the order of maps", async () => {
+    await fc.assert(
       fc.property(fields, (before) => {
         expect(diffRecordFields(before, turned(before) as RecordFields)).toEqual([]);
         expect(toCanonicalRecord(turned(before) as RecordFields, {})).toEqual(toCanonicalRecord(before, {}));

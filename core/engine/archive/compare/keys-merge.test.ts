@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { VerifyReport } from "../contract.ts";
 import type { KvRecord, RecordVisitor } from "../records/visitor.ts";
@@ -172,7 +172,7 @@ const batch = fc.integer({ min: 1, max: 7 });
 describe("the keys of two archives", () => {
   it("give the same differences as comparing two maps, for any batch size", async () => {
     await fc.assert(
-      fc.asyncProperty(keys.map(inOrder), keys.map(inOrder), batch, batch, async (a, b, sizeA, sizeB) => {
+      fc.property(keys.map(inOrder), keys.map(inOrder), batch, batch, async (a, b, sizeA, sizeB) => {
         const { result, told } = await compareKeysOf(archiveOf(a, sizeA), archiveOf(b, sizeB));
         expect(toTold(told)).toEqual(expected(a, b));
         expect(result.outcome).toBe("compared");
@@ -187,7 +187,7 @@ describe("the keys of two archives", () => {
 
   it("are compared with maps if they aren't sorted", async () => {
     await fc.assert(
-      fc.asyncProperty(keys, keys, batch, batch, async (a, b, sizeA, sizeB) => {
+      fc.property(keys, keys, batch, batch, async (a, b, sizeA, sizeB) => {
         const { result, told } = await compareKeysOf(archiveOf(a, sizeA), archiveOf(b, sizeB));
         expect(toTold(told)).toEqual(expected(a, b));
         expect(result.outcome).toBe("compared");

@@ -31,12 +31,7 @@ export function createKeysMerge(
   handleKey: TakeKey,
   onTaken: () => void,
 ): KeysMerge {
-  let settle: (merged: boolean) => void = () => {};
-  let fail: (error: unknown) => void = () => {};
-  const done = new Promise<boolean>((resolve, reject) => {
-    settle = resolve;
-    fail = reject;
-  });
+  const { promise: done, resolve: settle, reject: fail } = Promise.withResolvers<boolean>();
   let busy = false;
 
   /** Returns a promise if the caller must wait. */

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { encodeMsgpack, type MsgpackValue } from "#testing/data/archive-writer.ts";
 import { decodeNonKvRecord } from "../records/decode-other.ts";
@@ -22,7 +22,7 @@ function compare(arrivals: readonly Arrival[], { decodesAll = false } = {}) {
   return { findings, decoded };
 }
 
-it("finds the same as if it decoded every record, in whatever order they arrive", () => {
+it("finds the same as if it decoded every record, in whatever order they arrive", async () => {
   const metadata = fc.constantFrom({ a: "1", b: "2" }, { b: "2", a: "1" }, { a: "2", b: "1" });
   const raw = fc
     .tuple(fc.constantFrom("a", "b"), metadata, fc.constantFrom(0, 0, 120))
@@ -31,7 +31,7 @@ it("finds the same as if it decoded every record, in whatever order they arrive"
   const property = fc.property(arrivals, (all) => {
     expect(compare(all).findings).toEqual(compare(all, { decodesAll: true }).findings);
   });
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
 });
 
 it("decodes one record of each pair, and both only after a gap", () => {

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { encodeMsgpack, type MsgpackValue } from "#testing/data/archive-writer.ts";
 import { pairs } from "#testing/data/record-samples.ts";
@@ -12,16 +12,16 @@ const isSame = (a: MsgpackValue, b: MsgpackValue) =>
 /** Values of one length, so that they differ only in their order or content. */
 const mapOf = (values: fc.Arbitrary<MsgpackValue>, keys: string[]) =>
   fc
-    .tuple(fc.shuffledSubarray(keys, { minLength: keys.length }), fc.infiniteStream(values))
-    .map(([shuffled, next]) => Object.fromEntries(shuffled.map((key) => [key, next.next().value])));
+    .tuple(fc.shuffledSubarray(keys, { minLength: keys.length }), fc.iterator(values))
+    .map(([shuffled, next]) => Object.fromEntries(shuffled.map((key) => [key, next.next().value ?? null])));
 
-it("recognizes a value whose maps are in any order, and no other", () => {
+it("recognizes a value whose maps are in any order, and no other", async () => {
   const leaf = fc.oneof(
     { arbitrary: fc.constant("x"), weight: 100 },
     { arbitrary: fc.constant("y"), weight: 1 },
   );
   const value = mapOf(fc.tuple(mapOf(leaf, [..."abcdefghijklmnopq"]), leaf), ["a", "b", "long".repeat(10)]);
-  fc.assert(fc.property(value, value, (a, b) => isSame(a, b) === isDeepStrictEqual(a, b)));
+  await fc.assert(fc.property(value, value, (a, b) => isSame(a, b) === isDeepStrictEqual(a, b)));
 });
 
 const repeated = (...values: number[]) => pairs(values.map((value) => ["a", value]));

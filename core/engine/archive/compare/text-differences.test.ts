@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { toPrettyJson } from "./json-text.ts";
 import {
@@ -36,11 +36,11 @@ function sideOf(diff: TextDiffResult, side: "before" | "after"): string {
 }
 
 describe("diffTexts", () => {
-  it("contains both texts completely", () => {
+  it("contains both texts completely", async () => {
     const text = fc
       .array(fc.constantFrom("a", "b", "a b c", "", "\r", "x, y"), { maxLength: 12 })
       .chain((lines) => fc.constantFrom("", "\n").map((end) => lines.join("\n") + end));
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (before, after) => {
         const diff = diffTexts(before, after, { contextLines: 1_000 });
         if (before === after) {
@@ -131,7 +131,7 @@ describe("diffTexts", () => {
 });
 
 describe("toPrettyJson", () => {
-  it("keeps the content and sorts the names", () => {
+  it("keeps the content and sorts the names", async () => {
     const sorted = (value: unknown): unknown =>
       Array.isArray(value)
         ? value.map(sorted)
@@ -152,7 +152,7 @@ describe("toPrettyJson", () => {
         fc.dictionary(name, tie("value"), { maxKeys: 4, noNullPrototype: true }),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(value, fc.constantFrom(undefined, 1, "\t"), (json, space) => {
         expect(toPrettyJson(JSON.stringify(json, null, space))).toBe(JSON.stringify(sorted(json), null, 2));
       }),

@@ -86,7 +86,7 @@ export function inflateExactly(stored: Uint8Array, rawBytes: number, windowBits 
 }
 
 /**
- * Copies zlib's output, and frees the chunk that it was written to. On Node 24, a finished zlib call holds on to its chunk
+ * Copies zlib's output, and frees the chunk that it was written to. A finished zlib call can hold on to its chunk
  * until the next full garbage collection, so all blocks of an index would pile up. The copy is collected much sooner.
  */
 function copyAndFreeZlibChunk(output: Buffer, chunkSize: number): Buffer {

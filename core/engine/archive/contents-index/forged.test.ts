@@ -1,5 +1,5 @@
 import { deflateRawSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ContentsIndexError } from "./errors.ts";
 import { createTestIndexSource, createTestKvRecord, createTestRecord, makeIndex } from "./index-for-tests.ts";
@@ -53,7 +53,7 @@ describe("a forged index", () => {
   it("with a changed directory gives an answer or a typed error", async () => {
     const { raw, position } = await readTail(createTestIndexSource(whole));
     await fc.assert(
-      fc.asyncProperty(changes, async (list) => {
+      fc.property(changes, async (list) => {
         const tail = change(raw, list);
         const stored = deflateRawSync(tail);
         const footer = encodeFooter(position, stored, tail.length, true);
@@ -63,14 +63,14 @@ describe("a forged index", () => {
     );
   });
 
-  it("with a changed block gives an answer or a typed error", () => {
+  it("with a changed block gives an answer or a typed error", async () => {
     const encoder = new KvBlockEncoder();
     for (let i = 0; i < 200; i += 1) {
       const more = { flags: BigInt(i), session: i % 9 === 0 ? "sé" : "", offset: i * 3 };
       encoder.add(createTestKvRecord(`k/${String(i).padStart(4, "0")}`, more), i % 10 === 0 ? 4 : 5, i);
     }
     const raw = Buffer.from(encoder.finishBlockAndReset());
-    fc.assert(
+    await fc.assert(
       fc.property(changes, (list) => {
         try {
           const block = decodeKvBlock(change(raw, list), true);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ContentsQueryError } from "./errors.ts";
 import { parseGlob } from "./glob.ts";
@@ -9,10 +9,10 @@ const matches = (pattern: string, text: string) => {
 };
 
 describe("a glob", () => {
-  it("matches the same texts as the equivalent regular expression", () => {
+  it("matches the same texts as the equivalent regular expression", async () => {
     const piece = fc.constantFrom("*", "?", "a", "b", "/", "ü", "aa");
     const letters = fc.array(fc.constantFrom("a", "b", "/", "ü"), { maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 7 }), letters, (pieces, text) => {
         const source = pieces.map((one) => (one === "*" ? ".*" : one === "?" ? "." : one)).join("");
         const isPrefix = !source.includes(".");

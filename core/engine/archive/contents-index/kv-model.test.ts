@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { KvRecord } from "../records/visitor.ts";
 import type { KvChild } from "./contract.ts";
@@ -86,7 +86,7 @@ async function openModel(model: Model, isShuffled: boolean): Promise<ContentsInd
 describe("the keys of an index, against a naive model", () => {
   it("gives every child of every prefix exactly once, with exact totals, in byte order", async () => {
     await fc.assert(
-      fc.asyncProperty(sets, async ({ keys, prefix, limit, fill, isShuffled }) => {
+      fc.property(sets, async ({ keys, prefix, limit, fill, isShuffled }) => {
         const model = toModel(keys, fill);
         const index = await openModel(model, isShuffled);
         for (const asked of [prefix, new Uint8Array(), ...keys.slice(0, 3)]) {
@@ -109,7 +109,7 @@ describe("the keys of an index, against a naive model", () => {
 
   it("finds exactly the keys that are there, and scans from anywhere in byte order", async () => {
     await fc.assert(
-      fc.asyncProperty(sets, async ({ keys, prefix, fill, isShuffled }) => {
+      fc.property(sets, async ({ keys, prefix, fill, isShuffled }) => {
         const model = toModel(keys, fill);
         const index = await openModel(model, isShuffled);
         for (const asked of [prefix, ...keys.slice(0, 5)]) {
@@ -130,7 +130,7 @@ describe("the keys of an index, against a naive model", () => {
 
   it("pages a search so that every match comes exactly once, however small the budget", async () => {
     await fc.assert(
-      fc.asyncProperty(sets, fc.constantFrom(0, 1000), async (set, budgetMs) => {
+      fc.property(sets, fc.constantFrom(0, 1000), async (set, budgetMs) => {
         const model = toModel(set.keys, set.fill);
         const index = await openModel(model, set.isShuffled);
         const limit = set.limit * (set.fill > 0 ? 50 : 1);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { DecodedFieldValue } from "../records/visitor.ts";
 import { ContentsQueryError } from "./errors.ts";
@@ -32,8 +32,8 @@ const fieldValue = fc.letrec<{ value: DecodedFieldValue }>((tie) => ({
 })).value;
 
 describe("fields in an index", () => {
-  it("are read back unchanged, whatever they contain", () => {
-    fc.assert(
+  it("are read back unchanged, whatever they contain", async () => {
+    await fc.assert(
       fc.property(fieldValue, (value) => {
         const decoded = decodeFields(JSON.parse(encodeFieldsWithinLimit({ value })));
         expect(decoded).toEqual(nullObject({ value }));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeMsgpack, kvsEntry, type MsgpackValue } from "#testing/data/archive-writer.ts";
 import { recordSamples } from "#testing/data/record-samples.ts";
@@ -49,8 +49,8 @@ const { value: values } = fc.letrec<{ value: MsgpackValue }>((tie) => ({
 }));
 
 describe("encoded values", () => {
-  it("are decoded unchanged from a record of an unknown type", () => {
-    fc.assert(
+  it("are decoded unchanged from a record of an unknown type", async () => {
+    await fc.assert(
       fc.property(values, (value) => {
         const record = decodeStateRecord(Buffer.concat([Buffer.from([200]), encodeMsgpack({ of: value })]));
         if (isKvRecord(record)) {
@@ -62,7 +62,7 @@ describe("encoded values", () => {
     );
   });
 
-  it("are decoded unchanged from a KV record", () => {
+  it("are decoded unchanged from a KV record", async () => {
     const bytes = (maxLength: number) => fc.uint8Array({ maxLength }).map((array) => Buffer.from(array));
     const fields = fc.record({
       Key: bytes(600),
@@ -73,7 +73,7 @@ describe("encoded values", () => {
       ModifyIndex: fc.maxSafeNat(),
       Session: fc.uuid(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fields, (value) => {
         const record = decodeStateRecord(Buffer.concat([Buffer.from([2]), encodeMsgpack(value)]));
         if (!isKvRecord(record)) {

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the files refer to variables in this way.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { findSecrets } from "./find-secrets.ts";
 import { hasSecretPattern } from "./secret-shapes.ts";
@@ -111,8 +111,8 @@ const fragments = [
 ];
 const awkwardText = fc.array(fc.constantFrom(...fragments), { maxLength: 20 }).map((parts) => parts.join(""));
 
-it("the spans are in order, and neither empty nor inside a character", () => {
-  fc.assert(
+it("the spans are in order, and neither empty nor inside a character", async () => {
+  await fc.assert(
     fc.property(awkwardText, (text) => {
       const borders = findSecrets(text).flat();
       expect(borders).toEqual([...new Set(borders)].sort((a, b) => a - b));
@@ -123,7 +123,7 @@ it("the spans are in order, and neither empty nor inside a character", () => {
   );
 });
 
-it("masked JSON stays JSON", () => {
+it("masked JSON stays JSON", async () => {
   const { json } = fc.letrec<{ json: unknown }>((tie) => ({
     json: fc.oneof(
       { maxDepth: 3 },
@@ -133,7 +133,7 @@ it("masked JSON stays JSON", () => {
       tie("json").map((inner) => JSON.stringify(inner)),
     ),
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(json, fc.constantFrom(0, 2), (value, indent) => {
       expect(() => JSON.parse(mark(JSON.stringify([value], null, indent), () => "•"))).not.toThrow();
     }),
@@ -142,10 +142,10 @@ it("masked JSON stays JSON", () => {
 });
 
 describe("the format of a JSON web token", () => {
-  it("is found in the same texts as before, so indexes don't change", () => {
+  it("is found in the same texts as before, so indexes don't change", async () => {
     const releasedPattern = /\beyJ[\w-]{10,}\.eyJ[\w-]{10,}\.[\w-]{10,}/;
     const part = fc.constantFrom("eyJ0123456789", ".eyJ0123456789", ".0123456789", "eyJ", ".", "-", "x", " ");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part, { maxLength: 8 }), (parts) => {
         expect(hasSecretPattern(parts.join(""))).toBe(releasedPattern.test(parts.join("")));
       }),

@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   type DecodedFieldValue,
@@ -158,7 +158,7 @@ describe("the fields that are secrets", () => {
     expect(one).toEqual(two);
   });
 
-  it("leave no trace in the redacted record, in any position", () => {
+  it("leave no trace in the redacted record, in any position", async () => {
     const needle = "S3cretNeedle";
     const name = fc.constantFrom(
       "Token",
@@ -182,7 +182,7 @@ describe("the fields that are secrets", () => {
         }),
       ),
     })).value;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...recordKinds), value, (kind, nested) => {
         const redacted = redactFields(
           kind,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeMsgpack, type MsgpackValue } from "#testing/data/archive-writer.ts";
 import { ArchiveFormatError } from "../index.ts";
@@ -44,8 +44,8 @@ const { value: values } = fc.letrec<{ value: MsgpackValue }>((tie) => ({
 const records = fc.array(fc.record({ type: fc.nat(255), value: values }), { maxLength: 12 });
 
 describe("the record walker", () => {
-  it("finds every record of any values, however the bytes are split", () => {
-    fc.assert(
+  it("finds every record of any values, however the bytes are split", async () => {
+    await fc.assert(
       fc.property(records, fc.integer({ min: 1, max: 9 }), (list, pieceBytes) => {
         const encoded = list.map(({ type, value }) =>
           Buffer.concat([Buffer.from([type]), encodeMsgpack(value)]),
@@ -62,8 +62,8 @@ describe("the record walker", () => {
     );
   });
 
-  it("never accepts a truncated record", () => {
-    fc.assert(
+  it("never accepts a truncated record", async () => {
+    await fc.assert(
       fc.property(values, fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }), (value, part) => {
         const whole = Buffer.concat([Buffer.from([2]), encodeMsgpack(value)]);
         const cut = whole.subarray(0, Math.max(1, Math.floor(whole.length * part)));
@@ -73,8 +73,8 @@ describe("the record walker", () => {
     );
   });
 
-  it("reads or rejects any bytes without an internal error", () => {
-    fc.assert(
+  it("reads or rejects any bytes without an internal error", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const code = codeOf(() => walk(Buffer.from(bytes)));
         expect([undefined, "RECORD_TRUNCATED", "RECORD_INVALID"]).toContain(code);

@@ -7,10 +7,7 @@ import type { FactsJob } from "./messages.ts";
 export function startFactsJob({ sampleKeys, endsBeforeMs }: FactsJob): RunningThreadJob {
   const facts = createRestoreFactsCollector({ sampleKeys, endsBeforeMs });
   const verifier = createArchiveVerifier({ visitor: facts.visitor, values: true, freesOutput: true });
-  let finish: (result: Promise<ArchiveRestoreFacts>) => void = () => undefined;
-  const result = new Promise<ArchiveRestoreFacts>((resolve) => {
-    finish = resolve;
-  });
+  const { promise: result, resolve: finish } = Promise.withResolvers<ArchiveRestoreFacts>();
   return {
     write: (_source, bytes) => verifier.write(bytes),
     end: () => finish(verifier.end().then(facts.result)),

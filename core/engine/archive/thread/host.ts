@@ -32,7 +32,9 @@ export function openArchiveThread<Kind extends ThreadJob["kind"]>(
 ): ArchiveThread<ThreadResults[Kind]> {
   const { port, release } = assignJobToThread(job, (reason) => fail(reason));
   const sources = [createThreadSource(port, 0), createThreadSource(port, 1)] as const;
-  const outcome = createDeferred<ThreadResults[Kind]>();
+  const outcome = Promise.withResolvers<ThreadResults[Kind]>();
+  // Its rejection can stay unhandled.
+  outcome.promise.catch(() => undefined);
   const fail = (reason: unknown): void => {
     outcome.reject(reason);
     for (const source of sources) source.fail(reason);
@@ -99,16 +101,4 @@ function assignJobToThread(job: ThreadJob, onLost: (reason: unknown) => void) {
     else endThread(worker);
   };
   return { port, release };
-}
-
-/** A promise that is settled from outside. Its rejection can stay unhandled. */
-function createDeferred<T>() {
-  let resolve: (value: T) => void = () => undefined;
-  let reject: (reason: unknown) => void = () => undefined;
-  const promise = new Promise<T>((onResolved, onRejected) => {
-    resolve = onResolved;
-    reject = onRejected;
-  });
-  promise.catch(() => undefined);
-  return { promise, resolve, reject };
 }

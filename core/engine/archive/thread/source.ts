@@ -50,7 +50,7 @@ export function createThreadSource(port: MessagePort, source: number): HostedSou
 
   return {
     write: (chunk) => {
-      for (let at = 0; at < chunk.length; ) {
+      for (let at = 0; at < chunk.length;) {
         const part = chunk.subarray(at, at + blockBytes - filled);
         block.set(part, filled);
         filled += part.length;

@@ -31,10 +31,7 @@ export function startVerifyJob(
     ...(limits !== undefined && { limits }),
     ...(indexing !== null && { visitor: indexing.visitor }),
   });
-  let finish: (result: Promise<VerifyJobResult>) => void = () => undefined;
-  const result = new Promise<VerifyJobResult>((resolve) => {
-    finish = resolve;
-  });
+  const { promise: result, resolve: finish } = Promise.withResolvers<VerifyJobResult>();
   return {
     write: async (_source, bytes) => {
       await verifier.write(bytes);

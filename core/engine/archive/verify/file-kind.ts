@@ -77,7 +77,7 @@ function tryGunzip(start: Buffer): Buffer | null {
 function extractTarMembers(tar: Buffer): Buffer[] {
   const members: Buffer[] = [];
   try {
-    for (let at = 0; isTar(tar.subarray(at)); ) {
+    for (let at = 0; isTar(tar.subarray(at));) {
       const { bytes, kind } = decodeTarHeader(tar.subarray(at, at + tarBlockBytes), at);
       at += tarBlockBytes;
       if (kind === "file") members.push(tar.subarray(at, at + bytes));

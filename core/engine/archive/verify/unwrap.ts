@@ -86,7 +86,7 @@ function createReader(source: AsyncIterable<Buffer>) {
   }
 
   async function* take(bytes: number): AsyncGenerator<Buffer> {
-    for (let remainingBytes = bytes; remainingBytes > 0 && (await peek(1)).length > 0; ) {
+    for (let remainingBytes = bytes; remainingBytes > 0 && (await peek(1)).length > 0;) {
       const piece = ahead.subarray(0, Math.min(remainingBytes, ahead.length));
       ahead = ahead.subarray(piece.length);
       remainingBytes -= piece.length;

@@ -22,9 +22,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
   const refusalsByHost = new Map<string, Promise<string | null>>();
   const getOrCreateDispatcher = (url: URL, route: string, createNew: () => Dispatcher): Dispatcher => {
     const name = `${url.protocol} ${route}`;
-    const dispatcher = dispatchers.get(name) ?? createNew();
-    dispatchers.set(name, dispatcher);
-    return dispatcher;
+    return dispatchers.getOrInsertComputed(name, createNew);
   };
   const findProxy = (url: URL, { socketPath }: ConsulAddress) =>
     socketPath === null ? chooseProxy(url) : null;
@@ -85,8 +83,7 @@ export function createTransport(connection: ConsulConnection, targets: TargetPol
       const proxy = findProxy(url, address);
       if (proxy === null) return;
       for (const host of [proxy.hostname, url.hostname]) {
-        const refusal = refusalsByHost.get(host) ?? lookUpHostRefusal(host, targets);
-        refusalsByHost.set(host, refusal);
+        const refusal = refusalsByHost.getOrInsertComputed(host, () => lookUpHostRefusal(host, targets));
         const reason = await refusal;
         if (reason !== null)
           throw new AppError({
@@ -125,6 +122,8 @@ const pool = {
   // Consul closes idle connections itself. A short timeout avoids sending a request into a closing connection.
   keepAliveTimeout: 4_000,
   pipelining: 1,
+  // With HTTP/2, requests would share a connection, and an archive's stream could hold up or fail the others.
+  allowH2: false,
   maxHeaderSize: 64 * 1024,
 };
 

@@ -26,11 +26,14 @@ let entra: EntraServer;
 function allowOnlyOwnServers(ca: string): void {
   const own = [azure.endpoint, entra.origin].map((url) => new URL(url).host);
   for (const { Agent } of [http, https])
-    vi.spyOn(Agent.prototype, "createConnection").mockImplementation(({ host, port }) => {
-      if (own.includes(`${host}:${port}`)) return tls.connect({ host: "127.0.0.1", port: Number(port), ca });
-      strayHosts.push(host);
-      throw new Error(`This test must not connect to ${host}.`);
-    });
+    vi.spyOn(Agent.prototype, "createConnection").mockImplementation(
+      ({ host, port }: http.ClientRequestArgs) => {
+        if (own.includes(`${host}:${port}`))
+          return tls.connect({ host: "127.0.0.1", port: Number(port), ca });
+        strayHosts.push(host);
+        throw new Error(`This test must not connect to ${host}.`);
+      },
+    );
 }
 
 beforeAll(async () => {

@@ -9,9 +9,6 @@ import { createHttpAgent } from "../http-agent.ts";
 import { resolveBucketAddress } from "./address.ts";
 import { addContentMd5Middleware } from "./content-md5.ts";
 
-// The SDK warns that its later versions need a newer Node. That doesn't affect this version.
-process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED ??= "true";
-
 const patienceMs = 60_000;
 
 /** @throws AppError `invalid_input` when the address isn't allowed, or the CA file can't be used. */

@@ -81,7 +81,7 @@ async function sendAllParts({ first, fill, sendPart, source, signal }: Sending):
     }
   };
   let previousSend: Promise<Buffer> = Promise.resolve(Buffer.allocUnsafeSlow(first.length));
-  for (let part = first; part.length > 0; ) {
+  for (let part = first; part.length > 0;) {
     const sent = sendPartAndRecycleBuffer(part);
     part = await fill(await previousSend).catch((error: unknown) => {
       failed.abort(error);

@@ -5,7 +5,6 @@ import {
   isKeyInNameSet,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { type ExistingKeyState, existingKeyStates } from "../names.ts";
 import { sumPartCounts } from "./lost-counts.ts";
@@ -46,7 +45,7 @@ export async function buildMissingParts(
   const parts = await buildKeyParts(absentKeys, undefined, index, keyPartsBefore);
   for (const state of existingKeyStates)
     parts.push(...(await buildKeyParts(missing[`${state}Keys`] ?? noKeys, state, index, keyPartsBefore)));
-  const records = groupBy(selectShownRecords(missing.records), ({ kind }) => kind);
+  const records = Map.groupBy(selectShownRecords(missing.records), ({ kind }) => kind);
   for (const kind of new Set([...records.keys(), ...missing.shortfalls.map(({ kind }) => kind)])) {
     const part = buildRecordPart(
       kind,

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { createNameSet } from "#core/engine/archive/changes/index.ts";
 import { createStoredLoss, type StoredLoss, secondLookMs, shouldMergeLosses } from "./loss.ts";
@@ -56,9 +56,9 @@ it("stores keys under hashes that never change", () => {
   expect(setOf(["payments/routes/1"]).hashes().toString("hex")).toBe("ad07806715a49ac7");
 });
 
-it("finds exactly the stored keys that aren't back", () => {
+it("finds exactly the stored keys that aren't back", async () => {
   const names = fc.array(fc.string({ maxLength: 2 }), { maxLength: 200, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(names, names, (lost, present) => {
       const { keys } = storedMissing.read(toMissingJson({ ...mergeMissing([]), keys: setOf(lost).hashes() }));
       const expected = setOf(lost.filter((name) => !present.includes(name)));

@@ -1,6 +1,5 @@
 import type { KeyPath, MissingKeyFinder, NameSet } from "#core/engine/archive/changes/index.ts";
 import { decodeKvKeyId, findSharedFolder, toKeyName } from "#core/engine/archive/contents-index/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, lossKinds } from "../names.ts";
 import { toTwoLevelFolder } from "../rule/amounts.ts";
@@ -75,7 +74,7 @@ export function findCommonPrefixPath(keyPaths: readonly KeyPath[]): KeyPath {
 
 /** One path for each folder of two levels, so that `a/b/` isn't listed as its twenty subfolders. */
 export function mergeKeyPaths(keyPaths: readonly KeyPath[]): KeyPath[] {
-  const groups = groupBy(keyPaths, ({ text, keyId }) =>
+  const groups = Map.groupBy(keyPaths, ({ text, keyId }) =>
     /\/.*\//s.test(text) ? toTwoLevelFolder(text) : `${keyId}.`,
   );
   const joined = [...groups.values()]

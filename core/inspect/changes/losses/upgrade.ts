@@ -1,7 +1,6 @@
 // Upgrades the losses of earlier versions. They are in JSON, which a migration in SQL can't take apart.
 
 import { z } from "zod";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
@@ -85,7 +84,7 @@ async function moveFormerLossesToRows(deps: Deps): Promise<void> {
 
 function groupFormerPartsByLoss(pieces: readonly Piece[]): Piece[][] {
   let startMs = Number.NEGATIVE_INFINITY;
-  const groups = groupBy(
+  const groups = Map.groupBy(
     pieces.toSorted((a, b) => a.seenAtMs - b.seenAtMs),
     ({ seenAtMs, removalId, snapshot, isIntended }) => {
       if (seenAtMs - startMs > togetherMs) startMs = seenAtMs;

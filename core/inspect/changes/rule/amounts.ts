@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { PathChange, SnapshotChange } from "../contract.ts";
@@ -60,7 +59,7 @@ function createUnusualRemovalFinder(
   let groups: Map<string, TimedAmount[]> | undefined;
 
   return (summary) => {
-    groups ??= groupBy(
+    groups ??= Map.groupBy(
       history
         .flatMap((pastSummary) => {
           const atMs = Date.parse(pastSummary.takenAt);

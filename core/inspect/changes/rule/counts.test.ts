@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import {
@@ -140,7 +140,7 @@ describe("a full snapshot", () => {
   });
 });
 
-it("the shortcut that checks one snapshot only calls counts full if the whole month's check does", () => {
+it("the shortcut that checks one snapshot only calls counts full if the whole month's check does", async () => {
   const count = fc.integer({ min: 0, max: 12 });
   const counts = fc.dictionary(fc.constantFrom("keys", "nodes", "folder:a/"), count);
   const counted = fc.record({
@@ -148,7 +148,7 @@ it("the shortcut that checks one snapshot only calls counts full if the whole mo
     counts,
   });
   const { since, until } = getUsualPeriod(new Date(now));
-  fc.assert(
+  await fc.assert(
     fc.property(counts, fc.array(counted, { maxLength: 6 }), (latest, all) => {
       const history = all.toSorted((a, b) => b.atMs - a.atMs);
       const samples = history.filter(({ atMs }) => atMs >= since.getTime() && atMs <= until.getTime());

@@ -1,7 +1,6 @@
 // The rule for losses. It reads nothing itself, so tests and the bench run it on made-up facts.
 import { addKey, createNameSet, type KeyPath, type ListedKey } from "#core/engine/archive/changes/index.ts";
 import { decodeKvKeyId } from "#core/engine/archive/contents-index/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { PathChange } from "../contract.ts";
 import {
   type CountFalls,
@@ -75,7 +74,7 @@ export async function judgeDeletion(deletion: DeletionFacts, falls: CountFalls) 
     ({ kind, of, count }) => isKindInLostCounts(falls.lostCounts, { kind }) || isLargeFall(of, of - count),
   );
   const unclaimed = records.filter(({ record, isClaimed }) => !record.isItem && !isClaimed);
-  const byKind = [...groupBy(unclaimed, ({ kind }) => kind)];
+  const byKind = [...Map.groupBy(unclaimed, ({ kind }) => kind)];
   const amounts = [...shortfalls, ...byKind.map(([kind, { length }]) => ({ kind, count: length }))];
   const isUnusual = createUnusualLossTest(summaries, deletion, amounts);
   // Summaries from 1.1 have no lessons. For a week, their amounts still excuse keys and tokens.
@@ -168,7 +167,7 @@ function selectLostRecords(records: readonly DeletedRecord[], { isExcused, isToo
     unexcused.has(deleted) ||
     (deleted.record.isNeeded && !deleted.isYoung) ||
     (!deleted.record.isItem && isTooMany(deleted));
-  const recordsByIdentity = groupBy(
+  const recordsByIdentity = Map.groupBy(
     records,
     ({ kind, record }) => `${record.isItem ? "config-entry" : kind} ${record.identity}`,
   );

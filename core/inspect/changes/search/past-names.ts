@@ -84,7 +84,7 @@ export function createItemCreateIndexFinder(observation: Observation, store: Los
   return async ({ names }: MissingRecord): Promise<number> => {
     const snapshots = await listSnapshotsOnce(observation);
     let lastAbsentIndex = 0;
-    for (let from = 0, to = snapshots.length; from < to; ) {
+    for (let from = 0, to = snapshots.length; from < to;) {
       const middle = Math.floor((from + to) / 2);
       const pastState = await readEntryNames(snapshots[middle]?.id ?? null).catch(() => null);
       if (names.some((name) => pastState?.names.has(Buffer.from(name)))) to = middle;

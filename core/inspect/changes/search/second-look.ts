@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { afterRestoreName, lossCheckName } from "#core/backup/snapshots/names.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
@@ -57,7 +56,7 @@ export function createLossFollowUpWorker(deps: {
     if (urgentLosses.length === 0) return;
     const restoring = await deps.restoringDatacenters();
     const lossesOutsideRestores = urgentLosses.filter((loss) => !restoring.has(toScopeKey(loss)));
-    await Promise.all([...groupBy(lossesOutsideRestores, toScopeKey).values()].map(followUpLosses));
+    await Promise.all([...Map.groupBy(lossesOutsideRestores, toScopeKey).values()].map(followUpLosses));
   }
 
   /** Only a snapshot shows the tokens of a deleted policy, and the values of keys that exist again. */
@@ -73,7 +72,7 @@ export function createLossFollowUpWorker(deps: {
         );
       }
     }
-    await Promise.all([...groupBy(losses, toScopeKey).values()].map(answerInTurn));
+    await Promise.all([...Map.groupBy(losses, toScopeKey).values()].map(answerInTurn));
   }
 
   async function findQuestionTime(loss: StoredLoss): Promise<Date | null> {

@@ -30,8 +30,7 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
   remindsForMs: lossUrgentMs,
 
   async find(context) {
-    const list = lossListsByCheck.get(context) ?? context.ask.losses.listAlerting();
-    lossListsByCheck.set(context, list);
+    const list = lossListsByCheck.getOrInsertComputed(context, () => context.ask.losses.listAlerting());
     const datacenters = new Map(context.datacenters.map((status) => [toScopeKey(status), status]));
     return (await list)
       .map((loss): AlertFinding | null => {

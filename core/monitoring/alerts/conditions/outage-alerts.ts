@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { buildDatacenterHref, type RestoreObstacle } from "#core/platform/clusters/names.ts";
@@ -124,7 +123,7 @@ export async function findLostWritesAlerts({ datacenters, ask }: ConditionContex
   const proven = (await ask.outages.listOffers()).filter(({ proofText }) => proofText !== null);
   const oldestFirst = proven.toSorted((a, b) => Date.parse(a.takenAt) - Date.parse(b.takenAt));
   // The message names the oldest snapshot, because the others show an accident, and someone may restore it.
-  return [...groupBy(oldestFirst, toLostWritesAlertKey)]
+  return [...Map.groupBy(oldestFirst, toLostWritesAlertKey)]
     .map(([key, [offer]]): AlertFinding | null => {
       const dc = offer && datacenters.find((candidate) => toScopeKey(candidate) === toScopeKey(offer));
       if (offer === undefined || dc === undefined) return null;

@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
@@ -70,7 +69,7 @@ export function selectPendingMessages(
     const { remindsForMs } = getConditionKind(condition);
     return remindsForMs === undefined || Math.abs(now.getTime() - since.getTime()) < remindsForMs;
   };
-  const wanted = [...groupBy(open, ({ key }) => toCauseKey(key)).values()]
+  const wanted = [...Map.groupBy(open, ({ key }) => toCauseKey(key)).values()]
     .map((group): SendableAlert | null => {
       const current = group.filter(({ sends }) => sends !== "nothing");
       const subscribed = current.find((alert) => isSubscribedTo(channel, alert));
@@ -81,7 +80,7 @@ export function selectPendingMessages(
       return { ...words, id, key, condition, since, toldJson };
     })
     .filter((alert) => alert !== null);
-  const byKind = groupBy(wanted, (alert) => {
+  const byKind = Map.groupBy(wanted, (alert) => {
     const { received, awaited } = getReceipt(alert);
     const needsReminder = isReminderDue(getLastSentTime(alert)) && deservesReminders(alert);
     if (!isMoreSevere(alert.severity, received)) return needsReminder ? "repeated" : "none";

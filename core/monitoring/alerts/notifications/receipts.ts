@@ -1,6 +1,5 @@
 import { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { findWorstSeverity, type Severity, severities } from "#core/monitoring/channels/names.ts";
 import { getConditionKind } from "../conditions/find-conditions.ts";
@@ -52,7 +51,7 @@ export async function readReceipts(
   // After the clock was set back, a failure in the future would outlast every repair.
   const isAwaited = ({ finishedAt }: DeliveryRecord): boolean =>
     finishedAt === null || (finishedAt.getTime() > repairedMs && finishedAt <= now);
-  const mentions = groupBy(rows.flatMap(listAlertsWithArrivalState), toOccurrenceKey);
+  const mentions = Map.groupBy(rows.flatMap(listAlertsWithArrivalState), toOccurrenceKey);
 
   return (alert) => {
     const latest = parseLatestMessages(alert)[channel.id];

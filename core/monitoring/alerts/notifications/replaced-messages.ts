@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { AlertText } from "#core/monitoring/channels/index.ts";
 import { isMoreSevere } from "#core/monitoring/channels/names.ts";
 import type { DeliveryRecord } from "../store.ts";
@@ -18,7 +17,7 @@ export function dropReplacedAlerts(
       return message === null ? null : { ...row, message };
     })
     .filter((delivery) => delivery !== null);
-  const mentions = groupBy(
+  const mentions = Map.groupBy(
     deliveries.flatMap(({ at, message }) => message.alarms.map((alert) => ({ ...alert, at }))),
     toOccurrenceKey,
   );

@@ -1,6 +1,5 @@
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -129,7 +128,7 @@ export function createOutageService(deps: Deps) {
         health: Health,
       ) => Promise<Pick<DatacenterSituation, "isBackBelow" | "nextOffer" | "offer" | "outage" | "quorum">>
     > {
-      const byDatacenter = groupBy(await store.listOpenOrOffered(only), toScopeKey);
+      const byDatacenter = Map.groupBy(await store.listOpenOrOffered(only), toScopeKey);
       return async (health) => {
         const outages = byDatacenter.get(toScopeKey(health)) ?? [];
         const [offer, ...others] = await listOpenOffers(deps, outages);

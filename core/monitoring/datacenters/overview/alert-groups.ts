@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
@@ -78,7 +77,7 @@ export function groupAlerts(
 ): AlertGroup[] {
   const outages = new Map(alerts.filter(isOutage).map((alert) => [toScopeKey(alert), alert]));
   const denials = new Map(connections.map(({ health, denial }) => [toScopeKey(health), denial]));
-  const connectionsByCluster = groupBy(connections, ({ health }): string | null => health.clusterId);
+  const connectionsByCluster = Map.groupBy(connections, ({ health }): string | null => health.clusterId);
   const findDenial = (alert: AlertView) =>
     isConsequence(alert) ? (denials.get(toScopeKey(alert)) ?? null) : null;
   // If the servers respond again, an outage's alert describes another fault, so it isn't grouped with outages.
@@ -96,7 +95,7 @@ export function groupAlerts(
     if (outage !== undefined) return responding.has(toScopeKey(outage)) ? outage.id : toOwnCauseKey(outage);
     return findDenial(alert) === null ? toOwnCauseKey(alert) : `token ${alert.clusterId}`;
   };
-  const groups = [...groupBy(alerts, toGroupKey)]
+  const groups = [...Map.groupBy(alerts, toGroupKey)]
     .map(([id, groupedAlerts]) => {
       const [first, ...others] = groupedAlerts.toSorted((a, b) => rankByUrgency(a) - rankByUrgency(b));
       if (first === undefined) return null;

@@ -42,7 +42,7 @@ export async function chooseLastGoodSnapshot(
   findPrevious: (snapshot: GoodSnapshot) => Promise<GoodSnapshot | undefined>,
 ): Promise<GoodSnapshot> {
   let chosen = latest;
-  for (let candidate = latest; isUnrequested(candidate); ) {
+  for (let candidate = latest; isUnrequested(candidate);) {
     const lacking = filterLossesOpenAtSnapshot(losses, chosen);
     const earlier = lacking.length === 0 ? undefined : await findPrevious(candidate);
     if (earlier === undefined) break;

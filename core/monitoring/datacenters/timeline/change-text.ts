@@ -2,7 +2,6 @@ import { changeTypes } from "#core/engine/archive/changes/index.ts";
 import { formatKindTitle } from "#core/engine/archive/names.ts";
 import { formatLossCounts, lossKinds } from "#core/inspect/changes/contract.ts";
 import type { CountedChange } from "#core/inspect/changes/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { findCommonFolder, getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { Phrase } from "../contract.ts";
@@ -35,7 +34,7 @@ export const formatChangeCounts = (changes: readonly CountedChange[], noun?: str
 /** The changes of each deepest folder and record type, the largest first. A key without a folder stands for itself. */
 export const groupByDeepestFolder = (changes: readonly CountedChange[]) =>
   sortLargestFirst(
-    [...groupBy(changes, ({ kind, name }) => `${kind} ${getDeepestFolder(name) || name}`).values()].map(
+    [...Map.groupBy(changes, ({ kind, name }) => `${kind} ${getDeepestFolder(name) || name}`).values()].map(
       (group) => ({ group, folder: getDeepestFolder(group[0]?.name ?? ""), count: sumCounts(group) }),
     ),
   );

@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { stripSelectionSuffixes } from "#core/kernel/text/selection-suffix.ts";
 import type { CalendarPeriod, EvidenceReport } from "../contract.ts";
@@ -160,7 +159,7 @@ const missingSafeguardTitles = {
 
 function describeMissingSafeguards({ missingSafeguards, calendar }: ReportDatacenter): Sentence[] {
   if (missingSafeguards.length === 0) return ["No other safeguard is recorded as missing."];
-  return [...groupBy(missingSafeguards, ({ name }) => name)].map(([name, periods]) =>
+  return [...Map.groupBy(missingSafeguards, ({ name }) => name)].map(([name, periods]) =>
     formatPeriods(missingSafeguardTitles[name], periods, calendar.until),
   );
 }

@@ -16,8 +16,8 @@ import type { AccessStore } from "../store.ts";
 
 const passkeysMax = 20;
 /**
- * EdDSA, ES256 and RS256. On Node 24, the library would prefer ML-DSA. Such a passkey would lock its user out after a
- * move to a host with an older Node.
+ * EdDSA, ES256 and RS256. The library would prefer ML-DSA. Such a passkey would lock its user out after a move to a
+ * host whose Node uses an older OpenSSL.
  */
 const algorithms = [-8, -7, -257];
 const authenticatorSelectionRules = { residentKey: "required", userVerification: "required" } as const;

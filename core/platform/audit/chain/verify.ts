@@ -189,7 +189,7 @@ async function findBrokenDatabaseRow(
 /** Reads in batches, with pauses for other work. */
 export function createRowBatchReader(store: AuditStore, signal: AbortSignal): RowBatchReader {
   return async function* rowsOf(first, through) {
-    for (let next = first; next <= through; ) {
+    for (let next = first; next <= through;) {
       signal.throwIfAborted();
       const rows = await readBatchOrSingleRow(store, next, through);
       const last = rows.at(-1);

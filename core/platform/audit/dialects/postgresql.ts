@@ -46,7 +46,7 @@ export const postgresqlAuditDialect: AuditDialect = {
   },
 
   async fillSearch(tx) {
-    for (let filled = 0; ; ) {
+    for (let filled = 0; ;) {
       const unindexedRows = await tx.$queryRawUnsafe<{ json: string }[]>(unsearchableSql);
       if (unindexedRows.length === 0) return filled;
       const rows = unindexedRows.map(({ json }) => parseStoredRow(json));

@@ -106,7 +106,7 @@ export function createAuditReads(store: AuditStore) {
     { cursor, direction, limit }: PageRequest,
   ): Promise<StoredRow[]> {
     const matchingRows: StoredRow[] = [];
-    for (let from = cursor; ; ) {
+    for (let from = cursor; ;) {
       const through =
         plan.residual.length === 0
           ? null

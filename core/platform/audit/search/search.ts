@@ -210,7 +210,7 @@ async function readFurtherMatches(
 ): Promise<number[]> {
   const matchingEntries: number[] = [];
   const left = { ...range };
-  for (let at = from; ; ) {
+  for (let at = from; ;) {
     if (direction === "older") left.high = Math.min(left.high, at - 1);
     else left.low = Math.max(left.low, at + 1);
     const matching = await onDatabase.findMatches(queryJson, phrase, left, direction, countMax);

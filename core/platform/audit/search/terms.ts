@@ -38,7 +38,7 @@ export function toAuditSearchTerms(q: string, names: SearchableNames): AuditSear
     .filter((part) => splitNormalizedText(part).length > 0);
   const findSearchKeys = createSearchKeyFinder(names);
   const terms: AuditSearchTerm[] = [];
-  for (let from = 0; from < parts.length; ) {
+  for (let from = 0; from < parts.length;) {
     const placeholderCount = countPlaceholderParts(parts.slice(from));
     if (placeholderCount > 0 && terms.length > 0) {
       from += placeholderCount;

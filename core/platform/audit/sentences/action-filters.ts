@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { AuditFacets } from "../contract.ts";
 import { blankEntry } from "../search/terms.ts";
 import { getActionWording } from "./sentence.ts";
@@ -45,10 +44,10 @@ const formatActionLabel = (action: string): string =>
 
 /** The choices of the filter by action. Actions of a group that have the same words share one. */
 export function buildActionFilters(actions: readonly string[]): AuditFacets["actionFilters"] {
-  const groups = groupBy(actions, (action) => action.replace(/\..*/s, ""));
+  const groups = Map.groupBy(actions, (action) => action.replace(/\..*/s, ""));
   return [...groups].flatMap(([group, members]) => [
     { value: `${group}.`, label: `All ${groupLabels.get(group) ?? group} actions` },
-    ...[...groupBy(members, formatActionLabel)].map(([label, sameActions]) => ({
+    ...[...Map.groupBy(members, formatActionLabel)].map(([label, sameActions]) => ({
       value: sameActions.join(),
       label,
     })),

@@ -7,7 +7,6 @@ import {
   readTokenSelf,
   tokenHelp,
 } from "#core/engine/consul/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { isAppError, nullIfExpected, toAppError } from "#core/kernel/errors.ts";
 import { formatAndList } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
@@ -90,7 +89,7 @@ export async function checkOtherDatacenters(
         : [{ datacenter, title: "This token can't take snapshots", detail: denial }];
     }),
   );
-  return [...groupBy(results.flat(), ({ detail }) => detail)].map(([detail, problems]) =>
+  return [...Map.groupBy(results.flat(), ({ detail }) => detail)].map(([detail, problems]) =>
     createConnectionWarning(
       "datacenters",
       `${problems[0]?.title} in ${formatAndList(problems.map(({ datacenter }) => datacenter))}`,

@@ -35,10 +35,9 @@ export function createOwnServers(
     createHealthReader(cluster: ClusterView, client: ConsulClient, round?: Round) {
       const routingChecks = new Map<string, ReturnType<typeof createRoutingCheck>>();
       function getOrCreateRoutingCheck(address: string) {
-        const check =
-          routingChecks.get(address) ?? createRoutingCheck(client, address, round?.listings.get(address));
-        routingChecks.set(address, check);
-        return check;
+        return routingChecks.getOrInsertComputed(address, () =>
+          createRoutingCheck(client, address, round?.listings.get(address)),
+        );
       }
       return async (datacenter: string): Promise<HealthReading | null> => {
         const addressesBefore = client.listAddressesInOrder();

@@ -3,7 +3,6 @@ import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { RecordFields } from "#core/engine/archive/contract.ts";
 import { isIssuedToken } from "#core/engine/archive/identity/index.ts";
 import { isRecordFields } from "#core/engine/archive/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import { isTokenExpired, toTextOrEmpty } from "./snapshot-facts.ts";
 
@@ -63,7 +62,7 @@ export function findWorkloadImpact(
   };
 }
 
-const groupByName = (workloads: readonly Named[]) => groupBy(workloads, ({ name }) => name);
+const groupByName = (workloads: readonly Named[]) => Map.groupBy(workloads, ({ name }) => name);
 const getSortedNames = (workloads: readonly Named[]): string[] =>
   [...groupByName(workloads).keys()].sort(compareNames);
 const subtractByKey = <Value>(

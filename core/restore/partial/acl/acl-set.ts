@@ -4,7 +4,6 @@ import {
   hasAclWriteRule,
   toRecordName,
 } from "#core/engine/archive/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import type { RestorableKind } from "../contract.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
 import { getPlainText, type PlainFields } from "../records/kind.ts";
@@ -16,7 +15,7 @@ export const getAclName = ({ fields }: { fields: PlainFields }): string => getPl
 /** Looks up the ACL records of a snapshot. */
 export function toAclSet(records: readonly WantedRecord[]) {
   const localRecords = records.filter((record) => findRecordOwner(record) !== "elsewhere");
-  const byKind = groupBy(localRecords, ({ kind }) => kind);
+  const byKind = Map.groupBy(localRecords, ({ kind }) => kind);
   const listByKind = (kind: RestorableKind): readonly WantedRecord[] => byKind.get(kind) ?? [];
   const linkable = [...listByKind("acl-policy"), ...listByKind("acl-role")];
   const byId = new Map(localRecords.map((record) => [`${record.kind}:${record.identity}`, record]));

@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { WantedRecord } from "../planning/plan-archive.ts";
 import type { ComparedPlanRecord } from "../planning/plan-record.ts";
@@ -101,7 +100,7 @@ export function describeUnlinkedHolders(
       )
       .map((target) => ({ target, holder }));
   });
-  return [...groupBy(unlinked, ({ target }) => target)].map(([target, pairs]) => {
+  return [...Map.groupBy(unlinked, ({ target }) => target)].map(([target, pairs]) => {
     const names = formatShortList(
       pairs.map(({ holder }) => formatHolderLabel(holder)),
       10,

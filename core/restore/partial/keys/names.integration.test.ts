@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
@@ -76,7 +76,7 @@ const name = fc
 
 it("any name is restored exactly or listed as left out, and no other key is written", async () => {
   const names = fc.uniqueArray(name, { minLength: 30, maxLength: 90 });
-  const property = fc.asyncProperty(names, async (all) => {
+  const property = fc.property(names, async (all) => {
     await deleteAll();
     const { words, plan, items, live } = await cleanUpAfterCrash(all, [{ prefix: "" }]);
     expect(items.filter(({ result }) => result !== "applied")).toEqual([]);

@@ -29,7 +29,7 @@ export async function sendKeyChunkWithRetries(
 ): Promise<string | null> {
   let remaining = chunk;
   let wasResponseLost = false;
-  for (let attempt = 0; remaining.length > 0; ) {
+  for (let attempt = 0; remaining.length > 0;) {
     await sender.recordSent(remaining.map((change) => change.n));
     const answer = await sendKeysOnce(sender.reading, remaining);
     switch (answer.kind) {

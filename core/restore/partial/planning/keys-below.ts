@@ -20,8 +20,7 @@ export function createKeysBelowCollector() {
       if (isSelected || selectedPrefixes.length === 0 || isLock({ ...record, flags: String(record.flags) }))
         return;
       for (const parent of selectedPrefixes.filter((start) => name.startsWith(ensureTrailingSlash(start)))) {
-        const keys = below.get(parent) ?? { names: [], count: 0 };
-        below.set(parent, keys);
+        const keys = below.getOrInsertComputed(parent, () => ({ names: [], count: 0 }));
         keys.count += 1;
         nameCount += 1;
         if (nameCount <= plannedKeysMax) keys.names.push(name);

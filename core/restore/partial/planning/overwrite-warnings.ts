@@ -1,5 +1,4 @@
 // The warnings about what is lost when a plan overwrites an existing record, or adds one whose surroundings have changed.
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { isAclKind, type PlanWarning, warnedNamesMax } from "../contract.ts";
 import { findDeletedItemNames } from "../records/entry-items.ts";
@@ -106,7 +105,7 @@ function groupChangesByItem(
     .flatMap(({ wanted }) => wanted.surroundings?.changes ?? [])
     .filter((change) => change.type === type);
   return new Map(
-    [...groupBy(changes, ({ item }) => item)].map(([item, itemChanges]) => [
+    [...Map.groupBy(changes, ({ item }) => item)].map(([item, itemChanges]) => [
       item,
       formatShortList(itemChanges.map(({ name }) => name)),
     ]),

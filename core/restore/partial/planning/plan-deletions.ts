@@ -1,6 +1,5 @@
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
 import { isKeyUsableInUrlPath, transactionValueBytesMax } from "../keys/keys.ts";
@@ -52,7 +51,7 @@ export async function planDeletions(
       if (plan.isFull()) await plan.flush();
     }
   const toLabels = (items: KeptItem[]) => items.map(({ label }) => label);
-  const notes = [...groupBy(keptItems, ({ why }) => why)].map(
+  const notes = [...Map.groupBy(keptItems, ({ why }) => why)].map(
     ([why, items]) => `The plan doesn't delete an item if ${why}: ${formatShortList(toLabels(items), 10)}.`,
   );
   return { labels: toLabels(keptItems), notes };

@@ -5,7 +5,6 @@ import {
   toRecordName,
 } from "#core/engine/archive/index.ts";
 import type { WriteTarget } from "#core/engine/consul/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { findAclDependencies, findLostPolicies } from "../acl/dependencies.ts";
@@ -260,7 +259,7 @@ const isLocal = ({ kind, fields }: WantedRecord): boolean =>
 
 /** A sentence for each record, or one for many with the same reason. */
 function toSentences(remarks: readonly Remark[]): string[] {
-  return [...groupBy(remarks, ({ why }) => why)].flatMap(([why, sameRemarks]) => {
+  return [...Map.groupBy(remarks, ({ why }) => why)].flatMap(([why, sameRemarks]) => {
     const [first, ...others] = sameRemarks.map(({ label }) => label);
     if (others.length < 10) return sameRemarks.map(({ label }) => `${label}${why}`);
     return `${first}${why} The same applies to ${formatShortList(others, 10)}.`;

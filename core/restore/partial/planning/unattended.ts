@@ -1,7 +1,6 @@
 // Programs apply the selections of `GET /losses` without reading warnings. So their plan leaves out an intention or service
 // whose surroundings have changed, instead of warning about it.
 import { listEntryItemNames } from "#core/engine/archive/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { formatAndList } from "#core/kernel/text/format-text.ts";
 import { filterEntryItemsByName } from "../records/entry-items.ts";
 import { type ComparedPlanRecord, toLeftOutRecord } from "./plan-record.ts";
@@ -13,7 +12,7 @@ const changeTexts: Record<SurroundingsChange["type"], (names: string) => string>
 };
 
 function describeLeftOutReason(changes: readonly SurroundingsChange[]): string {
-  const reasons = [...groupBy(changes, ({ type }) => type)].map(([type, changesOfType]) =>
+  const reasons = [...Map.groupBy(changes, ({ type }) => type)].map(([type, changesOfType]) =>
     changeTexts[type](formatAndList(changesOfType.map(({ name }) => name))),
   );
   return toLeftOutRecord(
@@ -28,7 +27,7 @@ export function withoutWarnedItems(compared: ComparedPlanRecord) {
   if (surroundings === undefined || surroundings.changes.length === 0) return { rest: compared, warned: [] };
   if (isEntryItem || kind === "intention")
     return { rest: null, warned: [{ label, why: describeLeftOutReason(surroundings.changes) }] };
-  const byItem = groupBy(surroundings.changes, ({ item }) => item);
+  const byItem = Map.groupBy(surroundings.changes, ({ item }) => item);
   const body = filterEntryItemsByName(wanted.body, (name) => !byItem.has(name));
   const rest: ComparedPlanRecord = {
     ...compared,

@@ -18,9 +18,7 @@ import {
 const routes = new WeakMap<PlanConnection, AuthRoute>();
 
 export function getOrCreateAuthRoute(reading: PlanConnection): AuthRoute {
-  const route = routes.get(reading) ?? createAuthMethodWriteRoute(reading.client, reading);
-  routes.set(reading, route);
-  return route;
+  return routes.getOrInsertComputed(reading, () => createAuthMethodWriteRoute(reading.client, reading));
 }
 
 export const sendViaAuthRoute = (

@@ -8,9 +8,7 @@ const addressCache = new WeakMap<PlanConnection, Promise<string | null>>();
  * agent would write a local token into its own datacenter.
  */
 export function findLocalAgent(reading: PlanConnection): Promise<string | null> {
-  const address = addressCache.get(reading) ?? searchLocalAgent(reading);
-  addressCache.set(reading, address);
-  return address;
+  return addressCache.getOrInsertComputed(reading, () => searchLocalAgent(reading));
 }
 
 async function searchLocalAgent(reading: PlanConnection): Promise<string | null> {

@@ -1,7 +1,6 @@
 import { createNameSet, hasKey } from "#core/engine/archive/changes/index.ts";
 import { isCutInIndex } from "#core/engine/archive/contents-index/index.ts";
 import { listEntryItemNames, type OtherRecord } from "#core/engine/archive/index.ts";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
@@ -81,7 +80,7 @@ function toLossRecords(loss: StoredLossRecords, snapshotId: string): LossRecords
   }
   const keys = createNameSet();
   keys.addHashes(missing.keys);
-  const records = groupBy(
+  const records = Map.groupBy(
     missing.records,
     ({ kind, identity, isItem }) => `${isItem ? "config-entry" : kind}:${identity}`,
   );

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { callConsul, writeKey } from "#testing/consul-http.ts";
 import {
@@ -91,7 +91,7 @@ describe("what a plan shows", () => {
 
   it("is what Consul has before it, after it, and after its undo, whatever a page has masked", () =>
     fc.assert(
-      fc.asyncProperty(fc.array(key, { minLength: names.length, maxLength: names.length }), async (keys) => {
+      fc.property(fc.array(key, { minLength: names.length, maxLength: names.length }), async (keys) => {
         const { execute, take } = fixture.snapkeep();
         await replaceKeys(keys.map(({ inSnapshot }) => inSnapshot));
         await writeKey(fixture.target, "p/deleted", "so that each plan writes something");

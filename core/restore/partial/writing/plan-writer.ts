@@ -46,7 +46,7 @@ export function createPlanWriter(
       items: readonly Item[],
       write: (item: Item) => Promise<RecordResult>,
     ): Promise<string | null> {
-      for (let round = items; round.length > 0; ) {
+      for (let round = items; round.length > 0;) {
         const refused: Item[] = [];
         let hasProgress = false;
         for (const item of round) {

@@ -1,4 +1,3 @@
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { AlertGroup, DatacenterStatusKind, FleetRow } from "#core/monitoring/datacenters/contract.ts";
@@ -21,7 +20,7 @@ const splitSentences = (text: string): string[] => text.split(/(?<=\.) /);
 /** A datacenter's share of a cause, without the sentences and the action that the line above the table has. */
 function splitByDatacenter(group: AlertGroup): OverviewAlertLine[] {
   const shared = splitSentences(group.detail);
-  return [...groupBy(group.alerts, toScopeKey).values()]
+  return [...Map.groupBy(group.alerts, toScopeKey).values()]
     .map((alerts) => {
       const [cause] = alerts;
       if (cause === undefined || cause.datacenter === null) return null;
@@ -37,7 +36,7 @@ function splitByDatacenter(group: AlertGroup): OverviewAlertLine[] {
 export const groupLinesByDatacenter = (
   groups: readonly AlertGroup[],
 ): ReadonlyMap<string, OverviewAlertLine[]> =>
-  groupBy(
+  Map.groupBy(
     groups.flatMap((group) =>
       isNotAboutOneDatacenter(group) ? splitByDatacenter(group) : [toAlertLine(group)],
     ),

@@ -13,7 +13,6 @@ import { StateBadge, Tag } from "#app/_ui/status/state-badge.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { Ago, Time, useNow, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
-import { groupBy } from "#core/kernel/collections/group-by.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { RestoreRow } from "#core/restore/full/contract.ts";
 import type { PartialRestoreRow } from "#core/restore/partial/contract.ts";
@@ -57,7 +56,7 @@ export function RestoreRows({ rows, footer }: { rows: readonly ListedRestore[]; 
         </Panel>
       )}
       <Panel aria-label="Restores" className={css.list}>
-        {[...groupBy(others, ({ line }) => times.dayHeading(line.at))].map(([heading, dayEntries]) => (
+        {[...Map.groupBy(others, ({ line }) => times.dayHeading(line.at))].map(([heading, dayEntries]) => (
           <div key={heading}>
             <h2>{heading}</h2>
             <ol>
