@@ -60,8 +60,9 @@ it("steady growth raises an alert that names the record type and the folder, alt
   await snapkeep.runtime.watch();
   const { alarms: alerts } = await snapkeep.execute("alerts.list", {});
   expect(alerts.find(({ condition }) => condition === "size")).toMatchObject({
+    // How well Consul compresses these values depends on the Go that it was built with.
     title: expect.stringMatching(
-      /^The snapshots of dc1 in default have grown from 1\.\d MB to 2\.\d MB since /,
+      /^The snapshots of dc1 in default have grown from 1\.\d MB to [23]\.\d MB since /,
     ),
     detail: expect.stringMatching(/^Keys take up (99|100)% of the snapshot \(354 records\)/),
     action: { label: "Open vault/sys/expire/" },

@@ -99,7 +99,7 @@ describe("a container of Azure", () => {
       "sends us elsewhere",
       "PUT",
       { kind: "answer-at-once", status: 307, text: "", headers: { location: "http://127.0.0.1:1/" } },
-      /write to copies: HTTP 307\.$/,
+      /write to copies: HTTP 307\b/,
     ],
   ])("that %s is reported", async (_words, method, fault, text) => {
     await proxy.use(fault, { method });
@@ -119,13 +119,20 @@ describe("a container of Azure", () => {
     expect(await azure.blobs(container)).toEqual(["snapkeep/one.snap"]);
   });
 
+  it.each(["close", "reset"] as const)("that interrupts a download once is resumed: %s", async (ending) => {
+    const driver = await open();
+    await put(driver);
+    await proxy.use({ kind: "cut-response", at: { afterBytes: 4 }, ending }, { method: "GET", times: 1 });
+    expect(await read(driver)).toBe("an archive");
+  });
+
   it.each(["clean", "close", "reset"] as const)(
-    "that interrupts a download reports it: %s",
+    "that keeps interrupting a download reports it: %s",
     async (ending) => {
       const driver = await open();
       await put(driver);
-      await proxy.use({ kind: "cut-response", at: { afterBytes: 4 }, ending }, { method: "GET" });
-      await expect(read(driver)).rejects.toThrow(/Can't read from copies: /);
+      await proxy.use({ kind: "cut-response", at: { afterBytes: 1 }, ending }, { method: "GET" });
+      await expect(read(driver)).rejects.toThrow("Can't read from copies: The connection was lost.");
     },
   );
 

@@ -85,6 +85,8 @@ export function toAzureError(
     explainAuthFailure(error, sas) ??
     (usesIdentity ? identityAdvice[code] : undefined) ??
     advice[code] ??
+    // The library resumes a download five times. If its length is still wrong, it speaks of corruption.
+    (message.startsWith("Data corruption failure") ? advice.ECONNRESET : undefined) ??
     describeConnectionError(error);
   const help = formatProxyHint(proxies, endpoint, error);
   return createRedactedRemoteError(
