@@ -7,7 +7,7 @@ import type { RemovableStore } from "#core/engine/storage/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import type { Logger } from "#core/kernel/logger.ts";
-import { installGlobalFetchDispatcher } from "#core/kernel/network/dispatcher.ts";
+import { prepareGlobalFetch } from "#core/kernel/network/global-fetch.ts";
 import { version } from "#core/kernel/release.ts";
 import { saveArchivesFolderPath } from "#core/kernel/settings/archives-folder.ts";
 import { type Clock, systemClock } from "#core/kernel/time/clock.ts";
@@ -62,7 +62,7 @@ export type CommonBase = Omit<
 export async function openDatabaseAndBaseServices(options: RuntimeOptions, opened: (() => unknown)[]) {
   const { env, log, migrationsFolder, lease = null, clock: wallClock = systemClock } = options;
   await checkSettings(env);
-  installGlobalFetchDispatcher(env, env.SNAPKEEP_OIDC_ISSUER);
+  await prepareGlobalFetch(env, env.SNAPKEEP_OIDC_ISSUER);
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   prepareDataFolder(dataFolder);
   const permissionWarning = checkDataFolderPermissions(dataFolder);

@@ -2,6 +2,7 @@ import path from "node:path";
 import { readEnv } from "#core/kernel/env.ts";
 import { readProcessUserName } from "#core/kernel/files/owner.ts";
 import { isBareToken, readSecretFile } from "#core/kernel/files/secret-file.ts";
+import { prepareGlobalFetch } from "#core/kernel/network/global-fetch.ts";
 import { describeNetworkFault, explainConnectionFault } from "#core/kernel/network/network-faults.ts";
 import { formatProxyHint, readNonConsulProxies } from "#core/kernel/network/proxies.ts";
 import { appendUserToToken, readCommandAccess } from "#core/kernel/settings/command-access.ts";
@@ -113,9 +114,7 @@ async function requestJson<Answer>(server: Server, path: string, body?: object):
 async function send({ address, token, isLocal }: Server, path: string, init: RequestInit): Promise<Response> {
   const env = readEnv();
   const proxies = readNonConsulProxies(env);
-  // Loaded only here, because undici would slow down the start of every command.
-  if (!isLocal)
-    (await import("#core/kernel/network/dispatcher.ts")).installGlobalFetchDispatcher(env, address);
+  if (!isLocal) await prepareGlobalFetch(env, address);
   return fetch(`${address}/api/v1${path}`, {
     ...init,
     headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },

@@ -27,12 +27,8 @@ export function createDispatcher(
   });
 }
 
-/**
- * Gives `fetch` the proxies and the host's CAs, if requests to this URL need them. It applies to the whole process,
- * because the sign-in library calls the global `fetch` and takes no dispatcher.
- */
-export function installGlobalFetchDispatcher(env: Env, url: string | undefined): void {
-  if (!env.SNAPKEEP_USE_PROXY && !/^https:/i.test(url ?? "")) return;
+/** Gives `fetch` the proxies and the host's CAs. */
+export function installGlobalDispatcher(env: Env): void {
   const keepsProxyOfNode = !env.SNAPKEEP_USE_PROXY && isNodeProxyEnabled();
   setGlobalDispatcher(
     keepsProxyOfNode ? createEnvProxyAgent() : createDispatcher({ proxies: readNonConsulProxies(env) }),
