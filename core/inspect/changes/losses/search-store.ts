@@ -102,6 +102,16 @@ export function createSearchStore(db: Database) {
       const row = await prisma.snapshot.findFirst({ where, orderBy: { seenAt: "desc" }, select });
       return row && toSearchableSnapshot(row);
     },
+    /** The ID of the last snapshot that Snapkeep took before a time. It may have been deleted since. */
+    async findLastSummarizedId(dc: Datacenter, before: Date): Promise<string | null> {
+      const where = { ...pickScope(dc), isTaken: true, takenAt: { lt: before } };
+      const row = await prisma.snapshotChange.findFirst({
+        where,
+        orderBy: { takenAt: "desc" },
+        select: { id: true },
+      });
+      return row?.id ?? null;
+    },
     hasFailedSnapshotSince: async (dc: Datacenter, since: Date): Promise<boolean> =>
       (await prisma.snapshot.count({
         where: { ...pickScope(dc), state: "failed", takenAt: { gte: since } },

@@ -8,6 +8,7 @@ import {
 import { wasRewrittenInTime } from "../rule/level.ts";
 import { type AddLossesDeps, detectAndMergeNewLosses } from "./add-losses.ts";
 import type { Observation } from "./observation.ts";
+import { hasOwnRemovals } from "./own-writes.ts";
 import { updateTrackedLoss } from "./update-loss.ts";
 
 /** Updates the stored losses of a datacenter by one observation. @returns the open ones */
@@ -40,8 +41,9 @@ export async function updateLossesFromObservation(
 }
 
 /** Unless Snapkeep has removed something, a deletion check can only reopen a loss that ended after its base. */
-function findOldestEndToTrack({ snapshot, restore, partial, base, at }: Observation): Date {
-  const isOrdinaryCheck = snapshot === null && restore === null && partial.undone === null;
+function findOldestEndToTrack(observation: Observation): Date {
+  const { snapshot, base, at } = observation;
+  const isOrdinaryCheck = snapshot === null && !hasOwnRemovals(observation);
   return isOrdinaryCheck && base !== null ? base.takenAt : new Date(at.getTime() - lossKeptMs);
 }
 

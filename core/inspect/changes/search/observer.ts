@@ -22,6 +22,7 @@ import { toWatchedPrefixes } from "../names.ts";
 import { youngRecordMs } from "../rule/ages.ts";
 import type { AddLossesDeps } from "./add-losses.ts";
 import type { Observation, OpenSnapshot, OwnDeletions, OwnPartialWrites, OwnRestore } from "./observation.ts";
+import { excludeSnapshotRecords } from "./own-writes.ts";
 
 export type ObserverDeps = IndexDeps &
   Omit<AddLossesDeps, "cleanups"> &
@@ -65,9 +66,19 @@ export function createObservationReader(deps: ObserverDeps, stopping: AbortSigna
     return { baseId: base?.id ?? null, keys: toNameSet(Buffer.concat(hashes)) };
   }
 
+  /** @returns null if that snapshot is gone, or if a user has seen what was deleted after it, and has marked it. */
+  async function openLastBaseBefore(dc: Datacenter, at: Date) {
+    const id = await store.findLastSummarizedId(dc, at);
+    const last = id === null ? null : await store.findGoodSnapshot(id);
+    const { base } = await findBaseSnapshot(dc, last, at);
+    return base === null || (await store.hasMarkedLossAfterSnapshot(dc, base.id)) ? null : open(base.id);
+  }
+
   /**
-   * An undo reopens the loss that its restore has repaired, and is no new one. But if a user has marked the rest of that
-   * loss since, it stays closed, and only a new loss can report the restored records.
+   * An undo reopens the loss that its restore has repaired, and is no new one. There are two exceptions, in which only a
+   * new loss can report the restored records:
+   * - A user has marked the rest of that loss since, so it stays closed.
+   * - The last snapshot before the restore still had them, so their deletion may never have been seen.
    */
   async function addUndoneCreations(
     dc: Datacenter,
@@ -75,9 +86,12 @@ export function createObservationReader(deps: ObserverDeps, stopping: AbortSigna
     { undone }: Observation["partial"],
   ): Promise<OwnDeletions | null> {
     if (undone === null || (await store.hasShrunkLossMarkedSince(dc, undone.restoredAt))) return deleted;
+    const before = await openLastBaseBefore(dc, undone.restoredAt);
+    const { keys, identities } =
+      before === null ? undone.deleted : await excludeSnapshotRecords(undone.deleted, before);
     return {
-      keys: toNameSet(Buffer.concat([undone.deleted.keys.hashes(), deleted?.keys.hashes() ?? noKeys])),
-      identities: new Set([...undone.deleted.identities, ...(deleted?.identities ?? [])]),
+      keys: toNameSet(Buffer.concat([keys.hashes(), deleted?.keys.hashes() ?? noKeys])),
+      identities: new Set([...identities, ...(deleted?.identities ?? [])]),
     };
   }
 

@@ -1,4 +1,6 @@
 // Which records of a loss Snapkeep has written itself since the previous snapshot.
+import { readIndexKeyNames, readIndexRecords } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
   findStillMissing,
   intersectKeys,
@@ -6,8 +8,41 @@ import {
   type MissingRecordSet,
   mergeMissing,
   subtractMissing,
+  toNameSet,
 } from "../losses/missing.ts";
-import type { Observation, OwnWrittenNames } from "./observation.ts";
+import { individuallyTrackedKinds } from "./absent-records.ts";
+import type { Observation, OwnDeletions, OwnWrittenNames } from "./observation.ts";
+
+/** Whether Snapkeep may have taken records away since the previous snapshot. */
+export const hasOwnRemovals = ({ restore, partial, deleted }: Observation): boolean =>
+  restore !== null ||
+  partial.undone !== null ||
+  (deleted !== null && deleted.keys.size() + deleted.identities.size > 0);
+
+export function selectDeletedRecords(
+  missing: MissingRecordSet,
+  deleted: OwnDeletions | null,
+): MissingRecordSet {
+  if (deleted === null) return mergeMissing([]);
+  return intersectMissing(missing, {
+    ...mergeMissing([]),
+    keys: intersectKeys(missing.keys, deleted.keys),
+    records: missing.records.filter(({ identity }) => deleted.identities.has(identity)),
+  });
+}
+
+/** Leaves out the keys and records that a snapshot has. */
+export async function excludeSnapshotRecords(
+  deleted: OwnDeletions,
+  index: ContentsIndex,
+): Promise<OwnDeletions> {
+  const identities = new Set(deleted.identities);
+  if (identities.size > 0)
+    for (const kind of individuallyTrackedKinds)
+      for await (const { identity } of readIndexRecords(index, kind)) identities.delete(identity);
+  const keys = (await readIndexKeyNames(index)).findMissingHashes(deleted.keys.hashes());
+  return { keys: toNameSet(keys), identities };
+}
 
 /** A record can come back with a new ID, so only its type counts. A plan writes an item with its config entry. */
 export function selectWrittenRecords(

@@ -1,9 +1,11 @@
 import { expect, it } from "vitest";
 import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import {
+  call,
   channel,
   check,
   checkTwice,
+  consul,
   counts,
   fill,
   first,
@@ -16,9 +18,11 @@ import {
   stored,
   take,
 } from "#testing/fixtures/loss-fixture.ts";
-import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
+import { partialRestoreWords, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { restoreWords } from "#testing/fixtures/restore-fixture.ts";
+import { clusterId } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
+import { waitFor } from "#testing/wait-for.ts";
 
 prepareLossFixture();
 
@@ -204,4 +208,90 @@ it("an undo reopens a loss that ended without its records, as in 1.x", async () 
   await askRecords(snapkeep.dataFolder, `UPDATE "Loss" SET "missingJson" = NULL`);
   await undo();
   expect((await check()).losses).toMatchObject([{ id, count: 20 }]);
+});
+
+it.each<[string, number[], { deleted?: () => Promise<unknown>; restored?: () => Promise<unknown> }]>([
+  ["no check has seen their deletion", [20], {}],
+  ["no check has seen their deletion, and a snapshot has them again", [20], { restored: take }],
+  ["their deletion was marked before any snapshot", [], { deleted: markLatestLoss }],
+  [
+    "their deletion was marked before any snapshot, and a snapshot has them again",
+    [],
+    { deleted: markLatestLoss, restored: take },
+  ],
+])("an undo takes restored keys away, and %s", async (_, left, { deleted, restored }) => {
+  await check();
+  await remove(folder);
+  await deleted?.();
+  const { plan, apply, undo } = partialRestoreWords(() => snapkeep, first);
+  const { id } = await plan([{ prefix: folder }]);
+  await apply(id);
+  await restored?.();
+  await check();
+  await undo(id);
+  expect(await counts()).toEqual(left);
+  await take();
+  expect(await counts()).toEqual(left);
+});
+
+async function markLatestLoss() {
+  const [loss] = (await check()).losses;
+  await snapkeep.execute("losses.markIntended", { id: loss?.id ?? "", reason: "They were obsolete." });
+}
+
+it("an undo takes a restored config entry away, whose deletion no check has seen", async () => {
+  await call("PUT", "config", { Kind: "service-defaults", Name: "cart", Protocol: "http" });
+  const { plan, apply, undo } = partialRestoreWords(() => snapkeep, await take());
+  await check();
+  await call("DELETE", "config/service-defaults/cart");
+  const { id } = await plan([{ kind: "config-entry", onlyMissing: true }]);
+  await apply(id);
+  await take();
+  await undo(id);
+  expect((await check()).losses).toMatchObject([{ parts: [{ kind: "config-entry", count: 1 }] }]);
+});
+
+it("a revert to a snapshot without the restored keys reopens their loss", async () => {
+  const { id, lackingId } = await loseFolder();
+  await restoreLoss();
+  await take();
+  await check();
+  const revert = await snapkeep.execute("folders.planRevert", {
+    clusterId,
+    datacenter: "dc1",
+    folder: "payments/",
+    to: lackingId,
+  });
+  const waitForState = (state: string) =>
+    waitFor(
+      `the revert to be ${state}`,
+      async () => (await snapkeep.execute("folders.getRevert", { id: revert.id })).state === state || null,
+    );
+  await waitForState("planned");
+  await snapkeep.execute("folders.applyRevert", { id: revert.id, reason: "a test" });
+  await waitForState("applied");
+  expect((await check()).losses).toMatchObject([{ id, count: 20, severity: "warning" }]);
+  await take();
+  expect(await counts()).toEqual([20]);
+});
+
+it("a partial restore of an application's defaults reopens the loss of the old values", async () => {
+  const { id } = await loseFolder();
+  await writeKeys(
+    consul.target(),
+    Array.from({ length: 20 }, (_, at) => ({ key: `${folder}${at}`, value: "default" })),
+  );
+  const withDefaults = await take();
+  async function restoreFolder(snapshotId: string) {
+    await check();
+    const { plan, apply } = partialRestoreWords(() => snapkeep, snapshotId);
+    await apply((await plan([{ prefix: folder }])).id);
+    await take();
+    return (await check()).losses;
+  }
+  expect(await restoreFolder(first)).toEqual([]);
+  expect(await restoreFolder(withDefaults)).toMatchObject([
+    { id, parts: [{ count: 20, existsAgain: "rewritten" }] },
+  ]);
+  expect(await restoreFolder(first)).toEqual([]);
 });

@@ -12,15 +12,15 @@ import {
   toKeySet,
 } from "../losses/missing.ts";
 import type { Observation } from "./observation.ts";
-import { selectWrittenRecords, showsRewrittenKeys } from "./own-writes.ts";
+import { selectDeletedRecords, selectWrittenRecords, showsRewrittenKeys } from "./own-writes.ts";
 import { findLostSinceIndex } from "./returned.ts";
 
 /**
  * Finds the records of a loss that had come back, and that are gone again or have got their other values again.
  *
- * They are lost again, unless this is an ordinary deletion: the base has them, and no undo has removed them. The comparison
- * with the base judges that like any other. After a full restore, the base is the restored snapshot, so it has nothing
- * that the restore has removed.
+ * They are lost again, unless this is an ordinary deletion: the base has them, and no undo or revert has removed them.
+ * The comparison with the base judges that like any other. After a full restore, the base is the restored snapshot, so it
+ * has nothing that the restore has removed.
  *
  * @param otherLosses they keep the records that they have, also if they were marked as intended
  * @returns `deleted`: the records that are gone, and no longer belong to this loss
@@ -28,13 +28,18 @@ import { findLostSinceIndex } from "./returned.ts";
 export async function findRemovedAgain(
   missing: MissingRecordSet,
   otherLosses: readonly TrackedLoss[],
-  { inventory, baseInventory, base, restore, partial }: Observation,
+  { inventory, baseInventory, base, restore, partial, deleted }: Observation,
 ): Promise<{ lostAgain: MissingRecordSet; deleted: MissingRecordSet }> {
   const { back = mergeMissing([]) } = missing;
   const { seen: gone } = await findStillMissing(back, inventory);
   const undone = selectWrittenRecords(back, partial.undone);
   const isReverted = restore !== null && showsRewrittenKeys(missing, base?.takenAt ?? null);
-  const overwritten = intersectMissing(back, toKeySet(isReverted ? back.keys : undone.keys));
+  // While some keys still have other values, every new snapshot shows them, and a revert of the rest is ordinary work.
+  const rewritten = partial.restores
+    .filter(({ takenAt }) => !missing.rewrittenKeys?.length && showsRewrittenKeys(missing, takenAt))
+    .map((written) => selectWrittenRecords(back, written));
+  const overwrittenKeys = isReverted ? back.keys : mergeMissing([undone, ...rewritten]).keys;
+  const overwritten = intersectMissing(back, toKeySet(overwrittenKeys));
   if (countMissingItems(gone) + countMissingItems(overwritten) === 0)
     return { lostAgain: gone, deleted: gone };
 
@@ -42,7 +47,7 @@ export async function findRemovedAgain(
   const claimed = mergeMissing(otherLosses.map((loss) => loss.missing).filter((records) => records !== null));
   const lostAgain = subtractMissing(
     mergeMissing([
-      intersectMissing(gone, mergeMissing([notInBase, undone])),
+      intersectMissing(gone, mergeMissing([notInBase, undone, selectDeletedRecords(gone, deleted)])),
       subtractMissing(overwritten, gone),
     ]),
     claimed,
