@@ -10,15 +10,16 @@ import { assertNoOverlap } from "./no-overlap.ts";
 
 const newFixture = prepareDeletionFixtures();
 
-it.each<[string, boolean, { moved: string[]; lost?: string[]; isLocal?: true }]>([
+it.each<[string, boolean, { moved: string[]; lost?: string[]; local?: "verified" | "corrupt" }]>([
   ["has all archives", true, { moved: ["s@a", "t@a"] }],
   ["lacks one", false, { moved: ["s@a"] }],
   ["lacks one that the old one has lost, too", true, { moved: ["s@a"], lost: ["t@a"] }],
   ["is empty, like the old one without its disk", false, { moved: [], lost: ["s@a", "t@a"] }],
-  ["is empty, but the archives are local", true, { moved: [], isLocal: true }],
-])("a destination can move to a location that %s: %s", async (_, canMove, { moved, lost = [], isLocal }) => {
+  ["is empty, but the archives are local", true, { moved: [], local: "verified" }],
+  ["is empty, while the local archives are missing or damaged", false, { moved: [], local: "corrupt" }],
+])("a destination can move to a location that %s: %s", async (_, canMove, { moved, lost = [], local }) => {
   const fixture = withRetention(await newFixture());
-  const snapshot = { awayAt: isLocal ? null : ago(0) };
+  const snapshot = local ? { state: local } : { awayAt: ago(0) };
   await fixture.addDestinations({ a: {}, b: {} });
   await fixture.addSnapshots({ s: snapshot, t: snapshot });
   await fixture.addCopies({ "s@a": {}, "t@a": {} });

@@ -57,7 +57,8 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
     },
     /**
      * The names of the archives that exist only in this destination, also if they weren't read yet. Found ones count if
-     * they were written while it was in use, because this installation has probably taken them.
+     * they were written while it was in use, because this installation has probably taken them. A local
+     * archive that is missing or damaged is no second one.
      * @param ignoredIds other destinations whose copies don't count.
      */
     async listArchivesOnlyThere(
@@ -66,7 +67,7 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
     ): Promise<string[]> {
       const rows = await prisma.$queryRaw<{ objectName: string }[]>`
         SELECT "objectName" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
-        WHERE "destinationId" = ${destinationId} AND "s"."awayAt" IS NOT NULL
+        WHERE "destinationId" = ${destinationId} AND ("s"."awayAt" IS NOT NULL OR "s"."state" = 'corrupt')
           AND (NOT "c"."isFound" OR ("c"."id" = "destinationId" || '/' || "s"."id"
             AND "c"."takenAt" > (SELECT "createdAt" FROM "Destination" WHERE "id" = "c"."destinationId")))
           AND "c"."state" IN ('good', 'waiting', 'copying', 'unreadable') AND "c"."copiedAt" IS NOT NULL
