@@ -137,7 +137,7 @@ describe("a folder of good, bad, duplicate and unrelated files", () => {
     expect(out).toMatch(/^README\.txt: ignored\. This isn't a Consul snapshot\.$/m);
     expect(out).toMatch(/^logs\.gz: ignored\. This gzip file isn't a Consul snapshot/m);
     expect(out).toMatch(
-      /3 archives imported, 1 already in the history, 4 invalid, 1 unreadable, 2 ignored\.\n$/,
+      /3 archives imported, 1 already in the history, 4 invalid, 1 unreadable or refused, 2 ignored\.\n$/,
     );
   });
 

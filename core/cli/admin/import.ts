@@ -147,7 +147,7 @@ function formatImportSummary({
   const parts = [`${formatCountWithNoun(imported, "archive")} imported`];
   if (known > 0) parts.push(`${known} already in the history`);
   if (bad > 0) parts.push(`${bad} invalid`);
-  if (unreadable > 0) parts.push(`${unreadable} unreadable`);
+  if (unreadable > 0) parts.push(`${unreadable} unreadable or refused`);
   if (other > 0) parts.push(`${other} ignored`);
   return `${parts.join(", ")}.`;
 }
