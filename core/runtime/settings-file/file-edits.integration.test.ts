@@ -202,6 +202,8 @@ it("two destinations don't both move away from the only archives", async () => {
       name,
       encryption: "none",
       giveUpDays: 0,
+      // Otherwise, a can get the archive from b between two starts, and then b is free to move.
+      enabled: age === "old",
       config: toFolder(`${age}-${name}`),
     })),
   });
