@@ -87,6 +87,12 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   const guard = createPartialRestoreGuard(deps);
   const approval = createApprovalCheck(deps);
   const jobs = createPartialRestoreJobs({ ...deps, files, planCleanup });
+  // Each edit of a cluster closes its client, which would stop the writes halfway.
+  clusters.addChangeGuard(async (clusterId) =>
+    (await store.countWritingInCluster(clusterId)) > 0
+      ? "A partial restore is running in this cluster. Wait until it finishes before you change the cluster."
+      : null,
+  );
 
   async function loadRecord(id: string, tx?: Tx): Promise<PartialRestoreRecord> {
     const stored = await store.find(id, tx);

@@ -5,6 +5,7 @@ import { toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   type ApprovalFixture,
   at,
+  dc1,
   partialRestoreRow,
   prepareApprovalFixture,
   restoreRow,
@@ -85,6 +86,19 @@ it.each<(typeof forBoth)[number]>([
     fixture.services.partialRestores.prepareUndo(input, toStartedBy(act), act.tx),
   );
   expect(await refusal(undo)).toMatch(outcome);
+});
+
+it.each<[string, string | RegExp, Row]>([
+  ["has ended", ok, applied],
+  ["is being applied", "A partial restore is running", { state: "applying" }],
+  ["is being undone", "A partial restore is running", { state: "undoing" }],
+  ["is being applied in another cluster", ok, { state: "applying", clusterId: null }],
+])("if a plan %s, editing the cluster gets %s", async (_, outcome, row) => {
+  await arrange({ row });
+  const edit = fixture.act(user("ada"), ({ tx }) =>
+    fixture.services.clusters.update(dc1.clusterId, { name: "prod" }, tx),
+  );
+  expect(await refusal(edit)).toMatch(outcome);
 });
 
 it("the cleanup only deletes values that have expired and aren't in use", async () => {

@@ -119,6 +119,8 @@ export function createPartialRestoreStore(db: Database) {
     /** The number of partial restores that are writing to a datacenter. */
     countWriting: (clusterId: string | null, datacenter: string, tx: Tx = prisma) =>
       tx.recovery.count({ where: { clusterId, datacenter, state: { in: ["applying", "undoing"] } } }),
+    countWritingInCluster: (clusterId: string) =>
+      prisma.recovery.count({ where: { clusterId, state: { in: ["applying", "undoing"] } } }),
     /** Every datacenter that a partial restore is writing to, by `toScopeKey`. */
     async listWritingDatacenters(): Promise<string[]> {
       const rows = await prisma.recovery.findMany({
