@@ -91,6 +91,24 @@ test("the dialog refuses the label of another datacenter than the one that wrote
   await expect(dialog.getByRole("link", { name: "Open" })).toHaveCount(0);
 });
 
+test("the second click of a double click closes the dialog neither beside it nor on its next button", async ({
+  page,
+  world,
+}) => {
+  await choose(page, "clicked-twice.snap", await fetchArchive(world.dc1));
+  const dialog = page.getByRole("dialog");
+  const done = dialog.getByRole("button", { name: "Done" });
+  for (const movePointer of [() => done.hover(), () => page.mouse.move(1, 1)]) {
+    await movePointer();
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    // A closing dialog stays visible for a moment, so it has to be used.
+    await dialog.getByRole("link", { name: "Open" }).click({ trial: true });
+  }
+  await done.click();
+  await expect(dialog).toBeHidden();
+});
+
 test("a file that is dropped on the history is offered for upload", async ({ page }) => {
   await page.goto("/snapshots");
   const dataTransfer = await page.evaluateHandle(() => {

@@ -23,13 +23,21 @@ const ink: MantineColorsTuple = [
   "#171B23",
 ];
 
+let firstClickedButton: HTMLElement | null = null;
+
 /**
  * A fast action has ended before the second click of a double click. That click would repeat it, or press the button
- * that has taken its place, such as *Save anyway*.
+ * that has taken its place, such as *Save anyway* or *Cancel snapshot*. Only a minor button, such as that for the next page,
+ * can be pressed twice in a row.
  */
 function ignoreRepeatedClick(event: MouseEvent<HTMLElement>): void {
-  const { variant } = event.currentTarget.dataset;
-  if (event.detail < 2 || (variant !== "primary" && variant !== "danger")) return;
+  const clickedButton = event.currentTarget;
+  if (event.detail < 2) {
+    firstClickedButton = clickedButton;
+    return;
+  }
+  const { variant } = clickedButton.dataset;
+  if (clickedButton === firstClickedButton && variant !== "primary" && variant !== "danger") return;
   event.preventDefault();
   event.stopPropagation();
 }

@@ -1,12 +1,13 @@
 "use client";
 
-import { Button, FileButton, Modal, TextInput } from "@mantine/core";
+import { Button, FileButton, TextInput } from "@mantine/core";
 import { IconUpload } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { OptionalMark } from "#app/_ui/controls/optional.tsx";
+import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
@@ -52,7 +53,7 @@ export function UploadDialog({ opened, onClose }: { opened: boolean; onClose: ()
   }
 
   return (
-    <Modal opened={opened} onClose={clearFieldsAndClose} title="Upload archives">
+    <FormDialog opened={opened} onClose={clearFieldsAndClose} title="Upload archives" size={600}>
       <div className="stack" style={{ gap: 16 }}>
         {choosing && <DropTarget hasFiles={items.length > 0} />}
         {items.length > 0 && (
@@ -81,7 +82,7 @@ export function UploadDialog({ opened, onClose }: { opened: boolean; onClose: ()
           />
         )}
       </ModalFooter>
-    </Modal>
+    </FormDialog>
   );
 }
 
