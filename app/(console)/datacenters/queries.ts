@@ -35,7 +35,8 @@ export const timelineQuery = (
     }),
     getNextPageParam: (last) => last.nextCursor ?? (cursor === undefined ? last.earlierCursor : null),
     refetchInterval: () => choosePollInterval(5_000),
-    placeholderData: keepPreviousData,
+    // The timeline would show the rows of a history as if their snapshots were gone.
+    placeholderData: (previous) => (key === "" && previous?.pages[0]?.key != null ? undefined : previous),
   });
 
 /** Snapkeep doesn't hear of a write to Consul, so this asks again even while the server reports changes. */
