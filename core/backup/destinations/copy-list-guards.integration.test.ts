@@ -28,6 +28,7 @@ it.each<[string, CopyListInput, Reach, string[]]>([
   const service = createDestinationService({
     ...fixture,
     archivesFolder: fixture.folder,
+    archives: { list: fixture.archives },
     store: fixture.copies,
     drivers: createDrivers({ ...fixture, box, targets: createTargetPolicy(false), isRehearsal: false }),
     backups: { readBackupStatus: () => Promise.reject(new Error("A list of copies needs no backups.")) },

@@ -9,6 +9,7 @@ import {
   formatDestinationLocation,
   keepSavedAddressingStyle,
 } from "#core/engine/storage/contract.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError, createConflictError, createNotFoundError, isAppError } from "#core/kernel/errors.ts";
 import { newDestinationId } from "#core/kernel/ids.ts";
 import {
@@ -44,6 +45,7 @@ type Saver = {
 export function createDestinationSaver(deps: {
   /** The folder of the local archives. */
   archivesFolder: string;
+  archives: Pick<ArchiveStore, "list">;
   store: CopyStore;
   drivers: Drivers;
   own: ReturnType<typeof createDestinationRules>;

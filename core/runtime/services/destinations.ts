@@ -21,6 +21,7 @@ export function wireDestinations(deps: SnapshotServices & RetentionServices) {
   const backupStates = createBackupStates({ db, env, drivers });
   const destinationService = createDestinationService({
     archivesFolder,
+    archives: deletion.archives,
     oldDatabase,
     loadLossHoldFinder: deps.loadLossHoldFinder,
     deletion,

@@ -10,14 +10,22 @@ import { assertNoOverlap } from "./no-overlap.ts";
 
 const newFixture = prepareDeletionFixtures();
 
-it.each<[string, boolean, { moved: string[]; lost?: string[]; local?: "verified" | "corrupt" }]>([
+it.each<
+  [string, boolean, { moved: string[]; lost?: string[]; local?: "verified" | "corrupt"; deleted?: string[] }]
+>([
   ["has all archives", true, { moved: ["s@a", "t@a"] }],
   ["lacks one", false, { moved: ["s@a"] }],
   ["lacks one that the old one has lost, too", true, { moved: ["s@a"], lost: ["t@a"] }],
   ["is empty, like the old one without its disk", false, { moved: [], lost: ["s@a", "t@a"] }],
   ["is empty, but the archives are local", true, { moved: [], local: "verified" }],
   ["is empty, while the local archives are missing or damaged", false, { moved: [], local: "corrupt" }],
-])("a destination can move to a location that %s: %s", async (_, canMove, { moved, lost = [], local }) => {
+  [
+    "is empty, and a local archive was deleted unnoticed",
+    false,
+    { moved: [], local: "verified", deleted: ["s"] },
+  ],
+])("a destination can move to a location that %s: %s", async (_, canMove, situation) => {
+  const { moved, lost = [], local, deleted = [] } = situation;
   const fixture = withRetention(await newFixture());
   const snapshot = local ? { state: local } : { awayAt: ago(0) };
   await fixture.addDestinations({ a: {}, b: {} });
@@ -26,7 +34,12 @@ it.each<[string, boolean, { moved: string[]; lost?: string[]; local?: "verified"
   for (const name of moved)
     renameSync(fixture.copyFile(name), path.join(fixture.folder, "copies", "b", name));
   for (const name of lost) rmSync(fixture.copyFile(name));
-  const deps = { store: fixture.copies, drivers: { open: ({ id }: { id: string }) => fixture.open(id) } };
+  for (const id of deleted) rmSync(fixture.archiveFile(id));
+  const deps = {
+    store: fixture.copies,
+    archives: { list: fixture.archives },
+    drivers: { open: ({ id }: { id: string }) => fixture.open(id) },
+  };
   const check = assertNothingLeftBehind(deps, await fixture.destination("a"), await fixture.destination("b"));
   expect(await refusal(check)).toMatch(canMove ? /^ok$/ : "stored only at this destination");
 });
@@ -45,7 +58,8 @@ it.each<[string, RegExp, { unreadable?: string; hangs?: string }]>([
   mkdirSync(folder);
   const open = ({ id }: { id: string }) => (id === hangs ? noResponse() : fixture.open(id));
   const [before, after] = [await fixture.destination("a"), await fixture.destination("b")];
-  const check = () => assertNothingLeftBehind({ store: fixture.copies, drivers: { open } }, before, after);
+  const deps = { store: fixture.copies, archives: { list: fixture.archives }, drivers: { open } };
+  const check = () => assertNothingLeftBehind(deps, before, after);
   expect(await refusal(whileUnreadable({ top: path.dirname(fixture.folder), folder }, check))).toMatch(
     outcome,
   );

@@ -1,4 +1,4 @@
-import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
+import { type ArchiveStore, type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { parseCopyName } from "../copying/object-name.ts";
 import type { Drivers } from "../drivers.ts";
@@ -10,7 +10,11 @@ const listMs = 60_000;
 export const describeArchivesOnlyThere = (count: number): string =>
   `The ${count === 1 ? "archive of one snapshot is" : `archives of ${count} snapshots are`} stored only at this destination.`;
 
-type MoveDeps = { store: Pick<CopyStore, "listArchivesOnlyThere">; drivers: Pick<Drivers, "open"> };
+type MoveDeps = {
+  store: Pick<CopyStore, "listOnlyCopies">;
+  archives: Pick<ArchiveStore, "list">;
+  drivers: Pick<Drivers, "open">;
+};
 
 /** @throws AppError `conflict` if a new address would leave archives behind. */
 export async function assertNothingLeftBehind(
@@ -18,7 +22,7 @@ export async function assertNothingLeftBehind(
   before: DestinationRecord,
   after: DestinationRecord,
 ): Promise<void> {
-  const names = await listArchivesLeftBehind(deps, before, after);
+  const names = await listArchivesLeftBehind(deps, before, after, await listOnlyArchives(deps, before));
   if (names.length > 0)
     throw createConflictError(
       `${describeArchivesOnlyThere(names.length)} The new location doesn't have them yet, such as ${names[0]}.`,
@@ -32,20 +36,30 @@ export async function listSnapshotsLeftBehind(
   after: DestinationRecord,
   movedIds: readonly string[],
 ): Promise<string[]> {
-  const names = await listArchivesLeftBehind(deps, before, after, movedIds).catch(() =>
-    deps.store.listArchivesOnlyThere(before.id, movedIds),
-  );
+  const onlyNames = await listOnlyArchives(deps, before, movedIds);
+  const names = await listArchivesLeftBehind(deps, before, after, onlyNames).catch(() => onlyNames);
   return names.map((name) => parseCopyName(name)?.snapshotId ?? name);
+}
+
+/** Looks at the archive folder, because the settings file is applied before anything has checked it. */
+async function listOnlyArchives(
+  { store, archives }: MoveDeps,
+  destination: DestinationRecord,
+  movedIds: readonly string[] = [],
+): Promise<string[]> {
+  const localIds = new Set(await archives.list());
+  return (await store.listOnlyCopies(destination.id, movedIds))
+    .filter(({ snapshotId, isLocal }) => !isLocal || !localIds.has(snapshotId))
+    .map(({ objectName }) => objectName);
 }
 
 /** Checks a new address before it is saved. A replica can lack a few archives if the old location has lost them, too. */
 async function listArchivesLeftBehind(
-  { store, drivers }: MoveDeps,
+  { drivers }: MoveDeps,
   before: DestinationRecord,
   after: DestinationRecord,
-  movedIds: readonly string[] = [],
+  names: readonly string[],
 ): Promise<string[]> {
-  const names = await store.listArchivesOnlyThere(before.id, movedIds);
   if (names.length === 0) return [];
   async function listMissingObjects(destination: DestinationRecord): Promise<Set<string>> {
     const driver: Driver = await drivers.open(destination, AbortSignal.timeout(listMs));

@@ -3,6 +3,31 @@ import { newestCopiesFirst } from "./copy-sql.ts";
 
 /** Queries about all copies in a destination, for when it is recognized, moved, encrypted or removed. */
 export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
+  /**
+   * The copies that no other destination has, also if they weren't read yet. Found ones count if they were written while
+   * it was in use, because this installation has probably taken them. `isLocal`: the local archive was last seen intact.
+   * @param ignoredIds other destinations whose copies don't count.
+   */
+  async function listOnlyCopies(destinationId: string, ignoredIds: readonly string[] = []) {
+    const rows = await prisma.$queryRaw<
+      { objectName: string; snapshotId: string; awayAt: unknown; state: string }[]
+    >`
+      SELECT "objectName", "snapshotId", "s"."awayAt", "s"."state"
+      FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
+      WHERE "destinationId" = ${destinationId}
+        AND (NOT "c"."isFound" OR ("c"."id" = "destinationId" || '/' || "s"."id"
+          AND "c"."takenAt" > (SELECT "createdAt" FROM "Destination" WHERE "id" = "c"."destinationId")))
+        AND "c"."state" IN ('good', 'waiting', 'copying', 'unreadable') AND "c"."copiedAt" IS NOT NULL
+        AND NOT EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
+          WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND NOT "o"."isFound" AND "d"."heldFor" IS NULL
+            AND ${[destinationId, ...ignoredIds].join(" ")} NOT LIKE '%' || "o"."destinationId" || '%')`;
+    return rows.map(({ objectName, snapshotId, awayAt, state }) => ({
+      objectName,
+      snapshotId,
+      isLocal: awayAt === null && state !== "corrupt",
+    }));
+  }
+
   return {
     /** A few copies that should be in a destination, to recognize it. A rule there may have deleted new or old ones. */
     async listSampleCopies(destinationId: string) {
@@ -55,27 +80,12 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
           AND "c"."id" = "c"."destinationId" || '/' || "s"."id"`;
       return count;
     },
-    /**
-     * The names of the archives that exist only in this destination, also if they weren't read yet. Found ones count if
-     * they were written while it was in use, because this installation has probably taken them. A local
-     * archive that is missing or damaged is no second one.
-     * @param ignoredIds other destinations whose copies don't count.
-     */
-    async listArchivesOnlyThere(
-      destinationId: string,
-      ignoredIds: readonly string[] = [],
-    ): Promise<string[]> {
-      const rows = await prisma.$queryRaw<{ objectName: string }[]>`
-        SELECT "objectName" FROM "Copy" AS "c" JOIN "Snapshot" AS "s" ON "s"."id" = "snapshotId"
-        WHERE "destinationId" = ${destinationId} AND ("s"."awayAt" IS NOT NULL OR "s"."state" = 'corrupt')
-          AND (NOT "c"."isFound" OR ("c"."id" = "destinationId" || '/' || "s"."id"
-            AND "c"."takenAt" > (SELECT "createdAt" FROM "Destination" WHERE "id" = "c"."destinationId")))
-          AND "c"."state" IN ('good', 'waiting', 'copying', 'unreadable') AND "c"."copiedAt" IS NOT NULL
-          AND NOT EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
-            WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good' AND NOT "o"."isFound" AND "d"."heldFor" IS NULL
-              AND ${[destinationId, ...ignoredIds].join(" ")} NOT LIKE '%' || "o"."destinationId" || '%')`;
-      return rows.map(({ objectName }) => objectName);
-    },
+    listOnlyCopies,
+    /** The names of the archives that exist only in this destination, as far as the database knows. */
+    listArchivesOnlyThere: async (destinationId: string): Promise<string[]> =>
+      (await listOnlyCopies(destinationId))
+        .filter(({ isLocal }) => !isLocal)
+        .map(({ objectName }) => objectName),
     /**
      * Replaces unencrypted copies by encrypted ones. Copies without a local archive stay until they expire, and locked
      * ones until they can be deleted.
