@@ -143,6 +143,8 @@ describe("Snapkeep's variables", () => {
     ["SNAPKEEP_ARCHIVE", "SNAPKEEP_ARCHIVES"],
     ["SNAPKEEP_DATA_DIR", "SNAPKEEP_DATA"],
     ["SNAPKEEP_SETTINGS_FILE", "SNAPKEEP_SETTINGS"],
+    ["SNAPKEEP_DATABASE", "SNAPKEEP_DATABASE_URL"],
+    ["SNAPKEEP_SECRET_KEY", "SNAPKEEP_SECRET"],
   ])("%s stops the start, because it resembles %s", (name, setting) => {
     expect(() => readEnv({ [name]: "1" })).toThrow(`${name}: looks like a misspelling of ${setting}`);
   });

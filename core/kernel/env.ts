@@ -338,11 +338,14 @@ function isMisspelling(name: string, setting: string): boolean {
   return distance(name, setting) <= (isShort && sortLetters(name) !== sortLetters(setting) ? 1 : 2);
 }
 
-/** People also add a word for what a path names, as in SNAPKEEP_DATA_DIR. */
+/** People also add or omit the word for the kind of value, as in SNAPKEEP_DATA_DIR and SNAPKEEP_DATABASE. */
+const toStem = (name: string): string => name.replace(/(?:_(?:DIR|FILE|FOLDER|KEY|PATH|URL))+$/, "");
+
 function findResemblingSetting(name: string, settings: readonly string[]): string | undefined {
   const closestSetting = closest(name, settings);
-  const stem = name.replace(/_(?:DIR|FILE|FOLDER|PATH)$/, "");
-  return isMisspelling(name, closestSetting) ? closestSetting : settings.find((setting) => setting === stem);
+  return isMisspelling(name, closestSetting)
+    ? closestSetting
+    : settings.find((setting) => toStem(setting) === toStem(name));
 }
 
 /**
