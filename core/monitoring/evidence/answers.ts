@@ -29,6 +29,10 @@ export function judgePeriods(periods: readonly CalendarPeriod[], calendarEnd: st
   return periods.some(({ state }) => state === "not-needed") ? "not-needed" : "met";
 }
 
+/** Without a snapshot, Snapkeep may not have been running, and can't have seen every kind of loss. */
+export const listUnwatchedDatacenters = (datacenters: EvidenceReport["datacenters"]) =>
+  datacenters.filter(({ snapshots }) => snapshots.good === 0);
+
 /** Answers the six questions of the first page. Only exceptions decide the report's `verdict`. */
 export function answerQuestions(figures: Figures, missing: MissingHistory): EvidenceReport["answers"] {
   const { verdict, exceptions, datacenters, manualDeletions, chain } = figures;
@@ -41,7 +45,8 @@ export function answerQuestions(figures: Figures, missing: MissingHistory): Evid
     snapshots: hasDatacenters ? "met" : "unknown",
     "off-host": hasDatacenters ? judgeRow("offHost") : "unknown",
     proofs: hasDatacenters ? judgeRow("proofs") : "unknown",
-    incidents: missing.all || missing.alerts ? "unknown" : "met",
+    incidents:
+      missing.all || missing.alerts || listUnwatchedDatacenters(datacenters).length > 0 ? "unknown" : "met",
     deletions: manualDeletions.length > 0 ? "review" : missing.all || missing.entries ? "unknown" : "met",
     "audit-log": chain.archivesElsewhere > 0 ? "unknown" : "met",
   };

@@ -175,6 +175,13 @@ it("three days between two drills are met, because the earlier drill still count
   expect(content).toContain("a proof from before the period still counted");
 });
 
+it("a day without a snapshot isn't called free of losses", async () => {
+  const toDay = (day: number) => ({ ...good.dc, from: formatDay(day), to: formatDay(day) });
+  expect(await readResults(toDay(10))).toMatchObject({ incidents: "met" });
+  expect(await readResults(toDay(11))).toMatchObject({ incidents: "unknown" });
+  expect((await createFile(toDay(11))).content).toContain("a loss may have gone unnoticed");
+});
+
 it("a month before the installation is unknown, apart from the audit log", async () => {
   const results = await readResults({ from: formatDay(-40), to: formatDay(-10) });
   expect(Object.keys(results).filter((question) => results[question] !== "unknown")).toEqual(["audit-log"]);

@@ -1,5 +1,5 @@
 import { formatAndList, formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import { judgePeriods, questionsByException } from "../answers.ts";
+import { judgePeriods, listUnwatchedDatacenters, questionsByException } from "../answers.ts";
 import type { EvidenceReport } from "../contract.ts";
 import { hasMissedRpo } from "../exceptions.ts";
 import { formatEvidenceLabel, relabelExceptions } from "../labels.ts";
@@ -152,9 +152,14 @@ function describeIncidents(evidence: EvidenceReport, result: AnswerResult): stri
   const unchecked = evidence.destinations.filter(
     ({ state, copies }) => state !== "enabled" && copies.good > 0,
   );
+  const unwatched = listUnwatchedDatacenters(evidence.datacenters);
+  const unknownText =
+    unwatched.length > 0
+      ? `No snapshot of ${nameOrCount(unwatched)} is recorded in this period, so a loss may have gone unnoticed.`
+      : "Snapkeep no longer has the alerts of the whole period. None that it still has is a loss or critical.";
   return [
     result === "unknown"
-      ? "Snapkeep no longer has the alerts of the whole period. None that it still has is a loss or critical."
+      ? unknownText
       : "There was no loss or critical alert, and no run, drill or restore failed.",
     `Nothing is known to be damaged today${unchecked.length === 0 ? "" : `, but the copies in ${formatCountWithNoun(unchecked.length, "destination")} aren't being checked`}.`,
   ];
