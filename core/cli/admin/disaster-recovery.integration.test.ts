@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { chmodSync, cpSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
@@ -93,11 +93,12 @@ async function livedOnce(): Promise<Left> {
   const rows = await snapkeep.listRows();
   const copies = newFolder();
   const recipients = [await identityToRecipient(recoveryKey)];
-  for (const row of rows.toReversed()) {
-    const file = path.join(copies, `${buildCopyObjectName({ ...row, clusterName: "prod" })}.age`);
+  // The names all have the same second, and the download changes the files' times, so only the archives tell their order.
+  const takenAt = rows[0]?.takenAt ?? "";
+  for (const row of rows) {
+    const file = path.join(copies, `${buildCopyObjectName({ ...row, takenAt, clusterName: "prod" })}.age`);
     mkdirSync(path.dirname(file), { recursive: true });
     await writeFile(file, encrypt(piecesOf(readFileSync(snapkeep.archivePath(row.id))), recipients));
-    utimesSync(file, new Date(row.takenAt), new Date(row.takenAt));
   }
   await snapkeep.stop();
   const archives = newFolder();

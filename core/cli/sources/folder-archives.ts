@@ -57,9 +57,35 @@ export async function listArchives(folder: string, keys: readonly string[], io: 
   }
   for (const copiesInFolder of Map.groupBy(copies, ({ file }) => path.dirname(file)).values())
     await correctDatacenters(copiesInFolder, keys, io);
-  // Names only have seconds. Within one, the file that was written last comes first.
-  return archives.reverse().sort((a, b) => b.takenMs - a.takenMs);
+  const raftIndexes = await readRaftIndexesOfTies(archives, keys, io);
+  const getRaftIndex = (archive: FolderArchive): number => raftIndexes.get(archive) ?? 0;
+  return archives.reverse().sort((a, b) => b.takenMs - a.takenMs || getRaftIndex(b) - getRaftIndex(a));
 }
+
+/** Names only have seconds, and a download gives the files new times. So the raft index decides within one second. */
+async function readRaftIndexesOfTies(
+  archives: readonly FolderArchive[],
+  keys: readonly string[],
+  io: CommandIo,
+) {
+  const ties = Map.groupBy(
+    archives,
+    ({ takenMs, cluster, datacenter }) => `${takenMs} ${cluster} ${datacenter}`,
+  );
+  const raftIndexes = new Map<FolderArchive, number>();
+  for (const archive of [...ties.values()].filter(({ length }) => length > 1).flat()) {
+    const start = await tryInspectStart(archive.file, keys, io);
+    // An unreadable one may be the latest, so it comes first, and its fault is reported.
+    raftIndexes.set(archive, start?.report.meta?.index ?? Number.MAX_SAFE_INTEGER);
+  }
+  return raftIndexes;
+}
+
+/** A copy can be damaged, or need another recovery kit. That is reported if it is chosen. */
+const tryInspectStart = (file: string, keys: readonly string[], io: CommandIo) =>
+  openInFolder(file, keys, io)
+    .then((archive) => inspectArchive(readArchiveStart(archive)))
+    .catch(() => null);
 
 /**
  * Copies can be downloaded into a folder with any name, so the archives say which datacenter they are from. If the latest
@@ -69,10 +95,7 @@ async function correctDatacenters(copies: readonly FolderArchive[], keys: readon
   const newestFirst = copies.toSorted((a, b) => b.takenMs - a.takenMs);
   const namesByCopy = new Map<FolderArchive, string>();
   for (const copy of newestFirst) {
-    // A copy can be damaged, or need another recovery kit. That is reported if it is chosen.
-    const names = await openInFolder(copy.file, keys, io)
-      .then(async (archive) => (await inspectArchive(readArchiveStart(archive))).inspection.datacenters.names)
-      .catch(() => []);
+    const names = (await tryInspectStart(copy.file, keys, io))?.inspection.datacenters.names ?? [];
     if (namesByCopy.size === 0 && names.some((name) => toSafeFolderName(name) === copy.datacenter)) return;
     if (names[0] !== undefined) namesByCopy.set(copy, toSafeFolderName(names[0]));
   }
