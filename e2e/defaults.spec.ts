@@ -27,6 +27,8 @@ test("an application's defaults keep a loss open, until a user selects and resto
     await takeCompared(page, "without the folder");
     await page.goto("/");
     await expect(verdict.getByRole("button", { name: "Restore 20 keys…" })).toBeVisible();
+    // If the deletion check has found the loss first, only a later snapshot confirms it.
+    await takeCompared(page, "still without the folder");
     await fill("shop/", 20, "default");
     await takeCompared(page, "with defaults");
     await page.goto("/");
