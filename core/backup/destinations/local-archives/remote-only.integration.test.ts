@@ -7,6 +7,7 @@ import { dayMs } from "#core/kernel/time/durations.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
+import { refusal } from "#testing/refusal.ts";
 import { clusterId } from "#testing/runtime.ts";
 
 let fixture: RestoreFixture;
@@ -127,6 +128,22 @@ it("keeps its destination from being removed or pointed elsewhere", async () => 
     /stored only at this destination\. Turn off “Remove older local archives”/,
   );
   removeTempFolder(other);
+});
+
+it("keeps its destination also if its local archive was deleted unnoticed", async () => {
+  const newest = await snapkeep().takeIndexed();
+  await snapkeep().runtime.copy();
+  const countOnlyThere = async () =>
+    Number(
+      /of (\d+) snapshots/.exec(
+        await refusal(snapkeep().execute("copies.removeDestination", { id: destinationId })),
+      )?.[1] ?? 1,
+    );
+  const countBefore = await countOnlyThere();
+  const file = snapkeep().archivePath(newest.id);
+  renameSync(file, path.join(folder, "aside"));
+  expect(await countOnlyThere()).toBe(countBefore + 1);
+  renameSync(path.join(folder, "aside"), file);
 });
 
 it("is shown as damaged when its last copy is, also when requested, and as good again with the copy", async () => {

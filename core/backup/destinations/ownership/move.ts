@@ -41,10 +41,10 @@ export async function listSnapshotsLeftBehind(
   return names.map((name) => parseCopyName(name)?.snapshotId ?? name);
 }
 
-/** Looks at the archive folder, because the settings file is applied before anything has checked it. */
-async function listOnlyArchives(
-  { store, archives }: MoveDeps,
-  destination: DestinationRecord,
+/** Looks at the archive folder, because a file there may have been deleted since it was last checked. */
+export async function listOnlyArchives(
+  { store, archives }: Pick<MoveDeps, "store" | "archives">,
+  destination: Pick<DestinationRecord, "id">,
   movedIds: readonly string[] = [],
 ): Promise<string[]> {
   const localIds = new Set(await archives.list());
