@@ -1,5 +1,6 @@
+import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
-import type { DatacenterList } from "#core/platform/clusters/contract.ts";
+import type { ClusterList, DatacenterList } from "#core/platform/clusters/contract.ts";
 import type { DatacenterInput } from "#core/restore/folders/contract.ts";
 import { RequestFailed, UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
@@ -7,13 +8,30 @@ import type { ServerApi } from "./connect.ts";
 
 export type DatacenterFlags = { cluster?: string | undefined; datacenter?: string | undefined };
 
+/** Also finds a cluster by a former name, so that renaming it stops no script. @throws UsageError */
+export async function readClusterId(api: ServerApi, nameOrId: string): Promise<string> {
+  const { clusters, renamed } = await api<ClusterList>("/clusters");
+  const cluster = findByIdOrName(clusters, nameOrId.trim()) ?? findByIdOrName(renamed, nameOrId.trim());
+  if (cluster !== undefined) return cluster.id;
+  const choices = clusters.map(({ name }) => name).join(", ") || "none yet";
+  throw new UsageError(escapeForTerminal(`No cluster named ${nameOrId.trim()}. Clusters: ${choices}.`));
+}
+
+/** @throws UsageError */
+export async function readDatacenterChoice(api: ServerApi, { cluster, datacenter }: DatacenterFlags) {
+  const [list, clusterId] = await Promise.all([
+    api<DatacenterList>("/datacenters"),
+    cluster === undefined ? undefined : readClusterId(api, cluster),
+  ]);
+  return { list, chosen: chooseDatacenter(list, { clusterId, datacenter }) };
+}
+
 /** A cluster that has never responded counts, too: it may be the one that is meant. @throws UsageError */
-export function chooseDatacenter({ datacenters, unreached }: DatacenterList, flags: DatacenterFlags) {
+export function chooseDatacenter({ datacenters, unreached }: DatacenterList, wanted: DatacenterInput) {
   const candidates = [...datacenters, ...unreached];
-  const cluster = flags.cluster?.trim();
-  const datacenter = flags.datacenter?.trim();
+  const datacenter = wanted.datacenter?.trim();
   const matches = candidates
-    .filter((dc) => cluster === undefined || [dc.clusterId, dc.clusterName].includes(cluster))
+    .filter((dc) => wanted.clusterId === undefined || dc.clusterId === wanted.clusterId)
     .filter((dc) => datacenter === undefined || !("datacenter" in dc) || dc.datacenter === datacenter);
   const [match, secondMatch] = matches;
   if (match !== undefined && secondMatch === undefined) return match;
@@ -43,7 +61,7 @@ export async function chooseFolderDatacenter(
   flags: DatacenterFlags,
 ): Promise<DatacenterInput> {
   if (api.hasFolderToken()) return { clusterId: flags.cluster, datacenter: flags.datacenter };
-  const chosen = chooseDatacenter(await api<DatacenterList>("/datacenters"), flags);
+  const { chosen } = await readDatacenterChoice(api, flags);
   if ("datacenter" in chosen) return { clusterId: chosen.clusterId, datacenter: chosen.datacenter };
   throw new RequestFailed(escapeForTerminal(describeUnreachedCluster(chosen)), true);
 }

@@ -5,14 +5,13 @@ import type { ListedLoss } from "#core/inspect/changes/contract.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
-import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import { OutputFailed, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { formatSnapshotChoice } from "../sources/choice-text.ts";
 import { describeUnwritableFile } from "../sources/new-file.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
-import { chooseDatacenter, type DatacenterFlags } from "./choose-datacenter.ts";
+import { type DatacenterFlags, readDatacenterChoice } from "./choose-datacenter.ts";
 import { connectToServer, downloadFromServer, type ServerFlags } from "./connect.ts";
 
 /** Finds a snapshot of the running server. @throws UsageError or RequestFailed */
@@ -129,8 +128,7 @@ function createLackedLossError(
 
 async function readDatacenter(flags: ServerFlags & DatacenterFlags) {
   const api = connectToServer(flags);
-  const list = await api<DatacenterList>("/datacenters");
-  const chosen = chooseDatacenter(list, flags);
+  const { list, chosen } = await readDatacenterChoice(api, flags);
   if (!("datacenter" in chosen))
     throw new UsageError(
       `Snapkeep hasn't found a datacenter in ${escapeForTerminal(chosen.clusterName)}. ${chooseIdAdvice}`,

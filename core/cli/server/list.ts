@@ -1,8 +1,7 @@
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isArchiveMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
-import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
-import type { ClusterView, DatacenterList } from "#core/platform/clusters/contract.ts";
+import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import {
   parseArguments,
   parseChoiceFlag,
@@ -15,6 +14,7 @@ import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { type TerminalRow, writeTable } from "../terminal/table.ts";
+import { readClusterId } from "./choose-datacenter.ts";
 import { connectToServer, type ServerApi } from "./connect.ts";
 
 const pageRowsMax = 200;
@@ -31,7 +31,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     query.set("state", parseChoiceFlag("state", values.state, snapshotStates, "verified"));
   if (values.datacenter !== undefined) query.set("datacenter", values.datacenter.trim());
   const api = connectToServer(values);
-  if (values.cluster !== undefined) query.set("clusterId", await readClusterId(api, values.cluster.trim()));
+  if (values.cluster !== undefined) query.set("clusterId", await readClusterId(api, values.cluster));
   const rows: SnapshotRow[] = [];
   let page: SnapshotPage;
   do {
@@ -63,14 +63,6 @@ async function assertKnownDatacenter(api: ServerApi, query: URLSearchParams): Pr
   if (datacenterNames.includes(name)) return;
   const choices = [...new Set(datacenterNames)].join(", ") || "none yet";
   throw new UsageError(escapeForTerminal(`No datacenter named ${name}. Datacenters: ${choices}.`));
-}
-
-async function readClusterId(api: ServerApi, nameOrId: string): Promise<string> {
-  const { clusters } = await api<{ clusters: ClusterView[] }>("/clusters");
-  const cluster = findByIdOrName(clusters, nameOrId);
-  if (cluster !== undefined) return cluster.id;
-  const choices = clusters.map(({ name }) => name).join(", ") || "none yet";
-  throw new UsageError(escapeForTerminal(`No cluster named ${nameOrId}. Clusters: ${choices}.`));
 }
 
 function toCells(row: SnapshotRow): TerminalRow {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { readCommandAccess } from "#core/kernel/settings/command-access.ts";
 import { createTokenInProcess, runInProcess } from "#testing/command-in-process.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
@@ -201,6 +201,38 @@ it("every command that has --json prints only JSON with it", async () => {
     const values = ["doctor", "import"].includes(call) ? out.trim().split("\n") : [out];
     expect(() => values.map((text) => JSON.parse(text)), `${call}: ${errors}`).not.toThrow();
   }
+});
+
+it("take, list and latest find a renamed cluster by its former name", async () => {
+  const token = await createTokenInProcess(server.dataFolder, "administrator");
+  const send = (method: string, route: string, body: object) =>
+    fetch(`${server.origin}/api/v1${route}`, {
+      method,
+      headers: { Authorization: `Bearer ${token}`, "Content-Type": "application/json" },
+      body: JSON.stringify(body),
+    });
+  const other = await startConsulServer({ dev: true });
+  onTestFinished(() => other.stop());
+  const added = await send("POST", "/clusters", { name: "stage", addresses: [other.target().httpAddress] });
+  const { id: clusterId } = (await added.json()) as { id: string };
+  onTestFinished(async () => {
+    expect((await send("DELETE", `/clusters/${clusterId}`, {})).status).toBe(200);
+  });
+  expect((await send("PUT", `/clusters/${clusterId}`, { name: "staging" })).status).toBe(200);
+
+  await expect
+    .poll(() => withToken(token, "take", "--cluster", " stage "), { interval: 500 })
+    .toMatchObject({ code: 0 });
+  const rows = JSON.parse((await withToken(token, "list", "--cluster", "stage", "--json")).out);
+  expect(rows).toMatchObject([{ clusterId }]);
+  expect(await withToken(token, "verify", "latest", "--cluster", "stage")).toMatchObject({
+    code: 0,
+    errors: expect.stringContaining(rows[0].id),
+  });
+  expect(await withToken(token, "take", "--cluster", "stag")).toMatchObject({
+    code: 2,
+    errors: expect.stringContaining("No cluster named stag. Clusters: default, staging."),
+  });
 });
 
 it("take fails and prints no ID if Consul is gone", async () => {

@@ -2,7 +2,6 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
-import type { DatacenterList } from "#core/platform/clusters/contract.ts";
 import type { FolderSnapshot } from "#core/restore/folders/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { takeCommand } from "../commands/server.ts";
@@ -10,10 +9,10 @@ import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts"
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import {
-  chooseDatacenter,
   chooseFolderDatacenter,
   type DatacenterFlags,
   describeUnreachedCluster,
+  readDatacenterChoice,
 } from "./choose-datacenter.ts";
 import { connectToServer, type ServerApi } from "./connect.ts";
 import { formatFolderDatacenter } from "./folder-text.ts";
@@ -53,8 +52,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 }
 
 async function takeAndWait(api: ServerApi, flags: TakeFlags, io: CommandIo): Promise<Taken> {
-  const list = await api<DatacenterList>("/datacenters");
-  const chosen = chooseDatacenter(list, flags);
+  const { list, chosen } = await readDatacenterChoice(api, flags);
   if (!("datacenter" in chosen)) return { isGood: false, text: describeUnreachedCluster(chosen) };
   const { clusterId, datacenter } = chosen;
   const { note, pin } = flags;

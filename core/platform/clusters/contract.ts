@@ -295,7 +295,10 @@ export const clusterList = z.object({
   hasOthers: z.boolean(),
   /** The last names of removed clusters. Their snapshots and restores can have earlier names. */
   removed: z.array(z.object({ id: z.string(), name: z.string() })),
+  /** The former names of current clusters, by which scripts still find them. */
+  renamed: z.array(z.object({ id: z.string(), name: z.string() })),
 });
+export type ClusterList = z.infer<typeof clusterList>;
 /** A cluster that has never responded, so that its datacenters are unknown. Often its address is wrong. */
 export const unreachedCluster = z.object({
   clusterId: z.string(),

@@ -70,10 +70,13 @@ export function createClusterOperations(deps: {
             cluster.asideAddresses ? { ...cluster, sides: health.getAddressSides(cluster) } : cluster,
           );
         const currentIds = new Set(allClusters.map(({ id }) => id));
-        const removed = (await clusters.listFormerNames())
-          .filter(({ id }) => !currentIds.has(id))
-          .filter(isVisible);
-        return { clusters: visible, hasOthers: visible.length < allClusters.length, removed };
+        const formerNames = (await clusters.listFormerNames()).filter(isVisible);
+        return {
+          clusters: visible,
+          hasOthers: visible.length < allClusters.length,
+          removed: formerNames.filter(({ id }) => !currentIds.has(id)),
+          renamed: formerNames.filter(({ id }) => currentIds.has(id)),
+        };
       },
     }),
     "clusters.servers": defineOperation({
