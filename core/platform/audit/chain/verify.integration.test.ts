@@ -338,6 +338,24 @@ describe("anchors outside the database", () => {
     expect((await audit.verify()).broken).toMatchObject({ entry: 8, kind: "anchor" });
   });
 
+  it.each([
+    { when: "before", anchoredAfterMs: -1, isExplained: true },
+    { when: "after", anchoredAfterMs: 1, isExplained: false },
+  ])(
+    "written $when a restore of the database are explained by it: $isExplained",
+    async ({ anchoredAfterMs, isExplained }) => {
+      const { audit } = await anchored();
+      await write(2);
+      await fixture.audit.write(actOf({ action: "records.restore" }), "ok", null);
+      const at = new Date(fixture.now.ms + anchoredAfterMs).toISOString();
+      await write(2, 4);
+      writeFileSync(anchorFile, `${JSON.stringify({ at, entry: 8, hash: "b".repeat(64) })}\n`);
+      const finding = (await audit.verify()).broken;
+      expect(finding).toMatchObject({ entry: 8, kind: "anchor" });
+      expect(finding?.words.includes("Entry 3 says why")).toBe(isExplained);
+    },
+  );
+
   it("detect a log that was rewritten with the stolen key", async () => {
     const { audit } = await anchored();
     await write(4);

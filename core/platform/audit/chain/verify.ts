@@ -5,7 +5,7 @@ import { type BrokenEntry, type ChainReport, firstPreviousHash } from "../contra
 import type { Anchor, KnownAnchors } from "../outside/anchors.ts";
 import type { FolderFiles } from "../outside/folder-files.ts";
 import type { AuditBounds, AuditStore, SegmentRow } from "../store.ts";
-import { getEntryNumber, type Seals, type StoredRow } from "./canonical.ts";
+import { getAuditColumn, getEntryNumber, type Seals, type StoredRow } from "./canonical.ts";
 import { diagnoseBrokenEntry, isIntact, type RowBatchReader, verifyChainLines } from "./chain-check.ts";
 import { describeAuditReadError, isUndecodable } from "./read-error.ts";
 import {
@@ -54,7 +54,7 @@ export async function verifyAuditChain(deps: Deps): Promise<ChainReport> {
     : await findFirstBrokenEntry(deps, { bounds, anchors, archives, noteUnread }).catch((error) =>
         noteUnread("Some entries", error),
       );
-  const broken = await addBackupRestoreExplanation(store, firstBreak ?? toLostAnchorsFinding(fault));
+  const broken = await addBackupRestoreExplanation(store, anchors, firstBreak ?? toLostAnchorsFinding(fault));
   // Another process has archived a segment in the meantime, so its rows are missing here.
   if (broken !== null && getLastArchivedEntry(await store.readBounds()) !== archivedThrough)
     return verifyAuditChain(deps);
@@ -78,14 +78,22 @@ export async function verifyAuditChain(deps: Deps): Promise<ChainReport> {
   };
 }
 
-/** After a restore from a backup, anchors of entries that were written later are left. */
+/**
+ * After a restore from a backup, anchors of entries that were written later are left. A restore only explains an anchor
+ * from before it. Otherwise, one restore would excuse every later truncation of the log.
+ */
 async function addBackupRestoreExplanation(
   store: AuditStore,
+  anchors: readonly Anchor[],
   broken: BrokenEntry | null,
 ): Promise<BrokenEntry | null> {
   if (broken?.kind !== "anchor") return broken;
   const restored = await store.findDatabaseRestoreEntry(broken.entry);
   if (restored === null) return broken;
+  const [row] = await readBatchOrSingleRow(store, restored, restored);
+  const restoredAtMs = Date.parse(String(getAuditColumn(row?.[0] ?? [], "at")));
+  if (!anchors.some(({ entry, at }) => entry === broken.entry && Date.parse(at) <= restoredAtMs))
+    return broken;
   const words = `Entry ${restored} says why: the database was restored from a backup, and entry ${restored - 1} is the last one from before.`;
   return { ...broken, words: `${broken.words} ${words}` };
 }
