@@ -1,3 +1,4 @@
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { ChainReport } from "#core/platform/audit/contract.ts";
 import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
 import { auditCommand } from "../commands/database.ts";
@@ -64,7 +65,10 @@ function describeChainReport(report: ChainReport): string {
     report.archivesElsewhere === 0
       ? ""
       : `, ${report.archivesElsewhere} archive files on other hosts not verified`;
-  const anchors = report.anchors.checked === 0 ? "" : `, ${report.anchors.checked} anchors match`;
+  const anchors =
+    report.anchors.checked === 0
+      ? ""
+      : `, ${formatCountWithNoun(report.anchors.checked, "anchor matches", "anchors match")}`;
   return `The hash chain is intact: ${report.entries} entries up to ${report.lastEntry}${archived}${onOtherHosts}${anchors}. Head ${report.head}`;
 }
 

@@ -322,7 +322,7 @@ it("importing the archive folder itself keeps every archive in place, under its 
   const before = inodes();
   const { code, out } = await importFolder(dataFolder, [archives], env);
   expect({ code, out }).toMatchObject({ code: 0 });
-  for (const { id } of taken) expect(out).toContain(`${id}.snap: imported as ${id}, left\n`);
+  for (const { id } of taken) expect(out).toContain(`${id}.snap: imported as ${id}, left in place\n`);
   expect(inodes()).toEqual(before);
   const { details } = await rowsOf(dataFolder, env);
   expect(details.map(({ id }) => id).sort()).toEqual(taken.map(({ id }) => id).sort());
@@ -378,7 +378,7 @@ describe("killed in the middle", () => {
     writeFileSync(path.join(archives, `${ids["half.snap"]}.partial`), "half");
     const again = await importFolder(other, [folder]);
     expect(again).toMatchObject({ code: 0 });
-    expect(again.out).toContain(`whole.snap: imported as ${ids["whole.snap"]}, left\n`);
+    expect(again.out).toContain(`whole.snap: imported as ${ids["whole.snap"]}, left in place\n`);
     expect(again.out).toContain(`half.snap: imported as ${ids["half.snap"]}, copied\n`);
     const { details, files } = await rowsOf(other);
     expect(details.map(({ id }) => `${id}.snap`).sort()).toEqual(files);

@@ -112,7 +112,9 @@ async function writeFileResult({ out }: CommandIo, result: FileImport): Promise<
   const name = escapeForTerminal(result.file);
   switch (result.outcome) {
     case "imported":
-      await out.write(`${name}: imported as ${result.id}, ${result.how}\n`);
+      await out.write(
+        `${name}: imported as ${result.id}, ${result.how === "left" ? "left in place" : result.how}\n`,
+      );
       return;
     case "known":
       await out.write(
