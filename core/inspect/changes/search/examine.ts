@@ -5,6 +5,7 @@ import {
   lossKeptMs,
   type TrackedLoss,
 } from "../losses/loss.ts";
+import { countMissingItems, findStillMissing } from "../losses/missing.ts";
 import { wasRewrittenInTime } from "../rule/level.ts";
 import { type AddLossesDeps, detectAndMergeNewLosses } from "./add-losses.ts";
 import type { Observation } from "./observation.ts";
@@ -27,8 +28,10 @@ export async function updateLossesFromObservation(
 
   const knownLosses = updatedLosses.filter(({ endedAt, markedBy }) => endedAt === null || markedBy !== null);
   const additions = await detectAndMergeNewLosses(observation, knownLosses, storedLosses, deps);
-  const losses = additions.losses.map((loss) =>
-    recordFirstLackingSnapshot(confirmAtSecondLook(loss, observation), observation),
+  const losses = await Promise.all(
+    additions.losses.map((loss) =>
+      recordFirstLackingSnapshot(confirmAtSecondLook(loss, observation), observation),
+    ),
   );
   await store.save(knownLosses, losses);
 
@@ -55,12 +58,21 @@ function confirmAtSecondLook(loss: TrackedLoss, { snapshot, at }: Observation): 
 }
 
 /** Stores the first snapshot without the records. An ended loss then drops them, because no later comparison reports them. */
-function recordFirstLackingSnapshot(loss: TrackedLoss, { snapshot, at, seenAt }: Observation): TrackedLoss {
-  if (snapshot === null || loss.missingInId !== null || seenAt < loss.seenAt) return loss;
+async function recordFirstLackingSnapshot(loss: TrackedLoss, observation: Observation): Promise<TrackedLoss> {
+  const { snapshot, at, seenAt } = observation;
+  if (snapshot === null || loss.missingInId !== null) return loss;
+  // The deletion check can see a loss during a snapshot, which may be from before or after the deletion.
+  if (seenAt < loss.seenAt && !(await lacksAllRecords(loss, observation))) return loss;
   return {
     ...loss,
     missingInId: snapshot.id,
     missingInAt: at,
     missing: loss.endedAt === null ? loss.missing : null,
   };
+}
+
+async function lacksAllRecords({ missing }: TrackedLoss, { inventory }: Observation): Promise<boolean> {
+  if (missing === null) return false;
+  const absentCount = countMissingItems((await findStillMissing(missing, inventory)).seen);
+  return absentCount > 0 && absentCount === countMissingItems(missing);
 }

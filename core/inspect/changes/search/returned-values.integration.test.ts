@@ -13,6 +13,7 @@ import {
   first,
   letClockTick,
   prepareLossFixture,
+  proxy,
   remove,
   restore,
   snapkeep,
@@ -97,6 +98,26 @@ it("restores only the absent keys with its button, and judges the rest by the us
   expect(await restore(loss)).toBe(17);
   expect((await askConsul(consul.target(), "GET", `/v1/kv/${folder}0?raw`)).text).toBe("default");
   expect((await check()).losses).toMatchObject([{ count: 3, severity: "notice", leads: false }]);
+});
+
+it.each([
+  { when: "before", hasKeys: true },
+  { when: "after", hasKeys: false },
+])("knows whether a slow snapshot from $when the deletion lacks the keys", async ({ hasKeys }) => {
+  if (!hasKeys) await remove(folder);
+  const held = await proxy.hold("answer", { path: "/v1/snapshot", times: 1 });
+  const taking = take();
+  await held.reached;
+  await remove(folder);
+  expect(await counts()).toEqual([20]);
+  held.release();
+  const slowId = await taking;
+  const [loss] = (await check(0)).losses;
+  expect(loss?.missingIn?.snapshotId).toBe(hasKeys ? undefined : slowId);
+
+  // If no snapshot has lacked them, this is a deploy that deletes and rewrites its folder.
+  await write("default");
+  expect(await counts(1_000)).toEqual(hasKeys ? [] : [20]);
 });
 
 it("stays large while a wiped datacenter has defaults", async () => {
