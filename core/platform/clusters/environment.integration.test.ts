@@ -159,6 +159,7 @@ describe("the row of the environment's cluster", () => {
       clusters: [],
       hasOthers: false,
       removed: [{ id: "c-environment", name: "default" }],
+      renamed: [],
     });
     await second.remove();
   });
