@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -29,9 +29,11 @@ beforeAll(async () => {
   consul = await startConsulServer({ dev: true, acl: true });
   await seedWorld({ client: consul.target(), keys: 300, acl: true });
   folder = makeTempFolder("snapkeep-token-");
+  // CONSUL_BIN can have any name.
+  symlinkSync(binary.path, path.join(folder, "consul"));
   const env = {
     NODE_ENV: "test" as const,
-    PATH: `${path.dirname(binary.path)}:${process.env.PATH}`,
+    PATH: `${folder}:${process.env.PATH}`,
     CONSUL_HTTP_ADDR: consul.server.httpAddress,
     CONSUL_HTTP_TOKEN: consul.managementToken ?? "",
   };
