@@ -63,7 +63,9 @@ it.each([
     const items = await words.items(plan.id);
     const applied = items.filter(({ result }) => result === "applied");
     if (isAtLeast(fixture.consul.server.version, major, minor)) {
-      expect(leftOut.filter((note) => !neverBack.test(note) && !lateField.test(note))).toEqual([]);
+      const mayLackLateField = version === "2.1" && !isAtLeast(fixture.consul.server.version, 1, 21, 5);
+      const isExpected = (note: string) => neverBack.test(note) || (mayLackLateField && lateField.test(note));
+      expect(leftOut.filter((note) => !isExpected(note))).toEqual([]);
       expect(items.filter(({ result }) => result !== "applied")).toEqual([]);
     } else {
       // An older Consul rejects unsupported records and those that depend on them, so no record is restored
