@@ -22,7 +22,7 @@ export async function assertNothingLeftBehind(
   before: DestinationRecord,
   after: DestinationRecord,
 ): Promise<void> {
-  const names = await listArchivesLeftBehind(deps, before, after, await listOnlyArchives(deps, before));
+  const names = await listArchivesLeftBehind(deps, before, after, await listOnlyArchives(deps, before.id));
   if (names.length > 0)
     throw createConflictError(
       `${describeArchivesOnlyThere(names.length)} The new location doesn't have them yet, such as ${names[0]}.`,
@@ -36,7 +36,7 @@ export async function listSnapshotsLeftBehind(
   after: DestinationRecord,
   movedIds: readonly string[],
 ): Promise<string[]> {
-  const onlyNames = await listOnlyArchives(deps, before, movedIds);
+  const onlyNames = await listOnlyArchives(deps, before.id, movedIds);
   const names = await listArchivesLeftBehind(deps, before, after, onlyNames).catch(() => onlyNames);
   return names.map((name) => parseCopyName(name)?.snapshotId ?? name);
 }
@@ -44,11 +44,11 @@ export async function listSnapshotsLeftBehind(
 /** Looks at the archive folder, because a file there may have been deleted since it was last checked. */
 export async function listOnlyArchives(
   { store, archives }: Pick<MoveDeps, "store" | "archives">,
-  destination: Pick<DestinationRecord, "id">,
+  destinationId: string,
   movedIds: readonly string[] = [],
 ): Promise<string[]> {
   const localIds = new Set(await archives.list());
-  return (await store.listOnlyCopies(destination.id, movedIds))
+  return (await store.listOnlyCopies(destinationId, movedIds))
     .filter(({ snapshotId, isLocal }) => !isLocal || !localIds.has(snapshotId))
     .map(({ objectName }) => objectName);
 }
