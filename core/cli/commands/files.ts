@@ -161,9 +161,12 @@ http://127.0.0.1:8500), CONSUL_HTTP_TOKEN or CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP
       "default: the agent's datacenter; it also chooses the snapshot for latest",
     ),
     dc: defineValueFlag("NAME", "same as --datacenter; -dc works too"),
-    confirm: defineValueFlag("NAME", "confirm with the datacenter name instead of typing it"),
+    confirm: defineValueFlag("NAME", "confirm with the datacenter name; the command then asks nothing"),
     accept: defineValueFlag("NAMES", "the warnings that don't stop the restore, such as vault,workloads"),
     strict: defineToggleFlag("also stop for routine warnings that --accept doesn't name, such as age"),
+    rollback: defineToggleFlag(
+      "FILE is the last restore's safety snapshot: only stop for tokens revoked since",
+    ),
     "safety-out": defineValueFlag(
       "FILE",
       "where to save the safety snapshot; default ./before-restore-DC-TIME.snap",

@@ -39,7 +39,7 @@ function restore({ server, datacenter }: SingleServer, ...flags: string[]) {
         "--without-safety",
         "it is new",
         "--accept",
-        "impact,same_cluster,datacenter_name",
+        "impact,same_cluster,origin,datacenter_name",
       ];
   return fixture.run(["restore", "old.snap", ...sending, ...flags], { env });
 }

@@ -24,6 +24,8 @@ export type RestoreCommandOptions = {
   readonly endSessions: boolean;
   /** Whether `accepted` must also name the routine warnings. */
   readonly isStrict: boolean;
+  /** The user says that the file is the safety snapshot of the last restore. */
+  readonly isRollback: boolean;
   readonly accepted: readonly string[];
   readonly format: "pretty" | "json";
 };
@@ -69,6 +71,7 @@ export function readRestoreOptions(args: readonly string[]): RestoreCommandOptio
     repair,
     endSessions,
     isStrict: values.strict === true,
+    isRollback: values.rollback === true,
     accepted: parseAcceptedWarnings(values.accept),
     format,
   };

@@ -47,6 +47,8 @@ it.each([
       ["staging.snap"],
     ]);
 
+    expect((await restore(production, folder, "staging.snap", "--rollback")).code).toBe(1);
+
     const accepted = await restore(
       production,
       folder,
@@ -57,7 +59,7 @@ it.each([
       "back.snap",
     );
     expect([accepted.code, await readKey(production.target(), "owner")]).toEqual([0, "staging"]);
-    const rollback = await restore(production, folder, "back.snap");
+    const rollback = await restore(production, folder, "--rollback", "back.snap");
     expect([rollback.code, await readKey(production.target(), "owner")], rollback.errors).toEqual([
       0,
       "production",
@@ -65,16 +67,18 @@ it.each([
   },
 );
 
-it("empty servers need no name despite an agent's service, and then the cluster ID outranks their new IDs", async () => {
+it("empty servers need no name despite an agent's service, but the cluster ID that they get doesn't make the file their own", async () => {
   const [lost, rebuilt] = await Promise.all([start("lost", true), start(null, true)]);
   await callConsul(rebuilt.target(), "PUT", "/v1/agent/service/register", {
     Name: "web",
     Check: { TTL: "1h" },
   });
   const folder = folderWith({ "lost.snap": await fetchArchive(lost.target()) });
-  for (const safetyFile of ["empty.snap", "broken.snap"]) {
-    const { code, errors } = await restore(rebuilt, folder, "lost.snap", "--safety-out", safetyFile);
-    expect([code, await readKey(rebuilt.target(), "owner")], errors).toEqual([0, "lost"]);
-    await writeKey(rebuilt.target(), "owner", "broken");
-  }
+  const { code, errors } = await restore(rebuilt, folder, "lost.snap", "--safety-out", "empty.snap");
+  expect([code, await readKey(rebuilt.target(), "owner")], errors).toEqual([0, "lost"]);
+
+  await writeKey(rebuilt.target(), "owner", "rebuilt");
+  const refused = await restore(rebuilt, folder, "lost.snap");
+  expect(refused).toMatchObject({ code: 1, errors: expect.stringContaining("use --accept origin in") });
+  expect(await readKey(rebuilt.target(), "owner")).toBe("rebuilt");
 });

@@ -23,7 +23,7 @@ it("names the next steps, starting with the most important one", () => {
   expect(steps[0]).toBe(
     "Compare manually. Take a new snapshot, and compare it with FILE. Run: consul snapshot save now.snap && snapkeep diff FILE now.snap",
   );
-  expect(steps.at(-1)).toMatch(/^To roll back, .* Run: snapkeep restore safety\.snap$/);
+  expect(steps.at(-1)).toMatch(/^To roll back, .* Run: snapkeep restore --rollback safety\.snap$/);
   expect(steps.join()).not.toContain("token from");
   expect(steps.join()).not.toContain("Vault");
   expect(steps.join()).toContain("consul watch");

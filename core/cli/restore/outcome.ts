@@ -102,7 +102,7 @@ export function describeNextSteps(
   const rollbackStep: NextStep = {
     title: "To roll back, restore the safety snapshot",
     text: "Use a token that is valid now.",
-    command: `snapkeep restore ${quoteForShell(safetyFile ?? "")}`,
+    command: `snapkeep restore --rollback ${quoteForShell(safetyFile ?? "")}`,
   };
   const steps = [
     ...(outcome === "unproven" ? [compareStep] : []),

@@ -137,6 +137,41 @@ describe("snapkeep restore", () => {
     expect(result.report).toMatchObject({ matches: true, unexplained: 0 });
   });
 
+  it("rolls back without names only with --rollback, and never for a token that was revoked since", async () => {
+    const client = server.target();
+    const create = (Description: string) =>
+      callConsul<{ AccessorID: string }>(client, "PUT", "/v1/acl/token", { Description });
+    const exists = async ({ AccessorID }: { AccessorID: string }) =>
+      (await askConsul(client, "GET", `/v1/acl/token/${AccessorID}`)).status === 200;
+    const leaked = await create("leaked");
+    await fixture.write("leaked.snap", await fetchArchive(client));
+    const newer = await create("newer");
+    const run = (file: string, ...args: string[]) => {
+      restores += 1;
+      const safety = args.includes("--safety-out") ? [] : ["--safety-out", `safety-${restores}.snap`];
+      return fixture.runHere(["restore", file, "--confirm", "dc1", ...safety, ...args], { env: env() });
+    };
+    const safetyFile = "before-restore-by-name.snap";
+    const restoreAndRemoveNewer = async (file: string) =>
+      expect((await run("leaked.snap", ...acceptAll, "--safety-out", file)).out).toContain(
+        `snapkeep restore --rollback ${file}`,
+      );
+
+    await restoreAndRemoveNewer(safetyFile);
+    expect([(await run(safetyFile)).code, await exists(newer)]).toEqual([1, false]);
+    expect([(await run(safetyFile, "--rollback")).code, await exists(newer)]).toEqual([0, true]);
+
+    await restoreAndRemoveNewer("second.snap");
+    await callConsul(client, "DELETE", `/v1/acl/token/${leaked.AccessorID}`);
+    const refused = await run("second.snap", "--rollback");
+    expect([refused.code, await exists(leaked)]).toEqual([1, false]);
+    expect(refused.errors).toMatch(
+      /makes 1 deleted ACL token valid again: .*leaked.* use --accept deleted_tokens in/s,
+    );
+    expect((await run("second.snap", "--rollback", "--accept", "deleted_tokens")).code).toBe(0);
+    expect(await exists(leaked)).toBe(true);
+  });
+
   it("continues without a safety snapshot only with a reason", async () => {
     const without = await restore(["--without-safety", "the disk is full", "--json"]);
     expect({ code: without.code, result: resultOf(without.out) }).toMatchObject({
@@ -213,12 +248,11 @@ describe("nothing is sent", () => {
     expect(putRequests()).toHaveLength(1);
   });
 
-  it("if a warning isn't accepted in the terminal, despite --confirm", { tags: "linux" }, async () => {
-    const args = ["restore", "a.snap", "--confirm", "dc1", "--safety-out", "asked.snap"];
-    const refused = await onTerminal(args, "no");
-    expect([refused.code, putRequests()]).toEqual([1, []]);
-    expect(refused.out).toMatch(/Type yes to accept .*\[vault\]/);
-    expect((await onTerminal(args, "yes")).code).toBe(0);
+  it("with --confirm and an unaccepted warning, even on a terminal", { tags: "linux" }, async () => {
+    const { code, out } = await onTerminal(["restore", "a.snap", "--confirm", "dc1"], "yes");
+    expect([code, putRequests()]).toEqual([1, []]);
+    expect(out).toMatch(/use --accept \S*vault/);
+    expect(out).not.toContain(" continue: ");
   });
 
   it("for the name of another datacenter, or without one in a script", async () => {

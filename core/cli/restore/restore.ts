@@ -15,6 +15,7 @@ import {
   toUnreadableFileError,
 } from "../sources/archive-file.ts";
 import { openArchiveArgument } from "../sources/find-archive.ts";
+import { saveRemovedTokenIds } from "../sources/safety-mark.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { printArchiveFindings } from "../terminal/findings-text.ts";
 import { formatBinaryBytes } from "../terminal/numbers.ts";
@@ -177,6 +178,12 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
       ? await checkAndOptionallyRepairNodes(connection, before.nodes, options)
       : null;
   const safetyFile = safety?.file ?? null;
+  const { removedTokenIds, ...impact } = await readImpactFromSafetySnapshot(
+    before,
+    isSent ? safetyFile : null,
+  );
+  if (safetyFile !== null && outcome.outcome !== "unchanged" && outcome.verdict !== "safety")
+    await saveRemovedTokenIds(safetyFile, removedTokenIds);
   const joinClientSteps = buildAgentJoinSteps(before.lines, {
     isOriginUnknown: before.origin.kind === "unknown",
     keepsCommand: true,
@@ -200,7 +207,7 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
               hasAclTokens: facts.hasAclTokens,
               hasSessions: facts.report.records.byType.some(({ name }) => name === "Session"),
               isSecondary: target.primary != null,
-              ...(await readImpactFromSafetySnapshot(before, isSent ? safetyFile : null)),
+              ...impact,
               hasOtherCa: before.lines.some(({ reason }) => reason === otherTrustDomain),
               nodeSteps: [...joinClientSteps, ...(nodeCheck?.steps ?? [])],
             },

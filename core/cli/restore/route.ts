@@ -1,19 +1,17 @@
 import type { ArchiveRestoreFacts } from "#core/engine/archive/identity/index.ts";
-import { readClusterId } from "#core/engine/consul/index.ts";
 import { determineSnapshotOrigin, type OriginContext } from "#core/inspect/origin/index.ts";
 import { extractServerIds, type RaftServers, toServerIds } from "#core/kernel/consul/consul-servers.ts";
-import { nullIfExpected } from "#core/kernel/errors.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { readAnsweringServers } from "#core/platform/clusters/index.ts";
 import type { RestoreTarget } from "./target.ts";
 
 /**
  * Where a file is from. The command knows no labels, and no cluster but its target. A file is the target's own if they
- * share a server, or else the cluster ID, which stays when all servers are replaced.
+ * share a server.
  * @param readLiveServers from a snapshot of the live data, for a token that can't list the servers
  */
 export async function fetchSnapshotOriginContext(
-  facts: ArchiveRestoreFacts & { clusterId: string | null },
+  facts: ArchiveRestoreFacts,
   { client, datacenter }: RestoreTarget,
   readLiveServers: () => Promise<RaftServers>,
 ): Promise<OriginContext> {
@@ -26,13 +24,8 @@ export async function fetchSnapshotOriginContext(
   const listedServers = await readAnsweringServers({ client, datacenter });
   const servers = toServerIds(listedServers).length > 0 ? listedServers : await readLiveServers();
   const target = { ...noCluster, datacenter, servers };
-  const byServers = determineSnapshotOrigin({ label, file }, target, [target]);
-  const hasSameClusterId =
-    byServers.kind === "unknown" &&
-    facts.clusterId !== null &&
-    facts.clusterId === (await readClusterId(client, datacenter).catch(nullIfExpected));
   return {
-    origin: hasSameClusterId ? { kind: "same", source: null } : byServers,
+    origin: determineSnapshotOrigin({ label, file }, target, [target]),
     label,
     target,
     formatLabel: createDatacenterLabeler([]),

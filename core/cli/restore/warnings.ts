@@ -18,7 +18,7 @@ export type WarningFacts = {
   isTargetEmpty: boolean;
   /** The archive contains the token of --token-after. */
   hasTokenAfter: boolean;
-  /** The archive is a safety snapshot that the command has taken of this datacenter within the last day. */
+  /** --rollback is set, and the archive was taken of this datacenter within the last day. */
   isRollback: boolean;
 };
 
@@ -57,13 +57,17 @@ export function assertNoBlockers(lines: readonly PreflightCheckResult[]): void {
     });
 }
 
-/** The warnings that the user still has to accept. A rollback restores what the datacenter had, and is urgent. */
+/**
+ * The warnings that the user still has to accept. A rollback restores what the datacenter had, and is urgent, so only the
+ * tokens that were revoked after its restore stop it.
+ */
 export function findWarningsToAccept(
   { lines, isTargetEmpty, hasTokenAfter, isRollback }: WarningFacts,
   { isStrict, accepted }: Pick<RestoreCommandOptions, "isStrict" | "accepted">,
 ): PreflightCheckResult[] {
-  if (isRollback && !isStrict) return [];
-  return findStoppingWarnings(lines, { accepted, isStrict, isTargetEmpty, hasTokenAfter });
+  const relevantLines =
+    isRollback && !isStrict ? lines.filter(({ name }) => name === "deleted_tokens") : lines;
+  return findStoppingWarnings(relevantLines, { accepted, isStrict, isTargetEmpty, hasTokenAfter });
 }
 
 /** Names the whole flag, so that it can replace the one that the user has given. */

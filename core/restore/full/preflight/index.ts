@@ -5,7 +5,12 @@ export { checkServiceAddresses } from "./address-checks.ts";
 export { checkSnapshotAge, createUnreadableTargetCheck } from "./archive-state-checks.ts";
 export { formatWarningWithName, type PreflightCheckResult } from "./check-result.ts";
 export { checkAclAccess, checkLoadableBeforeSending, checkSnapshotContents } from "./compatibility-checks.ts";
-export { buildDeletedTokenSteps } from "./deleted-tokens-check.ts";
+export {
+  buildDeletedTokenSteps,
+  checkRevokedTokens,
+  listTokenIds,
+  readTokenIds,
+} from "./deleted-tokens-check.ts";
 export { isEmptyDatacenter, markExpectedWarnings } from "./empty-target.ts";
 export { decidePeeringAndCaSteps } from "./external-system-checks.ts";
 export { findWorkloadAndTokenImpact, replaceDeletedTokenChecks } from "./late-impact.ts";
