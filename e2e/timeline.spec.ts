@@ -156,7 +156,7 @@ test("on a phone, nothing starts selected, and a tap opens the change as a sheet
   await expect(parts.picked).toBeHidden();
 });
 
-test("an undo starts with the change's own keys, and folds its background and all other differences", async () => {
+test("an undo starts with the change's own keys, and folds all other differences", async () => {
   await page.goto(`/?snapshot=${ids.deploy}&row=${ids.deploy}`);
   await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
   const { readLines, line, checkbox, tree } = findDifferences(page);
@@ -170,9 +170,14 @@ test("an undo starts with the change's own keys, and folds its background and al
       "shop/, 2 changed",
       "shop/gateway/timeout, Changed",
       "shop/app.ini, Changed",
-      "Written again since, 1",
+      "Written again since, 5",
+      "cursors/mail, Changed",
+      "heartbeats/, 2 changed",
+      "heartbeats/a, Changed",
+      "heartbeats/b, Changed",
+      "shop/, 2 changed",
+      "shop/beats/a, Changed",
       "shop/cart/limit, Changed",
-      "Background, and written again since, 4",
       "Other differences, 2",
     ]);
   await expect(tree.getByRole("treeitem", { checked: true })).toHaveCount(0);
@@ -183,9 +188,6 @@ test("an undo starts with the change's own keys, and folds its background and al
   for (const key of ["End", "Space", "ArrowRight"]) await tree.press(key);
   await expect(line("Other differences")).toHaveAttribute("aria-expanded", "true");
   await expect(line("search/limit, Changed")).toHaveAttribute("aria-checked", "false");
-  await expect(line("cursors/mail, Changed")).toBeHidden();
-  await line("Background, and written again since").click();
-  await expect(line("cursors/mail, Changed")).toBeVisible();
   await line("Other differences").click();
   await expect(line("search/limit, Changed")).toBeHidden();
 });
@@ -202,7 +204,7 @@ test("a snapshot inside a folded row can be undone, too", async () => {
     .click();
   await parts.picked.getByRole("link", { name: "Review and undo…" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^Undo the .* change$/);
-  await findDifferences(page).checkbox("Background, and written again since").check();
+  await findDifferences(page).checkbox("Written again since").check();
   await expect(page.getByRole("button", { name: "Restore 4 keys…" })).toBeVisible();
 });
 

@@ -15,6 +15,8 @@ export type MadeUpChanges = {
   keys?: Iterable<readonly [name: string, change: ChangeType]>;
   /** The keys that a day-old snapshot already had. By default, the overwritten ones. */
   oldKeys?: readonly string[];
+  /** The old keys that nobody had overwritten since that snapshot. By default, none. */
+  stableKeys?: readonly string[];
   records?: readonly ({ kind: RecordKind } & Partial<Record<ChangeType, number>>)[];
 };
 
@@ -29,7 +31,12 @@ const listFolders = (key: string): string[] =>
   [...key.matchAll(/\//g)].map(({ index }) => key.slice(0, index + 1));
 
 /** The stored columns of a summary with these changes, counted as in a real comparison. */
-export function buildSummaryColumns({ keys: changedKeys = [], oldKeys, records = [] }: MadeUpChanges) {
+export function buildSummaryColumns({
+  keys: changedKeys = [],
+  oldKeys,
+  stableKeys = [],
+  records = [],
+}: MadeUpChanges) {
   const keys = [...changedKeys];
   const oldNames = new Set(
     oldKeys ?? keys.filter(([, change]) => change === "changed").map(([name]) => name),
@@ -37,6 +44,7 @@ export function buildSummaryColumns({ keys: changedKeys = [], oldKeys, records =
   const oldFolders = new Set([...oldNames].flatMap(listFolders));
   const tally = createKeyChangeTally({
     isOld: (key) => oldNames.has(key.toString()),
+    isStable: (key) => stableKeys.includes(key.toString()),
     findHomeFolder(key) {
       const folders = listFolders(key.toString());
       return Buffer.from(folders.findLast((folder) => oldFolders.has(folder)) ?? folders[0] ?? "");

@@ -85,9 +85,12 @@ export function createSummaryWorker(deps: SummariesDeps) {
 
   const { isOutOfSequence, findPreviousSnapshot } = createSnapshotSequence(deps);
 
-  /** The latest snapshot that is a day older, or else the oldest. null: it has no index that can be used. */
-  async function openDayOldIndex(snapshot: UncomparedSnapshot) {
-    const takenAt = new Date(snapshot.takenAt.getTime() - dayMs);
+  /**
+   * The latest snapshot that is a day older than the previous one, or else the oldest. So there is a whole day of writes to
+   * learn from, also after a weekend without snapshots. null: it has no index that can be used.
+   */
+  async function openDayOldIndex(snapshot: UncomparedSnapshot, previousAt: Date) {
+    const takenAt = new Date(previousAt.getTime() - dayMs);
     const dayOld =
       (await findPreviousSnapshot({ ...snapshot, takenAt })) ?? (await store.findOldestGood(snapshot));
     if (dayOld === null || (await isOutOfSequence(dayOld.id))) return null;
@@ -113,7 +116,7 @@ export function createSummaryWorker(deps: SummariesDeps) {
           before,
           after,
           "values",
-          before && ((await openDayOldIndex(snapshot)) ?? before),
+          earlier && ((await openDayOldIndex(snapshot, earlier.takenAt)) ?? before),
         )
       : emptySummary;
     const { mode, state, archiveBytes } = await snapshots.get(snapshot.id);

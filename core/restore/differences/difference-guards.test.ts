@@ -171,7 +171,7 @@ it.each<[string, DifferenceLine["after"], boolean, number[]]>([
   async function* sorted() {
     yield { id: 1, line: { ...changedKey, after }, group: group(0, "restore", [1]) };
   }
-  const { listedIndexes } = await collectSelectedDifferences(sorted(), () => true, showsTarget);
+  const { listedIndexes } = await collectSelectedDifferences(sorted, () => true, showsTarget);
   expect([...listedIndexes.values()]).toEqual(indexes);
 });
 

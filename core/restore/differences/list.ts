@@ -39,6 +39,8 @@ function createDeepestFolderFinder() {
 export function createDifferenceGrouper(survey: DifferenceSurvey, focus: DifferenceFocusRules) {
   const groups = new Map<string, GroupHead>();
   const findOwnFolder = createDeepestFolderFinder();
+  // Otherwise, a hundred hosts with a heartbeat would leave no checkbox for the folders of a deploy.
+  const findRewrittenFolder = createDeepestFolderFinder();
   let id = 0;
   return (compared: DifferenceLine): SortedDifference | null => {
     const facts = survey.records.get(toKindAndIdentity(compared.kind, compared.id));
@@ -60,7 +62,8 @@ export function createDifferenceGrouper(survey: DifferenceSurvey, focus: Differe
       };
     }
     const action = line.change === "added" ? "delete" : "restore";
-    const title = (relation === "own" && findOwnFolder(line)) || findGroupTitle(line, survey);
+    const findFolder = fate === "rewritten" ? findRewrittenFolder : findOwnFolder;
+    const title = (relation === "own" && findFolder(line)) || findGroupTitle(line, survey);
     const isMeant = isPreselected(line, facts, focus);
     const name = `${action} ${isMeant} ${fate} ${relation} ${title}`;
     const group = groups.get(name) ?? {

@@ -1,4 +1,5 @@
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
+import { getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import {
   type PartialRestoreSelection,
@@ -11,7 +12,8 @@ import {
   toKindAndIdentity,
 } from "#core/restore/partial/index.ts";
 import type { DifferenceGroup, DifferenceList, DifferenceSelection } from "./contract.ts";
-import { createKeptAdditionsNote } from "./kept-additions.ts";
+import { describeLeftChanges, isPartOfChange } from "./left-changes.ts";
+import { decodeDifferenceKey } from "./left-out.ts";
 import type { SortedDifference } from "./list.ts";
 import {
   createItemBitmap,
@@ -105,7 +107,7 @@ function toPlannedSelection({ action, kind, title }: DifferenceGroup): PlannedSe
  * @param showsTarget whether side B is from the target. Otherwise, the list doesn't show the values that the plan overwrites.
  */
 export async function collectSelectedDifferences(
-  sorted: AsyncIterable<SortedDifference>,
+  readSorted: () => AsyncIterable<SortedDifference>,
   isSelected: IsSelected,
   showsTarget: boolean,
 ) {
@@ -113,11 +115,12 @@ export async function collectSelectedDifferences(
   const selectionsToRestore: PartialRestoreSelection[] = [];
   const keys: Buffer[] = [];
   const configEntries: string[] = [];
-  const keptAdditions = createKeptAdditionsNote();
-  for await (const difference of sorted) {
+  const selectedFolders = new Set<string>();
+  let leavesChanges = false;
+  for await (const difference of readSorted()) {
     if ("reason" in difference) continue;
     if (!isSelected(difference.group.id, difference.id)) {
-      if (showsTarget && difference.group.relation === "own") keptAdditions.add(difference.line);
+      leavesChanges ||= isPartOfChange(difference.group);
       continue;
     }
     if (selectionsToRestore.length + keys.length >= plannedKeysMax) throw createSelectionTooLargeError();
@@ -125,12 +128,14 @@ export async function collectSelectedDifferences(
     const { id, after } = difference.line;
     const index = after === null ? 0 : after.modifyIndex;
     if (showsTarget && index !== null) listedIndexes.set(toKindAndIdentity(kind, id), index);
+    if (kind === "kv") selectedFolders.add(getDeepestFolder(decodeDifferenceKey(difference.line)));
     if (action === "restore")
       selectionsToRestore.push(kind === "kv" ? { keyId: id } : { kind, identity: id });
     else if (kind === "kv") keys.push(Buffer.from(id, "base64url"));
     else configEntries.push(id);
   }
-  const notes = keptAdditions.buildNotes();
+  const notes =
+    showsTarget && leavesChanges ? await describeLeftChanges(readSorted(), isSelected, selectedFolders) : [];
   return toBulkChoice(selectionsToRestore, { deletions: { keys, configEntries }, listedIndexes, notes });
 }
 

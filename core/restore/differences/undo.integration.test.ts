@@ -2,7 +2,15 @@ import { expect, it, onTestFinished } from "vitest";
 import { concurrencyLimits } from "#core/kernel/operations/limits.ts";
 import { startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
-import { call, consul, prepareLossFixture, remove, snapkeep, take } from "#testing/fixtures/loss-fixture.ts";
+import {
+  call,
+  consul,
+  first,
+  prepareLossFixture,
+  remove,
+  snapkeep,
+  take,
+} from "#testing/fixtures/loss-fixture.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { administrator, clusterId } from "#testing/runtime.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
@@ -23,9 +31,9 @@ const writeEntry = (Name: string, Protocol: string) =>
 const deleteSnapshot = (id: string) => snapkeep.execute("snapshots.delete", { id });
 
 let beat = 0;
-async function beatAndTake(): Promise<string> {
+async function beatAndTake(heartbeats = ["beats/a", "beats/b"]): Promise<string> {
   beat += 1;
-  await write(["beats/a", "beats/b"], `${beat}`);
+  await write(heartbeats, `${beat}`);
   return take();
 }
 
@@ -78,12 +86,46 @@ it("tells a change's own keys from hotfixes, heartbeats and later writes, and pr
     title: expect.stringMatching(/^4 keys changed, 2 added, 2 deleted in config\//),
     whyUnknown: null,
   });
-  expect(listNames(isRestoredAsLeft)).toEqual(inApp("old", "size", "ttl"));
+  expect(listNames(isRestoredAsLeft)).toEqual(["beats/a", "beats/b", ...inApp("old", "size", "ttl")]);
   expect(listNames((group) => isAsLeft(group) && group.action === "delete")).toEqual(inApp("flag"));
   expect(listNames(({ fate }) => fate === "rewritten")).toEqual(inApp("dropped", "pool", "revived", "tuned"));
   expect(listNames(({ relation }) => relation === undefined)).toEqual([password, `${app}later`]);
   expect(listNames(({ isPreselected }) => isPreselected)).toEqual([]);
-  expect(listNames(({ relation }) => relation === "background")).toEqual(["beats/a", "beats/b"]);
+});
+
+it("heartbeats hide no overwritten key of their folder, and only its usual additions fold", async () => {
+  const heartbeats = Array.from({ length: 25 }, (_, at) => `fleet/heartbeat-${at}`);
+  const settings = ["fleet/a", "fleet/b", "fleet/c"];
+  async function workAndTake(): Promise<string> {
+    await write([`fleet/job-${beat}`], "new");
+    return beatAndTake(heartbeats);
+  }
+  const listLineCounts = async (snapshotId: string) =>
+    (await snapkeep.execute("datacenters.change", { ...dc, snapshotId })).change?.lines.map(
+      ({ countText }) => countText,
+    );
+  await write(settings, "good");
+  let before = await workAndTake();
+  // On the first day, the oldest snapshot says which keys are old.
+  await deleteSnapshot(first);
+  for (let count = 0; count < 14; count += 1) before = await workAndTake();
+  expect(await listLineCounts(before)).toEqual([]);
+  await write(settings, "bad");
+  const job = `fleet/job-${beat}`;
+  const after = await workAndTake();
+  expect(await listLineCounts(after)).toEqual(["3 changed"]);
+  await write(["fleet/b", ...heartbeats], "newer");
+
+  const { listNames, plan } = await openUndo(before, { changedIn: after });
+  expect(listNames(isAsLeft)).toEqual(["fleet/a", "fleet/c"]);
+  expect(listNames(({ relation, fate }) => relation === "own" && fate === "rewritten")).toEqual(
+    ["fleet/b", ...heartbeats].sort(),
+  );
+  expect(listNames(({ relation }) => relation === "background")).toEqual([job]);
+  expect((await plan(isAsLeft)).notes).toEqual([
+    `1 key that the change added stays in Consul: "${job}".`,
+    expect.stringMatching(/^In the selected folders, 26 keys that were written again .*: "fleet\/b", /),
+  ]);
 });
 
 it("a change with only background writes can be undone, and its hotfixes are marked", async () => {
@@ -93,9 +135,8 @@ it("a change with only background writes can be undone, and its hotfixes are mar
   await write(["beats/b"], "hotfix");
   const { listNames, change, plan, restores } = await openUndo(before, { changedIn: after });
   expect(change).toMatchObject({ title: "", whyUnknown: null });
-  const isBackground = ({ relation }: DifferenceGroup) => relation === "background";
-  expect(listNames((group) => isBackground(group) && group.fate === "rewritten")).toEqual(["beats/b"]);
-  await restores.apply((await plan((group) => isBackground(group) && group.fate === undefined)).id);
+  expect(listNames(({ fate }) => fate === "rewritten")).toEqual(["beats/b"]);
+  await restores.apply((await plan(isAsLeft)).id);
   expect(await readKey(consul.target(), "beats/a")).toBe(`${beat - 1}`);
   expect(await readKey(consul.target(), "beats/b")).toBe("hotfix");
 });
@@ -148,15 +189,21 @@ it("each deepest folder of a change is a group, and a search for one counts only
   expect(key).toMatchObject({ folder: app });
 });
 
-it("the plan names the added keys that stay, and writes only what was selected", async () => {
+it("the plan names the added keys that stay and what it leaves in a selected folder, and writes only what was selected", async () => {
   const { before, after } = await playDeploy();
   const { plan, restores } = await openUndo(before, { changedIn: after });
   expect((await plan(({ relation }) => relation === "own")).notes).toEqual([]);
-  expect((await plan(isAsLeft)).notes).toEqual([
+  const rewrittenNote = `In the selected folders, 3 keys that were written again since the change won't be restored: "${app}dropped", "${app}pool", "${app}revived".`;
+  expect((await plan((group) => isAsLeft(group) && group.action === "delete")).notes).toEqual([
+    `In the selected folders, 3 keys that the change overwrote or deleted won't be restored: "${app}old", "${app}size", "${app}ttl".`,
     `1 key that the change added stays in Consul: "${app}tuned".`,
+    rewrittenNote,
   ]);
   const { id, notes } = await plan(isRestoredAsLeft);
-  expect(notes).toEqual([`2 keys that the change added stay in Consul: "${app}flag", "${app}tuned".`]);
+  expect(notes).toEqual([
+    `2 keys that the change added stay in Consul: "${app}flag", "${app}tuned".`,
+    rewrittenNote,
+  ]);
   expect(await restores.apply(id)).toMatchObject({ state: "applied" });
   const keys = [...inApp("ttl", "old", "pool", "flag", "dropped"), password];
   expect(await Promise.all(keys.map((key) => readKey(consul.target(), key)))).toEqual([

@@ -153,7 +153,7 @@ export function toUndoSections(
       },
       {
         title: "Written again since",
-        hint: "May be a hotfix. The undo discards the newer write.",
+        hint: "May be a hotfix or a heartbeat. The undo discards the newer write.",
         groups: ownGroups.filter(({ fate }) => fate === "rewritten"),
       },
     ],
@@ -162,13 +162,13 @@ export function toUndoSections(
     ...ownSections,
     {
       title: "Background writes",
-      hint: "Part of this change, but most snapshots have such writes.",
+      hint: "Added or deleted in this change, as in many other snapshots.",
       folders: listBackgroundFolders(undefined),
       isFoldable: true,
     },
     {
       title: "Background, and written again since",
-      hint: "May be a heartbeat or a hotfix. The undo discards the newer write.",
+      hint: "May be a hotfix. The undo discards the newer write.",
       folders: listBackgroundFolders("rewritten"),
       isFoldable: true,
     },

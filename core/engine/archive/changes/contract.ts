@@ -40,10 +40,11 @@ export type MissingKeyGroup<Source> = KeyPath & {
 export type LastingRecordCounts = Readonly<Record<string, number>>;
 
 /**
- * What a group of changed keys has. `key`: one overwritten old key. `oldKeys`: more than 20 of them in one folder. `folder`:
- * other keys directly in their home folder (see `OldKeys`). `subfolders`: the keys below it.
+ * What a group of changed keys has. `key`: one overwritten old key. More than 20 of them in one folder are two groups:
+ * `stableKeys` (see `OldKeys`), and `oldKeys` with the rest. In a summary of 2.0, `oldKeys` has them all. `folder`: other
+ * keys directly in their home folder. `subfolders`: the keys below it.
  */
-export const keyGroupScopes = ["key", "oldKeys", "folder", "subfolders"] as const;
+export const keyGroupScopes = ["key", "oldKeys", "stableKeys", "folder", "subfolders"] as const;
 export type KeyGroupScope = (typeof keyGroupScopes)[number];
 
 /**

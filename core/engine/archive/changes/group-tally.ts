@@ -16,10 +16,10 @@ const singleKeysPerFolderMax = 20;
 /** Every summary is kept for more than a year, so a longer key only has its folder's name. */
 const namedKeyBytesMax = 200;
 
-const splitIntoSingleKeys = ({ firstKeys, ...group }: TalliedGroup): KeyGroup[] =>
-  firstKeys.length === group.count
-    ? firstKeys.map((key) => ({ ...group, scope: "key", name: key, shared: key, count: 1 }))
-    : [group];
+const oldKeyScopes: readonly KeyGroupScope[] = ["oldKeys", "stableKeys"];
+
+const toGroupId = (change: ChangeType, scope: KeyGroupScope, name: string): string =>
+  `${change} ${scope} ${name}`;
 
 const packGroups = (groups: readonly KeyGroup[]): PackedKeyGroups =>
   [...Map.groupBy(groups, ({ change, scope, count }) => `${change} ${scope} ${count}`).values()].map(
@@ -32,13 +32,25 @@ const packGroups = (groups: readonly KeyGroup[]): PackedKeyGroups =>
     },
   );
 
-export function createGroupTally({ isOld, findHomeFolder }: OldKeys) {
+export function createGroupTally({ isOld, isStable, findHomeFolder }: OldKeys) {
   const groups = new Map<string, TalliedGroup>();
 
   function chooseScope(change: ChangeType, key: Buffer, home: Buffer): KeyGroupScope {
     if (key.includes("/", home.length)) return "subfolders";
-    return change === "changed" && key.length <= namedKeyBytesMax && isOld(key) ? "oldKeys" : "folder";
+    if (change !== "changed" || key.length > namedKeyBytesMax || !isOld(key)) return "folder";
+    return isStable(key) ? "stableKeys" : "oldKeys";
   }
+
+  const countOverwrittenOldKeys = (folder: string): number =>
+    oldKeyScopes.reduce(
+      (sum, scope) => sum + (groups.get(toGroupId("changed", scope, folder))?.count ?? 0),
+      0,
+    );
+
+  const splitIntoSingleKeys = ({ firstKeys, ...group }: TalliedGroup): KeyGroup[] =>
+    firstKeys.length > 0 && countOverwrittenOldKeys(group.name) <= singleKeysPerFolderMax
+      ? firstKeys.map((key) => ({ ...group, scope: "key", name: key, shared: key, count: 1 }))
+      : [group];
 
   return {
     add(change: ChangeType, key: Buffer): void {
@@ -46,12 +58,12 @@ export function createGroupTally({ isOld, findHomeFolder }: OldKeys) {
       const scope = chooseScope(change, key, home);
       const text = key.toString("latin1");
       const name = text.slice(0, home.length);
-      const id = `${change} ${scope} ${name}`;
+      const id = toGroupId(change, scope, name);
       const group = groups.get(id);
       if (group !== undefined) {
         group.count += 1;
         group.shared = findCommonFolder(getDeepestFolder(group.shared), text);
-        if (scope === "oldKeys" && group.count <= singleKeysPerFolderMax) group.firstKeys.push(text);
+        if (oldKeyScopes.includes(scope) && group.count <= singleKeysPerFolderMax) group.firstKeys.push(text);
       } else if (groups.size < talliedGroupsMax) {
         const shared = key.length <= namedKeyBytesMax ? text : name;
         groups.set(id, {
@@ -60,7 +72,7 @@ export function createGroupTally({ isOld, findHomeFolder }: OldKeys) {
           name,
           shared,
           count: 1,
-          firstKeys: scope === "oldKeys" ? [text] : [],
+          firstKeys: oldKeyScopes.includes(scope) ? [text] : [],
         });
       }
     },

@@ -1,11 +1,14 @@
 import type { IndexKvReader } from "../contents-index/kv-reader.ts";
+import type { ChangeType } from "./contract.ts";
 import { walkKeyChanges } from "./key-changes.ts";
-import { createNameSet } from "./name-set.ts";
+import { createNameSet, type NameSet } from "./name-set.ts";
 
-/** The keys of a snapshot that an earlier one already had. Indexes would mislead, because a rebuild resets them. */
+/** The keys of a snapshot that the day-old one already had. Indexes would mislead, because a rebuild resets them. */
 export type OldKeys = {
   /** Only for a key that the snapshot has. */
   isOld: (key: Buffer) => boolean;
+  /** Only for an old key: whether the previous snapshot has it with the same raft indexes as the day-old one. */
+  isStable: (key: Buffer) => boolean;
   /** The deepest folder above a key that has an old key at any depth, or else the key's first-level folder. */
   findHomeFolder: (key: Buffer) => Buffer;
 };
@@ -19,11 +22,26 @@ function findFolderEnd(bytes: Buffer, start: number, end: number): number {
   return folderEnd;
 }
 
-export async function readOldKeys(earlier: IndexKvReader, snapshot: IndexKvReader): Promise<OldKeys> {
-  const youngKeys = createNameSet();
-  await walkKeyChanges(earlier, snapshot, (change, { block, at }) => {
-    if (change === "added") youngKeys.add(block.keys, block.ends[at] ?? 0, block.ends[at + 1] ?? 0);
+async function readChangedKeys(
+  before: IndexKvReader,
+  after: IndexKvReader,
+  type: ChangeType,
+): Promise<NameSet> {
+  const names = createNameSet();
+  if (before === after) return names;
+  await walkKeyChanges(before, after, (change, { block, at }) => {
+    if (change === type) names.add(block.keys, block.ends[at] ?? 0, block.ends[at + 1] ?? 0);
   });
+  return names;
+}
+
+export async function readOldKeys(
+  dayOld: IndexKvReader,
+  previous: IndexKvReader,
+  snapshot: IndexKvReader,
+): Promise<OldKeys> {
+  const youngKeys = await readChangedKeys(dayOld, snapshot, "added");
+  const overwrittenKeys = await readChangedKeys(dayOld, previous, "changed");
   const oldFolders = createNameSet();
   for await (const { block, start, end } of snapshot.slices()) {
     const { keys, ends } = block;
@@ -39,6 +57,7 @@ export async function readOldKeys(earlier: IndexKvReader, snapshot: IndexKvReade
   }
   return {
     isOld: (key) => !youngKeys.has(key),
+    isStable: (key) => !overwrittenKeys.has(key),
     findHomeFolder(key) {
       const topEnd = key.indexOf(slash) + 1;
       let folderEnd = findFolderEnd(key, 0, key.length);

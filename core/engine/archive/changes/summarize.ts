@@ -42,7 +42,9 @@ export async function summarizeChanges(
   basis: KeyChangeBasis = "values",
   dayOld: ContentsIndex | null = before,
 ): Promise<ChangeSummary> {
-  const keyChanges = createKeyChangeTally(await readOldKeys((dayOld ?? after).kv, after.kv));
+  const keyChanges = createKeyChangeTally(
+    await readOldKeys((dayOld ?? after).kv, (before ?? after).kv, after.kv),
+  );
   const countKindChanges = async (kind: RecordKind): Promise<ChangeCounts> => {
     // Sessions, coordinates and similar records change all the time.
     if (before === null || classifyKindChurn(kind) !== "none") return noChanges;

@@ -127,6 +127,22 @@ it("up to 20 old keys of a folder are judged one by one, and more together", () 
   expect(listForeground(summarize(0, shop(1)), repeat(12, shop(21)))).toEqual(["1 changed shop/cart/k0"]);
 });
 
+const settings = ["shop/cart/limit", "shop/cart/ttl"];
+const deploy = { keys: [...shop(25).keys, ...(overwrite(...settings).keys ?? [])], stableKeys: settings };
+const writtenBy20 = { writesJson: '{"groups":[["changed","oldKeys",25,["shop/cart/"]]]}' };
+
+it.each<[string, SummaryChanges[], string[]]>([
+  ["heartbeats", repeat(12, shop(25)), ["2 changed shop/cart/"]],
+  [
+    "heartbeats that 2.0 has counted",
+    repeat(12, shop(25), { columns: writtenBy20 }),
+    ["2 changed shop/cart/"],
+  ],
+  ["as many stable keys in most summaries", repeat(12, deploy), []],
+])("two stable keys beside 25 heartbeats are judged by their own past: %s", (_, history, foreground) => {
+  expect(listForeground(summarize(0, deploy), history)).toEqual(foreground);
+});
+
 it("names a deletion by what is gone, unless that has background deletions", () => {
   const remove = (pattern: string, count: number) => listKeys(pattern, count, "removed");
   const list = (keys: MadeUpChanges["keys"] & {}, history: SummaryChanges[] = []) =>

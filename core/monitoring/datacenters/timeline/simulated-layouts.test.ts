@@ -111,6 +111,13 @@ const layouts: Record<string, Layout> = {
       for (const name of ["cursor", "last-run", "offset"]) put(`shop/${name}`);
     },
   },
+  "25 heartbeats beside the settings": {
+    folders: ["fleet/"],
+    deploysPerDay: 1,
+    work({ put }) {
+      for (let host = 0; host < 25; host += 1) put(`fleet/heartbeat-${host}`);
+    },
+  },
 };
 
 /** Overwrites, adds or deletes one to five keys of a folder. @returns their names */
@@ -118,7 +125,7 @@ function deploy({ below, random, list, put, remove }: Cluster, { folders, onlyKe
   const folder = folders[below(folders.length)] ?? "";
   const existing = list(folder)
     .map(([key]) => key)
-    .filter((key) => !key.includes("/", folder.length));
+    .filter((key) => !key.includes("/", folder.length) && !key.includes("heartbeat"));
   const share = onlyKey ? 0 : random();
   const isAddition = share >= 0.6 && (share < 0.8 || existing.length < 10);
   const pickKey = () =>
@@ -151,7 +158,7 @@ async function simulateSecondWeek(layout: Layout, seed: number) {
     work(cluster, hour);
     const after = await cluster.takeSnapshot();
     const columns = toSummaryColumns(
-      await summarizeChanges(indexes.at(-1) ?? null, after, "values", indexes.at(-24) ?? indexes[0]),
+      await summarizeChanges(indexes.at(-1) ?? null, after, "values", indexes.at(-25) ?? indexes[0]),
     );
     summaries.push(parseSummaryChanges({ id: `${hour}`, takenAt: new Date(hour * hourMs), ...columns }));
     indexes.push(after);
