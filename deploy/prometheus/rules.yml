@@ -26,7 +26,7 @@ groups:
           snapkeep_condition{severity!="notice", condition="failing"}
           unless snapkeep_condition_silenced
         annotations:
-          summary: 'The latest snapshot of {{ $labels.datacenter }} in {{ $labels.cluster }} has failed, or is stale or corrupt.'
+          summary: 'The latest snapshot of {{ $labels.datacenter }} in {{ $labels.cluster }} has failed, or is stale, corrupt or unloadable.'
       - alert: ConsulRestoreUnproven
         expr: >-
           snapkeep_condition{severity!="notice", condition="proof"}

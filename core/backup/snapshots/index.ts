@@ -7,6 +7,7 @@ export { createSnapshotOperations } from "./operations.ts";
 export type { KeptSnapshot } from "./queries/retention-store.ts";
 export {
   buildCompletenessSql,
+  buildIsUnloadableSql,
   buildNotReplacedByRestoreSql,
   isTakenAfterRestoreSql,
 } from "./queries/row-filters.ts";

@@ -199,7 +199,7 @@ export function createSnapshotStore(db: Database) {
         take: limit,
         select: { id: true, takenAt: true, stateSha256: true },
       }),
-    /** The latest good snapshot, which can also be an upload. */
+    /** The latest good snapshot, which can also be an upload, or one that Consul can't load. */
     async findLatestGoodIncludingUploads(clusterId: string, datacenter: string, now: Date) {
       const [snapshot = null] = await prisma.$queryRawUnsafe<{ id: string }[]>(
         `SELECT "id" FROM "Snapshot" WHERE "clusterId" = ? AND "datacenter" = ? AND "state" = 'verified'

@@ -17,6 +17,7 @@ type RunChange = Partial<Prisma.ScheduleRunCreateManyInput>;
 
 const newFixture = prepareHistoryFixtures();
 const span = { from: daysAgo(40), until: daysAgo(20) };
+const unloadable = { loadProblemJson: '{"isCertain":true}' };
 let fixture: HistoryFixture;
 let store: EvidenceStore;
 beforeEach(async () => {
@@ -45,6 +46,7 @@ async function countDc1() {
 it.each<[string, SnapshotChange, { good: number; checked: number; corrupt: number }]>([
   ["is verified", {}, { good: 1, checked: 1, corrupt: 0 }],
   ["is corrupt", { state: "corrupt" }, { good: 0, checked: 1, corrupt: 1 }],
+  ["would crash Consul", unloadable, { good: 0, checked: 1, corrupt: 0 }],
   ["has failed", { state: "failed" }, { good: 0, checked: 0, corrupt: 0 }],
   ["was checked after the period", { checkedAt: daysAgo(1) }, { good: 1, checked: 0, corrupt: 0 }],
 ])("how a report counts a snapshot that %s", async (_, change, counts) => {
@@ -117,6 +119,13 @@ it.each([
   expect(await store.findLastComparedTime(dc1.clusterId, dc1.datacenter, span.until)).toEqual(
     isGood ? daysAgo(30) : null,
   );
+});
+
+it("the summary of a snapshot that would crash Consul ends no gap", async () => {
+  await fixture.addSnapshots({ s: unloadable });
+  await fixture.addSummary({});
+  expect((await countDc1())?.good.count).toBe(0);
+  expect(await store.findLastComparedTime(dc1.clusterId, dc1.datacenter, span.until)).toBeNull();
 });
 
 it.each([

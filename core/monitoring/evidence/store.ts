@@ -1,4 +1,5 @@
 import { createRpoHistory } from "#core/backup/schedules/index.ts";
+import { buildIsUnloadableSql } from "#core/backup/snapshots/index.ts";
 import type { ColumnTypes, Database } from "#core/engine/db/index.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
@@ -80,6 +81,8 @@ const sliceRows = { small: 2_000, entries: 5_000, large: 100 };
 
 /** Stale snapshots and uploads aren't good snapshots. */
 const buildIsGoodSql = (row: string): string => `"${row}"."state" = 'verified' AND "${row}"."mode" <> 'file'`;
+/** Only the row of a snapshot knows this, so a deleted one counts as loadable. */
+const isLoadableSql = `NOT ${buildIsUnloadableSql('"row"."id"')}`;
 const buildIsComparedSql = (id: string): string =>
   `coalesce((SELECT "c"."isTaken" FROM "SnapshotChange" AS "c" WHERE "c"."id" = ${id}), false)`;
 
@@ -199,7 +202,7 @@ export function createEvidenceStore(db: Database) {
       "SnapshotChange",
       "takenAt",
       [toJsonTimeSql("takenAt")],
-      '"isTaken"',
+      `"isTaken" AND ${isLoadableSql}`,
     ),
     listSnapshots: createSliceReader<SnapshotRow>(
       "Snapshot",
@@ -209,7 +212,7 @@ export function createEvidenceStore(db: Database) {
         '"state"',
         toJsonTimeSql("takenAt"),
         toJsonTimeSql("checkedAt"),
-        jsonFlag(`${buildIsGoodSql("row")} AND NOT ${buildIsComparedSql('"row"."id"')}`),
+        jsonFlag(`${buildIsGoodSql("row")} AND ${isLoadableSql} AND NOT ${buildIsComparedSql('"row"."id"')}`),
       ],
       `${unindexed('"state"')} IN ('verified', 'stale', 'corrupt')`,
     ),
@@ -255,12 +258,14 @@ export function createEvidenceStore(db: Database) {
     ),
     /** The time of the last compared good snapshot of a datacenter before a time. */
     async findLastComparedTime(clusterId: string, datacenter: string, before: Date): Promise<Date | null> {
-      const change = await prisma.snapshotChange.findFirst({
-        where: { clusterId, datacenter, isTaken: true, takenAt: { lt: before } },
-        orderBy: { takenAt: "desc" },
-        select: { takenAt: true },
-      });
-      return change?.takenAt ?? null;
+      const [change] = await prisma.$queryRawUnsafe<{ takenAt: Date | string }[]>(
+        `SELECT "takenAt" FROM "SnapshotChange" AS "row" WHERE "clusterId" = ? AND "datacenter" = ? AND "takenAt" < ?
+          AND "isTaken" AND ${isLoadableSql} ORDER BY "takenAt" DESC LIMIT 1`,
+        clusterId,
+        datacenter,
+        before,
+      );
+      return change === undefined ? null : new Date(change.takenAt);
     },
     async findRemovedClusterName(id: string): Promise<string | null> {
       const where = { targetId: id, action: "cluster.remove" };

@@ -45,7 +45,7 @@ type ReadMetricValue = (figures: DatacenterMetrics) => number | boolean | null;
 /** Metrics per datacenter. Never rename them: alert rules and dashboards use the names. */
 export const datacenterMetrics: Record<string, { help: string; getValue: ReadMetricValue }> = {
   snapkeep_snapshot_last_success_timestamp_seconds: {
-    help: "Time of the latest verified snapshot",
+    help: "Time of the latest good snapshot",
     getValue: ({ lastSuccess }) => lastSuccess,
   },
   snapkeep_snapshot_last_attempt_timestamp_seconds: {
@@ -53,7 +53,7 @@ export const datacenterMetrics: Record<string, { help: string; getValue: ReadMet
     getValue: ({ lastAttempt }) => lastAttempt,
   },
   snapkeep_snapshot_last_attempt_success: {
-    help: "1 if the latest attempt produced a verified snapshot, else 0",
+    help: "1 if the latest attempt produced a good snapshot, else 0",
     getValue: ({ lastAttemptGood }) => lastAttemptGood,
   },
   snapkeep_schedule_expected_interval_seconds: {
@@ -65,15 +65,15 @@ export const datacenterMetrics: Record<string, { help: string; getValue: ReadMet
     getValue: ({ nextRun }) => nextRun,
   },
   snapkeep_snapshot_size_bytes: {
-    help: "Size of the latest verified archive",
+    help: "Size of the latest good archive",
     getValue: ({ sizeBytes }) => sizeBytes,
   },
   snapkeep_snapshot_duration_seconds: {
-    help: "Duration of the latest verified snapshot",
+    help: "Duration of the latest good snapshot",
     getValue: ({ durationSeconds }) => durationSeconds,
   },
   snapkeep_snapshot_last_verified_timestamp_seconds: {
-    help: "Time of the last full verification of the latest verified archive",
+    help: "Time of the last full verification of the latest good archive",
     getValue: ({ lastVerified }) => lastVerified,
   },
   snapkeep_restore_last_proven_timestamp_seconds: {
@@ -85,11 +85,11 @@ export const datacenterMetrics: Record<string, { help: string; getValue: ReadMet
     getValue: ({ provenDurationSeconds }) => provenDurationSeconds,
   },
   snapkeep_objective_seconds: {
-    help: "Recovery point objective: maximum age of the latest verified snapshot",
+    help: "Recovery point objective: maximum age of the latest good snapshot",
     getValue: ({ objectiveSeconds }) => objectiveSeconds,
   },
   snapkeep_recoverable: {
-    help: "1 if there is a leader and the latest verified snapshot meets the RPO, else 0",
+    help: "1 if there is a leader and the latest good snapshot meets the RPO, else 0",
     getValue: ({ isRecoverable }) => isRecoverable,
   },
 };

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { RunState } from "#core/backup/schedules/names.ts";
-import { buildNotReplacedByRestoreSql } from "#core/backup/snapshots/index.ts";
+import { buildIsUnloadableSql, buildNotReplacedByRestoreSql } from "#core/backup/snapshots/index.ts";
 import {
   type ColumnTypes,
   type Database,
@@ -77,7 +77,7 @@ export function createProtectionStore({ prisma, dialect }: Database) {
           WHERE "s"."clusterId" = "p"."value" ->> 'clusterId' AND "s"."datacenter" = "p"."value" ->> 'datacenter'
             AND "s"."takenAt" <= ? AND "c"."snapshotId" = "s"."id" AND "c"."state" = 'good' AND NOT "c"."isStale"
             AND "c"."leftAt" IS NULL AND ${dialect.unindexed('"c"."destinationId"')} IN (${dialect.texts("?")})
-            AND ${buildNotReplacedByRestoreSql('"s"."id"')}
+            AND ${buildNotReplacedByRestoreSql('"s"."id"')} AND NOT ${buildIsUnloadableSql('"s"."id"')}
           ORDER BY "s"."takenAt" DESC LIMIT 1)`,
         JSON.stringify(datacenters.map(({ clusterId, datacenter }) => ({ clusterId, datacenter }))),
         upTo,

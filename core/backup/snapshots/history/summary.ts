@@ -21,7 +21,8 @@ export async function readLatestSnapshots(store: SnapshotStore, nowMs: number, s
   // Read first: a snapshot that ends between the queries would otherwise be an attempt that left no good snapshot.
   const attempts = await store.findLatestAttempts(datacenters, new Date(nowMs));
   return {
-    good: await store.findLatestVerified(datacenters, addClockSlack(nowMs)),
+    good: await store.findLatestGoodOrSafety(datacenters, addClockSlack(nowMs)),
+    verified: await store.findLatestVerified(datacenters, addClockSlack(nowMs)),
     attempts,
     ahead: await store.findLatestDatedAhead(datacenters, addClockSlack(nowMs)),
     sizes: await store.listLatestSizesByDatacenter(datacenters, toHistorySpan(nowMs), sizesPerDatacenter),

@@ -48,6 +48,30 @@ it.each<[RestoreState, string, keyof typeof taken]>([
 );
 
 it.each([
+  ["is certain to crash Consul", { isCertain: true }, "earlier"],
+  ["may not load", { isCertain: false }, "later"],
+  ["only quotes a certain problem", { isCertain: false, detail: '"isCertain":true' }, "later"],
+] as const)(
+  "if the later snapshot %s (%j), the latest good snapshot and copy are the %s ones",
+  async (_, problem, id) => {
+    const { db, addSnapshots, addDestinations, addCopies } = await newFixture();
+    const times = { earlier: taken.earlier, later: taken.safety };
+    const loadProblemJson = JSON.stringify({ title: "", detail: "", todo: "", ...problem });
+    await addSnapshots({ earlier: times.earlier, later: { ...times.later, loadProblemJson } });
+    await addDestinations({ a: {} });
+    await addCopies({ "earlier@a": times.earlier, "later@a": times.later });
+    const store = createSnapshotStore(db);
+    for (const find of [store.findLatestGood, store.findLatestGoodOrSafety, store.findLatestSuggested])
+      expect((await find([dc1], now)).get(toScopeKey(dc1))?.id).toBe(id);
+    for (const find of [store.findLatestVerified, store.findLatestUnreplaced, store.findLatestAttempts])
+      expect([...(await find([dc1], now)).values()]).toMatchObject([
+        { id: "later", isUnloadable: id !== "later" },
+      ]);
+    expect(await createProtectionStore(db).listLatestCopies([dc1], ["a"], now)).toMatchObject([times[id]]);
+  },
+);
+
+it.each([
   ["a found copy", {}, "later"],
   ["a found copy that is damaged", { state: "corrupt" }, "earlier"],
   ["a found copy from the future", { takenAt: daysAgo(-1) }, "earlier"],

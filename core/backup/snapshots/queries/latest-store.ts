@@ -5,7 +5,7 @@ import type { SnapshotRow } from "../contract.ts";
 import { isFoundCopySql } from "../found-copy.ts";
 import type { SnapshotSource, SnapshotState } from "../names.ts";
 import { toLoadProblem } from "../storing/load-problem.ts";
-import { buildNotReplacedByRestoreSql } from "./row-filters.ts";
+import { buildIsUnloadableSql, buildNotReplacedByRestoreSql } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 import type { HistorySpan } from "./summary-sql.ts";
 
@@ -22,6 +22,8 @@ type LatestSnapshot = {
   failureCode: ErrorCode | null;
   failureText: string | null;
   loadProblem: SnapshotRow["loadProblem"];
+  /** See `buildIsUnloadableSql`. */
+  isUnloadable: boolean;
   missingAuthMethods: number | null;
 };
 
@@ -47,7 +49,10 @@ const columns = [
 ];
 const inDatacenter = `"clusterId" = "dc"."value" ->> 0 AND "datacenter" = "dc"."value" ->> 1`;
 const isTaken = `"mode" <> 'file'`;
-const isGood = `"state" = 'verified' AND "takenAt" <= ? AND ${buildNotReplacedByRestoreSql('"id"')}`;
+const isVerified = `"state" = 'verified' AND "takenAt" <= ?`;
+const isUnloadable = buildIsUnloadableSql('"Snapshot"."id"');
+const isUnreplaced = `${isVerified} AND ${buildNotReplacedByRestoreSql('"id"')}`;
+const isGood = `${isUnreplaced} AND NOT ${isUnloadable}`;
 const newestFirst = 'ORDER BY "takenAt" DESC, "id" DESC';
 const toDatacenterPairsJson = (datacenters: readonly Datacenter[]): string =>
   JSON.stringify(datacenters.map(({ clusterId, datacenter }) => [clusterId, datacenter]));
@@ -59,6 +64,7 @@ export function createLatestStore({ prisma, dialect }: Database) {
   const index = dialect.indexedBy(byDatacenter);
   const row = dialect.jsonObject({
     ...Object.fromEntries(columns.map((name) => [name, `"${name}"`])),
+    isUnloadable: dialect.jsonFlag(isUnloadable),
     takenAt: dialect.jsonTime('"takenAt"'),
     seenAt: dialect.jsonTime('"seenAt"'),
     verifiedAt: dialect.jsonTime('"verifiedAt"'),
@@ -96,7 +102,10 @@ export function createLatestStore({ prisma, dialect }: Database) {
     /** Where the choice for a restore starts: the latest good snapshots, or later copies that were found in a destination. */
     findLatestSuggested: createLatestQuery(isGood, "", `(${isTaken} OR ${isFoundCopySql})`),
     /** The latest good ones with all safety snapshots. For alerts and metrics, they also show that snapshots succeed. */
-    findLatestVerified: createLatestQuery(`"state" = 'verified' AND "takenAt" <= ?`),
+    findLatestGoodOrSafety: createLatestQuery(`${isVerified} AND NOT ${isUnloadable}`),
+    /** The latest good ones with those that Consul can't load, which show the datacenter's state just as well. */
+    findLatestUnreplaced: createLatestQuery(isUnreplaced),
+    findLatestVerified: createLatestQuery(isVerified),
     /** The latest finished attempts up to a time. Cancelled ones have no result. */
     findLatestAttempts: createLatestQuery(
       `"state" NOT IN ('taking', 'deleting', 'cancelled') AND "takenAt" <= ?`,

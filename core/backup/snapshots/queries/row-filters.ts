@@ -14,6 +14,14 @@ export const buildNotReplacedByRestoreSql = (column: string): string =>
   `${column} NOT IN (SELECT "safetySnapshotId" FROM "Restore" WHERE "safetySnapshotId" IS NOT NULL
     AND "firstByteSentAt" IS NOT NULL AND "Restore"."state" IN ('running', 'interrupted', 'succeeded', 'unknown'))`;
 
+/**
+ * Whether the snapshot with this ID is certain to crash the Consul that wrote it. It isn't a good snapshot, so it meets no
+ * RPO. But it stays verified, because it still shows losses, and a partial restore can use it.
+ */
+export const buildIsUnloadableSql = (id: string): string =>
+  `EXISTS (SELECT 1 FROM "Snapshot" AS "unloadable" WHERE "unloadable"."id" = ${id}
+    AND "unloadable"."loadProblemJson" LIKE '%"isCertain":true%')`;
+
 /** `isTakenAfterRestore` for this row of the snapshots. */
 export const isTakenAfterRestoreSql = (row: string): string =>
   `("${row}"."source" = 'schedule' AND "${row}"."byName" = '${afterRestoreName}')`;

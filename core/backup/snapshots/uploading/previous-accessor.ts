@@ -3,7 +3,7 @@ import type { SnapshotStore } from "../store.ts";
 
 /**
  * A restore onto new servers needs the AccessorID of the token that took the snapshot. An archive doesn't name it, so
- * this uses the AccessorID of the datacenter's previous good snapshot.
+ * this uses the AccessorID of the datacenter's previous verified snapshot.
  */
 export async function findPreviousAccessorId(
   store: SnapshotStore,
@@ -12,6 +12,6 @@ export async function findPreviousAccessorId(
 ): Promise<string | null> {
   if (clusterId === null || datacenter === null) return null;
   const dc = { clusterId, datacenter };
-  const previous = (await store.findLatestGood([dc], takenAt)).get(toScopeKey(dc));
+  const previous = (await store.findLatestUnreplaced([dc], takenAt)).get(toScopeKey(dc));
   return (previous && (await store.find(previous.id))?.tokenAccessorId) ?? null;
 }

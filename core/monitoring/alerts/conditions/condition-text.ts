@@ -37,11 +37,16 @@ export const createLinkAction = (label: string, href: string): ConditionAction =
 export const describeImportedOnly = (takenAt: string): string =>
   `There are only imported or uploaded snapshots. The latest good one is from ${formatUtcTimestamp(takenAt)}.`;
 
+/** Only the snapshot's page names the records. */
+export const unloadableSnapshotText =
+  "The latest snapshot has records that would crash Consul in a full restore, so it doesn't count as a good snapshot. Its page says how to fix them.";
+
 /** The action that leads to the next good snapshot, or to the problem that prevents it. */
 export function chooseSnapshotAction(dc: MonitoredDatacenter): ConditionAction {
   const { health, lastAttempt } = dc;
   const trouble = findRestoreObstacle(health);
   if (trouble === "unreachable") return createLinkAction("Open", buildDatacenterHref(dc));
+  if (trouble === null && dc.unloadable) return createLinkAction("Open", `/snapshots/${dc.unloadable.id}`);
   if (trouble === null) return { kind: "take", label: "Take snapshot…", mode: "consistent", failedId: null };
   const failedId = lastAttempt?.failureCode === "consul_no_leader" ? lastAttempt.id : null;
   return { kind: "take", label: "Take stale snapshot…", mode: "stale", failedId };

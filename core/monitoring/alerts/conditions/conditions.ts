@@ -28,6 +28,7 @@ import {
   formatDatacenterInCluster,
   formatUtcTimestamp,
   releaseLinkAction,
+  unloadableSnapshotText,
 } from "./condition-text.ts";
 import { findCopyProblems } from "./copy-alerts.ts";
 import { findBackupProblems } from "./database-backup-alerts.ts";
@@ -68,7 +69,12 @@ export const alertConditions = {
               title: `Snapkeep hasn't taken a good snapshot of ${name}.`,
               detail: describeImportedOnly(importedAt),
             };
-      return { severity: isNew ? "notice" : "critical", ...words, action: chooseSnapshotAction(monitored) };
+      return {
+        severity: isNew ? "notice" : "critical",
+        ...words,
+        ...(monitored.unloadable && { detail: unloadableSnapshotText }),
+        action: chooseSnapshotAction(monitored),
+      };
     }),
   },
   overdue: {
@@ -85,16 +91,21 @@ export const alertConditions = {
       return {
         severity: "critical",
         title: `${name} has had no good snapshot since ${formatUtcTimestamp(lastGood.takenAt)}.`,
-        detail: `RPO: ${formatRpo(objectiveMinutes)}.`,
+        detail: `RPO: ${formatRpo(objectiveMinutes)}.${monitored.unloadable ? ` ${unloadableSnapshotText}` : ""}`,
         action: chooseSnapshotAction(monitored),
       };
     }),
   },
   failing: {
     label: "Latest snapshot failed",
-    find: createPerDatacenterFinder(({ lastAttempt, health }, name, nowMs) => {
+    find: createPerDatacenterFinder(({ lastAttempt, unloadable, health }, name, nowMs) => {
       if (lastAttempt === null) return null;
       const { id, state, takenAt, failureCode, failureText } = lastAttempt;
+      const action = createLinkAction("Open", `/snapshots/${id}`);
+      if (id === unloadable?.id) {
+        const title = `Consul can't load the latest snapshot of ${name}.`;
+        return { severity: "warning", title, detail: unloadableSnapshotText, action };
+      }
       if (state !== "failed" && state !== "stale" && state !== "corrupt") return null;
       // If Consul has no leader or doesn't respond, the alert for that replaces this one as soon as the problem is
       // confirmed.
@@ -109,7 +120,7 @@ export const alertConditions = {
           ? `The archive of the latest snapshot of ${name} is missing.`
           : `The latest snapshot of ${name} ${state === "failed" ? "failed" : `is ${state}`}.`,
         detail: failureText ?? (state === "stale" ? "Recent writes may be missing." : ""),
-        action: createLinkAction("Open", `/snapshots/${id}`),
+        action,
       };
     }),
   },

@@ -10,9 +10,10 @@ export async function findSizeProblems({
   ask: { growth },
 }: ConditionContext): Promise<AlertFinding[]> {
   const findings: AlertFinding[] = [];
-  for (const { clusterId, clusterName, datacenter, lastGood, sizes } of datacenters) {
-    if (lastGood === null) continue;
-    const latest = { clusterId, datacenter, ...lastGood };
+  for (const { clusterId, clusterName, datacenter, lastGood, unloadable, sizes } of datacenters) {
+    const snapshot = unloadable ?? lastGood;
+    if (snapshot === null) continue;
+    const latest = { clusterId, datacenter, ...snapshot };
     const change = (await growth.findSteadyGrowth(latest)) ?? detectSizeJump(sizes);
     if (change === null) continue;
     const largest = await growth.findLargestRecordType(latest);

@@ -12,6 +12,13 @@ import { type ClusterService, type HealthMonitor, readCertificate } from "#core/
 
 const sizesCompared = 11;
 
+type VerifiedSnapshot = {
+  id: string;
+  takenAt: string;
+  archiveBytes: number | null;
+  verifiedAt: string | null;
+};
+
 /** A datacenter's data for alerts and metrics. Times in ISO 8601. */
 export type MonitoredDatacenter = {
   clusterId: string;
@@ -35,7 +42,9 @@ export type MonitoredDatacenter = {
   >;
   removal: DatacenterHealth["removal"];
   objectiveMinutes: number;
-  lastGood: { id: string; takenAt: string; archiveBytes: number | null; verifiedAt: string | null } | null;
+  lastGood: VerifiedSnapshot | null;
+  /** The latest verified snapshot, if Consul can't load it. It is later than `lastGood`. */
+  unloadable?: VerifiedSnapshot | undefined;
   /** Only without `lastGood`: the time of the latest good snapshot that was uploaded or imported. */
   importedAt?: string | undefined;
   lastAttempt: {
@@ -214,6 +223,7 @@ export function createSystemStatusReader(deps: {
       const dc = { clusterId, datacenter };
       const key = toScopeKey(dc);
       const good = latest.good.get(key) ?? null;
+      const verified = latest.verified.get(key);
       const isInDatacenter = (copy: CopyFault) =>
         copy.clusterId === clusterId && copy.datacenter === datacenter;
       const lateCopies = late.filter(
@@ -244,6 +254,7 @@ export function createSystemStatusReader(deps: {
         objectiveMinutes,
         removal,
         lastGood: good,
+        unloadable: verified?.isUnloadable ? verified : undefined,
         importedAt: good === null ? (await snapshots.findLatestUploadTime(dc))?.toISOString() : undefined,
         ahead: latest.ahead.get(key) ?? null,
         lastAttempt: latest.attempts.get(key) ?? null,

@@ -8,6 +8,7 @@ import { askConsul } from "#testing/consul-http.ts";
 import { readPage } from "#testing/manual.ts";
 import { lostWebhookFields, type WebhookRequest } from "#testing/released-fields.ts";
 import { administrator, clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 
 const baseUrl = "https://snapkeep.test";
 const secret = `whsec_${Buffer.from("a secret of at least 24 bytes").toString("base64")}`;
@@ -265,6 +266,57 @@ it("a heartbeat is only sent while the RPO is met", async () => {
   await snapkeep.take();
   await look();
   expect(received).toHaveLength(3);
+});
+
+it("a snapshot that would crash Consul is a warning at once, and counts for no RPO, heartbeat or metric", async () => {
+  const goodAtMs = nowMs;
+  const readState = async () => {
+    const { text } = await snapkeep.runtime.metrics(null, {});
+    const read = (name: string) => Number(new RegExp(`^snapkeep_${name}\\{.* (\\d+)$`, "m").exec(text)?.[1]);
+    return {
+      messages: received.splice(0).sort(),
+      status: /^snapkeep_verdict\{.*verdict="(\w+)"/m.exec(text)?.[1],
+      lastSuccessMs: read("snapshot_last_success_timestamp_seconds") * 1_000,
+      attemptSuccess: read("snapshot_last_attempt_success"),
+      recoverable: read("recoverable"),
+    };
+  };
+  await addHook();
+  await addHook({ name: "heart", config: { kind: "heartbeat", url } });
+  nowMs += 20 * hourMs;
+  const { id } = await snapkeep.take();
+  // Only old versions of Consul write such a snapshot.
+  const problem = JSON.stringify({ isCertain: true, title: "", detail: "node Abc-0 / abc-0", todo: "" });
+  await askRecords(
+    snapkeep.dataFolder,
+    `UPDATE "Snapshot" SET "loadProblemJson" = '${problem}' WHERE "id" = '${id}'`,
+  );
+  await look();
+  const skipped = { lastSuccessMs: goodAtMs, attemptSuccess: 0 };
+  expect(await readState()).toEqual({
+    ...skipped,
+    messages: ["alarm.raised failing", "ping"],
+    status: "warning",
+    recoverable: 1,
+  });
+  await look(6);
+  expect(await readState()).toEqual({
+    ...skipped,
+    messages: ["alarm.raised overdue"],
+    status: "overdue",
+    recoverable: 0,
+  });
+  expect(JSON.stringify(requests)).not.toContain("abc-0");
+  expect(await snapkeep.snapshotRow(id)).toMatchObject({ state: "verified" });
+
+  await snapkeep.take();
+  await look();
+  expect(await readState()).toMatchObject({
+    messages: [expect.stringMatching(/^alarm.resolved (failing,overdue|overdue,failing)$/), "ping"],
+    lastSuccessMs: nowMs,
+    attemptSuccess: 1,
+    recoverable: 1,
+  });
 });
 
 it("the checks of the Enterprise agent are registered in Consul, and say whether snapshots are saved", async () => {

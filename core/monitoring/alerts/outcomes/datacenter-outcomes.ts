@@ -127,7 +127,7 @@ async function readLossesSince(
 ) {
   const isLater = (at: string | null | undefined): boolean => Date.parse(at ?? "") >= sinceMs;
   // In this order, so that the state has the losses of the snapshot.
-  const hasSnapshot = isLater(dc.lastGood?.takenAt) && (await losses.isSearched(dc));
+  const hasSnapshot = isLater((dc.unloadable ?? dc.lastGood)?.takenAt) && (await losses.isSearched(dc));
   const state = await losses.readState(dc);
   return { ...state, hasSnapshot, isRead: hasSnapshot || isLater(state.check.checkedAt) };
 }
@@ -144,7 +144,7 @@ export const judgeTokenOutcome = createDatacenterRule(async (dc, { since }, { as
 /** Deleting a failed snapshot makes an older one the latest, which proves nothing. */
 export const judgeFailedSnapshotOutcome = createDatacenterRule(
   ({ lastGood }, { since, actionJson }, { nowMs }) => {
-    const stays = { stays: { detail: "No snapshot has succeeded since then." } };
+    const stays = { stays: { detail: "There has been no good snapshot since then." } };
     if (lastGood === null) return stays;
     // The alert links to its snapshot.
     const isRepaired = actionJson?.includes(lastGood.id);

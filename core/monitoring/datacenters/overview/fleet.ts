@@ -25,7 +25,7 @@ function toFleetRow(situation: FullSituation): FleetRow {
     datacenter,
     verdict: { kind, tone, isInTrouble, label, headline, headlineParts },
     facts: situation.facts.map(({ name, state, title, short, at }) => ({ name, state, title, short, at })),
-    lastGoodAt: situation.lastVerifiedAt,
+    lastGoodAt: situation.lastGoodAt,
   };
 }
 

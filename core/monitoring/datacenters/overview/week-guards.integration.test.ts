@@ -51,6 +51,11 @@ it.each<[string, Rows, Partial<WeekBlock>]>([
   ["a failed snapshot and its run", { snapshot: failed, run: failed }, { failed: 1 }],
   ["a run that failed without a snapshot", { run: { ...failed, snapshotId: null } }, { failed: 1 }],
   ["a snapshot that was damaged later", { snapshot: { state: "corrupt" }, run: {} }, { damaged: 1 }],
+  [
+    "a snapshot that would crash Consul",
+    { snapshot: { loadProblemJson: '{"isCertain":true}' }, summary: {}, run: {} },
+    { failed: 1 },
+  ],
   ["missed runs", { run: { state: "missed", times: 3 } }, { missed: 3 }],
   ["a skipped run", { run: { state: "skipped" } }, { missed: 1 }],
   ["another datacenter's snapshot", everyRow({ datacenter: "dc2" }), {}],

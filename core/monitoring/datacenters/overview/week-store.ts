@@ -1,3 +1,4 @@
+import { buildIsUnloadableSql } from "#core/backup/snapshots/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
@@ -8,6 +9,7 @@ type Trouble = [at: string, name: WeekTrouble, times: number];
 
 const inDatacenter = `"row"."clusterId" = "dc"."clusterId" AND "row"."datacenter" = "dc"."datacenter"`;
 const lacksSnapshot = `NOT EXISTS (SELECT 1 FROM "Snapshot" AS "own" WHERE "own"."id" = "row"."snapshotId")`;
+const isUnloadable = buildIsUnloadableSql('"row"."id"');
 const toNumber = (value: bigint | null): number | null => (value === null ? null : Number(value));
 
 /** Reads how a datacenter's snapshots went. A deleted one is still known from its summary of changes, or from its run. */
@@ -57,8 +59,8 @@ export function createWeekStore({ prisma, dialect }: Database) {
       // Without its time zone, a time sorts before the same stored time.
       const bounds = blocks.map(({ from, until }) => [from, from.slice(0, -1), until.slice(0, -1)]);
       const good = `CASE
-        WHEN ${buildBlockExistsSql("Snapshot", "takenAt", `"state" = 'verified' AND "mode" <> 'file'`)} THEN 'stored'
-        WHEN ${buildBlockExistsSql("SnapshotChange", "takenAt", '"isTaken"')} THEN 'deleted'
+        WHEN ${buildBlockExistsSql("Snapshot", "takenAt", `"state" = 'verified' AND "mode" <> 'file' AND NOT ${isUnloadable}`)} THEN 'stored'
+        WHEN ${buildBlockExistsSql("SnapshotChange", "takenAt", `"isTaken" AND NOT ${isUnloadable}`)} THEN 'deleted'
         WHEN ${buildBlockExistsSql("ScheduleRun", "dueAt", `${dialect.unindexed('"state"')} = 'verified' AND ${endedInBlock} AND ${lacksSnapshot}`)} THEN 'deleted'
         ELSE 'none' END`;
       const rows = await queryList<[from: string, good: WeekBlock["good"]]>(
@@ -68,17 +70,21 @@ export function createWeekStore({ prisma, dialect }: Database) {
       );
       return new Map(rows);
     },
-    /** A scheduled run only counts if it has no snapshot row, so that nothing counts twice. */
+    /**
+     * A scheduled run only counts if it has no snapshot row, so that nothing counts twice. As in the alerts, a snapshot
+     * that Consul can't load has failed.
+     */
     listTroublesSince: ({ clusterId, datacenter }: Datacenter, from: Date) =>
       queryList<Trouble>(
         [
           dialect.jsonTime('"at"'),
-          `CASE WHEN ("state" = 'corrupt') THEN 'damaged' WHEN ("state" = 'skipped') THEN 'missed' ELSE "state" END`,
+          `CASE WHEN ("state" = 'corrupt') THEN 'damaged' WHEN ("state" = 'skipped') THEN 'missed'
+            WHEN ("state" = 'verified') THEN 'failed' ELSE "state" END`,
           '"times"',
         ],
-        `(SELECT "takenAt" AS "at", "state", 1 AS "times" FROM "Snapshot"
+        `(SELECT "takenAt" AS "at", "state", 1 AS "times" FROM "Snapshot" AS "row"
             WHERE "clusterId" = ? AND "datacenter" = ? AND "takenAt" >= ?
-              AND "state" IN ('stale', 'failed', 'corrupt') AND "mode" <> 'file'
+              AND "mode" <> 'file' AND ("state" IN ('stale', 'failed', 'corrupt') OR ("state" = 'verified' AND ${isUnloadable}))
           UNION ALL SELECT "dueAt", "state", "times" FROM "ScheduleRun" AS "row"
             WHERE "clusterId" = ? AND "datacenter" = ? AND "dueAt" >= ?
               AND "state" IN ('stale', 'failed', 'missed', 'skipped') AND ${lacksSnapshot}) AS "trouble"`,

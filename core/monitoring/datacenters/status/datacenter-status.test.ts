@@ -428,7 +428,7 @@ it.each<[string, string | null, number, DatacenterSituation?]>([
         facts: [],
         lastGood,
         lastGoodForPrograms: lastGood,
-        lastVerifiedAt: takenAt,
+        lastGoodAt: takenAt,
         awaitsSearch: false,
       },
     ];

@@ -15,7 +15,11 @@ import type { DatacenterStatusKind, DatacenterStatusView } from "../contract.ts"
 import { buildPhrase, stripFullStop, toPlainText } from "../phrase.ts";
 import { takeStaleSnapshotAction } from "../quorum/outage-steps.ts";
 import { groupVotersByState, hasOnlyRestartedServers, toPeerNames } from "../quorum/quorum.ts";
-import { judgeFlawedSnapshot } from "./flawed-snapshot-status.ts";
+import {
+  addUnloadableSnapshot,
+  judgeFlawedSnapshot,
+  judgeUnloadableSnapshot,
+} from "./flawed-snapshot-status.ts";
 import { addLossNotice, judgeLargeLoss, judgeOtherLoss } from "./loss-status.ts";
 import { listRestoreActions, takeSnapshotAction } from "./loss-text.ts";
 import { addLostWritesOffer } from "./offer-status.ts";
@@ -36,7 +40,7 @@ function describeLatestSnapshot(situation: DatacenterSituation): string {
   return `The latest good snapshot is from ${formatStatusTime(situation.lastGood.takenAt, situation)}${describeLackingData(situation.lastGood.takenAt, situation)}.`;
 }
 
-/** "Good" only means verified, but in an outage it reads as "has everything". */
+/** "Good" says nothing about the data, but in an outage it reads as "has everything". */
 function describeLackingData(takenAt: string, situation: DatacenterSituation): string {
   const { toRestore, live } = situation;
   if (toRestore?.complete)
@@ -111,6 +115,17 @@ function addTokenDenial(
   };
 }
 
+/** For a status about missing good snapshots, which comes before that of a smaller loss. */
+function addReasonsAndLoss(ruleResult: StatusRuleResult, situation: DatacenterSituation): StatusRuleResult {
+  const loss = findLossForHeadline(situation.live);
+  const resultWithLoss = loss && {
+    ...ruleResult,
+    actions: [...ruleResult.actions, ...listRestoreActions(loss)],
+    otherProblems: [`it lost ${formatLossCounts(loss.parts)}`],
+  };
+  return addTokenDenial(addUnloadableSnapshot(resultWithLoss ?? ruleResult, situation), situation);
+}
+
 const judgeNoSnapshot: StatusRule = (situation) => {
   if (situation.lastGood !== null) return null;
   const ruleResult: StatusRuleResult = {
@@ -120,25 +135,23 @@ const judgeNoSnapshot: StatusRule = (situation) => {
     headline: buildPhrase(`Snapkeep hasn't taken a good snapshot of ${situation.name}`),
     statements: ["For now, you can only restore from an uploaded or imported snapshot."],
   };
-  return addTokenDenial(ruleResult, situation);
+  return addReasonsAndLoss(ruleResult, situation);
 };
 
 const judgeOverdue: StatusRule = (situation) => {
-  const { name, health, lastGood, live, nowMs } = situation;
+  const { name, health, lastGood, nowMs } = situation;
   if (lastGood === null || assessDatacenterCondition(health, lastGood.takenAt, nowMs).overdueMs === null)
     return null;
-  const loss = findLossForHeadline(live);
   const ruleResult: StatusRuleResult = {
     tone: "bad",
     label: "Overdue",
-    actions: [takeSnapshotAction, ...(loss === undefined ? [] : listRestoreActions(loss))],
+    actions: [takeSnapshotAction],
     headline: buildPhrase(
       `${name} has had no good snapshot since ${formatStatusTime(lastGood.takenAt, situation)}`,
     ),
     statements: [describeSnapshotAge(situation)],
-    otherProblems: loss === undefined ? [] : [`it lost ${formatLossCounts(loss.parts)}`],
   };
-  return addTokenDenial(ruleResult, situation);
+  return addReasonsAndLoss(ruleResult, situation);
 };
 
 /** Other rules judge these from the current state, which their saved alerts follow with a delay. */
@@ -159,7 +172,8 @@ const judgeOpenAlerts: StatusRule = (situation) => {
   const isCoveredByEarlierRule = ({ condition, since }: DatacenterSituation["alerts"][number]): boolean =>
     isOutageAlert({ condition })
       ? situation.offer !== undefined || describeDoubtAfterOutage(health, new Date(since)) === null
-      : conditionsWithOwnRule.includes(condition);
+      : conditionsWithOwnRule.includes(condition) ||
+        (condition === "failing" && situation.unloadable !== undefined);
   const open = alerts.filter((alert) => alert.severity !== "notice" && !isCoveredByEarlierRule(alert));
   // A restore with an unknown outcome explains a rejected token, and the alert of the outage before it.
   const worst =
@@ -270,7 +284,7 @@ const rules = {
   none: judgeNoSnapshot,
   overdue: judgeOverdue,
   loss: judgeOtherLoss,
-  warning: judgeOpenAlerts,
+  warning: (situation) => judgeOpenAlerts(situation) ?? judgeUnloadableSnapshot(situation),
   gap: (situation) => judgeFlawedSnapshot(situation) ?? judgeMissingSafeguards(situation),
   unknown: judgeUnknownState,
 } satisfies Record<Exclude<DatacenterStatusKind, "protected">, StatusRule>;

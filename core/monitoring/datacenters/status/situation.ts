@@ -18,6 +18,8 @@ export type DatacenterSituation = {
   lastGood:
     | ({ id: string; takenAt: string } & Partial<Pick<SnapshotRow, "loadProblem" | "missingAuthMethods">>)
     | null;
+  /** The latest attempt, if it has left a snapshot that Consul can't load. */
+  unloadable?: Pick<SnapshotRow, "id" | "loadProblem"> | undefined;
   /** A copy in a destination that is later than `lastGood`. It may be stale, so it makes no status better. */
   laterCopy?: { id: string; takenAt: string } | undefined;
   toRestore: SnapshotChoice | null;

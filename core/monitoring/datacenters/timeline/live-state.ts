@@ -107,7 +107,10 @@ function describeDeletionCheck(situation: DatacenterSituation): LiveStateText {
       detail: "Checking for deletions between snapshots is turned off for this cluster.",
     };
   if (check.state === "waiting") {
-    const why = situation.lastGood === null ? "There is no snapshot to compare with." : detail;
+    const why =
+      (situation.unloadable ?? situation.lastGood) === null
+        ? "There is no snapshot to compare with."
+        : detail;
     return { tone: "neutral", title: "Not checked yet", detail: why };
   }
   if (check.state === "failed") return { tone: "warning", title: "Could not check for losses", detail };

@@ -30,7 +30,7 @@ export function createSavedTokenRepair(deps: RepairsDeps) {
     checkedAt,
   }: RestoreRecord): Promise<boolean> {
     if (clusterId === null || state !== "succeeded" || checkedAt === null) return false;
-    const [latest] = (await snapshots.findLatestGood([{ clusterId, datacenter }])).values();
+    const [latest] = (await snapshots.findLatestUnreplaced([{ clusterId, datacenter }])).values();
     if (latest === undefined) return false;
     const archive = await snapshots.openArchive(latest.id).catch(nullIfExpected);
     return archive?.tokenAccessorId != null && archive.takenAt > checkedAt;
