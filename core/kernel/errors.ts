@@ -67,7 +67,12 @@ export const errorTable: Record<ErrorCode, Row> = {
 
 /** For code that treats one cause of an error code differently. It must never look for that in the message. */
 export type ErrorReason =
-  "other_servers" | "misrouted" | "not_bootstrapped" | "no_response" | "response_too_large";
+  | "other_servers"
+  | "misrouted"
+  | "not_bootstrapped"
+  | "no_response"
+  | "response_too_large"
+  | "consul_too_old";
 
 export type AppErrorInit = {
   code: ErrorCode;

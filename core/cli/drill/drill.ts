@@ -53,7 +53,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     else await printDrillResult(io.out.write, drillResult);
     return drillResult.outcome === "passed" ? exitCodes.fine : exitCodes.found;
   } catch (error) {
-    // Missing disk space or a missing consul program says nothing about the archive.
+    // Missing disk space or a consul program that is missing or too old says nothing about the archive.
     throw isAppError(error) ? new UsageError(error.userMessage) : toUnreadableFileError(name, error);
   } finally {
     await spool.remove();

@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { seedWorld } from "#testing/consul/consul-seed-world.ts";
@@ -100,6 +100,25 @@ describe("a manual drill", () => {
         `\\. The drill used Consul ${program.version}\\S*; the snapshot was taken by 1\\.21\\.3\\.$`,
       ),
     );
+  });
+
+  it("on a Consul that is too old has no result, raises no alert, and leaves the snapshot's proof alone", async () => {
+    await snapkeep.take();
+    const snapshotId = await upload(readFileSync("testing/consul-snapshots/2.1/types-43-44-45.snap"));
+    await askRecords(
+      snapkeep.dataFolder,
+      `UPDATE "Snapshot" SET "drillId" = 'earlier', "drillState" = 'passed', "drilledAt" = "takenAt", "drillMs" = 1`,
+    );
+    const row = await ended(snapkeep, (await snapkeep.execute("drills.start", { snapshotId })).id);
+    expect(row).toMatchObject({ state: "cancelled", report: null });
+    expect(row.outcomeText).toContain("is too old for this snapshot, which is from Consul 2.1 or later.");
+    expect((await snapkeep.execute("snapshots.get", { id: snapshotId })).drill).toMatchObject({
+      state: "passed",
+    });
+    await snapkeep.runtime.watch();
+    expect(
+      (await snapkeep.execute("alerts.list", {})).alarms.map(({ condition }) => condition),
+    ).not.toContain("drill");
   });
 
   it("runs alone: a second one fails with a reference to the first, which can be cancelled and then proves nothing", async () => {

@@ -18,6 +18,7 @@ import { DrillFailed, describeConsulExit, isEndedByHost, isFullDisk, shortenToOn
 import { assertEnoughMemoryForDrill } from "./memory.ts";
 import { countMatchingSampledKeys } from "./sample.ts";
 import { startTempConsul, type TempConsul } from "./start.ts";
+import { assertConsulNotTooOld } from "./too-old.ts";
 
 export type TempConsulRunOptions = {
   readonly binary: ConsulBinary;
@@ -41,13 +42,29 @@ const readBytes = 1024 * 1024;
 /**
  * Restores an archive into a Consul that is started for it, compares the result, and always removes that Consul with
  * all its files. Contacts no other host.
- * @throws AppError `storage_full` if there is not enough disk space; the reason of `signal` if that aborts
+ * @throws AppError `storage_full` if there is not enough disk space, or with the reason `consul_too_old`; the reason of
+ * `signal` if that aborts
  */
 export async function runDrillInTempConsul(options: TempConsulRunOptions): Promise<TempConsulResult> {
+  const runState: RunState = {
+    archiveVersions: [],
+    minimumVersion: "",
+    edition: null,
+    tempConsul: null,
+    isSent: false,
+  };
+  const result = await drillAndRemoveConsul(options, runState);
+  assertConsulNotTooOld(result, options.binary.version, runState.minimumVersion);
+  return result;
+}
+
+async function drillAndRemoveConsul(
+  options: TempConsulRunOptions,
+  runState: RunState,
+): Promise<TempConsulResult> {
   const startedMs = performance.now();
   const limit = AbortSignal.timeout(options.timeLimitMs);
   const signal = AbortSignal.any([options.signal, limit]);
-  const runState: RunState = { archiveVersions: [], edition: null, tempConsul: null, isSent: false };
   const toResult = (fields: Omit<TempConsulResult, "archiveVersions" | "durationMs">): TempConsulResult => ({
     ...fields,
     ...appendEditionNote(fields, runState.edition, options.binary.version),
@@ -71,6 +88,7 @@ export async function runDrillInTempConsul(options: TempConsulRunOptions): Promi
 
 type RunState = {
   archiveVersions: readonly string[];
+  minimumVersion: string;
   edition: ArchiveRestoreFacts["edition"] | null;
   tempConsul: TempConsul | null;
   /** Whether sending the archive to Consul has started. */
@@ -89,6 +107,7 @@ async function restoreAndCompare(
   const endsBeforeMs = Date.now() + options.timeLimitMs;
   const facts = await readRestoreFacts({ open, inThread, signal, sampleKeys: sampledKeys, endsBeforeMs });
   runState.archiveVersions = facts.versions;
+  runState.minimumVersion = facts.minimumVersion;
   assertVerified(facts);
   assertEnoughMemoryForDrill(facts.report);
   await assertDrillDiskSpace(options.parent, facts.report.stateBytes);

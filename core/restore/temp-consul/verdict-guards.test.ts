@@ -5,6 +5,7 @@ import type { TempConsulReport } from "./contract.ts";
 import { isEndedByHost } from "./failure.ts";
 import type { TempConsulProcess } from "./process.ts";
 import { judgeDrillReport, runDrillInTempConsul } from "./run.ts";
+import { assertConsulNotTooOld } from "./too-old.ts";
 
 it.each([
   [2, "passed"],
@@ -33,6 +34,24 @@ it.each([
     expect(isEndedByHost(consul)).toBe(isOfHost);
   },
 );
+
+it.each<[string, boolean, Partial<Parameters<typeof assertConsulNotTooOld>[0]>, string?]>([
+  ["fails with a snapshot of a later release", false, {}],
+  ["finds differences in it", false, { outcome: "differs" }],
+  ["fails while the servers are upgraded", false, { archiveVersions: ["1.20.5", "1.21.4"] }],
+  ["fails, and only the records show the release", false, { archiveVersions: ["1.8.7"] }, "1.21.0"],
+  ["passes", true, { outcome: "passed" }],
+  ["fails because of the host", true, { isProof: false }],
+  ["fails with a later patch", true, { archiveVersions: ["1.20.6"] }],
+  ["fails with an earlier release", true, { archiveVersions: ["1.8.7"] }],
+  ["fails with an unknown version", true, { archiveVersions: [] }],
+])("a drill on Consul 1.20.5 that %s has a result: %s", (_, hasResult, change, minimumVersion = "1.5.0") => {
+  const result = { outcome: "failed", isProof: true, archiveVersions: ["1.21.4"], ...change } as const;
+  const assert = () => assertConsulNotTooOld(result, "1.20.5", minimumVersion);
+  if (hasResult) expect(assert).not.toThrow();
+  else
+    expect(assert).toThrow("Consul 1.20.5 is too old for this snapshot, which is from Consul 1.21 or later.");
+});
 
 it.each([
   ["storage_failed", { outcome: "failed", isProof: false }],

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { VerifyReport } from "../contract.ts";
 import { createInspector } from "../inspect/inspector.ts";
+import { findFirstVersionWithRecords } from "../loadable/index.ts";
 import { isIssuedToken } from "../records/owners.ts";
 import { type KvRecord, type OtherRecord, type RecordVisitor, zeroTime } from "../records/visitor.ts";
 import { createVaultFinder } from "../vault-storage.ts";
@@ -20,6 +21,8 @@ export type ArchiveRestoreFacts = {
   readonly datacenter: string | null;
   /** The versions of the servers, or of the known agents if there are none. */
   readonly versions: readonly string[];
+  /** The first version that knows its records. Just after a restore, `versions` can be those of the restored snapshot. */
+  readonly minimumVersion: string;
   readonly edition: "community" | "enterprise";
   readonly hasAclTokens: boolean;
   /** The paths under which Vault stores its data. */
@@ -87,12 +90,17 @@ export function createRestoreFactsCollector(options: RestoreFactsOptions) {
   return {
     visitor,
     result: (report: VerifyReport): ArchiveRestoreFacts => {
-      const { datacenters, serverVersions, consulVersions, counts, edition } = inspector.result(report);
+      const { datacenters, serverVersions, consulVersions, counts, edition, types, configEntriesByKind } =
+        inspector.result(report);
       const versions = serverVersions.names.length > 0 ? serverVersions : consulVersions;
       return {
         report,
         datacenter: datacenters.names[0] ?? null,
         versions: versions.names,
+        minimumVersion: findFirstVersionWithRecords(
+          types.map(({ type }) => type),
+          configEntriesByKind.names.map(({ name }) => name),
+        ).join("."),
         edition,
         hasAclTokens: counts.aclTokens + counts.legacyAcls > 0,
         vaults: vaults.result(),

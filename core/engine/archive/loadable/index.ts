@@ -5,6 +5,7 @@ export { findUnknownRecords } from "./unknown-records.ts";
 export { judgeLoad, judgeLoadOnSourceVersion, needsEnterprise } from "./verdict.ts";
 export {
   downgradeMode,
+  findFirstVersionWithRecords,
   firstVersionWithoutTokenRules,
   hasDowngradeMode,
   isEnterpriseKind,

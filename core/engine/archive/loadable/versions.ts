@@ -72,6 +72,20 @@ export function canLoadConfigKind(version: ConsulVersion, kind: string): CanLoad
   return canLoadInVersion(version, configKinds.get(kind) ?? enterpriseKinds.get(kind));
 }
 
+/** The first version that knows all of these records. Those that this file lacks don't count. */
+export function findFirstVersionWithRecords(
+  recordTypes: readonly number[],
+  kinds: readonly string[],
+): ConsulVersion {
+  return [
+    ...recordTypes.map((type) => types.get(type)),
+    ...kinds.map((kind) => configKinds.get(kind)),
+  ].reduce(
+    (first, span) => (span !== undefined && isOlder(first, span.since) ? span.since : first),
+    always.since,
+  );
+}
+
 function canLoadInVersion(version: ConsulVersion, span: Span | undefined): CanLoad {
   if (span === undefined) return null;
   return !isOlder(version, span.since) && (span.until === undefined || isOlder(version, span.until));
