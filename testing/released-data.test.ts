@@ -12,6 +12,7 @@ import { storedMissing, toMissingJson } from "#core/inspect/changes/losses/missi
 import { storedDeletionCheck } from "#core/inspect/changes/losses/search-store.ts";
 import { storedLostCounts, storedParts } from "#core/inspect/changes/losses/store.ts";
 import { storedFormerLossReport } from "#core/inspect/changes/losses/upgrade.ts";
+import { storedFormerMissing } from "#core/inspect/changes/losses/upgrade-ended.ts";
 import { parseKindChanges, parsePathChanges } from "#core/inspect/changes/rows.ts";
 import { addUnreadableJsonListener, type UnreadableValue } from "#core/kernel/stored-json.ts";
 import { storedAlertAction } from "#core/monitoring/alerts/notifications/alert-message.ts";
@@ -35,6 +36,15 @@ const filesIn = (folder: string, ending: string): string[] =>
   readdirSync(folder, { recursive: true, encoding: "utf8" }).flatMap((name) =>
     name.endsWith(ending) ? path.join(folder, name) : [],
   );
+
+/** Only the upgrade reads `beforeRestore`. */
+function readLostRecords(text: string): object {
+  const { beforeRestore } = storedFormerMissing.read(text);
+  return {
+    ...JSON.parse(toMissingJson(storedMissing.read(text))),
+    beforeRestore: beforeRestore && JSON.parse(toMissingJson(beforeRestore)),
+  };
+}
 
 let folders: string[];
 const unreadable: UnreadableValue[] = [];
@@ -103,7 +113,7 @@ it.each<[string, (text: string) => unknown]>([
   ["Loss.originalPartsJson", storedParts.read],
   ["Loss.fallsJson", storedLostCounts.read],
   ["Loss.countsJson", storedCounts.read],
-  ["Loss.missingJson", (text) => JSON.parse(toMissingJson(storedMissing.read(text)))],
+  ["Loss.missingJson", readLostRecords],
   ["LossReport.checkJson", storedDeletionCheck.read],
   ["Outage.proofJson", (text) => wentBackProof.parse(JSON.parse(text))],
   ["RestorePreflight.linesJson", (linesJson) => parsePreflightChecks({ linesJson })],

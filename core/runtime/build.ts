@@ -61,7 +61,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const { comparisons, contents, drivers, health, oldDatabase, proxy } = services;
   const { readSettings, snapshots, supervisor, tickets } = services;
   const { alertStore, approvalStore, copyStore, lossStore } = services;
-  await migrateStoredData({ db, box, clusters, clock, store: lossStore });
+  await migrateStoredData({ db, box, clusters, contents, clock, store: lossStore });
   const approvals = createApprovalService({
     clusters,
     box,

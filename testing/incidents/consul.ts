@@ -6,8 +6,10 @@ import { makeTempFolder, removeTempFolder } from "../leftovers.ts";
 import { waitFor } from "../wait-for.ts";
 import {
   accessorOf,
+  application,
   configEntries,
   firstKeys,
+  jobFolder,
   landmark,
   type Records,
   recordsIn,
@@ -36,17 +38,31 @@ export async function startStoryConsul() {
       return value
         ? call("PUT", "config", { Kind: "service-defaults", Name: name, ExternalSNI: value })
         : call("DELETE", `config/service-defaults/${name}`);
+    if (typeOf(name) === "policy")
+      return value
+        ? call("PUT", "acl/policy", {
+            Name: name,
+            Description: value,
+            Rules: 'key_prefix "" { policy = "read" }',
+          })
+        : call<{ ID: string }>("GET", `acl/policy/name/${name}`).then(({ ID }) =>
+            call("DELETE", `acl/policy/${ID}`),
+          );
     const token = {
       AccessorID: accessorOf(name),
       Description: value,
-      ServiceIdentities: [{ ServiceName: "web" }],
+      ...(name === application.token
+        ? { SecretID: application.secret, Policies: [{ Name: application.policy }] }
+        : { ServiceIdentities: [{ ServiceName: "web" }] }),
     };
     return value ? call("PUT", "acl/token", token) : call("DELETE", `acl/token/${token.AccessorID}`);
   }
 
   const read = (): Promise<Records> =>
     waitFor("Consul's records", async () => {
-      const others = [await call("GET", "acl/tokens"), await call("GET", "config/service-defaults")];
+      const others = [];
+      for (const route of ["acl/policies", "acl/tokens", "config/service-defaults"])
+        others.push(await call("GET", route));
       const { status, text } = await askConsul(target, "GET", "/v1/kv/?recurse&consistent");
       const keys: { Value: string }[] = status === 404 ? [] : JSON.parse(text);
       return recordsIn(JSON.stringify([keys.map(({ Value }) => atob(Value)), others]));
@@ -71,7 +87,9 @@ export async function startStoryConsul() {
     server.resume();
   }
 
-  for (const name of [...firstKeys, ...tokens, ...configEntries]) await set(name, toValue(name, 0));
+  for (const name of [...firstKeys, application.policy, ...tokens, ...configEntries])
+    await set(name, toValue(name, 0));
+  for (const name of ["input", "state"]) await set(`${jobFolder}${name}`, "done");
   await call("PUT", "catalog/register", {
     Node: landmark,
     Address: "127.0.0.1",
@@ -85,6 +103,9 @@ export async function startStoryConsul() {
     read,
     saveDisk,
     waitForAutopilot,
+    /** Whether Consul lets the application read a key, which needn't exist. */
+    doesApplicationWork: async (): Promise<boolean> =>
+      (await askConsul({ ...target, token: application.secret }, "GET", "/v1/kv/any")).status === 404,
     deleteFolder: (folder: string): Promise<unknown> => call("DELETE", `kv/${folder}?recurse`),
     save: (): Promise<Buffer> => fetchArchive(target),
     restore: (archive: Buffer | undefined): Promise<unknown> => call("PUT", "snapshot", archive),

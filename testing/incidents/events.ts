@@ -4,7 +4,7 @@ import { minuteMs } from "#core/kernel/time/durations.ts";
 import { datedArchive } from "../data/dated-archive.ts";
 import { uploadArchive } from "../upload-archive.ts";
 import type { Disk } from "./consul.ts";
-import { folders, toValue, typeOf } from "./records.ts";
+import { application, folders, toValue, typeOf } from "./records.ts";
 import { dc1, type Scene } from "./scene.ts";
 import type { EventName } from "./story.ts";
 import { pass, passDays, passToRun } from "./time.ts";
@@ -26,6 +26,17 @@ async function intend(scene: Scene, change: "write" | "delete", name: string | u
   await scene.consul.set(name, value);
   scene.model.intend(name, value);
   scene.log(`    ${change} ${value ?? name}`);
+}
+
+/** An application finds no settings, and writes its defaults for three keys or for all. */
+async function writeDefaults({ consul }: Scene, keys: readonly string[], choice: number): Promise<void> {
+  for (const key of choice < 5 ? keys.slice(0, 3) : keys) await consul.set(key, toValue(key, "default"));
+}
+
+/** A team adds twenty keys to its folder. */
+async function deploy(scene: Scene, folder: string): Promise<void> {
+  for (let count = 0; count < 20; count += 1)
+    await intend(scene, "write", `${folder}new${scene.model.writeCount()}`);
 }
 
 /** The team's own job saves an image of the server's disk, and a snapshot file. */
@@ -63,10 +74,21 @@ export const events: Record<EventName, (scene: Scene, choice: number) => Promise
       await intend(scene, "write", pick(namesIn(scene, folder), choice));
     if (choice > 4) await intend(scene, "write", `${folderOf(choice)}new${scene.model.writeCount()}`);
   },
+  deploy: (scene, choice) => deploy(scene, folderOf(choice)),
   configure: (scene, choice) => intend(scene, "write", pick(namesIn(scene, "entry-"), choice)),
   tidy: (scene, choice) => intend(scene, "delete", pick(namesIn(scene, folderOf(choice)), choice + 3)),
   // Applications need one token, so deleting the last one would be an accident.
-  revoke: (scene, choice) => intend(scene, "delete", pick(namesIn(scene, "token-").slice(1), choice)),
+  revoke: (scene, choice) =>
+    intend(
+      scene,
+      "delete",
+      pick(
+        namesIn(scene, "token-")
+          .filter((name) => name !== application.token)
+          .slice(1),
+        choice,
+      ),
+    ),
   hour: (scene) => passToRun(scene),
   async day(scene, choice) {
     if (scene.damage().length === 0) await backUpAtNight(scene);
@@ -82,6 +104,25 @@ export const events: Record<EventName, (scene: Scene, choice: number) => Promise
   },
 
   drop: ({ consul }, choice) => consul.deleteFolder(folderOf(choice)),
+  async dropBesideDeploy(scene, choice) {
+    await scene.consul.deleteFolder(folderOf(1 + (choice % 3)));
+    await deploy(scene, folderOf(1 + ((choice + 1) % 3)));
+  },
+  /** The application restarts within seconds, before or after a deletion check. */
+  async dropAndRestart(scene, choice) {
+    const keys = namesIn(scene, folderOf(choice));
+    await scene.consul.deleteFolder(folderOf(choice));
+    if (choice % 2 === 0) await pass(scene, 5_000);
+    await writeDefaults(scene, keys, choice);
+  },
+  /** The token follows once a snapshot has shown that its policy is gone. */
+  async dropPolicy(scene) {
+    if (!scene.live.has(application.policy)) return;
+    await scene.consul.set(application.policy, undefined);
+    await pass(scene, minuteMs);
+    scene.clock.skip(minuteMs);
+    if (scene.live.has(application.token)) await scene.consul.set(application.token, undefined);
+  },
   dropEntry: ({ consul }, choice) => consul.set(`entry-${choice % 3}`, undefined),
   async wipe(scene, choice) {
     await scene.consul.deleteFolder("");
@@ -96,17 +137,15 @@ export const events: Record<EventName, (scene: Scene, choice: number) => Promise
   hotfix(scene, choice) {
     const broken = scene
       .damage()
-      .filter(({ name }) => typeOf(name) !== "token" && !scene.model.isDeleted(name));
+      .filter(({ name }) => /key|entry/.test(typeOf(name)) && !scene.model.isDeleted(name));
     return intend(scene, "write", pick(broken, choice)?.name);
   },
-  /** An application finds no settings, and writes its defaults for three keys or for all. */
-  async defaults(scene, choice) {
-    const keys = missingNames(scene).filter((name) => typeOf(name) === "key");
-    for (const key of choice < 5 ? keys.slice(0, 3) : keys) {
-      await scene.consul.set(key, toValue(key, "default"));
-      scene.wasDefaultEarly.set(key, scene.recentNames.has(key));
-    }
-  },
+  defaults: (scene, choice) =>
+    writeDefaults(
+      scene,
+      missingNames(scene).filter((name) => typeOf(name) === "key"),
+      choice,
+    ),
   /** The team runs `consul snapshot restore`. */
   async fixByFile(scene, choice) {
     if (scene.damage().length > 0)

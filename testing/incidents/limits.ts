@@ -8,8 +8,6 @@ export const limits = {
   writtenAfterGoingBack: ["lost-writes", "The datacenter had already lost its later writes"],
   ignoredOffer: ["lost-writes", "when you dismiss it, or after three days"],
   ignoredWarning: ["changes", "The status reports the loss for three days"],
-  fewKeysLeft: ["changes", "If only a few records aren't back, the loss becomes less severe"],
-  earlyDefault: ["changes", "rewrites with its default within those two minutes"],
   rolledBack: ["restores", "discards all writes since the restore"],
 } as const;
 

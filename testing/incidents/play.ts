@@ -1,6 +1,7 @@
 import type { StoryConsul } from "./consul.ts";
 import { backUpAtNight, events } from "./events.ts";
 import type { Limit } from "./limits.ts";
+import { application } from "./records.ts";
 import { reportDamage } from "./report-damage.ts";
 import { openScene, type Scene } from "./scene.ts";
 import { canHarm, isOrdinary, isVisit, parseStory, type StoryEvent, toText } from "./story.ts";
@@ -39,6 +40,9 @@ async function playEnd(scene: Scene): Promise<void> {
   if (scene.damage().length < damagedCount) scene.limits.add("untilNextSnapshot");
   for (const damage of scene.damage())
     reportDamage(scene, "The status is green", damage, scene.excuses.get(damage.name));
+  const hasRecords = scene.live.has(application.token) && scene.live.has(application.policy);
+  if (hasRecords && !(await scene.consul.doesApplicationWork()))
+    scene.faults.add("The status is green, but Consul denies a restored token");
 }
 
 export async function playStory(consul: StoryConsul, story: readonly StoryEvent[]): Promise<Ending> {

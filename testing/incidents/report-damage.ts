@@ -4,11 +4,7 @@ import { typeOf } from "./records.ts";
 import type { Scene } from "./scene.ts";
 
 /** The limit that explains why Snapkeep offers none of the snapshots with a lost write. */
-export function limitFor(
-  { model, wasDefaultEarly }: Scene,
-  { name, kind, snapshotIds }: Damage,
-): Limit | undefined {
-  if (kind === "default" && wasDefaultEarly.get(name)) return "earlyDefault";
+export function limitFor({ model }: Scene, { name, kind, snapshotIds }: Damage): Limit | undefined {
   if (!snapshotIds.every(model.showsDeletion)) return undefined;
   if (kind === "revived" && typeOf(name) === "key") return "deletedDuringAccident";
   return snapshotIds.every(model.showsGoingBack) ? "writtenAfterGoingBack" : undefined;

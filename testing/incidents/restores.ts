@@ -1,9 +1,10 @@
 // The user reads every warning, and knows the right values. No restore may make a record older without a warning.
+import { setTimeout as sleep } from "node:timers/promises";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { preflightNames, type RestoreImpact } from "#core/restore/full/contract.ts";
 import type { PartialRestoreSelection } from "#core/restore/partial/contract.ts";
 import { waitFor } from "../wait-for.ts";
-import { accessorOf, nameIn, type Records, tokens, typeOf } from "./records.ts";
+import { accessorOf, jobFolder, nameIn, type Records, tokens, typeOf } from "./records.ts";
 import { dc1, type Scene } from "./scene.ts";
 
 const reason = "an accident";
@@ -117,6 +118,16 @@ async function readRevertedEntries({ snapkeep }: Scene, impact: RestoreImpact | 
   return rows.map(nameIn);
 }
 
+/** The cleaner deletes its folder as soon as the restore has brought it back. */
+async function cleanJobsDuring<Result>({ consul }: Scene, restore: Promise<Result>): Promise<Result> {
+  for (;;) {
+    const result = await Promise.race([restore, sleep(20, null)]);
+    if (result !== null) return result;
+    // Consul refuses writes while it restores.
+    await consul.deleteFolder(jobFolder).catch(() => undefined);
+  }
+}
+
 export async function restoreEverything(scene: Scene, snapshotId: string): Promise<void> {
   const { execute } = scene.snapkeep;
   const { id: preflightId } = await execute("restores.startPreflight", { ...dc1, snapshotId });
@@ -129,7 +140,9 @@ export async function restoreEverything(scene: Scene, snapshotId: string): Promi
     [warnings, impact?.keys, await readRevertedEntries(scene, impact)],
     async () => {
       const input = { ...dc1, ...confirmation, snapshotId, preflightId, accepted: [...preflightNames] };
-      const { id } = await readRestore(scene, (await execute("restores.start", input)).id);
+      const { id } = await execute("restores.start", input);
+      const { state } = await cleanJobsDuring(scene, readRestore(scene, id));
+      if (state !== "succeeded") scene.faults.add(`A good restore has ended as ${state}`);
       scene.undos = [() => rollBack(scene, id)];
     },
   );

@@ -49,10 +49,6 @@ export async function openScene(consul: StoryConsul) {
     live: await consul.read(),
     /** The names that existed at Snapkeep's last check. */
     checkedNames: new Set<string>(),
-    /** The names that have existed in the last two minutes, and that no snapshot has lacked since. */
-    recentNames: new Set<string>(),
-    /** For each key that got a default, whether that was as soon as a deploy would have written it. */
-    wasDefaultEarly: new Map<string, boolean>(),
     /** The files of the team's own nightly job. */
     nightFiles: [] as Buffer[],
     /** The event or button that last changed each record. */

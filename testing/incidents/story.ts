@@ -2,8 +2,29 @@
 import * as fc from "fast-check";
 
 // The numbers are weights.
-const ordinaryLife = { write: 12, configure: 5, tidy: 4, revoke: 5, hour: 16, day: 3, restart: 3, upload: 2 };
-const accidents = { drop: 10, dropEntry: 3, wipe: 6, oldFile: 4, outage: 3, oldDisk: 3, rebuild: 4 };
+const ordinaryLife = {
+  write: 12,
+  deploy: 3,
+  configure: 5,
+  tidy: 4,
+  revoke: 5,
+  hour: 16,
+  day: 3,
+  restart: 3,
+  upload: 2,
+};
+const accidents = {
+  drop: 6,
+  dropBesideDeploy: 4,
+  dropAndRestart: 6,
+  dropPolicy: 3,
+  dropEntry: 3,
+  wipe: 6,
+  oldFile: 4,
+  outage: 3,
+  oldDisk: 3,
+  rebuild: 4,
+};
 const reactions = { revoke: 18, hotfix: 20, defaults: 14, fixByFile: 18, fixByImport: 4 };
 const visits = { follow: 22, followLate: 5, followAndUndo: 8 };
 const regrets = { undo: 3 };

@@ -26,7 +26,6 @@ export async function setUpPlan(scene: Scene): Promise<void> {
 
 export async function pass(scene: Scene, ms: number): Promise<void> {
   const { runtime, execute, logLines } = scene.snapkeep;
-  const snapshotCount = scene.model.snapshots.size;
   scene.clock.skip(ms);
   await runtime.runSchedules();
   await waitFor("the scheduled run", async () => {
@@ -39,9 +38,7 @@ export async function pass(scene: Scene, ms: number): Promise<void> {
   await scene.readSnapshots();
   await runtime.summarize();
   await runtime.watch();
-  const isBrief = ms < 2 * minuteMs && scene.model.snapshots.size === snapshotCount;
   scene.checkedNames = new Set(scene.live.keys());
-  scene.recentNames = new Set([...(isBrief ? scene.recentNames : []), ...scene.checkedNames]);
   readChannel(scene);
   logLines.length = 0;
 }
@@ -62,9 +59,13 @@ async function checkTold(scene: Scene, hasSnapshot: boolean): Promise<void> {
   for (const [accident, names] of scene.untold) {
     const damage = scene.damage().filter((record) => names.includes(record.name) && !limitFor(scene, record));
     const missing = damage.filter(({ kind }) => kind === "missing");
+    // Defaults count, too, unless all names are back.
+    const lostKeys = damage.filter(
+      ({ name, kind }) => firstKeys.includes(name) && /missing|default/.test(kind),
+    );
     const isLoss =
-      missing.filter(({ name }) => firstKeys.includes(name)).length >= 10 ||
-      missing.some(({ name }) => typeOf(name) === "config entry");
+      (lostKeys.length >= 10 && missing.some(({ name }) => typeOf(name) === "key")) ||
+      missing.some(({ name }) => typeOf(name) === "config entry" || typeOf(name) === "policy");
     const wentBack = hasSnapshot && damage.some(({ kind }) => kind === "outdated" || kind === "revived");
     if (!isLoss && !wentBack) continue;
     const { offer } = await scene.snapkeep.execute("datacenters.get", dc1);

@@ -1,6 +1,6 @@
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
-import { firstKeys, nameIn, typeOf } from "./records.ts";
+import { nameIn } from "./records.ts";
 import { openDifferences, restoreEverything, restoreLoss } from "./restores.ts";
 import { dc1, type Scene } from "./scene.ts";
 import { pass, passToRun } from "./time.ts";
@@ -80,18 +80,6 @@ export async function pressMainButtonOnce(scene: Scene): Promise<void> {
   if (verdict.kind !== "protected") await pressMainButton(scene, verdict.actions);
 }
 
-/** Below a green status, the timeline can still say that a few keys are missing or have other values. */
-function excuseNotice(scene: Scene, title: string): void {
-  const keys = scene
-    .damage()
-    .filter(({ name, kind }) => typeOf(name) === "key" && (kind === "missing" || kind === "default"));
-  const oldKeyCount = keys.filter(
-    ({ name }) => firstKeys.includes(name) && !scene.wasDefaultEarly.get(name),
-  ).length;
-  if (oldKeyCount < 10 && /keys? (is missing|are missing|exists? again)/.test(title))
-    for (const { name } of keys) scene.excuses.set(name, "fewKeysLeft");
-}
-
 /** The user opens the datacenter's page, and follows its main button until the status is green. */
 export async function followMainButton(scene: Scene): Promise<void> {
   scene.ignoredDays.clear();
@@ -101,7 +89,7 @@ export async function followMainButton(scene: Scene): Promise<void> {
     const snapshotId = snapshotOf(actions[0]);
     const button = `${actions[0]?.label}${snapshotId ? ` ${scene.labelOf(snapshotId)}` : ""}`;
     scene.log(`  page: ${headline}. ${sentence} [${button}] ${now.title}`);
-    if (kind === "protected") return excuseNotice(scene, now.title);
+    if (kind === "protected") return;
     await pressMainButton(scene, actions);
     await pass(scene, minuteMs);
   }

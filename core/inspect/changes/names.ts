@@ -58,6 +58,15 @@ export const selectAbsentParts = <Part extends LossPart>(parts: readonly Part[])
 export const countExistingKeys = (parts: readonly LossPart[], state: ExistingKeyState): number =>
   parts.reduce((sum, { existsAgain, count }) => sum + (existsAgain === state ? count : 0), 0);
 
+/** The folders with the keys of a loss, the largest first. Empty if one of its parts is in no folder. */
+export function listLossFolders(parts: readonly { place: { text: string } | null }[]): string[] {
+  const paths = parts.map(({ place }) => place?.text).filter((text) => text !== undefined);
+  const folders = [...new Set(paths.map((text) => text.slice(0, text.lastIndexOf("/") + 1)))];
+  return folders.includes("")
+    ? []
+    : folders.filter((folder) => !folders.some((other) => other !== folder && folder.startsWith(other)));
+}
+
 /** `20 keys exist again with other values`, without names. Empty if no key of a loss does. */
 export function describeExistingKeys(parts: readonly LossPart[]): string {
   const rewritten = countExistingKeys(parts, "rewritten");

@@ -5,6 +5,7 @@ import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { CountedSnapshot, CountStore } from "./count-store.ts";
 import { isLargeLoss, type StoredLoss, toLossExplanation, wasLargeAtTime } from "./losses/loss.ts";
+import { isLossOpen } from "./losses/state.ts";
 import type { LossStore } from "./losses/store.ts";
 import {
   findReferenceCounts,
@@ -66,7 +67,7 @@ export function createUsualCounts(deps: {
     const recent = await store.listCountsInPeriod(dc, span);
     const older = await store.listLatestCountsUntil(dc, since);
     const formerLargeLosses = (await deps.lossStore.listLargeSince(dc, since)).filter(
-      (loss) => loss.endedAt !== null || !isLargeLoss(loss),
+      (loss) => !isLossOpen(loss) || !isLargeLoss(loss),
     );
     // A summary that was written after its search doesn't name the loss that it shows.
     const history = [...recent, ...older].filter(

@@ -20,7 +20,8 @@ export const getApprovalScopes = ({
 
 /** The text for users who can't approve a request, and for alerts: without a name, location or recipient. */
 export const describeRequestPublicly = ({ operation, text }: { operation: string; text: string }): string =>
-  describeGlobalOperation(operation) ?? text;
+  describeGlobalOperation(operation) ??
+  (operation === "losses.markIntended" ? "mark a loss as intended" : text);
 
 export const toRequestTarget = ({ id, text, clusterId, datacenter }: ApprovalRecord): OperationTarget => ({
   kind: "request",

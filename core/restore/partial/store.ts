@@ -109,6 +109,17 @@ export function createPartialRestoreStore(db: Database) {
         )
         .filter((due) => due !== null);
     },
+    /** By `toScopeKey`: when the last write without a snapshot ended. An undo that is running counts as one at `now`. */
+    async readLastWriteTimes(now: Date): Promise<Map<string, Date>> {
+      const rows = await prisma.recovery.findMany({
+        where: { OR: [{ snapshotDueAt: { lte: now } }, { state: "undoing" }] },
+        select: { clusterId: true, datacenter: true, state: true, snapshotDueAt: true },
+      });
+      const writes = rows.map(
+        (row) => [toScopeKey(row), (row.state !== "undoing" && row.snapshotDueAt) || now] as const,
+      );
+      return new Map(writes.sort(([, a], [, b]) => a.getTime() - b.getTime()));
+    },
     /** Changes when the writes up to `until` need their snapshot. null: they need none. */
     async moveSnapshotsDue(dc: Datacenter, until: Date, snapshotDueAt: Date | null): Promise<void> {
       await prisma.recovery.updateMany({

@@ -18,7 +18,14 @@ const box = createSecretBox("a key for tests, and for nothing else");
 const getContext = encryptedColumns.Destination.sealedConfig;
 
 const migrate = ({ db, clock }: DeletionFixture) =>
-  migrateStoredData({ db, box, clock, store: createLossStore(db), clusters: { list: async () => [] } });
+  migrateStoredData({
+    db,
+    box,
+    clock,
+    store: createLossStore(db),
+    clusters: { list: async () => [] },
+    contents: { openWithoutCreating: async () => null },
+  });
 
 async function openOldDatabase(): Promise<DeletionFixture> {
   const fixture = await openFixture();

@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { createSnapshotStore } from "#core/backup/snapshots/index.ts";
 import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { upgradeLosses } from "#core/inspect/changes/index.ts";
+import { recallRecordsOfEndedLosses, upgradeLosses } from "#core/inspect/changes/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { recordEarlierProofs } from "#core/monitoring/evidence/index.ts";
 import { convertOldShapes } from "./old-shapes.ts";
 
-type Deps = Parameters<typeof upgradeLosses>[0] & { db: Database; box: SecretBox };
+type Deps = Parameters<typeof recallRecordsOfEndedLosses>[0] & { db: Database; box: SecretBox };
 
 export const dataMigrationsSettingKey = "migrations.data";
 const storedNames = defineStoredJson("the finished migrations of stored data", z.array(z.string()));
@@ -18,6 +18,7 @@ const steps: Record<string, (deps: Deps) => Promise<unknown>> = {
   "old shapes": convertOldShapes,
   "safeguard records": recordEarlierProofs,
   "no pins without an archive": ({ db }) => createSnapshotStore(db).unpinWithoutArchive(),
+  "records of ended losses": recallRecordsOfEndedLosses,
 };
 
 /** Runs the migrations that SQL can't express, each once, so that reads only know today's shapes. */

@@ -286,7 +286,7 @@ async function runAudited(
   input: unknown,
 ): Promise<unknown> {
   const { db, audit } = deps;
-  const detail = operation.detail?.(input) ?? null;
+  const detail = operation.detail?.(input) || null;
   switch (operation.audit) {
     case "none":
       return runOrJoinQueuedRun(operation, createRunContext(db.prisma), input);

@@ -79,6 +79,7 @@ export function wireMonitoring(deps: Deps) {
     outages,
     health,
     findToRestore,
+    readLastWriteTimes: deps.partialRestoreStore.readLastWriteTimes,
     clusters,
     whyLossNeeds,
     contents,

@@ -30,6 +30,14 @@ function toWrittenNames(items: readonly WrittenItem[]) {
   return { keys, kinds };
 }
 
+function toCreatedNames(items: readonly WrittenItem[]) {
+  const created = items.filter(({ isCreated }) => isCreated);
+  return {
+    keys: toWrittenNames(created).keys,
+    identities: new Set(created.filter(({ kind }) => kind !== "kv").map(({ id }) => id)),
+  };
+}
+
 /** Snapkeep's own writes to datacenters, which explain missing or restored records. */
 export function createOwnWritesReader(
   { restoreStore, partialRestoreStore }: WriteStores,
@@ -92,21 +100,17 @@ export function createOwnWritesReader(
         // Someone else may have written the snapshot's value first.
         const items = await listItems([{ id }], ["applied", "matched"]);
         for (const item of items) inEffect.add(toKindAndIdentity(item.kind, item.id));
-        restores.push({ snapshotId, ...toWrittenNames(items) });
+        restores.push({ snapshotId, ...toWrittenNames(items), created: toCreatedNames(items) });
       }
       const undos = await partialRestoreStore.listUndone(dc, since, until);
       const items = (await listItems(undos, ["undone"])).filter(
         ({ kind, id }) => !inEffect.has(toKindAndIdentity(kind, id)),
       );
       if (items.length === 0) return { restores, undone: null };
-      const created = items.filter(({ isCreated }) => isCreated);
       const undone = {
         ...toWrittenNames(items),
         restoredAt: new Date(Math.min(...undos.map(({ appliedAt }) => appliedAt?.getTime() ?? 0))),
-        deleted: {
-          keys: toWrittenNames(created).keys,
-          identities: new Set(created.filter(({ kind }) => kind !== "kv").map(({ id }) => id)),
-        },
+        deleted: toCreatedNames(items),
       };
       return { restores, undone };
     },

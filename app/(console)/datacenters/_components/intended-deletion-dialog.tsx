@@ -1,5 +1,6 @@
 "use client";
 
+import { Checkbox } from "@mantine/core";
 import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
@@ -7,8 +8,9 @@ import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField, validateReason } from "#app/_ui/restores/reason-field.tsx";
 import { showToast } from "#app/_ui/status/toast.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
-import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
+import type { DatacenterAction, MarkChoice } from "#core/monitoring/datacenters/contract.ts";
 import { markIntended } from "../actions.ts";
+import css from "./intended-deletion-dialog.module.css";
 
 type Props = {
   action: Extract<DatacenterAction, { kind: "intended" }>;
@@ -17,9 +19,20 @@ type Props = {
   onClose: () => void;
 };
 
-/** Ends the warning about records that were removed on purpose. */
-export function IntendedDeletionDialog({ action: { id, count, what }, dc, ...common }: Props) {
+const toChoiceValue = ({ kind, path }: MarkChoice): string => `${kind} ${path}`;
+
+function toChosenInput(chosen: readonly MarkChoice[]) {
+  const paths = chosen.map(({ path }) => path).filter((path) => path !== null);
+  const kinds = chosen.filter(({ path }) => path === null).map(({ kind }) => kind);
+  return { ...(paths.length > 0 && { paths }), ...(kinds.length > 0 && { kinds }) };
+}
+
+/** Ends the warning about records that were removed on purpose. Nothing is preselected, because folders can have different owners. */
+export function IntendedDeletionDialog({ action: { id, count, what, choices }, dc, ...common }: Props) {
   const [reason, setReason] = useState("");
+  const [values, setValues] = useState<string[]>([]);
+  const chosen = choices.filter((choice) => values.includes(toChoiceValue(choice)));
+  const hasChoices = choices.length > 0;
   const mark = useActionAndRefresh(markIntended, ({ waiting }) => {
     common.onClose();
     if (waiting) showToast({ tone: "warn", title: "Someone else must approve this first." });
@@ -31,14 +44,49 @@ export function IntendedDeletionDialog({ action: { id, count, what }, dc, ...com
       act={mark}
       verb="Mark as intended"
       failed="Could not mark the loss as intended."
-      blocked={validateReason(reason)}
-      onAct={() => mark.mutate({ id, reason: reason.trim(), ...(count === null ? {} : { count }) })}
+      blocked={
+        hasChoices && chosen.length === 0 ? "Select what was deleted on purpose" : validateReason(reason)
+      }
+      onAct={() =>
+        mark.mutate({
+          id,
+          reason: reason.trim(),
+          ...(count === null ? {} : { count }),
+          ...toChosenInput(chosen),
+        })
+      }
     >
       <p className="t2">
-        Confirm that the deletion of {what} was intended, and that any values written since are right.
-        Snapkeep then stops alerting on it. Nothing changes in Consul. The last snapshot with these records is
-        kept for up to 30 more days.
+        Confirm that the deletion of {hasChoices ? "what you select" : what} was intended, and that any values
+        written since are right. Snapkeep then stops alerting on it
+        {hasChoices && ", and keeps reporting the rest"}. Nothing changes in Consul. The last snapshot with
+        these records is kept for up to 30 more days.
       </p>
+      {hasChoices && (
+        <fieldset className={css.choices} aria-label="Deleted on purpose">
+          {choices.map((choice) => {
+            const value = toChoiceValue(choice);
+            return (
+              <Checkbox
+                key={value}
+                label={
+                  choice.path === null ? (
+                    choice.what
+                  ) : (
+                    <>
+                      <span className="mono">{choice.path}</span> ({choice.what})
+                    </>
+                  )
+                }
+                checked={values.includes(value)}
+                onChange={({ currentTarget: { checked } }) =>
+                  setValues(checked ? [...values, value] : values.filter((other) => other !== value))
+                }
+              />
+            );
+          })}
+        </fieldset>
+      )}
       <ReasonField value={reason} onChange={setReason} />
     </ActionDialog>
   );

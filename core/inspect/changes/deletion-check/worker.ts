@@ -99,6 +99,7 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
     occasion: DeletionCheckOccasion,
   ): Promise<void> {
     const startedMs = clock.monotonicMs();
+    const startedAtMs = clock.nowMs();
     const outcome = await checkOrReturnFailure(dc, checkState, occasion);
     const nowMs = clock.monotonicMs();
     checkState.pace = updatePaceAfterCheck(checkState.pace, nowMs, {
@@ -109,21 +110,22 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
     if (!stopping.signal.aborted)
       await saveCheckResult(
         dc,
-        outcome,
+        { ...outcome, startedAtMs },
         Math.max(0, calculateNextCheckMs(checkState.pace) - clock.monotonicMs()),
       );
   }
 
   async function saveCheckResult(
     dc: Datacenter,
-    result: DeletionCheckResult,
+    { startedAtMs, ...result }: DeletionCheckResult & { startedAtMs: number },
     nextInMs: number,
   ): Promise<void> {
     const nowMs = clock.nowMs();
     const isNews = await store.transaction(async (tx) => {
       const before = await store.findDeletionCheck(dc, tx);
       const isRead = result.state === "checked" || result.state === "partial";
-      const checkedAt = isRead ? new Date(nowMs).toISOString() : (before?.checkedAt ?? null);
+      // What was written during the check may be missing from its lists.
+      const checkedAt = isRead ? new Date(startedAtMs).toISOString() : (before?.checkedAt ?? null);
       const validUntil = new Date(nowMs + nextInMs + graceMs).toISOString();
       const stored = { ...result, checkedAt, validUntil };
       const hasChanged =
@@ -218,6 +220,13 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
       log.warn({ err: error }, "restores could not be read"),
     );
 
+  async function checkInTurn(dc: CheckedDatacenter): Promise<void> {
+    const checkState = getOrCreateState(toScopeKey(dc));
+    while (checkState.running !== null) await checkState.running;
+    if (!restoring.has(toScopeKey(dc)))
+      await beginCheck(dc, checkState, checkState.news === "restored" ? checkState.news : "due");
+  }
+
   const rounds = createRounds(beginDueChecks, {
     name: "live checks",
     everyMs: deps.everyMs ?? 1_000,
@@ -242,12 +251,14 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
     /** Checks every datacenter now, whatever its pause. */
     async checkAll(): Promise<void> {
       await refreshRestoringDatacenters();
-      for (const dc of deps.datacenters()) {
-        const checkState = getOrCreateState(toScopeKey(dc));
-        while (checkState.running !== null) await checkState.running;
-        if (!restoring.has(toScopeKey(dc)))
-          await beginCheck(dc, checkState, checkState.news === "restored" ? checkState.news : "due");
-      }
+      for (const dc of deps.datacenters()) await checkInTurn(dc);
+    },
+    /** Checks a datacenter that Snapkeep has written to since its last check. */
+    async checkAfterWrite(scope: Datacenter): Promise<void> {
+      await refreshRestoringDatacenters();
+      getOrCreateState(toScopeKey(scope)).news = "restored";
+      const dc = deps.datacenters().find((candidate) => toScopeKey(candidate) === toScopeKey(scope));
+      if (dc !== undefined && !stopping.signal.aborted) await checkInTurn(dc);
     },
     start(): void {
       refreshRestoringInBackground();

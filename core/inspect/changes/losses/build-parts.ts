@@ -3,16 +3,16 @@ import {
   createNameSet,
   hashBytes,
   isKeyInNameSet,
+  type KeyPath,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { MissingPart } from "../contract.ts";
 import { type ExistingKeyState, existingKeyStates } from "../names.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import {
-  listExistingKeys,
+  groupKeysByState,
   type MissingRecord,
   type MissingRecordSet,
-  noKeys,
   type Shortfall,
   selectShownRecords,
   toNameSet,
@@ -23,6 +23,7 @@ import {
   findCommonPrefixPath,
   mergeKeyPaths,
   missingNamesShownMax,
+  splitSurvivingFolder,
   toRecordSelections,
 } from "./missing-parts.ts";
 import type { NonKeyLossKind } from "./record-names.ts";
@@ -41,10 +42,10 @@ export async function buildMissingParts(
   before: readonly MissingPart[] = [],
 ): Promise<MissingPart[]> {
   const keyPartsBefore = before.filter(({ kind }) => kind === "kv");
-  const absentKeys = toNameSet(listExistingKeys(missing)).findMissingHashes(missing.keys);
-  const parts = await buildKeyParts(absentKeys, undefined, index, keyPartsBefore);
+  const keys = groupKeysByState(missing);
+  const parts = await buildKeyParts(keys.absent, undefined, index, keyPartsBefore);
   for (const state of existingKeyStates)
-    parts.push(...(await buildKeyParts(missing[`${state}Keys`] ?? noKeys, state, index, keyPartsBefore)));
+    parts.push(...(await buildKeyParts(keys[state], state, index, keyPartsBefore)));
   const records = Map.groupBy(selectShownRecords(missing.records), ({ kind }) => kind);
   for (const kind of new Set([...records.keys(), ...missing.shortfalls.map(({ kind }) => kind)])) {
     const part = buildRecordPart(
@@ -88,11 +89,11 @@ async function buildKeyParts(
   }
   const missing = toNameSet(hashes);
   const keys = createMissingKeyFinder(index, (key) => isKeyInNameSet(missing, key));
-  const parts = await buildMissingKeyParts(
-    keys,
-    mergeKeyPaths(await keys.readMissingPaths()),
-    createNameSet(),
-  );
+  const finestPaths = await keys.readMissingPaths();
+  const keyPaths: KeyPath[] = [];
+  for (const keyPath of mergeKeyPaths(finestPaths))
+    keyPaths.push(...(await splitSurvivingFolder(keyPath, finestPaths, keys)));
+  const parts = await buildMissingKeyParts(keys, keyPaths, createNameSet());
   return parts.map((part) => ({ ...part, ...state }));
 }
 

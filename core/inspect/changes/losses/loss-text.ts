@@ -1,6 +1,6 @@
-import { formatAndList, formatCount } from "#core/kernel/text/format-text.ts";
+import { formatAndList, formatCount, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { ChangeEffect } from "#core/platform/approvals/index.ts";
-import { formatLossCounts } from "../names.ts";
+import { formatLossCounts, listLossFolders } from "../names.ts";
 import type { LostCount } from "../rule/counts.ts";
 import { isLargeLoss, type StoredLoss } from "./loss.ts";
 import { selectPartsByCountName, sumPartCounts } from "./lost-counts.ts";
@@ -39,11 +39,18 @@ export function describeMissingRecords(loss: StoredLoss): string {
   return lost.length > 0 ? describeLostCounts(lost) : formatLossCounts(parts) || "records";
 }
 
-/** Describes a mark to the user who must approve it. A loss that has changed needs a new request. */
-export function describeMarkForApproval(loss: StoredLoss): ChangeEffect {
+/**
+ * Describes a mark to the user who must approve it. A loss that has changed needs a new request.
+ * @param marked the loss, or the part of it that is marked
+ */
+export function describeMarkForApproval(loss: StoredLoss, marked: StoredLoss): ChangeEffect {
   const types = loss.lostCounts.map(({ name }) => name).sort();
+  const folders = listLossFolders(marked.parts);
+  const where = folders.length === 0 ? "" : ` in ${formatShortList(folders)}`;
   return {
-    text: `mark the loss of ${describeMissingRecords(loss)} as intended`,
-    state: isLargeLoss(loss) ? types.join(" ") : `${loss.formerId ?? loss.id} ${sumPartCounts(loss.parts)}`,
+    text: `mark the loss of ${describeMissingRecords(marked)}${where} as intended`,
+    state: isLargeLoss(marked)
+      ? types.join(" ")
+      : `${loss.formerId ?? loss.id} ${sumPartCounts(marked.parts)}`,
   };
 }

@@ -6,11 +6,18 @@ import { newLossId } from "#core/kernel/ids.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { MissingPart } from "../contract.ts";
-import { type LossKind, type LossLevel, lossLevels } from "../names.ts";
+import { type LossKind, type LossLevel, lossLevels, selectAbsentParts } from "../names.ts";
 import { type LostCount, type LowerCountExplanation, lostRecordsMin } from "../rule/counts.ts";
 import type { LossRecord } from "../store.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import { isPolicyOrRole, type MissingRecordSet } from "./missing.ts";
+import {
+  isLossConfirmedAsWarning,
+  isLossIntended,
+  isLossOpen,
+  isLossWaiting,
+  type LossEvent,
+} from "./state.ts";
 
 /** A row of `Loss`, which describes its fields, without the exact records. */
 export type StoredLoss = Omit<LossRecord, `${string}Json` | "currentLevel"> & {
@@ -44,6 +51,8 @@ export const createStoredLoss = (
   level: "small",
   currentLevel: "small",
   alertedAt: null,
+  isQuiet: false,
+  partlyMarkedAt: null,
   largeUntil: null,
   restoredBy: null,
   originalParts: null,
@@ -85,6 +94,22 @@ export const wasLargeAtTime = (
 export const isShownInStatus = ({ currentLevel, alertedAt, startedAt }: StoredLoss, nowMs: number): boolean =>
   currentLevel === "critical" || Math.abs(nowMs - (alertedAt ?? startedAt).getTime()) < lossInStatusMs;
 
+/** A confirmed warning stays one in the status until its last record is back, however few are missing. */
+export const getLevelInStatus = (loss: StoredLoss, nowMs: number): LossLevel =>
+  isLossConfirmedAsWarning(loss) && isNoticeOrSmaller(loss.currentLevel) && isShownInStatus(loss, nowMs)
+    ? "warning"
+    : loss.currentLevel;
+
+/** If all names are back, the deletion may have been a deploy, which wakes nobody. A loss without parts only has counts. */
+export const needsAlert = ({ currentLevel, parts }: StoredLoss): boolean =>
+  !isNoticeOrSmaller(currentLevel) && (parts.length === 0 || selectAbsentParts(parts).length > 0);
+
+/** What a second look makes of a loss. */
+export function judgeSecondLook(loss: StoredLoss): LossEvent {
+  if (isNoticeOrSmaller(loss.currentLevel)) return "seenAsNotice";
+  return needsAlert(loss) ? "seenAsWarning" : "seenWithAllNames";
+}
+
 /** The parts of a loss at its largest. */
 export const getLargestLossParts = ({
   parts,
@@ -100,6 +125,13 @@ export const isSecondLookDue = (now: Date, then: Date): boolean =>
 export const mayHideTokens = ({ missingInId, parts }: StoredLoss): boolean =>
   missingInId === null && parts.some(({ kind }) => kind !== "kv" && isPolicyOrRole(kind));
 
+/** If most of a folder is gone, the rest may be defaults that an application has written since. Only a snapshot shows that. */
+export const mayHideDefaults = ({ missingInId, parts }: StoredLoss): boolean =>
+  missingInId === null &&
+  selectAbsentParts(parts).some(
+    ({ kind, count, of }) => kind === "kv" && of >= lostRecordsMin && count < of && 2 * count >= of,
+  );
+
 const unlistedKinds: readonly LossKind[] = ["acl-token", "acl-auth-method", "acl-binding-rule"];
 
 const toKindAndTopFolderKey = (part: MissingPart): string =>
@@ -111,11 +143,11 @@ const toKindAndTopFolderKey = (part: MissingPart): string =>
  * because no channel would be told. Nor does it grow by something more severe, which needs its own second look.
  */
 export function shouldMergeLosses(loss: StoredLoss, next: StoredLoss): boolean {
-  if (loss.endedAt !== null || loss.snapshotId !== next.snapshotId) return false;
+  if (!isLossOpen(loss) || loss.snapshotId !== next.snapshotId) return false;
   const isRunning = !isSecondLookDue(next.startedAt, loss.grewAt);
   const isCompleted =
     !isNoticeOrSmaller(loss.currentLevel) && next.parts.some(({ kind }) => unlistedKinds.includes(kind));
-  if (!loss.isSeenTwice && (isRunning || isCompleted)) return true;
+  if (isLossWaiting(loss) && (isRunning || isCompleted)) return true;
   if (
     !next.parts.every((part) =>
       loss.parts.some((lossPart) => toKindAndTopFolderKey(lossPart) === toKindAndTopFolderKey(part)),
@@ -131,22 +163,11 @@ export function shouldMergeLosses(loss: StoredLoss, next: StoredLoss): boolean {
   );
 }
 
-/** The snapshot of a critical loss stays for 30 days from its end. */
-export const toLossEndFields = (loss: StoredLoss, { at, seenAt }: { at: Date; seenAt: Date }) => ({
-  endedAt: at,
-  seenAt: loss.level === "critical" ? seenAt : loss.seenAt,
-});
-
 /** A large or intended loss explains the counts that it left, so that only a further fall is another large one. */
-export const toLossExplanation = ({
-  grewAt,
-  markedBy,
-  counts,
-  lostCounts,
-}: StoredLoss): LowerCountExplanation => ({
-  untilMs: grewAt.getTime(),
+export const toLossExplanation = (loss: StoredLoss): LowerCountExplanation => ({
+  untilMs: loss.grewAt.getTime(),
   left: {
-    ...(markedBy === null ? {} : counts),
-    ...Object.fromEntries(lostCounts.map(({ name, left }) => [name, left])),
+    ...(isLossIntended(loss) ? loss.counts : {}),
+    ...Object.fromEntries(loss.lostCounts.map(({ name, left }) => [name, left])),
   },
 });

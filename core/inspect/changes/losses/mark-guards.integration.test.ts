@@ -61,11 +61,39 @@ it.each<[string, string | null, LossChange, "none" | "second-person"]>([
   const operations = createMarkOperations({
     ...fixture.services,
     approvals,
+    contents: { openForSinglePass: async () => null },
     store: createLossStore(fixture.db),
   });
   const input = { id: "m-1", reason: "a cleanup", count: 20 };
   await refusal(fixture.act(user("ada"), async (act) => operations["losses.markIntended"].run(act, input)));
   expect(await fixture.prisma.loss.findFirst()).toMatchObject({ markedBy });
+});
+
+it("a part of a loss whose names can't be read isn't marked, and neither is the rest", async () => {
+  await addLoss({});
+  const operations = createMarkOperations({
+    ...fixture.services,
+    approvals: { requestApprovalIfRequired: async () => null },
+    contents: { openForSinglePass: async () => null },
+    store: createLossStore(fixture.db),
+  });
+  const { before, run } = operations["losses.markIntended"];
+  const input = { id: "m-1", reason: "a cleanup", paths: ["app/"] };
+  expect(await refusal(before?.(input, null) ?? Promise.resolve())).toMatch(/only mark all of it/);
+  await refusal(fixture.act(user("ada"), async (act) => run(act, input)));
+  expect(await fixture.prisma.loss.findMany()).toMatchObject([{ markedBy: null }]);
+});
+
+it("a search that began before a part of a loss was marked doesn't bring that part back", async () => {
+  await addLoss({});
+  const store = createLossStore(fixture.db);
+  const before = await store.listTracked(dc1);
+  await fixture.prisma.loss.updateMany({ data: { partlyMarkedAt: at(1), ...lacking(8) } });
+  await store.save(
+    before,
+    before.map((loss) => ({ ...loss, grewAt: at(2) })),
+  );
+  expect(await fixture.prisma.loss.findMany()).toMatchObject([lacking(8)]);
 });
 
 const policyIds = Array.from({ length: 21 }, (_, at) => `p-${at}`);

@@ -88,3 +88,26 @@ export function mergeKeyPaths(keyPaths: readonly KeyPath[]): KeyPath[] {
     (keyPath) => !joined.some((other) => other.keyId !== keyPath.keyId && includesKeyPath(other, keyPath)),
   );
 }
+
+/**
+ * Names the subfolders instead of a folder that still has other keys, because `config/prod/billing/` and
+ * `config/prod/orders/` can belong to different teams.
+ * @param finestPaths the folders and keys that lack something
+ */
+export async function splitSurvivingFolder(
+  folder: KeyPath,
+  finestPaths: readonly KeyPath[],
+  keys: MissingKeyFinder,
+): Promise<KeyPath[]> {
+  const subfolders = Map.groupBy(
+    finestPaths.filter((keyPath) => includesKeyPath(folder, keyPath)),
+    ({ text, isUtf8 }) => (isUtf8 ? /^[^/]*\//.exec(text.slice(folder.text.length))?.[0] : undefined),
+  );
+  if (subfolders.size < 2 || subfolders.has(undefined)) return [folder];
+  const { count, of } = await keys.count(folder);
+  if (count === of) return [folder];
+  const keyPaths: KeyPath[] = [];
+  for (const inside of subfolders.values())
+    keyPaths.push(...(await splitSurvivingFolder(findCommonPrefixPath(inside), inside, keys)));
+  return keyPaths;
+}

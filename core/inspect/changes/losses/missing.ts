@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { createNameSet, hashBytes, type NameSet } from "#core/engine/archive/changes/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { lossKinds } from "../names.ts";
+import { type ExistingKeyState, lossKinds } from "../names.ts";
 import { hasUsualCount } from "../rule/counts.ts";
 import { type DatacenterInventory, turnoverKinds } from "./inventory.ts";
 import { sumPartCounts } from "./lost-counts.ts";
@@ -39,7 +39,7 @@ export const storedNameHashes = z
   .string()
   .transform((text): Buffer => Buffer.from(text, "base64"))
   .refine(({ length }) => length % hashBytes === 0);
-const recordSet = z.object({
+export const storedRecordSet = z.object({
   /** The hashes of the keys' names. The next three lists are parts of it. */
   keys: storedNameHashes,
   watchedKeys: storedNameHashes,
@@ -48,23 +48,27 @@ const recordSet = z.object({
   records: z.array(missingRecord),
   shortfalls: z.array(shortfall),
 });
-const missingSet = recordSet.extend({
-  /** The part of `keys` whose names exist again, and that no snapshot has shown since. */
+/**
+ * Each record of a loss is in one of four states:
+ * - absent: it is in the lists of this set, and in none of the following
+ * - uncompared: its name exists again, and no snapshot has shown its value since
+ * - rewritten: a snapshot has shown it with another value
+ * - back: it is only in `back`
+ */
+const missingSet = storedRecordSet.extend({
   uncomparedKeys: storedNameHashes.exactOptional(),
-  /** The part of `keys` that a snapshot has shown with other values. */
   rewrittenKeys: storedNameHashes.exactOptional(),
-  /** The times of the first and the last such snapshot. Restoring one of them doesn't bring the old values back. */
+  /** The times of the first and the last snapshot with rewritten keys. Restoring one of them doesn't bring the old values back. */
   rewrittenPeriod: z.object({ fromMs: z.number(), untilMs: z.number() }).exactOptional(),
   /** What has come back, and wasn't deleted in the ordinary way since. */
-  back: recordSet.exactOptional(),
-  /** Some of that may have other values: Snapkeep has neither restored nor compared it. 1.x didn't store this. */
+  back: storedRecordSet.exactOptional(),
+  /** Some of that may have other values: Snapkeep has neither restored nor compared it. */
   isBackByName: z.boolean().exactOptional(),
   /** When a deletion check last changed these records, by the wall clock and by the running time. */
   checkedAt: z.object({ atMs: z.number(), seenMs: z.number() }).exactOptional(),
-  /** Only from 1.x: what was missing before the restore in `restoredBy`. */
-  beforeRestore: recordSet.exactOptional(),
 });
 export type MissingRecordSet = z.infer<typeof missingSet>;
+type LostRecordState = "absent" | ExistingKeyState | "back";
 
 const toStoredRecordSet = ({
   keys,
@@ -79,7 +83,6 @@ const toStoredRecordSet = ({
   back,
   isBackByName,
   checkedAt,
-  beforeRestore,
 }: MissingRecordSet): object => ({
   keys: keys.toString("base64"),
   watchedKeys: watchedKeys.toString("base64"),
@@ -93,7 +96,6 @@ const toStoredRecordSet = ({
   back: back && toStoredRecordSet(back),
   isBackByName,
   checkedAt,
-  beforeRestore: beforeRestore && toStoredRecordSet(beforeRestore),
 });
 
 export const toMissingJson = (missing: MissingRecordSet): string =>
@@ -167,6 +169,14 @@ export const listExistingKeys = ({
   uncomparedKeys = noKeys,
   rewrittenKeys = noKeys,
 }: MissingRecordSet): Buffer => Buffer.concat([uncomparedKeys, rewrittenKeys]);
+
+/** The keys of a loss by their state. Other records are absent or back, because their names are enough. */
+export const groupKeysByState = (missing: MissingRecordSet): Record<LostRecordState, Buffer> => ({
+  absent: toNameSet(listExistingKeys(missing)).findMissingHashes(missing.keys),
+  uncompared: missing.uncomparedKeys ?? noKeys,
+  rewritten: missing.rewrittenKeys ?? noKeys,
+  back: missing.back?.keys ?? noKeys,
+});
 
 export const isPolicyOrRole = (kind: NonKeyLossKind): boolean => kind === "acl-policy" || kind === "acl-role";
 

@@ -1,6 +1,7 @@
 import { formatLossCounts } from "../names.ts";
 import { getLargestLossParts, type StoredLoss, type TrackedLoss, wasLargeLoss } from "./loss.ts";
 import { describeLostCounts } from "./loss-text.ts";
+import { getLossState } from "./state.ts";
 
 /** What an evidence report says about a loss. It has no names of keys. */
 export type ReportedLoss = Pick<
@@ -24,9 +25,7 @@ export type ReportedLoss = Pick<
 /** Keys that a deploy has deleted and written again before the second look were no loss. Keys that a user restored were. */
 export const isReportedLoss = (loss: TrackedLoss): boolean =>
   loss.level !== "small" &&
-  (loss.isSeenTwice ||
-    loss.endedAt === null ||
-    loss.markedBy !== null ||
+  (getLossState(loss) !== "passed" ||
     loss.restoredBy !== null ||
     loss.missing?.isBackByName === false ||
     wasLargeLoss(loss));

@@ -1,6 +1,7 @@
 import type { ListedLoss, Loss, MissingPart } from "../contract.ts";
 import {
   getLargestLossParts,
+  getLevelInStatus,
   isShownInStatus,
   rankLossLevel,
   type StoredLoss,
@@ -8,6 +9,7 @@ import {
 } from "./loss.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import { findCommonPrefixPath } from "./missing-parts.ts";
+import { isLossOpen } from "./state.ts";
 
 /** `isRestorable`: whether its snapshot is good. */
 export type ShownLoss = StoredLoss & Pick<Loss, "isRestorable" | "earlierSnapshot" | "tokenCheck">;
@@ -48,7 +50,7 @@ export function toListedLoss(loss: ShownLoss, nowMs: number): ListedLoss {
     count: parts.length > 0 ? view.count : lostCounts.reduce((sum, { usual, left }) => sum + usual - left, 0),
     parts,
     selections: parts.flatMap((part) => part.selections),
-    leads: view.leads && loss.endedAt === null,
+    leads: view.leads && isLossOpen(loss),
     isLarge: wasLargeLoss(loss),
     lostCounts,
     isConfirmed: loss.isSeenTwice,
@@ -76,7 +78,8 @@ const findCommonFolderName = (parts: readonly MissingPart[]): string | null =>
   findCommonPrefixPath(parts.map((part) => part.place).filter((keyPath) => keyPath !== null)).text || null;
 
 function toLoss(loss: ShownLoss, nowMs: number): LossView {
-  const { currentLevel: level, startedAt } = loss;
+  const { startedAt } = loss;
+  const level = getLevelInStatus(loss, nowMs);
   const id = loss.formerId ?? loss.id;
   const parts = withLossId(loss.parts, id);
   const snapshot = toSnapshotMoment(loss.snapshotId, loss.snapshotAt);

@@ -1,15 +1,13 @@
 import { hashBytes } from "#core/engine/archive/changes/index.ts";
-import { isLargeLoss, isNoticeOrSmaller, rankLossLevel, type TrackedLoss } from "../losses/loss.ts";
+import { isLargeLoss, needsAlert, rankLossLevel, type TrackedLoss } from "../losses/loss.ts";
 import {
   countMissingItems,
-  listExistingKeys,
   type MissingRecordSet,
   mergeMissing,
   selectShownRecords,
-  subtractMissing,
-  toKeySet,
   toNameSet,
 } from "../losses/missing.ts";
+import { applyLossEvent, getLossState, isLossWaiting, type LossMoment } from "../losses/state.ts";
 import type { LossLevel } from "../names.ts";
 import { lostRecordsMin } from "./counts.ts";
 
@@ -49,27 +47,19 @@ export function judgeLossLevels(
   };
 }
 
-/**
- * Whether so many names exist again that the rest needs no alert. Before the second look, that is what a deploy does. If a
- * snapshot has caught it, the status shows its other values, but the loss stays unconfirmed, and no channel gets it.
- */
-export function wasRewrittenInTime(loss: TrackedLoss): boolean {
-  const missing = loss.missing ?? mergeMissing([]);
-  const existingKeys = listExistingKeys(missing);
-  if (existingKeys.length === 0) return false;
-  const absent = subtractMissing(missing, toKeySet(existingKeys));
-  return isNoticeOrSmaller(judgeLossLevels(absent, isLargeLoss(loss)).currentLevel);
-}
-
-/** Sets the levels of a loss again. One that gets worse needs a second look, unless channels have it already. */
-export function updateLossLevels(loss: TrackedLoss, now: Date): TrackedLoss {
+/** Sets the levels of a loss again, and the state that follows from them. */
+export function updateLossLevels(loss: TrackedLoss, moment: LossMoment): TrackedLoss {
   const { currentLevel, level } = judgeLossLevels(loss.missing ?? mergeMissing([]), isLargeLoss(loss));
   const next = {
     ...loss,
     currentLevel,
-    level: loss.isSeenTwice ? pickHighestLevel(level, loss.level) : level,
+    level: isLossWaiting(loss) ? level : pickHighestLevel(level, loss.level),
   };
-  if (rankLossLevel(currentLevel) <= rankLossLevel(loss.currentLevel)) return next;
-  if (loss.alertedAt === null) return { ...next, startedAt: now, isSeenTwice: false };
-  return isNoticeOrSmaller(currentLevel) ? next : { ...next, alertedAt: now };
+  const isWorse =
+    getLossState(loss) === "quiet"
+      ? needsAlert(next)
+      : rankLossLevel(currentLevel) > rankLossLevel(loss.currentLevel);
+  if (isWorse) return applyLossEvent(next, "worsened", moment);
+  const isEased = loss.currentLevel === "critical" && currentLevel !== "critical";
+  return isEased ? applyLossEvent(next, "eased", moment) : next;
 }

@@ -2,7 +2,14 @@ import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { buildMissingParts } from "../losses/build-parts.ts";
 import { createStoredLoss, shouldMergeLosses, type TrackedLoss } from "../losses/loss.ts";
 import { type CountFalls, selectFallsCausedByParts } from "../losses/lost-counts.ts";
-import { mergeMissing } from "../losses/missing.ts";
+import {
+  groupKeysByState,
+  intersectKeys,
+  type MissingRecordSet,
+  mergeMissing,
+  toNameSet,
+} from "../losses/missing.ts";
+import { isLossWaiting } from "../losses/state.ts";
 import type { LossStore } from "../losses/store.ts";
 import type { Lesson, NumbersByGroup } from "../rule/ages.ts";
 import type { LostCount } from "../rule/counts.ts";
@@ -33,7 +40,7 @@ export async function detectAndMergeNewLosses(
   earlierLosses: readonly TrackedLoss[],
   { store, usualCounts, cleanups }: AddLossesDeps,
 ): Promise<{ losses: TrackedLoss[]; lesson: Lesson; restoreId: string | null }> {
-  const { base, snapshot, percent, counts, at } = observation;
+  const { base, snapshot, percent, counts } = observation;
   const deletion = await readDeletionFacts(observation, knownLosses, earlierLosses, store);
   if (deletion === null && snapshot === null)
     return { losses: [...knownLosses], lesson: {}, restoreId: null };
@@ -46,9 +53,10 @@ export async function detectAndMergeNewLosses(
 
   // Only a snapshot shows whether the keys that the deletion check found missing were replaced.
   let losses = knownLosses.map((loss) => {
-    const isWaiting = !loss.isSeenTwice && loss.endedAt === null && loss.snapshotId === base?.id;
+    const isWaiting = isLossWaiting(loss) && loss.snapshotId === base?.id;
     if (judgement === null || snapshot === null || !isWaiting || loss.missing === null) return loss;
-    return updateLossLevels({ ...loss, missing: judgement.markExpectedDeletions(loss.missing) }, at);
+    const missing = keepExcusesOfExistingKeys(judgement.markExpectedDeletions(loss.missing), loss.missing);
+    return updateLossLevels({ ...loss, missing }, observation);
   });
   if (judgement?.loss) {
     const parts = await buildMissingParts(judgement.loss.missing, base?.index ?? null);
@@ -76,6 +84,16 @@ export async function detectAndMergeNewLosses(
   return { losses, lesson: judgement?.lesson ?? {}, restoreId };
 }
 
+/** The rule only sees absent keys, so it can't excuse one whose name exists again. */
+function keepExcusesOfExistingKeys(judged: MissingRecordSet, before: MissingRecordSet): MissingRecordSet {
+  const absentKeys = toNameSet(groupKeysByState(before).absent);
+  const excusedKeys = Buffer.concat([
+    intersectKeys(judged.excusedKeys, absentKeys),
+    absentKeys.findMissingHashes(before.excusedKeys),
+  ]);
+  return { ...judged, excusedKeys };
+}
+
 const excludeCountsByName = (lostCounts: readonly LostCount[], others: readonly LostCount[]): LostCount[] =>
   lostCounts.filter((lost) => others.every(({ name }) => name !== lost.name));
 
@@ -89,9 +107,9 @@ const findNewFallsCausedByLoss = (
     : [];
 
 const markGrown = (loss: TrackedLoss, { at, seenAt, counts }: Observation): TrackedLoss =>
-  updateLossLevels({ ...loss, grewAt: at, seenAt, counts }, at);
+  updateLossLevels({ ...loss, grewAt: at, seenAt, counts }, { at, seenAt });
 
-const createEmptyLoss = (
+export const createEmptyLoss = (
   observation: Observation,
   snapshot: { id: string; takenAt: Date } | null,
 ): TrackedLoss => ({

@@ -2,14 +2,17 @@ import {
   isLargeLoss,
   isNoticeOrSmaller,
   isSecondLookDue,
+  judgeSecondLook,
   lossKeptMs,
   type TrackedLoss,
 } from "../losses/loss.ts";
 import { countMissingItems, findStillMissing } from "../losses/missing.ts";
-import { wasRewrittenInTime } from "../rule/level.ts";
+import { applyLossEvent, isLossBack, isLossOpen } from "../losses/state.ts";
 import { type AddLossesDeps, detectAndMergeNewLosses } from "./add-losses.ts";
 import type { Observation } from "./observation.ts";
 import { hasOwnRemovals } from "./own-writes.ts";
+import { addRecreatedKeys } from "./recreated-keys.ts";
+import { findLossesRestoredUnseen } from "./unseen-losses.ts";
 import { updateTrackedLoss } from "./update-loss.ts";
 
 /** Updates the stored losses of a datacenter by one observation. @returns the open ones */
@@ -26,16 +29,21 @@ export async function updateLossesFromObservation(
   // The usual counts depend on which losses have ended.
   await store.save(storedLosses, updatedLosses);
 
-  const knownLosses = updatedLosses.filter(({ endedAt, markedBy }) => endedAt === null || markedBy !== null);
+  const knownLosses = updatedLosses.filter((loss) => !isLossBack(loss));
   const additions = await detectAndMergeNewLosses(observation, knownLosses, storedLosses, deps);
+  const trackedLosses = [...additions.losses, ...updatedLosses.filter(isLossBack)];
+  const unseenLosses = await findLossesRestoredUnseen(observation, trackedLosses, store);
+  const completeLosses = await addRecreatedKeys([...unseenLosses, ...trackedLosses], observation, store);
   const losses = await Promise.all(
-    additions.losses.map((loss) =>
-      recordFirstLackingSnapshot(confirmAtSecondLook(loss, observation), observation),
+    completeLosses.map((loss) =>
+      isLossBack(loss)
+        ? loss
+        : recordFirstLackingSnapshot(confirmAtSecondLook(loss, observation), observation),
     ),
   );
-  await store.save(knownLosses, losses);
+  await store.save(updatedLosses, losses);
 
-  const openLosses = losses.filter(({ endedAt }) => endedAt === null);
+  const openLosses = losses.filter(isLossOpen);
   if (snapshot === null) return openLosses;
   await store.linkSummaryToRemoval(snapshot.id, openLosses.find(isLargeLoss)?.id ?? additions.restoreId);
   const isWipe = losses.some((loss) => isLargeLoss(loss) && loss.missingInId === snapshot.id);
@@ -50,11 +58,12 @@ function findOldestEndToTrack(observation: Observation): Date {
   return isOrdinaryCheck && base !== null ? base.takenAt : new Date(at.getTime() - lossKeptMs);
 }
 
-/** The second look at a warning or a critical loss has to be a snapshot, because only that shows tokens. */
-function confirmAtSecondLook(loss: TrackedLoss, { snapshot, at }: Observation): TrackedLoss {
-  if (loss.isSeenTwice || loss.endedAt !== null || !isSecondLookDue(at, loss.startedAt)) return loss;
-  if (isNoticeOrSmaller(loss.currentLevel)) return { ...loss, isSeenTwice: true };
-  return snapshot === null || wasRewrittenInTime(loss) ? loss : { ...loss, isSeenTwice: true, alertedAt: at };
+/** The second look at a warning or a critical loss has to be a snapshot, because only that shows tokens and values. */
+function confirmAtSecondLook(loss: TrackedLoss, observation: Observation): TrackedLoss {
+  const canConfirm = observation.snapshot !== null || isNoticeOrSmaller(loss.currentLevel);
+  return canConfirm && isSecondLookDue(observation.at, loss.startedAt)
+    ? applyLossEvent(loss, judgeSecondLook(loss), observation)
+    : loss;
 }
 
 /** Stores the first snapshot without the records. An ended loss then drops them, because no later comparison reports them. */
@@ -67,7 +76,7 @@ async function recordFirstLackingSnapshot(loss: TrackedLoss, observation: Observ
     ...loss,
     missingInId: snapshot.id,
     missingInAt: at,
-    missing: loss.endedAt === null ? loss.missing : null,
+    missing: isLossOpen(loss) ? loss.missing : null,
   };
 }
 

@@ -17,7 +17,8 @@ export type OwnRestore = { id: string; snapshotId: string };
 export type OwnWrittenNames = { keys: NameSet; kinds: ReadonlySet<string> };
 /** What each partial restore has written, and what undos have taken back without a later restore. */
 export type OwnPartialWrites<Source = { snapshotId: string }> = {
-  restores: readonly (OwnWrittenNames & Source)[];
+  /** `created`: what didn't exist before. */
+  restores: readonly (OwnWrittenNames & Source & { created: OwnDeletions })[];
   /** `deleted`: what the undone restores had created. `restoredAt`: when the first of them was applied. */
   undone: (OwnWrittenNames & { deleted: OwnDeletions; restoredAt: Date }) | null;
 };
@@ -40,7 +41,7 @@ export type Observation = Datacenter & {
    * What the datacenter should have: the snapshot before, or the one that was restored since. null: there is none, or
    * its index can't be read. Then only the counts show a loss.
    */
-  base: (OpenSnapshot & { counts: LastingRecordCounts }) | null;
+  base: (OpenSnapshot & SearchableSnapshot & { counts: LastingRecordCounts }) | null;
   baseInventory: DatacenterInventory | null;
   /** The ID of the snapshot before. */
   previousId: string | null;

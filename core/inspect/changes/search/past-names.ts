@@ -14,7 +14,7 @@ import type { Observation } from "./observation.ts";
 type WeekAgo = { lacksKey: KeyTest; lacksRecord: (record: MissingRecord) => boolean };
 
 /** The snapshots since a time that show no large loss, oldest first. */
-async function listCompleteSnapshots(since: Date, observation: Observation, store: LossStore) {
+export async function listCompleteSnapshots(since: Date, observation: Observation, store: LossStore) {
   const largeLosses = await store.listLargeSince(observation, since);
   return (await store.listTakenBetween(observation, since, observation.at)).filter(
     ({ id, takenAt }) =>

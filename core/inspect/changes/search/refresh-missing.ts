@@ -30,13 +30,14 @@ export const toLevelSignature = (missing: MissingRecordSet): string =>
 /**
  * Moves the records of a loss between those that are missing and those that are back.
  * @returns `missing`: that of the loss itself if nothing has changed. `isLostAgain`: some records had been back.
+ * `isRestored`: Snapkeep has brought some back.
  */
 export async function refreshMissing(
   loss: TrackedLoss & { missing: MissingRecordSet },
   otherLosses: readonly TrackedLoss[],
   observation: Observation,
   store: ValueStore,
-): Promise<{ missing: MissingRecordSet; isLostAgain: boolean }> {
+): Promise<{ missing: MissingRecordSet; isLostAgain: boolean; isRestored: boolean }> {
   const { inventory, snapshot, at, seenAt } = observation;
   const { missing: before } = loss;
   const { lostAgain, deleted } = await findRemovedAgain(before, otherLosses, observation);
@@ -45,9 +46,7 @@ export async function refreshMissing(
   // A check that can't list keys leaves them as they were.
   const absent = subtractMissing(left, subtractMissing(toKeySet(listExistingKeys(before)), seen));
   const unrestored = await excludeRestored(subtractMissing(candidates, absent), before, observation);
-  // What Snapkeep takes away needs no second look.
-  const judged = { ...loss, isSeenTwice: loss.isSeenTwice || lostAgain.keys.length > 0 };
-  const { isByName, ...existing } = await judgeReturnedKeys(unrestored.keys, judged, observation, store);
+  const { isByName, ...existing } = await judgeReturnedKeys(unrestored.keys, loss, observation, store);
   const existingKeys = toKeySet(Buffer.concat([existing.uncomparedKeys, existing.rewrittenKeys]));
   const stillMissing = { ...mergeMissing([absent, intersectMissing(candidates, existingKeys)]), ...existing };
 
@@ -62,7 +61,7 @@ export async function refreshMissing(
     toLevelSignature(stillMissing) === toLevelSignature(before) &&
     existing.uncomparedKeys.equals(before.uncomparedKeys ?? noKeys)
   )
-    return { missing: before, isLostAgain };
+    return { missing: before, isLostAgain, isRestored: false };
 
   const stillBack = subtractMissing(before.back ?? mergeMissing([]), mergeMissing([stillMissing, forgotten]));
   const hasUnknownValues = isByName || countMissingItems({ ...unrestored, keys: noKeys }) > 0;
@@ -75,7 +74,7 @@ export async function refreshMissing(
     ...(hasRewrittenKeys && { rewrittenPeriod }),
     ...(snapshot === null && { checkedAt: { atMs: at.getTime(), seenMs: seenAt.getTime() } }),
   };
-  return { missing, isLostAgain };
+  return { missing, isLostAgain, isRestored: countMissingItems(subtractMissing(returned, unrestored)) > 0 };
 }
 
 /** A fleet that came back without a restore was only scaled down, so its next fall is another matter. */

@@ -1,6 +1,8 @@
 import { expect, it } from "vitest";
 import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { dataMigrationsSettingKey } from "#core/runtime/database/data-migrations.ts";
 import {
+  alerts,
   call,
   channel,
   check,
@@ -15,6 +17,7 @@ import {
   restore,
   save,
   snapkeep,
+  startAgain,
   stored,
   take,
 } from "#testing/fixtures/loss-fixture.ts";
@@ -201,14 +204,57 @@ it.each([
   },
 );
 
-it("an undo reopens a loss that ended without its records, as in 1.x", async () => {
+it.each([
+  ["a snapshot that lacks them", ""],
+  ["their folder", `, "missingInId" = 's-gone'`],
+])("an undo reopens a loss of 1.x, whose records the upgrade finds by %s", async (_, more) => {
   const { id } = await loseFolder();
   const undo = await restoreLoss();
   await take();
-  await askRecords(snapkeep.dataFolder, `UPDATE "Loss" SET "missingJson" = NULL`);
+  await askRecords(snapkeep.dataFolder, `UPDATE "Loss" SET "missingJson" = NULL${more}`);
+  await askRecords(snapkeep.dataFolder, `DELETE FROM "Setting" WHERE "key" = '${dataMigrationsSettingKey}'`);
+  await startAgain();
   await undo();
   expect((await check()).losses).toMatchObject([{ id, count: 20 }]);
 });
+
+it("the status shows an undo before the next deletion check", async () => {
+  await loseFolder();
+  const undo = await restoreLoss();
+  await take();
+  for (const fact of ["copy", "drill", "notified", "retention", "schedule"] as const)
+    await snapkeep.execute("protection.markNotNeeded", { clusterId, fact });
+  await check();
+  await alerts();
+  const readStatus = async () =>
+    (await snapkeep.execute("datacenters.get", { clusterId, datacenter: "dc1" })).verdict;
+  expect(await readStatus()).toMatchObject({ kind: "protected" });
+  letClockTick();
+  await undo();
+  expect((await readStatus()).tone).not.toBe("good");
+  await expect.poll(readStatus).toMatchObject({ headline: "dc1 lost payments/limits/" });
+});
+
+it.each([
+  ["20 keys", 20, [{ count: 20, severity: "warning" }]],
+  ["three keys", 3, []],
+])(
+  "a restore of %s that no check has missed leaves an ended loss if it was a warning",
+  async (_, count, ended) => {
+    const usual = await channel("usual");
+    await check();
+    for (let at = 0; at < count; at += 1) await call("DELETE", `kv/${folder}${at}`);
+    const { plan, apply } = partialRestoreWords(() => snapkeep, first);
+    await apply((await plan([{ prefix: folder }])).id);
+    await check();
+    await take();
+    await checkTwice();
+    const { datacenters } = await snapkeep.execute("losses.list", { ended: true });
+    expect([datacenters[0]?.losses, await counts(), await usual()]).toMatchObject([ended, [], []]);
+    const { content } = await snapkeep.execute("evidence.report", { from: "2027-03-01", format: "json" });
+    expect(JSON.parse(content).losses).toMatchObject(ended.map(() => ({ outcome: "back" })));
+  },
+);
 
 it.each<[string, number[], { deleted?: () => Promise<unknown>; restored?: () => Promise<unknown> }]>([
   ["no check has seen their deletion", [20], {}],

@@ -1,19 +1,16 @@
 // The rule that puts records back into their loss.
-import { createSnapshotInventory } from "../losses/inventory.ts";
-import { isNoticeOrSmaller, type TrackedLoss } from "../losses/loss.ts";
+import type { TrackedLoss } from "../losses/loss.ts";
 import {
   countMissingItems,
   findStillMissing,
   intersectMissing,
   type MissingRecordSet,
-  markAllAsExpectedDeletions,
   mergeMissing,
   subtractMissing,
   toKeySet,
 } from "../losses/missing.ts";
 import type { Observation } from "./observation.ts";
 import { selectDeletedRecords, selectWrittenRecords, showsRewrittenKeys } from "./own-writes.ts";
-import { findLostSinceIndex } from "./returned.ts";
 
 /**
  * Finds the records of a loss that had come back, and that are gone again or have got their other values again.
@@ -61,22 +58,3 @@ export const isRestoredIntoLoss = (
   { restore, base }: Observation,
 ): boolean =>
   restore !== null && base !== null && base.takenAt > (snapshotAt ?? 0) && base.takenAt < (endedAt ?? 0);
-
-/** 1.x didn't follow the records of an ended loss. This finds those that such a restore or an undo can have removed. */
-export async function recallBackRecords(
-  loss: TrackedLoss,
-  observation: Observation,
-): Promise<MissingRecordSet | null> {
-  const { partial, inventory, previousId, watchedFolders, open } = observation;
-  const isRestored = isRestoredIntoLoss(loss, observation);
-  if (!isRestored && partial.undone === null) return null;
-  const complete = await open(loss.snapshotId);
-  const previous = await open(previousId);
-  const lost =
-    loss.missing?.beforeRestore ??
-    (complete && (await findLostSinceIndex(loss, complete, inventory, watchedFolders)));
-  if (lost === null || previous === null) return null;
-  const { seen: absentBefore } = await findStillMissing(lost, createSnapshotInventory(previous));
-  const back = isRestored ? subtractMissing(lost, absentBefore) : selectWrittenRecords(lost, partial.undone);
-  return isNoticeOrSmaller(loss.level) ? markAllAsExpectedDeletions(back) : back;
-}

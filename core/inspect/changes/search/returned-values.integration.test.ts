@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { dayMs, hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { askConsul } from "#testing/consul-http.ts";
 import {
   alerts,
@@ -16,6 +16,7 @@ import {
   proxy,
   remove,
   restore,
+  secondLook,
   snapkeep,
   stored,
   take,
@@ -85,7 +86,7 @@ it("keeps a loss open over an application's defaults, and leads to their differe
   expect(await usual()).toMatchObject([{ type: "alarm.resolved", detail: "The records are back." }]);
 });
 
-it("restores only the absent keys with its button, and judges the rest by the usual thresholds", async () => {
+it("restores only the absent keys with its button, and keeps the rest in the status for three days", async () => {
   await remove(folder);
   await checkTwice();
   await write("default", 3);
@@ -97,7 +98,44 @@ it("restores only the absent keys with its button, and judges the rest by the us
   });
   expect(await restore(loss)).toBe(17);
   expect((await askConsul(consul.target(), "GET", `/v1/kv/${folder}0?raw`)).text).toBe("default");
+  expect((await check()).losses).toMatchObject([{ count: 3, severity: "warning", leads: true }]);
+  expect([(await readPage()).verdict.kind, await alerts()]).toEqual(["loss", []]);
+  await take(3 * dayMs);
   expect((await check()).losses).toMatchObject([{ count: 3, severity: "notice", leads: false }]);
+});
+
+it.each([
+  ["after the deletion check", check],
+  ["before it", async () => undefined],
+])("sends a loss of 12 keys, of which an application has written three %s", async (_, look) => {
+  const usual = await channel("usual");
+  await fill("billing/", 12);
+  await take(8 * dayMs);
+  await take(8 * dayMs);
+  await remove("billing/");
+  await look();
+  await write("default", 3, "billing/");
+  await compare();
+  expect((await secondLook()).losses).toMatchObject([{ severity: "warning", isConfirmed: true, count: 12 }]);
+  expect((await readPage()).verdict.sentence).toContain("3 keys exist again with other values.");
+  expect(await usual()).toMatchObject([{ type: "alarm.raised", severity: "warning" }]);
+});
+
+it.each([
+  ["after the deletion check", check],
+  ["before it", async () => undefined],
+])("keeps defaults from %s in the status if the rest is restored at once", async (_, look) => {
+  const usual = await channel("usual");
+  await remove(folder);
+  await look();
+  await write("default", 3);
+  expect(await restore((await check()).losses[0])).toBe(17);
+  await compare();
+  await checkTwice();
+  expect([(await readPage()).verdict.headline, await usual()]).toEqual([
+    "dc1 lost 3 keys in payments/limits/: 3 keys exist again with other values",
+    [],
+  ]);
 });
 
 it.each([
@@ -115,9 +153,8 @@ it.each([
   const [loss] = (await check(0)).losses;
   expect(loss?.missingIn?.snapshotId).toBe(hasKeys ? undefined : slowId);
 
-  // If no snapshot has lacked them, this is a deploy that deletes and rewrites its folder.
   await write("default");
-  expect(await counts(1_000)).toEqual(hasKeys ? [] : [20]);
+  expect(await counts(1_000)).toEqual([20]);
 });
 
 it("stays large while a wiped datacenter has defaults", async () => {
@@ -244,16 +281,45 @@ it.each<[string, number[], { before?: () => Promise<unknown>; after?: () => Prom
 });
 
 it.each([
-  ["the deletion check", check, []],
-  ["a snapshot", () => take(minuteMs), [20]],
-])("sends nothing if %s catches a deploy that rewrites a folder", async (_, look, left) => {
+  ["the deletion check catches", check],
+  ["a snapshot catches", () => take(minuteMs)],
+  ["nothing catches", async () => undefined],
+])("shows 20 changed values, and sends nothing, if %s a nightly sync", async (_, look) => {
+  const usual = await channel("usual", { leastSeverity: "notice" });
+  await remove("payments/routes/");
+  await look();
+  await Promise.all([fill("payments/routes/eu/", 30), fill("payments/routes/us/", 30)]);
+  await write("new", 20, "payments/routes/eu/");
+  await compare();
+  await take();
+  await checkTwice();
+  expect([(await readPage()).verdict.kind, await counts(), await usual()]).toEqual(["loss", [20], []]);
+});
+
+it.each([
+  ["no value", 0, check],
+  ["three values", 3, check],
+  ["three values between two checks", 3, async () => undefined],
+])("neither shows nor sends a sync that changes %s", async (_, count, look) => {
   const usual = await channel("usual");
   await remove(folder);
   await look();
-  await write("new");
+  await fill(folder, 20);
+  if (count > 0) await write("new", count);
   await compare();
-  await checkTwice();
   await take();
-  await snapkeep.runtime.checkRemovals();
-  expect([await counts(), await usual()]).toEqual([left, []]);
+  await checkTwice();
+  expect([(await readPage()).verdict.kind === "loss", await usual()]).toEqual([false, []]);
+  const { content } = await snapkeep.execute("evidence.report", { from: "2027-03-01", format: "json" });
+  expect(JSON.parse(content).losses).toEqual([]);
+});
+
+it("takes a sync for an ordinary change from its second night on", async () => {
+  await remove(folder);
+  await fill(folder, 20);
+  await take();
+  await remove(folder);
+  await write("new");
+  await take(dayMs);
+  expect(await counts()).toEqual([]);
 });

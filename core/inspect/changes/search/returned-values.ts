@@ -10,6 +10,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import type { TrackedLoss } from "../losses/loss.ts";
 import { intersectKeys, noKeys, toNameSet } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
+import { isLossIntended } from "../losses/state.ts";
 import type { LossStore, SearchableSnapshot } from "../losses/store.ts";
 import type { Observation } from "./observation.ts";
 
@@ -26,9 +27,7 @@ export async function judgeReturnedKeys(
   store: ValueStore,
 ): Promise<ReturnedKeys> {
   const allBack = { uncomparedKeys: noKeys, rewrittenKeys: noKeys, isByName: keys.length > 0 };
-  // A deploy that deletes and rewrites a folder is over before the second look, and usually before any snapshot.
-  const isConfirmed = loss.isSeenTwice || loss.missingInId !== null;
-  if (keys.length === 0 || !isConfirmed || loss.markedBy !== null) return allBack;
+  if (keys.length === 0 || isLossIntended(loss)) return allBack;
   const source = loss.snapshotId === null ? null : await store.findGoodSnapshot(loss.snapshotId);
   if (source === null) return allBack;
 
@@ -41,11 +40,22 @@ export async function judgeReturnedKeys(
 
   const { same, different } = await compareKeyValues(complete, snapshot.index, toNameSet(keys));
   const newlyRewritten = toNameSet(intersectKeys(uncomparedKeys, different));
-  const exempt = toNameSet(await findVaultKeys(newlyRewritten, complete));
-  exempt.addHashes(await findHeartbeats(newlyRewritten, source, observation, store));
+  const exempt = await findKeysBackByName(newlyRewritten, { ...source, index: complete }, observation, store);
   const rewrittenKeys = exempt.findMissingHashes(intersectKeys(keys, different));
   const isByName = same.findMissingHashes(keys).length > rewrittenKeys.length;
   return { uncomparedKeys: noKeys, rewrittenKeys, isByName };
+}
+
+/** The keys whose values in a snapshot say nothing about them. */
+export async function findKeysBackByName(
+  names: NameSet,
+  source: SearchableSnapshot & { index: ContentsIndex },
+  observation: Observation,
+  store: ValueStore,
+): Promise<NameSet> {
+  const exempt = toNameSet(await findVaultKeys(names, source.index));
+  exempt.addHashes(await findHeartbeats(names, source, observation, store));
+  return exempt;
 }
 
 /** Vault encrypts a value anew with each write, and single keys of an earlier state would damage its storage. */

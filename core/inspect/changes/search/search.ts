@@ -5,6 +5,7 @@ import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type LiveNameLists, openIndexWithRetry } from "../losses/inventory.ts";
 import { isSecondLookDue } from "../losses/loss.ts";
+import { isLossWaiting } from "../losses/state.ts";
 import type { SearchableSnapshot } from "../losses/store.ts";
 import { type BaseDownloadDeps, createBaseDownloads } from "./base-downloads.ts";
 import { updateLossesFromObservation } from "./examine.ts";
@@ -147,7 +148,7 @@ export function createLossSearch(deps: LossSearchDeps) {
         const stillOpenLosses = await updateLossesFromObservation(observation, judging);
         return {
           isSettled: stillOpenLosses.every(
-            ({ isSeenTwice, startedAt }) => isSeenTwice || isSecondLookDue(observation.at, startedAt),
+            (loss) => !isLossWaiting(loss) || isSecondLookDue(observation.at, loss.startedAt),
           ),
         };
       }),

@@ -7,11 +7,18 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import { isPlannedTimeDue, type SeenClock } from "#core/kernel/time/clock.ts";
 import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { isLargeLoss, lossKeptMs, mayHideTokens, type StoredLoss, secondLookMs } from "../losses/loss.ts";
+import {
+  isLargeLoss,
+  lossKeptMs,
+  mayHideDefaults,
+  mayHideTokens,
+  type StoredLoss,
+  secondLookMs,
+} from "../losses/loss.ts";
 import { sumPartCounts } from "../losses/lost-counts.ts";
+import { isLossOpen, isLossWaiting } from "../losses/state.ts";
 import type { LossStore } from "../losses/store.ts";
 import { countExistingKeys, selectAbsentParts } from "../names.ts";
-import { wasRewrittenInTime } from "../rule/level.ts";
 
 const checkEveryMs = 15_000;
 /** If the snapshot hasn't confirmed a loss in this time, it is sent anyway. */
@@ -52,7 +59,7 @@ export function createLossFollowUpWorker(deps: {
     await answerOpenQuestions();
     const since = new Date(clock.nowMs() - hourMs);
     const urgentLosses = await store.listUrgent(since);
-    if (urgentLosses.every(({ isSeenTwice }) => isSeenTwice)) secondLookSinceMs.clear();
+    if (!urgentLosses.some(isLossWaiting)) secondLookSinceMs.clear();
     if (urgentLosses.length === 0) return;
     const restoring = await deps.restoringDatacenters();
     const lossesOutsideRestores = urgentLosses.filter((loss) => !restoring.has(toScopeKey(loss)));
@@ -76,10 +83,11 @@ export function createLossFollowUpWorker(deps: {
   }
 
   async function findQuestionTime(loss: StoredLoss): Promise<Date | null> {
-    if (mayHideTokens(loss)) return loss.grewAt;
+    if (mayHideTokens(loss) || mayHideDefaults(loss)) return loss.grewAt;
     // Names that trickle in would get a snapshot every minute. They wait for the next one, and so does a small loss.
+    const uncomparedCount = countExistingKeys(loss.parts, "uncompared");
     const areHalfBack =
-      countExistingKeys(loss.parts, "uncompared") >= sumPartCounts(selectAbsentParts(loss.parts));
+      uncomparedCount > 0 && uncomparedCount >= sumPartCounts(selectAbsentParts(loss.parts));
     if (loss.level === "small" || !areHalfBack) return null;
     const checkedAt = (await store.findLostRecords(loss.id))?.missing?.checkedAt;
     return checkedAt === undefined ? null : new Date(checkedAt.atMs);
@@ -94,12 +102,12 @@ export function createLossFollowUpWorker(deps: {
 
   async function followUpLoss(loss: StoredLoss): Promise<void> {
     if (!(await clusters.exists(loss.clusterId))) return;
-    const isOpen = loss.endedAt === null;
+    const isOpen = isLossOpen(loss);
     if (isOpen && isLargeLoss(loss) && (await clusters.get(loss.clusterId)).removalPercent === 0) {
       const by = { markedBy: "snapkeep", reason: "The alert was turned off." };
       return store.transaction((tx) => store.markIntended(loss, by, clock, tx));
     }
-    if (isOpen && !loss.isSeenTwice) await takeConfirmingSnapshotOrAlert(loss);
+    if (isLossWaiting(loss)) await takeConfirmingSnapshotOrAlert(loss);
     if (loss.missingInId !== null) await takeSnapshotUnlessTakenSince(loss, loss.endedAt ?? loss.largeUntil);
     // Going back may have returned some of its records. The complete snapshot is only offered once a new one shows that.
     if (isOpen && loss.missingInId !== null)
@@ -113,11 +121,9 @@ export function createLossFollowUpWorker(deps: {
   async function takeConfirmingSnapshotOrAlert(loss: StoredLoss): Promise<void> {
     const due = new Date(loss.startedAt.getTime() + secondLookMs);
     if (!isPlannedTimeDue(due, new Date(clock.nowMs()), 2 * secondLookMs)) return;
-    const missing = (await store.findLostRecords(loss.id))?.missing ?? null;
-    if (wasRewrittenInTime({ ...loss, missing })) return;
     const sinceMs = secondLookSinceMs.get(loss.id) ?? clock.monotonicMs();
     secondLookSinceMs.set(loss.id, sinceMs);
-    const confirmWithoutSnapshot = () => store.markSeenTwiceAndAlerted(loss.id, new Date(clock.nowMs()));
+    const confirmWithoutSnapshot = () => store.confirmWithoutSecondLook(loss, clock);
     if (clock.monotonicMs() - sinceMs >= patienceMs) return confirmWithoutSnapshot();
     await takeSnapshotUnlessTakenSince(loss, due).catch(async (error: unknown) => {
       await confirmWithoutSnapshot();

@@ -49,7 +49,7 @@ it.each([
 ])(
   "with %d own and %d imported instances left of usually %d, the large loss is %j",
   async (own, imported, usual, words) => {
-    const taken = { id: "", takenAt: new Date(0) };
+    const taken = { id: "", takenAt: new Date(0), seenAt: new Date(0) };
     const observation = {
       base: { ...taken, index: await indexWith(20, 50), counts: { services: 70 } },
       snapshot: { ...taken, index: await indexWith(own, imported) },

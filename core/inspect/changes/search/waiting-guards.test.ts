@@ -29,6 +29,7 @@ it.each<[string, Situation, boolean]>([
       readReadyRecordCounts: async (id) => (id === "old" ? usual : counts && { ...usual, ...counts }),
     },
     search: { summarizeAndSearchSnapshots: async () => false },
+    checks: { checkAfterWrite: async () => undefined },
     restoringDatacenters: async () => new Set(),
     clock: { nowMs: () => 0, monotonicMs: () => 0, seenMs: () => 1 + waitedMs },
   });

@@ -13,6 +13,7 @@ type Deps = {
   store: Pick<LossStore, "listUnsearchedSnapshots" | "findLatestTakenUntil" | "findDeletionCheck">;
   usualCounts: Pick<UsualCounts, "readReadyRecordCounts">;
   search: Pick<LossSearch, "summarizeAndSearchSnapshots">;
+  checks: { checkAfterWrite: (dc: Datacenter) => Promise<void> };
   restoringDatacenters: () => Promise<ReadonlySet<string>>;
   clock: SeenClock;
 };
@@ -38,15 +39,17 @@ function hasFallenCounts(
   });
 }
 
-/** What a status needs while snapshots wait to be searched for losses. */
+/** What a status needs while snapshots wait to be searched for losses, or a check is due. */
 export function createWaitingSnapshotReader({
   store,
   usualCounts,
   search,
+  checks,
   restoringDatacenters,
   clock,
 }: Deps) {
   const searches = createOneJobPerKey<unknown>();
+  const liveChecks = createOneJobPerKey<void>();
   return {
     /** Starts the search, and waits a moment for it. Later callers don't wait for a slow one again. */
     async searchQuickly(dc: Datacenter): Promise<void> {
@@ -57,6 +60,15 @@ export function createWaitingSnapshotReader({
         searches.startUnlessBusy(key, () => search.summarizeAndSearchSnapshots(dc)),
         quickSearchMs,
       );
+    },
+
+    /** Starts the check that follows an undo or a partial restore, and waits a moment for it. */
+    async checkQuickly(dc: Datacenter): Promise<void> {
+      if (!liveChecks.isBusy(toScopeKey(dc)))
+        await waitAtMost(
+          liveChecks.startUnlessBusy(toScopeKey(dc), () => checks.checkAfterWrite(dc)),
+          quickSearchMs,
+        );
     },
 
     async mayShowLoss(dc: Datacenter): Promise<boolean> {

@@ -2,7 +2,10 @@ import { describeExistingKeys, formatLossCounts } from "#core/inspect/changes/co
 import {
   describeMissingRecords,
   getLargestLossParts,
+  getLossState,
   isLargeLoss,
+  isLossIntended,
+  isLossOpen,
   isNoticeOrSmaller,
   isShownInStatus,
   lossKeptMs,
@@ -39,10 +42,12 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
         const { clusterId, clusterName, datacenter } = dc;
         // The key stays the same if the loss becomes large.
         const key = loss.alertKey ?? `${clusterId}/${datacenter}/loss/${loss.id}`;
-        if (!loss.isSeenTwice) return { key, content: "as before" };
+        const state = getLossState(loss);
+        if (state === "waiting") return { key, content: "as before" };
         // An alert that was raised ends once its loss is only a notice or no longer recent. Other notices stay listed.
         const isHeadline = !isNoticeOrSmaller(loss.currentLevel) && isShownInStatus(loss, context.nowMs);
-        if (loss.currentLevel === "small" || (loss.alertedAt !== null && !isHeadline)) return null;
+        if (loss.currentLevel === "small" || state === "quiet" || (state === "alerted" && !isHeadline))
+          return null;
         const existing = describeExistingKeys(loss.parts);
         const content = {
           severity: loss.currentLevel,
@@ -62,13 +67,13 @@ export const judgeLossOutcome: AlertOutcomeRule = async (alert, context) => {
   if (loss === null) return { why: null };
   // The severity falls as records come back, but a receiver that routes by it has to close the incident that it opened.
   const severity = loss.level === "critical" ? "critical" : alert.severity;
-  if (loss.markedBy !== null) return { why: `${loss.markedBy} marked the loss as intended.`, severity };
+  if (isLossIntended(loss)) return { why: `${loss.markedBy} marked the loss as intended.`, severity };
   // The title has shrunk with each record that came back. The resolution and the evidence are about all of them.
   const dc = findAlertDatacenter(alert, context);
   const original = getLargestLossParts(loss);
   const hasShrunk = dc !== undefined && original !== loss.parts;
   return {
-    why: loss.endedAt === null ? explainAlertEndDespiteLoss(loss) : describeLossEnd(loss),
+    why: isLossOpen(loss) ? explainAlertEndDespiteLoss(loss) : describeLossEnd(loss),
     severity,
     ...(hasShrunk && { title: `${formatDatacenterInCluster(dc)} has lost ${formatLossCounts(original)}.` }),
   };
@@ -90,9 +95,10 @@ function describeLossEnd(loss: ShownLoss & { isBackByName: boolean }): string {
 }
 
 function explainAlertEndDespiteLoss(loss: ShownLoss): string {
-  const why = isNoticeOrSmaller(loss.currentLevel)
-    ? "The remaining loss doesn't need an alert"
-    : "This alert closes after three days";
+  const why =
+    isNoticeOrSmaller(loss.currentLevel) || getLossState(loss) === "quiet"
+      ? "The remaining loss doesn't need an alert"
+      : "This alert closes after three days";
   const existing = describeExistingKeys(loss.parts);
   const rest =
     existing === ""

@@ -164,14 +164,17 @@ it("offers the plan of a loss, and after it a full restore if nodes are lost", (
     "Restore everything…",
     "Mark as intended…",
   ]);
-  const describeLoss = (commonFolder: string | null, ...parts: MissingPart[]): string =>
-    judgeDatacenterStatus(withLiveState({ losses: [{ ...createTestLoss(...parts), folder: commonFolder }] }))
-      .headline;
-  const fewKeys = { ...missingKeysPart, count: 2 };
-  expect(describeLoss(null, missingKeysPart, fewKeys)).toBe("dc1 lost 32 keys (mostly in payments/routes/)");
-  expect(describeLoss("payments/", missingKeysPart, fewKeys)).toBe("dc1 lost 32 keys in payments/");
-  expect(describeLoss("payments/", missingKeysPart, fewKeys, missingPolicyPart)).toBe(
-    "dc1 lost 32 keys in payments/ and 1 ACL policy",
+  const [billing, orders, web] = ["billing/", "orders/", "web/"].map((text) => ({
+    ...missingKeysPart,
+    place: { keyId: text, text, isUtf8: true, isFolder: true },
+    count: 2,
+  })) as [MissingPart, MissingPart, MissingPart];
+  expect(of(missingKeysPart, billing).headline).toBe("dc1 lost 32 keys in payments/routes/ and billing/");
+  expect(of(missingKeysPart, billing, orders, web).headline).toBe(
+    "dc1 lost 36 keys in payments/routes/, billing/, orders/ and 1 more",
+  );
+  expect(of(missingKeysPart, billing, missingPolicyPart).headline).toBe(
+    "dc1 lost 32 keys (in payments/routes/ and billing/) and 1 ACL policy",
   );
   expect(of({ ...missingKeysPart, of: 40 }).headline).toBe("dc1 lost 30 keys in payments/routes/");
 });
@@ -430,6 +433,7 @@ it.each<[string, string | null, number, DatacenterSituation?]>([
         lastGoodForPrograms: lastGood,
         lastGoodAt: takenAt,
         awaitsSearch: false,
+        awaitsCheck: false,
       },
     ];
     const alerts = [

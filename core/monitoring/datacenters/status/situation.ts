@@ -1,6 +1,6 @@
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { Loss } from "#core/inspect/changes/contract.ts";
-import type { LossState } from "#core/inspect/changes/index.ts";
+import type { CurrentLosses } from "#core/inspect/changes/index.ts";
 import { lossNewsMs } from "#core/inspect/changes/index.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import type { Safeguard } from "#core/monitoring/protection/contract.ts";
@@ -25,7 +25,7 @@ export type DatacenterSituation = {
   toRestore: SnapshotChoice | null;
   /** Consul's words if it rejects the ACL token now, or did so for the latest snapshot. */
   denial: string | null;
-  live: Pick<LossState, "check" | "losses" | "large">;
+  live: Pick<CurrentLosses, "check" | "losses" | "large">;
   /** The open alerts of the datacenter, of its cluster and of Snapkeep itself, in this order. */
   alerts: readonly AlertView[];
   facts: readonly Pick<Safeguard, "at" | "name" | "state">[];

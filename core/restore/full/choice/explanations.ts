@@ -1,5 +1,6 @@
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import {
+  isLossIntended,
   type LowerCountExplanation,
   type StoredLoss,
   type TimedCounts,
@@ -22,7 +23,7 @@ export async function findCountChangeExplanations(
   history: readonly RestoreCandidate[],
   readRecordCounts: (snapshotId: string) => Promise<LastingRecordCounts | null>,
 ): Promise<{ explanations: LowerCountExplanation[]; refills: TimedCounts[] }> {
-  const explanations = losses.filter(({ markedBy }) => markedBy !== null).flatMap(toLossExplanations);
+  const explanations = losses.filter(isLossIntended).flatMap(toLossExplanations);
   const refills: TimedCounts[] = [];
   const findSendTimeMs = (id: string | null) =>
     restores.find((restore) => restore.id === id)?.firstByteSentAt?.getTime() ?? 0;

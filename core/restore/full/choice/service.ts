@@ -1,6 +1,6 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
-import { type StoredLoss, storedCounts } from "#core/inspect/changes/index.ts";
+import { isLossOpen, type StoredLoss, storedCounts } from "#core/inspect/changes/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { chooseSnapshot, missedForMs, type RestoreCandidate } from "./choose.ts";
@@ -82,7 +82,7 @@ export function createSnapshotToRestoreFinder({
     const losses = await listLargeLosses(dc);
     // An open loss only says how far to look back. The counts decide whether its records are still missing.
     const lostMs = losses
-      .filter(({ endedAt }) => endedAt === null)
+      .filter(isLossOpen)
       .map(({ snapshotAt }) => snapshotAt?.getTime() ?? 0)
       .filter((snapshotMs) => snapshotMs !== 0);
     const sinceMs = Math.min(atMs - missedForMs, ...lostMs);

@@ -21,6 +21,8 @@ export type StoredLossRecords = Datacenter & {
   intendedAcls: readonly { id: string; markedAt: Date | null }[];
   hasEnded: boolean;
   markedBy: string | null;
+  /** When a user last marked some of its records as intended. */
+  partlyMarkedAt: Date | null;
   /** How many of its keys and records exist again, and aren't known to be right. */
   backCount: number;
   missing: ExactRecords | null;
@@ -121,10 +123,14 @@ export async function assertLossNotMarkedIntended(
   readCreatedAcls: () => Promise<ReadonlyMap<string, string>>,
 ): Promise<void> {
   for (const lossId of collectLossIds(selections)) {
-    const { markedBy = null, intendedAcls = [] } = (await findLoss(lossId)) ?? {};
+    const { markedBy = null, partlyMarkedAt = null, intendedAcls = [] } = (await findLoss(lossId)) ?? {};
     if (markedBy !== null)
       throw createConflictError(
         `${markedBy} has marked this loss as intended. To restore its records anyway, select them in the snapshot.`,
+      );
+    if (partlyMarkedAt !== null && partlyMarkedAt > new Date(plannedAt))
+      throw createConflictError(
+        "A part of this loss was marked as intended after this plan was created. Create a new plan.",
       );
     const newMarks = intendedAcls.filter(
       ({ markedAt }) => (markedAt?.getTime() ?? 0) >= Date.parse(plannedAt),

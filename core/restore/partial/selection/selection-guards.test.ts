@@ -34,6 +34,7 @@ const openLoss = {
   backCount: 0,
   hasEnded: false,
   markedBy: null,
+  partlyMarkedAt: null,
   missing,
 };
 
@@ -119,6 +120,12 @@ const markOf = (id: string, atMs: number) => ({ intendedAcls: [{ id, markedAt: n
 it.each<[string, Partial<StoredLossRecords>, RegExp]>([
   ["nothing was marked", {}, /^ok$/],
   ["its loss was marked", { markedBy: "bob" }, /bob has marked this loss/],
+  [
+    "a part of its loss was marked since",
+    { partlyMarkedAt: new Date(2_000) },
+    /part of this loss was marked/,
+  ],
+  ["a part of its loss was marked before", { partlyMarkedAt: new Date(0) }, /^ok$/],
   ["a policy that it creates was marked since", markOf("p-1", 2_000), /ACL policy wide was marked/],
   ["another policy was marked since", markOf("p-2", 2_000), /^ok$/],
   ["it selects a policy that was marked before", markOf("p-1", 0), /^ok$/],

@@ -1,0 +1,129 @@
+// A user can mark some folders of a loss as intended. They become a loss of their own, and the rest stays open.
+import { createMissingKeyFinder, isKeyInNameSet } from "#core/engine/archive/changes/index.ts";
+import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
+import { newLossId } from "#core/kernel/ids.ts";
+import type { MissingPart } from "../contract.ts";
+import type { LossKind } from "../names.ts";
+import { isLargeFallWithoutPeers } from "../rule/counts.ts";
+import { judgeLossLevels, updateLossLevels } from "../rule/level.ts";
+import { buildMissingParts } from "./build-parts.ts";
+import { isLargeLoss, type TrackedLoss } from "./loss.ts";
+import { selectPartsByCountName, sumPartCounts } from "./lost-counts.ts";
+import {
+  countMissingItems,
+  intersectMissing,
+  type MissingRecordSet,
+  mergeMissing,
+  subtractMissing,
+  toKeySet,
+  toNameSet,
+} from "./missing.ts";
+import { toFolderKeyPath } from "./missing-parts.ts";
+import type { LossMoment } from "./state.ts";
+
+/** `paths`: a folder ends with a slash, and any other path is one key. */
+export type LossChoice = { paths: readonly string[]; kinds: readonly LossKind[] };
+export type SplitLoss = { chosen: TrackedLoss; rest: TrackedLoss };
+
+/**
+ * @param index of the loss's snapshot
+ * @returns null if the choice is the whole loss
+ * @throws AppError `conflict` if the loss has nothing in one of the paths or record types
+ */
+export async function splitLoss(
+  loss: TrackedLoss & { missing: MissingRecordSet },
+  choice: LossChoice,
+  { index, percent, moment }: { index: ContentsIndex; percent: number; moment: LossMoment },
+): Promise<SplitLoss | null> {
+  const missing = await selectChosenRecords(loss.missing, choice, index);
+  const restMissing = narrowMissing(loss.missing, subtractMissing(loss.missing, missing));
+  if (countMissingItems(restMissing) === 0) return null;
+  const parts = await buildMissingParts(missing, index, loss.parts);
+  const restParts = await buildMissingParts(restMissing, index, loss.parts);
+  const { back = mergeMissing([]) } = loss.missing;
+  const chosen = {
+    ...loss,
+    ...judgeLossLevels(missing, false),
+    id: newLossId(),
+    missing,
+    parts,
+    originalParts: null,
+    lostCounts: [],
+    largeUntil: null,
+    // It only explains the fall that its own records have caused.
+    counts: Object.fromEntries(
+      Object.entries(loss.counts).map(([name, count]) => [name, count + countUnderName(name, restParts)]),
+    ),
+    formerId: null,
+    alertKey: null,
+    keepsUpTo: null,
+  };
+  const lostCounts = loss.lostCounts.map((lost) => ({
+    ...lost,
+    usual: Math.max(lost.left, lost.usual - countUnderName(lost.name, parts)),
+  }));
+  const rest = {
+    ...loss,
+    missing: restMissing,
+    parts: restParts,
+    originalParts:
+      countMissingItems(back) === 0
+        ? null
+        : await buildMissingParts(mergeMissing([restMissing, back]), index),
+    lostCounts: isLargeLoss(loss)
+      ? lostCounts.filter((lost) => isLargeFallWithoutPeers(lost, percent))
+      : loss.lostCounts,
+    partlyMarkedAt: moment.at,
+  };
+  return { chosen, rest: updateLossLevels(rest, moment) };
+}
+
+const countUnderName = (name: string, parts: readonly MissingPart[]): number =>
+  sumPartCounts(selectPartsByCountName(name, parts));
+
+async function selectChosenRecords(
+  missing: MissingRecordSet,
+  { paths, kinds }: LossChoice,
+  index: ContentsIndex,
+): Promise<MissingRecordSet> {
+  const missingNames = toNameSet(missing.keys);
+  const keys = createMissingKeyFinder(index, (key) => isKeyInNameSet(missingNames, key));
+  const pieces = new Map<string, MissingRecordSet>();
+  for (const path of paths) {
+    const keyPath = { ...toFolderKeyPath(path), isFolder: path.endsWith("/") };
+    pieces.set(`under "${path}"`, toKeySet(await keys.readNameHashes([keyPath])));
+  }
+  for (const kind of kinds) {
+    // A config entry takes its items along.
+    const entries = new Set(
+      missing.records
+        .filter((record) => record.kind === kind && !record.isItem)
+        .map(({ identity }) => identity),
+    );
+    pieces.set(`of the type ${kind}`, {
+      ...toKeySet(kind === "kv" ? missing.keys : undefined),
+      records: missing.records.filter(
+        (record) => record.kind === kind || (record.isItem && entries.has(record.identity)),
+      ),
+      shortfalls: missing.shortfalls.filter((shortfall) => shortfall.kind === kind),
+    });
+  }
+  for (const [label, piece] of pieces)
+    if (countMissingItems(piece) === 0)
+      throw createConflictError(
+        `The loss has nothing ${label}. Review it again. A folder ends with a slash.`,
+      );
+  const { back: _, ...withoutBack } = missing;
+  return narrowMissing(withoutBack, mergeMissing([...pieces.values()]));
+}
+
+/** Keeps the state of each record that stays. */
+function narrowMissing(missing: MissingRecordSet, part: MissingRecordSet): MissingRecordSet {
+  return {
+    ...missing,
+    ...intersectMissing(missing, part),
+    uncomparedKeys: intersectMissing(toKeySet(missing.uncomparedKeys), part).keys,
+    rewrittenKeys: intersectMissing(toKeySet(missing.rewrittenKeys), part).keys,
+  };
+}

@@ -1,0 +1,3 @@
+-- AlterTable
+ALTER TABLE "Loss" ADD COLUMN "isQuiet" BOOLEAN NOT NULL DEFAULT false;
+ALTER TABLE "Loss" ADD COLUMN "partlyMarkedAt" DATETIME;
