@@ -171,13 +171,38 @@ test("recurring deletions leave the page green, and a loss among them has the sa
   await expect(page.getByText(/marked the deletion of .* as intended/).first()).toBeVisible();
 });
 
+test("a team marks its own folder of a loss as intended, and the other team's stays", async () => {
+  await Promise.all(["billing", "orders", "web"].map((team) => fill(`config/prod/${team}/`, 12)));
+  await takeCompared(page, "three teams");
+  const removals = ["billing", "orders"].map((team) => ({
+    KV: { Verb: "delete-tree", Key: `config/prod/${team}/` },
+  }));
+  await callConsul(consul.target(), "PUT", "/v1/txn", removals);
+  await page.goto("/");
+  await expect(parts.now).toContainText("24 keys in config/prod/billing/ and config/prod/orders/");
+  await page.getByRole("button", { name: "Mark as intended…" }).first().click();
+  await page.getByLabel("Reason").fill("orders has moved");
+  const mark = page.getByRole("button", { name: "Mark as intended", exact: true });
+  await expect(mark).toBeDisabled();
+  await page.getByRole("checkbox", { name: "config/prod/orders/ (12 keys)" }).check();
+  await expectGoodLooks(page, "the folders of a loss");
+  await mark.click();
+  await expect(parts.now).toContainText("Deleted: config/prod/billing/.");
+  await expect(parts.timeline).toContainText("marked the deletion of config/prod/orders/ as intended");
+  await fill("config/prod/billing/", 12);
+  await takeCompared(page, "billing is back");
+  await expect(parts.now).toContainText("Nothing missing");
+});
+
 test("after all keys were deleted and a snapshot was taken, the page is red and offers the last complete snapshot", async () => {
   const full = await takeCompared(page, "full");
   await remove("");
   const empty = await takeCompared(page, "empty");
   await page.setViewportSize(phone);
   await page.goto("/restores/new");
-  await expect(parts.headline).toContainText("dc1 lost 930 keys (mostly in shop/items/)");
+  await expect(parts.headline).toContainText(
+    "dc1 lost 954 keys in shop/items/, payments/routes/ and config/prod/",
+  );
   await expect(parts.glyph).toHaveAttribute("data-tone", "bad");
   const everything = parts.picked.getByRole("link", { name: "Restore everything…" });
   await expect(everything).toHaveAttribute("href", `/restores/new?snapshot=${full}`);

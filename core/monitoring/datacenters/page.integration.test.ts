@@ -172,7 +172,11 @@ describe("the page of a datacenter", () => {
     await remove("");
     await snapkeep().take();
     const { verdict, pickedId } = await look();
-    expect(verdict).toMatchObject({ kind: "removal", tone: "bad", headline: "dc1 lost 150 keys" });
+    expect(verdict).toMatchObject({
+      kind: "removal",
+      tone: "bad",
+      headline: "dc1 lost 150 keys in checkout/flags/, search/synonyms/ and payments/routes/",
+    });
     expect(pickedId).toBe(full.id);
     await restore(verdict.actions[0]);
     expect((await look()).verdict.kind).toBe("protected");

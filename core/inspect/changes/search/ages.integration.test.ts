@@ -154,7 +154,8 @@ describe("a token", () => {
     expect((await stored()).losses).toMatchObject([{ severity: "warning", parts: [{ names: [only] }] }]);
     await create("only");
     await take();
-    expect((await stored()).losses).toMatchObject([{ severity: "notice" }]);
+    // Its alert closes, but the status keeps the loss, because an application may still use the old token.
+    expect([(await stored()).losses, await alerts()]).toMatchObject([[{ leads: true }], []]);
   });
 });
 

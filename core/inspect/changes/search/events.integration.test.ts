@@ -48,13 +48,13 @@ it("lastGood skips the second look until its loss is marked as intended", async 
   expect(await lastGoodIds()).toEqual([secondLookId]);
 });
 
-it("is as severe as what is still missing, and keeps its size and its snapshot", async () => {
+it("closes its alert once few keys are missing, but stays a warning, and keeps its size and its snapshot", async () => {
   const usual = await channel("usual");
   await remove("app/");
   await checkTwice();
   expect(await usual()).toMatchObject(critical);
   await fill("app/", 97);
-  expect(await checkTwice()).toMatchObject({ losses: [{ isLarge: true, count: 3, severity: "notice" }] });
+  expect(await checkTwice()).toMatchObject({ losses: [{ isLarge: true, count: 3, severity: "warning" }] });
   expect(await usual()).toMatchObject(resolved("is still missing 3 keys"));
   const { rows } = await snapkeep.execute("datacenters.timeline", dc);
   expect(rows.find(({ kind }) => kind === "loss")?.detail).toBe("100 keys, 3 keys still missing");
