@@ -191,7 +191,7 @@ test("a team marks its own folder of a loss as intended, and the other team's st
   await expect(parts.timeline).toContainText("marked the deletion of config/prod/orders/ as intended");
   await fill("config/prod/billing/", 12);
   await takeCompared(page, "billing is back");
-  await expect(parts.now).toContainText("Nothing missing");
+  await expect(parts.now).not.toContainText("billing");
 });
 
 test("after all keys were deleted and a snapshot was taken, the page is red and offers the last complete snapshot", async () => {

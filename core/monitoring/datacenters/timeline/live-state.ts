@@ -83,7 +83,7 @@ function describeRecentLosses(recent: readonly Loss[], { live }: DatacenterSitua
     tone: isBad ? "bad" : findLossForHeadline(live) ? "warning" : "neutral",
     title: absentParts.length === 0 ? existing : `${formatLossCounts(absentParts)} ${verb}`,
     detail: joinSentences(
-      names.length === 0 ? "" : `Deleted: ${formatShortList(names.map(toPlainText))}.`,
+      names.length === 0 ? "" : `Deleted: ${formatShortList([...new Set(names.map(toPlainText))])}.`,
       absentParts.length === 0 ? "" : ensureFullStop(existing),
       others === 0
         ? ""
