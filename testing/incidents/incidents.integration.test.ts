@@ -33,7 +33,7 @@ it.each<[string, string, Limit[]]>([
   ],
   ["an application's defaults don't end a loss", "drop defaults:5", []],
   ["three defaults before any check outlast the main button", "dropAndRestart:3! follow", []],
-  ["defaults for all keys before any check are a loss", "dropAndRestart:7", []],
+  ["defaults for all keys before any check are a loss", "dropAndRestart:7", ["untilNextSnapshot"]],
   ["a neighbour's deploy excuses nothing", "dropBesideDeploy", []],
   ["a token that follows its policy works again", "dropPolicy", []],
   ["an immediate undo reopens the loss", "drop followAndUndo", []],
