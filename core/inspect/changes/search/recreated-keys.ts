@@ -61,11 +61,11 @@ export async function addRecreatedKeys(
     const keyPaths = (loss.snapshotId === base.id ? getLargestLossParts(loss) : [])
       .map(({ place }) => place && widenToDeletedFolder(place, survivingFolders))
       .filter((keyPath) => keyPath !== null);
-    const own = intersectMissing(unclaimed, toKeySet(await keys.readNameHashes(keyPaths)));
+    const joiningKeys = intersectMissing(unclaimed, toKeySet(await keys.readNameHashes(keyPaths)));
     unclaimed = subtractMissing(unclaimed, own);
-    // Whoever marks a loss also confirms the values that were written since.
-    const isUnchanged = own.keys.length === 0 || isLossIntended(loss);
-    updatedLosses.push(isUnchanged ? loss : await addRewrittenKeys(loss, own, pair));
+    // A user who marks a loss also confirms the values that were written since.
+    const isUnchanged = joiningKeys.keys.length === 0 || isLossIntended(loss);
+    updatedLosses.push(isUnchanged ? loss : await addRewrittenKeys(loss, joiningKeys, pair));
   }
   if (isNoticeOrSmaller(judgeLossLevels(unclaimed, false).currentLevel)) return updatedLosses;
   const newLoss = { ...createEmptyLoss(observation, base), counts: observation.counts };
