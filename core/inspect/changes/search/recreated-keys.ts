@@ -62,7 +62,7 @@ export async function addRecreatedKeys(
       .map(({ place }) => place && widenToDeletedFolder(place, survivingFolders))
       .filter((keyPath) => keyPath !== null);
     const joiningKeys = intersectMissing(unclaimed, toKeySet(await keys.readNameHashes(keyPaths)));
-    unclaimed = subtractMissing(unclaimed, own);
+    unclaimed = subtractMissing(unclaimed, joiningKeys);
     // A user who marks a loss also confirms the values that were written since.
     const isUnchanged = joiningKeys.keys.length === 0 || isLossIntended(loss);
     updatedLosses.push(isUnchanged ? loss : await addRewrittenKeys(loss, joiningKeys, pair));
