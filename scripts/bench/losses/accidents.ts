@@ -48,7 +48,7 @@ export const mainAccidents: Record<string, Accident> = {
 /** Accidents where old records were deleted before. They have to be sent, too. */
 export const accidentsAfterCleaning: Record<string, Accident> = {
   "after obsolete flags": { lives: ["tended"], deletes: matchPrefix("config/store/db/") },
-  "after retired apps": { lives: ["cleaning"], deletes: matchOwnFolder },
+  "after retired apps": { lives: ["cleaning", "cleaning, busy team"], deletes: matchOwnFolder },
 };
 
 /** These show the limits of the rule. */

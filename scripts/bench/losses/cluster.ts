@@ -29,6 +29,23 @@ export const createLifetime = (createdAt: number, hours: number): Required<Lifet
 export const isPresent = ({ createdAt, deletedAt = Infinity }: Lifetime, hour: number): boolean =>
   createdAt <= hour && hour < deletedAt;
 
+/** Counts the records that exist in an hour, by bisection, because a folder can have had thousands. */
+export function createPresenceCounter(lifetimes: readonly Lifetime[]): (hour: number) => number {
+  const creations = Float64Array.from(lifetimes, ({ createdAt }) => createdAt).sort();
+  const deletions = Float64Array.from(lifetimes, ({ deletedAt = Infinity }) => deletedAt).sort();
+  return (hour) => countUntil(creations, hour) - countUntil(deletions, hour);
+}
+
+function countUntil(sortedHours: Float64Array, hour: number): number {
+  let from = 0;
+  for (let to = sortedHours.length; from < to;) {
+    const middle = Math.floor((from + to) / 2);
+    if ((sortedHours[middle] ?? Infinity) <= hour) from = middle + 1;
+    else to = middle;
+  }
+  return from;
+}
+
 export function isWorkTime(hour: number): boolean {
   const ofWeek = (hour - foundedAt) % (7 * day);
   return ofWeek < 5 * day && ofWeek % day >= 9 && ofWeek % day < 18;

@@ -5,6 +5,7 @@ import {
   isWorkTime,
   type Life,
   type Lifetime,
+  lastHour,
   listNumbersBelow,
   month,
 } from "./cluster.ts";
@@ -119,6 +120,13 @@ export const lives = {
   "cleaning, previews"(cluster) {
     retireApplications(cluster);
     common.previews(cluster);
+  },
+  "cleaning, busy team"(cluster) {
+    retireApplications(cluster);
+    // It deploys in the hours of the accidents.
+    for (const date of listNumbersBelow(lastHour / day))
+      for (const hour of [10, 12, 14, 16].map((hourOfDay) => date * day + hourOfDay))
+        cluster.addKeys(`config/app-19/deploy${hour}/`, 40, createLifetime(hour, 3));
   },
   "day-long cleanup"({ pickOldLifetime, addApplication }) {
     for (const hour of listNumbersBelow(day))

@@ -1,17 +1,25 @@
 // Gives the product's rule what hourly snapshots of a made-up cluster would show. It decides nothing itself.
 import { isNoticeOrSmaller } from "#core/inspect/changes/losses/loss.ts";
 import {
-  type Lesson,
+  type AddedRecord,
+  type AgeFacts,
   lessonKeptMs,
-  listFolderOrKindGroups,
   youngRecordMs,
 } from "#core/inspect/changes/rule/ages.ts";
+import { findInnermostFolder, groupLevels } from "#core/inspect/changes/rule/groups.ts";
 import { judgeDeletion } from "#core/inspect/changes/rule/judge.ts";
-import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import { type MadeDeleted, madeDeletion, noFalls } from "#testing/fixtures/made-deletion.ts";
 import type { Accident } from "./accidents.ts";
-import { type Cluster, day, getRaftIndex, isPresent, lastHour, type MadeRecord } from "./cluster.ts";
+import {
+  type Cluster,
+  createPresenceCounter,
+  day,
+  getRaftIndex,
+  isPresent,
+  lastHour,
+  type MadeRecord,
+} from "./cluster.ts";
 
 export type Replay = Awaited<ReturnType<typeof replay>>;
 
@@ -20,37 +28,55 @@ const subtractWeek = (hour: number): number => Math.max(0, hour - youngRecordMs 
 const computeAge = (hour: number, createdAt: number): number =>
   getRaftIndex(hour - 1) - getRaftIndex(createdAt) + 1;
 
-export async function replay({ records }: Cluster) {
+const listFolders = (name: string): string[] =>
+  [...name.matchAll(/\//g)].map((slash) => name.slice(0, slash.index + 1));
+
+/** @param root the folder in which all keys are */
+export async function replay({ records }: Cluster, root: string) {
+  const toName = ({ kind, name }: MadeRecord): string => (kind === "kv" ? root + name : name);
   const namesakes = Map.groupBy(records, formatFullName);
   const created = Map.groupBy(records, ({ createdAt }) => createdAt);
   const deleted = Map.groupBy(records, ({ deletedAt }) => deletedAt);
-  const byLevel = [-2, -3].map((level) =>
-    Map.groupBy(records, (record) => listFolderOrKindGroups(record).at(level)),
+  const lessons: AgeFacts["lessons"][number][] = [];
+
+  const groupByFolder = (members: Iterable<MadeRecord>): Map<string, MadeRecord[]> => {
+    const keysByFolder = new Map<string, MadeRecord[]>();
+    for (const record of members)
+      for (const folder of record.kind === "kv" ? listFolders(toName(record)) : [])
+        keysByFolder.getOrInsert(folder, []).push(record);
+    return keysByFolder;
+  };
+  const keyCounters = new Map(
+    groupByFolder(records)
+      .entries()
+      .map(([folder, keys]) => [folder, createPresenceCounter(keys)]),
   );
-  const lessons: (Lesson & { atMs: number })[] = [];
+  const countKeys = (folder: string, hour: number): number => keyCounters.get(folder)?.(hour) ?? 0;
 
   const hasName = (record: MadeRecord, hour: number): boolean =>
     namesakes.get(formatFullName(record))?.some((namesake) => isPresent(namesake, hour)) ?? false;
 
   function toDeleted(record: MadeRecord, hour: number): MadeDeleted {
-    const { kind, name, createdAt, valueBytes = 0, isRewrittenNightly } = record;
+    const { kind, createdAt, valueBytes = 0, isRewrittenNightly } = record;
     const age = computeAge(hour, isRewrittenNightly ? hour - (hour % day) : createdAt);
-    return { kind, name, valueBytes, age, isYoung: !hasName(record, subtractWeek(hour)), wasRestored: false };
+    return {
+      kind,
+      name: toName(record),
+      valueBytes,
+      age,
+      isYoung: !hasName(record, subtractWeek(hour)),
+      wasRestored: false,
+    };
   }
 
-  /** A folder can have thousands of deleted records, so the search begins where it last ended. */
-  const survivorAt = new Map<string, number>();
-  function survives(folder: string, isLeft: (record: MadeRecord) => boolean): boolean {
-    const inside = byLevel.find((folders) => folders.has(folder))?.get(folder) ?? [];
-    const start = survivorAt.get(folder) ?? 0;
-    for (let step = 0; step < inside.length; step += 1) {
-      const at = (start + step) % inside.length;
-      const record = inside[at];
-      if (record === undefined || !isLeft(record)) continue;
-      survivorAt.set(folder, at);
-      return true;
-    }
-    return false;
+  function toAdded(record: MadeRecord, hour: number): AddedRecord {
+    const name = toName(record);
+    const existingFolder = findInnermostFolder(name, (folder) => countKeys(folder, hour - 1) > 0);
+    const oldFolder = findInnermostFolder(
+      existingFolder,
+      (folder) => countKeys(folder, subtractWeek(hour)) > 0,
+    );
+    return { kind: record.kind, name, existingFolder, oldFolder };
   }
 
   /** Beside an accident, the ordinary deletions count as another loss, so that only the accident can be sent. */
@@ -59,15 +85,20 @@ export async function replay({ records }: Cluster) {
     const ordinary = (deleted.get(hour) ?? [])
       .filter((record) => !hasName(record, hour))
       .map((record) => ({ ...toDeleted(record, hour), isClaimed: victims.size > 0 }));
-    const isLeft = (record: MadeRecord) => isPresent(record, hour) && !victims.has(record);
+    const added = (created.get(hour) ?? []).filter((record) => !hasName(record, hour - 1));
+    const victimsByFolder = groupByFolder(victims.keys());
     const deletion = madeDeletion([...ordinary, ...victims.values()], {
       atMs,
       lessons: lessons.filter((lesson) => lesson.atMs < atMs && lesson.atMs > atMs - lessonKeptMs),
-      added: [created.get(hour)?.filter((record) => !hasName(record, hour - 1)) ?? []],
-      survives: memoize((folder) => survives(folder, isLeft)),
+      added: [added.map((record) => toAdded(record, hour))],
+      survives: (folder) => countKeys(folder, hour) > (victimsByFolder.get(folder)?.length ?? 0),
+      vaultPaths: [`${root}vault/`],
     });
     const { loss, lesson } = await judgeDeletion(deletion, noFalls);
-    return { isSent: loss !== null && !isNoticeOrSmaller(loss.currentLevel), lesson: { ...lesson, atMs } };
+    return {
+      isSent: loss !== null && !isNoticeOrSmaller(loss.currentLevel),
+      lesson: { ...lesson, atMs, levels: groupLevels },
+    };
   }
 
   const alertHours: number[] = [];

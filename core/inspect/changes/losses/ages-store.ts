@@ -3,6 +3,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type Lesson, lessonParts, restoredMark } from "../rule/ages.ts";
+import { groupLevels } from "../rule/groups.ts";
 import { storedNameHashes } from "./missing.ts";
 
 /** `lastIndex`: of the first snapshot that had them again. A record with a later CreateIndex only shares the name. */
@@ -10,7 +11,16 @@ const restoredNames = z.object({ names: storedNameHashes, lastIndex: z.number() 
 type RestoredNames = z.infer<typeof restoredNames>;
 
 const byGroup = z.record(z.string(), z.number());
-const lesson = z.partialRecord(z.enum(lessonParts), byGroup);
+/** `levels`: how deep its groups go. Up to 2.0, that was two levels, and wasn't stored. */
+const lesson = z.object({
+  ages: byGroup.optional(),
+  cleanupAges: byGroup.optional(),
+  sizes: byGroup.optional(),
+  gained: byGroup.optional(),
+  lost: byGroup.optional(),
+  levels: z.number().optional(),
+});
+type StoredLesson = z.infer<typeof lesson>;
 export const storedLesson = defineStoredJson("the ages of deleted records", lesson);
 export const storedRestored = defineStoredJson("the names of restored records", restoredNames);
 
@@ -26,7 +36,7 @@ const buildTakenAfterFilter = ({ clusterId, datacenter }: Datacenter, since: Dat
 });
 
 /** Leaves out empty parts, so that a snapshot which teaches nothing is never read again. */
-function toRecordAgesJson(lesson: Lesson, isForgotten = (_group: string) => false): string {
+function toRecordAgesJson(lesson: StoredLesson, isForgotten = (_group: string) => false): string {
   const parts = lessonParts
     .map((part) => {
       const groups = Object.entries(lesson[part] ?? {}).filter(
@@ -35,7 +45,7 @@ function toRecordAgesJson(lesson: Lesson, isForgotten = (_group: string) => fals
       return groups.length === 0 ? null : [part, Object.fromEntries(groups)];
     })
     .filter((entry) => entry !== null);
-  return JSON.stringify(Object.fromEntries(parts));
+  return JSON.stringify(parts.length === 0 ? {} : { ...Object.fromEntries(parts), levels: lesson.levels });
 }
 
 /** Stores what the rule of ages learns from each snapshot. */
@@ -78,7 +88,13 @@ export function createAgesStore({ prisma }: Database) {
       { id, takenAt }: { id: string; takenAt: Date },
       lesson: Lesson,
     ) {
-      const row = { id, clusterId, datacenter, takenAt, agesJson: toRecordAgesJson(lesson) };
+      const row = {
+        id,
+        clusterId,
+        datacenter,
+        takenAt,
+        agesJson: toRecordAgesJson({ ...lesson, levels: groupLevels }),
+      };
       await prisma.snapshotAges.upsert({ where: { id }, create: row, update: row, select: { id: true } });
     },
     async saveRestoredNames(id: string, { names, lastIndex }: RestoredNames): Promise<void> {

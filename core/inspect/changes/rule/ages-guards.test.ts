@@ -1,17 +1,26 @@
 import { expect, it } from "vitest";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { type AgedRecord, type AgeFacts, judgeDeletionsByRecordAge, type Lesson } from "./ages.ts";
+import {
+  type AddedRecord,
+  type AgedRecord,
+  type AgeFacts,
+  judgeDeletionsByRecordAge,
+  type Lesson,
+} from "./ages.ts";
 
 type Lessons = AgeFacts["lessons"];
 type Change = Partial<AgedRecord> & {
   lessons?: Lessons;
   surviving?: string[];
   added?: number;
+  /** Where the added keys are. */
+  addedTo?: Partial<AddedRecord>;
+  vaultPaths?: string[];
   cleaned?: number;
 };
 
 const taught = (part: keyof Lesson, group: string, ...values: number[]): Lessons =>
-  values.map((value) => ({ atMs: -dayMs, [part]: { [group]: value } }));
+  values.map((value) => ({ atMs: -dayMs, levels: 3, [part]: { [group]: value } }));
 const lost = (group: string, ...ages: number[]) => taught("ages", group, ...ages);
 const usual = lost("config/", 100, 100, 100);
 const cleanup = taught("cleanupAges", "config/", 100, 100, 100);
@@ -22,6 +31,8 @@ async function judge({
   lessons = usual,
   surviving = ["config/"],
   added = 0,
+  addedTo = {},
+  vaultPaths = [],
   cleaned = 0,
   ...fields
 }: Change) {
@@ -33,17 +44,34 @@ async function judge({
     wasRestored: false,
     ...fields,
   };
+  const folder = record.kind === "kv" ? "config/" : "";
+  const addedRecord = {
+    kind: record.kind,
+    name: "config/next/url",
+    existingFolder: folder,
+    oldFolder: folder,
+  };
   const answer = await judgeDeletionsByRecordAge([[record], Array(5).fill(record)], {
     atMs: 0,
     lessons,
     cleaned: { "config/": cleaned },
     survives: (folder) => surviving.includes(folder),
-    added: [Array(added).fill({ kind: record.kind, name: "config/next/url" })],
+    added: [Array(added).fill({ ...addedRecord, ...addedTo })],
+    vaultPaths,
   });
   return { ...answer, isExcused: answer.isExpectedDeletion(record) };
 }
 
 const expiring = { isYoung: true, wasRestored: true, lessons: lost("config/ restored", 0, 0, 0) };
+const inFolder = (folder: string) => ({ existingFolder: folder, oldFolder: folder });
+/** The key's folder of the third level survives, and only its parent has a history. */
+const team = {
+  name: "config/prod/billing/url",
+  surviving: ["config/", "config/prod/", "config/prod/billing/"],
+  lessons: lost("config/prod/", 100, 100, 100),
+};
+const fromTwoLevels = (lessons: Lessons): Lessons => lessons.map((past) => ({ ...past, levels: undefined }));
+const deepTeam = { name: "a/b/c/billing/url", surviving: ["a/", "a/b/", "a/b/c/"], lessons: [], added: 6 };
 
 it.each<[string, boolean, Change]>([
   ["is three times as old as usual", true, {}],
@@ -73,6 +101,39 @@ it.each<[string, boolean, Change]>([
   ["was restored, in a folder that keeps losing such keys", true, { ...expiring, name: "config/lease" }],
   ["was restored, and is deleted with its whole subfolder of such a folder", false, expiring],
   ["was replaced", true, { lessons: [], added: 6 }],
+  [
+    "has a sibling with as many new keys",
+    false,
+    { lessons: [], added: 6, addedTo: inFolder("config/next/") },
+  ],
+  [
+    "has a young sibling with as many new keys",
+    false,
+    { lessons: [], added: 6, addedTo: { existingFolder: "config/next/" } },
+  ],
+  ["was replaced at the fourth level", true, { ...deepTeam, addedTo: inFolder("a/b/c/") }],
+  ["has such a sibling at the fourth level", false, { ...deepTeam, addedTo: inFolder("a/b/c/orders/") }],
+  [
+    "was replaced in another folder of Vault's storage",
+    true,
+    { ...deepTeam, addedTo: inFolder("a/b/d/"), vaultPaths: ["a/"] },
+  ],
+  ["is in a third-level folder without earlier deletions", false, team],
+  ["is in one with three", true, { ...team, lessons: lost("config/prod/billing/", 100, 100, 100) }],
+  ["is in one of Vault's storage", true, { ...team, vaultPaths: ["config/"] }],
+  ["is in one that is Vault's storage", false, { ...team, vaultPaths: ["config/prod/billing/"] }],
+  ["is in one whose parent has lessons of 2.0", true, { ...team, lessons: fromTwoLevels(team.lessons) }],
+  [
+    "is in one whose parent lost far fewer keys in 2.0",
+    false,
+    { ...team, lessons: fromTwoLevels([...team.lessons, ...taught("sizes", "config/prod/", 1, 1, 1)]) },
+  ],
+  ["is in one whose first level has lessons of 2.0", false, { ...team, lessons: fromTwoLevels(usual) }],
+  [
+    "was restored, in one whose parent kept losing such keys in 2.0",
+    true,
+    { ...team, ...expiring, lessons: fromTwoLevels(lost("config/prod/ restored", 0, 0, 0)) },
+  ],
   ["was replaced by fewer keys", false, { lessons: [], added: 5 }],
   ["was replaced in a folder that usually loses younger keys", false, { age: 301, added: 6 }],
   ["was replaced outside its first folder", false, { lessons: [], added: 6, surviving: [] }],
@@ -115,6 +176,16 @@ it.each<[string, Change, Lesson]>([
     { cleanupAges: age, sizes: size },
   ],
   [
+    "an age for one day, if the keys were added to an old sibling",
+    { added: 3, addedTo: inFolder("config/next/") },
+    { cleanupAges: age, sizes: size },
+  ],
+  [
+    "a lasting age, if they fill a young sibling",
+    { added: 3, addedTo: { existingFolder: "config/next/" } },
+    { ages: age, sizes: size },
+  ],
+  [
     "a lasting age, if the month's additions are half of its deletions",
     { lessons: month(5, 4) },
     { ages: age, sizes: size },
@@ -132,12 +203,24 @@ it.each<[string, Change, Lesson]>([
   expect({ ages, cleanupAges, sizes }).toEqual({ ages: {}, cleanupAges: {}, sizes: {}, ...expected });
 });
 
-it("counts the turnover of a folder with that of its subfolders, however many they are", async () => {
+it("counts the turnover of a folder with that of its young subfolders, however many they are", async () => {
   const batchOf = (from: number) =>
-    [...Array(6_000).keys()].map((at) => ({ kind: "kv" as const, name: `users/${from + at}/name` }));
+    [...Array(6_000).keys()].map((at) => ({
+      kind: "kv" as const,
+      name: `users/${from + at}/name`,
+      existingFolder: `users/${from + at}/`,
+      oldFolder: "users/",
+    }));
   const added = [0, 6_000, 12_000].map(batchOf);
   const { gained } = (
-    await judgeDeletionsByRecordAge([], { atMs: 0, lessons: [], added, cleaned: {}, survives: () => true })
+    await judgeDeletionsByRecordAge([], {
+      atMs: 0,
+      lessons: [],
+      added,
+      cleaned: {},
+      survives: () => true,
+      vaultPaths: [],
+    })
   ).lesson;
   expect([gained["users/"], Object.keys(gained).length]).toEqual([18_000, 100]);
 });

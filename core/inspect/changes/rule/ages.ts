@@ -1,11 +1,10 @@
 // Says which deleted records are young or recurring, and what their deletion teaches.
 
 import { memoize } from "#core/kernel/collections/once-per-key.ts";
-import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import type { LossKind } from "../names.ts";
 import { toTwoLevelFolder } from "./amounts.ts";
 import { lostRecordsMin } from "./counts.ts";
+import { createGroupFinder, findInnermostFolder, isFolder, type NamedLossRecord } from "./groups.ts";
 
 /** A record is young unless its name existed this long ago. */
 export const youngRecordMs = 7 * dayMs;
@@ -25,8 +24,6 @@ export const restoredMark = " restored";
 
 /** There can be millions of keys. */
 export type Batches<Item> = AsyncIterable<readonly Item[]> | Iterable<readonly Item[]>;
-/** The name of a key has one character for each byte, so that names which aren't UTF-8 stay apart. */
-export type NamedLossRecord = { kind: LossKind; name: string };
 export type AgedRecord = NamedLossRecord & {
   /** In raft indexes, at the last snapshot that had it. null: unknown, which counts as old. */
   age: number | null;
@@ -34,84 +31,125 @@ export type AgedRecord = NamedLossRecord & {
   isYoung: boolean;
   wasRestored: boolean;
 };
+/** Both folders are empty for records other than keys. */
+export type AddedRecord = NamedLossRecord & {
+  /** The innermost folder above it that the snapshot before had. */
+  existingFolder: string;
+  /** The innermost of those folders that isn't young. */
+  oldFolder: string;
+};
 
-/** A group is a folder of the first two levels, or a record type. */
+/** A group is a folder of the first three levels, or a record type. */
 export type NumbersByGroup = Record<string, number>;
 /**
  * What one snapshot teaches. `ages` has the oldest record that each group lost, or `cleanupAges` if the group has no
- * turnover. `sizes` counts the lost records that weren't young. `gained` and `lost` count all, also in subfolders.
+ * turnover. `sizes` counts the lost records that weren't young. `gained` and `lost` count all.
  */
 export const lessonParts = ["ages", "cleanupAges", "sizes", "gained", "lost"] as const;
 export type Lesson = { [part in (typeof lessonParts)[number]]?: NumbersByGroup | undefined };
 
+/** `levels` is missing up to 2.0, whose groups ended at the second level, and included all their subfolders. */
+type PastLesson = Lesson & { atMs: number; levels?: number | undefined };
+
 export type AgeFacts = {
   atMs: number;
   /** Of the snapshots of the past 30 days. */
-  lessons: readonly (Lesson & { atMs: number })[];
+  lessons: readonly PastLesson[];
   /** The records that are new since the snapshot before. */
-  added: Batches<NamedLossRecord>;
+  added: Batches<AddedRecord>;
   /** The `cleaned` counts that the last deletion check since that snapshot returned. */
   cleaned: NumbersByGroup;
   /** Whether a folder still has keys. */
   survives: (folder: string) => boolean;
+  /** The folders of Vault's storages. */
+  vaultPaths: readonly string[];
 };
 
-/** The groups that a record can count in, nearest first. The empty name is the folder of all keys. */
-export const listFolderOrKindGroups = ({ kind, name }: NamedLossRecord): string[] =>
-  kind === "kv" ? [...new Set([toTwoLevelFolder(name), getTopFolder(name), ""])] : [kind];
-
-/** The folder of all keys doesn't count: it always survives, and new keys anywhere would excuse any deletion. */
-const isFolder = (group: string): boolean => group.endsWith("/");
+function getTaughtNumber(
+  lesson: PastLesson,
+  part: keyof Lesson,
+  group: string,
+  mark = "",
+): number | undefined {
+  return lesson[part]?.[
+    (lesson.levels === undefined && isFolder(group) ? toTwoLevelFolder(group) : group) + mark
+  ];
+}
 
 /**
  * A record is excused if it is young, or at most three times as old as what its group has lost three times. So previews
  * that live for five days excuse keys of up to 15 days, and not the application beside them. In a folder without such a
- * history, keys are excused if as many were added, as in a deploy from `shop/blue/` to `shop/green/`.
+ * history, keys are excused if as many were added, as in a deploy from `shop/blue/` to `shop/green/`. New keys in a
+ * subfolder that already existed belong to a neighbour, and replace nothing.
  *
  * Recurring deletions need turnover: a lesson only counts for a month if its group has gained half as many records as it has lost.
- * Three retired applications therefore don't excuse a fourth. They do for a day, so that a cleanup raises few alerts.
+ * Three retired applications therefore don't excuse a fourth, however busy their neighbours are. They do for a day, so that
+ * a cleanup raises few alerts.
  *
  * They also have a usual size. If obsolete flags are deleted two at a time, 40 keys of the same age aren't excused. The deletion check
  * sees all steps of a cleanup since the snapshot at once, so `cleaned` counts those that it has excused already.
  */
 export async function judgeDeletionsByRecordAge(
   deleted: Batches<AgedRecord>,
-  { atMs, lessons, added, cleaned, survives }: AgeFacts,
+  { atMs, lessons, added, cleaned, survives, vaultPaths }: AgeFacts,
 ) {
-  const isRecent = (pastLesson: { atMs: number }) => atMs - pastLesson.atMs <= cleanupMs;
+  const { toGroup, toReplacementFolder } = createGroupFinder(vaultPaths);
+  const isRecent = (pastLesson: PastLesson) => atMs - pastLesson.atMs <= cleanupMs;
   const getUsualAge = memoize((group: string) => {
     const pastAges = lessons.map(
       (pastLesson) =>
-        pastLesson.ages?.[group] ?? (isRecent(pastLesson) ? pastLesson.cleanupAges?.[group] : undefined),
+        getTaughtNumber(pastLesson, "ages", group) ??
+        (isRecent(pastLesson) ? getTaughtNumber(pastLesson, "cleanupAges", group) : undefined),
     );
     return sortLargestFirst(pastAges)[deletionsMin - 1] ?? null;
   });
-  const findSurvivingGroup = (record: NamedLossRecord): string =>
-    listFolderOrKindGroups(record).find((group) => !isFolder(group) || survives(group)) ?? "";
+  const listTaughtNumbers = (part: keyof Lesson, group: string, mark = ""): number[] =>
+    sortLargestFirst(lessons.map((pastLesson) => getTaughtNumber(pastLesson, part, group, mark)));
+  const keepsLosingRestored = memoize(
+    (group: string) => listTaughtNumbers("ages", group, restoredMark).length >= deletionsMin,
+  );
+  const findSurvivingFolder = ({ kind, name }: NamedLossRecord): string =>
+    kind === "kv" ? findInnermostFolder(name, survives) : "";
   const isInOwnFolder = ({ name }: NamedLossRecord, group: string) =>
-    isFolder(group) && group === toTwoLevelFolder(name);
+    isFolder(group) && group.startsWith(toTwoLevelFolder(name));
   const isInexcusableAfterRestore = (record: AgedRecord, group: string): boolean =>
-    record.wasRestored && !(isInOwnFolder(record, group) && getUsualAge(group + restoredMark) !== null);
+    record.wasRestored && !(isInOwnFolder(record, group) && keepsLosingRestored(group));
 
   const oldestAges = createTally();
   const sizes = createTally();
   const restored = createTally();
   const gained = createTally();
   const lost = createTally();
-  for await (const batch of added) countInGroups(gained, batch);
-  for await (const batch of deleted) {
-    countInGroups(lost, batch);
+  /** By folder: the deleted keys that weren't young, less those that were added. */
+  const unreplaced = createTally();
+  for await (const batch of deleted)
     for (const record of batch) {
-      const group = findSurvivingGroup(record);
-      if (record.wasRestored && isInOwnFolder(record, group)) incrementTally(restored, group);
+      const folder = findSurvivingFolder(record);
+      const group = toGroup(record, folder);
+      addToTally(lost, group);
+      if (record.wasRestored && isInOwnFolder(record, group)) addToTally(restored, group);
       if (isInexcusableAfterRestore(record, group)) continue;
       if (record.age !== null) oldestAges.set(group, Math.max(oldestAges.get(group) ?? 0, record.age));
-      if (!record.isYoung) incrementTally(sizes, group);
+      if (record.isYoung) continue;
+      addToTally(sizes, group);
+      addToTally(unreplaced, toReplacementFolder(folder));
     }
+  for await (const batch of added) {
+    for (const record of batch) {
+      const folder = toReplacementFolder(record.existingFolder);
+      if (unreplaced.has(folder)) addToTally(unreplaced, folder, -1);
+      // A preview can take days to fill, so a young folder's keys are also a gain for the old folder above it.
+      for (const group of new Set([
+        toGroup(record, record.existingFolder),
+        toGroup(record, record.oldFolder),
+      ]))
+        addToTally(gained, group);
+    }
+    dropSmallGroups(gained);
   }
 
   const sumWithEarlierSnapshots = (part: "gained" | "lost", now: Tally, group: string) =>
-    lessons.reduce((sum, pastLesson) => sum + (pastLesson[part]?.[group] ?? 0), now.get(group) ?? 0);
+    listTaughtNumbers(part, group).reduce((sum, count) => sum + count, now.get(group) ?? 0);
   const ages: NumbersByGroup = {};
   const cleanupAges: NumbersByGroup = {};
   const bySize = [...oldestAges].sort(([a], [b]) => (sizes.get(b) ?? 0) - (sizes.get(a) ?? 0));
@@ -124,13 +162,13 @@ export async function judgeDeletionsByRecordAge(
     if (count >= lostRecordsMin) ages[group + restoredMark] = 0;
 
   const isTooLarge = memoize((group: string) => {
-    const earlier = sortLargestFirst(lessons.map((pastLesson) => pastLesson.sizes?.[group]));
+    const earlier = listTaughtNumbers("sizes", group);
     const size = (sizes.get(group) ?? 0) - (cleaned[group] ?? 0);
     return earlier.length >= deletionsMin && size > factor * (earlier[0] ?? 0);
   });
   const isRecurringCleanup = (group: string) =>
-    lessons.filter((pastLesson) => isRecent(pastLesson) && pastLesson.sizes?.[group]).length >=
-      deletionsMin && !isTooLarge(group);
+    lessons.filter((pastLesson) => isRecent(pastLesson) && getTaughtNumber(pastLesson, "sizes", group))
+      .length >= deletionsMin && !isTooLarge(group);
 
   return {
     lesson: {
@@ -147,12 +185,14 @@ export async function judgeDeletionsByRecordAge(
       ),
     },
     isExpectedDeletion(record: AgedRecord): boolean {
-      const group = findSurvivingGroup(record);
+      const folder = findSurvivingFolder(record);
+      const group = toGroup(record, folder);
       if (isInexcusableAfterRestore(record, group)) return false;
       if (record.isYoung) return true;
       if (isTooLarge(group)) return false;
       const usualAge = getUsualAge(group);
-      if (usualAge === null) return isFolder(group) && (gained.get(group) ?? 0) >= (sizes.get(group) ?? 0);
+      if (usualAge === null)
+        return isFolder(group) && (unreplaced.get(toReplacementFolder(folder)) ?? 0) <= 0;
       return record.age !== null && record.age <= factor * usualAge;
     },
   };
@@ -160,12 +200,11 @@ export async function judgeDeletionsByRecordAge(
 
 type Tally = Map<string, number>;
 const createTally = (): Tally => new Map();
-const incrementTally = (tally: Tally, group: string) => tally.set(group, (tally.get(group) ?? 0) + 1);
+const addToTally = (tally: Tally, group: string, count = 1) =>
+  tally.set(group, (tally.get(group) ?? 0) + count);
 
-function countInGroups(tally: Tally, records: readonly NamedLossRecord[]): void {
-  for (const record of records)
-    for (const group of listFolderOrKindGroups(record)) incrementTally(tally, group);
-  // Each of a million keys can have a folder of its own.
+/** Each of a million keys can have a folder of its own. */
+function dropSmallGroups(tally: Tally): void {
   if (tally.size <= 100 * groupsMax) return;
   const largestGroups = pickLargestGroups(tally);
   for (const group of tally.keys()) if (!(group in largestGroups)) tally.delete(group);

@@ -17,15 +17,10 @@ import {
   toMissingRecordKey,
 } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
-import {
-  type AgedRecord,
-  type AgeFacts,
-  type Batches,
-  judgeDeletionsByRecordAge,
-  type NamedLossRecord,
-} from "./ages.ts";
+import { type AgedRecord, type AgeFacts, type Batches, judgeDeletionsByRecordAge } from "./ages.ts";
 import { createRecurringChangeFilter, type SummaryAmounts } from "./amounts.ts";
 import { isLargeFall } from "./counts.ts";
+import type { NamedLossRecord } from "./groups.ts";
 import { hasBigValue, isWatchableKey } from "./keys.ts";
 import { judgeLossLevels } from "./level.ts";
 

@@ -52,7 +52,7 @@ it("alerts on an old folder among previews, also after a restore has recreated i
   await take();
   const taught = await askRecords(
     snapkeep.dataFolder,
-    `SELECT "id" FROM "SnapshotAges" WHERE "agesJson" LIKE '%"ages"%'`,
+    `SELECT "id" FROM "SnapshotAges" WHERE "agesJson" LIKE '%"ages"%"levels":3%'`,
   );
   expect(taught).toHaveLength(3);
   await remove("payments/limits/");
@@ -119,6 +119,30 @@ it("sends no alert for keys that were replaced, and keeps their loss", async () 
     { count: 20, severity: "notice", snapshot: { snapshotId: first } },
   ]);
   expect(await usual()).toEqual([]);
+});
+
+it("alerts on a team's folder while another team deploys as many keys", async () => {
+  for (const team of ["orders", "billing"]) await fill(`config/prod/${team}/`, 20);
+  await take();
+  await take(8 * dayMs);
+  const usual = await channel("usual");
+  await fill("config/prod/orders/flags/", 20);
+  await remove("config/prod/billing/");
+  expect((await checkTwice()).losses).toMatchObject([{ count: 20, severity: "warning" }]);
+  expect(await usual()).toMatchObject([{ type: "alarm.raised", severity: "warning" }]);
+});
+
+it.each([
+  ["2.0 counts", "", "notice"],
+  ["today doesn't count", ',"levels":3', "warning"],
+])("a lesson of %s for the subfolders of its group", async (_, levels, severity) => {
+  await fill("payments/routes/eu/old/", 20);
+  for (const _ of [1, 2]) await take();
+  const agesJson = `{"ages":{"payments/routes/":1000000}${levels}}`;
+  await askRecords(snapkeep.dataFolder, `UPDATE "SnapshotAges" SET "agesJson" = '${agesJson}'`);
+  await take(8 * dayMs);
+  await remove("payments/routes/eu/old/");
+  expect(await newest()).toMatchObject([{ count: 20, severity }]);
 });
 
 it("keeps the snapshot of a young config entry as long as that of an old one", async () => {

@@ -3,13 +3,17 @@
 import {
   createMissingKeyFinder,
   createNameSet,
+  findVaultPaths,
+  getIndexFacts,
   isKeyInNameSet,
+  type KeyTest,
   type ListedKey,
   listIndexedKeys,
   readIndexKeyNames,
   rootFolder,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
+import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
 import type { TrackedLoss } from "../losses/loss.ts";
@@ -17,8 +21,9 @@ import { sumPartCounts } from "../losses/lost-counts.ts";
 import { mergeMissing, noKeys, toMissingRecordKey, toNameSet } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import type { LossStore } from "../losses/store.ts";
-import { lessonKeptMs, type NamedLossRecord } from "../rule/ages.ts";
+import { type AddedRecord, lessonKeptMs } from "../rule/ages.ts";
 import { recurringWindowMs } from "../rule/amounts.ts";
+import { findInnermostFolder } from "../rule/groups.ts";
 import { type DeletedKey, type DeletedRecord, type DeletionFacts, isJudgedByAge } from "../rule/judge.ts";
 import { findAbsentRecords } from "./absent-records.ts";
 import { addParentFolders, findAbsentKeysAndRecords, toRawKeyName } from "./find-absent.ts";
@@ -102,8 +107,9 @@ export async function readDeletionFacts(
     keyPaths,
     shortfalls,
     watchedFolders: observation.watchedFolders,
-    added: streamAddedRecords(base.index, observation),
+    added: streamAddedRecords(base.index, weekAgo.index, observation),
     survives: await readSurvivingFolders(absent.keyPaths, base.index, observation),
+    vaultPaths: await readRawVaultPaths(base.index),
     lessons: (await store.ages.listRecordAgesSince(observation, since)).filter(isOfOtherSnapshot),
     firstLessonAt: await store.ages.findFirstSnapshotTime(observation),
     summaries: (
@@ -112,36 +118,54 @@ export async function readDeletionFacts(
   };
 }
 
+async function readRawVaultPaths(index: ContentsIndex): Promise<string[]> {
+  const paths = getIndexFacts(index).vaultPaths ?? [...(await findVaultPaths(index))];
+  return paths.map((path) => Buffer.from(path).toString("latin1"));
+}
+
 /** The deletion check only has hashes, so it can't tell in which folder a new key is. Its second look can. */
 async function* streamAddedRecords(
   base: ContentsIndex,
+  weekOldIndex: ContentsIndex | null,
   { snapshot, primary }: Observation,
-): AsyncGenerator<NamedLossRecord[]> {
+): AsyncGenerator<AddedRecord[]> {
   if (snapshot === null) return;
   const records = await findAbsentRecords(snapshot.index, {
     inventory: createSnapshotInventory(base),
     primary,
   });
-  yield records.filter(isJudgedByAge).map(({ kind, identity }) => ({ kind, name: identity }));
+  yield records
+    .filter(isJudgedByAge)
+    .map(({ kind, identity }) => ({ kind, name: identity, existingFolder: "", oldFolder: "" }));
   const before = await readIndexKeyNames(base);
-  for await (const keys of createMissingKeyFinder(snapshot.index, (key) => !isKeyInNameSet(before, key)).list(
-    [rootFolder],
-  ))
-    yield keys.map((key) => ({ kind: "kv", name: toRawKeyName(key) }));
+  const addedKeys = createMissingKeyFinder(snapshot.index, (key) => !isKeyInNameSet(before, key));
+  const readFoldersOnce = memoize((index: ContentsIndex) => readFolders(index, [""], () => true));
+  for await (const keys of addedKeys.list([rootFolder])) {
+    if (keys.length === 0) continue;
+    const existed = await readFoldersOnce(base);
+    const isOld = await readFoldersOnce(weekOldIndex ?? base).catch(() => existed);
+    yield keys.map(toRawKeyName).map((name) => {
+      const existingFolder = findInnermostFolder(name, existed);
+      return { kind: "kv", name, existingFolder, oldFolder: findInnermostFolder(existingFolder, isOld) };
+    });
+  }
 }
 
-/** A lock doesn't keep its folder alive: an application takes it again as soon as it was deleted. */
 async function readSurvivingFolders(
   keyPaths: DeletionFacts["keyPaths"],
   base: ContentsIndex,
   { snapshot, inventory }: Observation,
 ) {
   const presentKeys = (await inventory.readNames("kv")) ?? createNameSet();
-  const folders = createNameSet();
   const firstLevels = keyPaths.map(({ text, isUtf8 }) => (isUtf8 ? getTopFolder(text) : ""));
+  return readFolders(snapshot?.index ?? base, firstLevels, (key) => isKeyInNameSet(presentKeys, key));
+}
+
+/** A lock doesn't keep its folder alive: an application takes it again as soon as it was deleted. */
+async function readFolders(index: ContentsIndex, firstLevels: readonly string[], isPresent: KeyTest) {
+  const folders = createNameSet();
   for (const firstLevel of new Set(firstLevels))
-    for await (const keys of listIndexedKeys(snapshot?.index ?? base, toFolderKeyPath(firstLevel)))
-      for (const key of keys)
-        if (!key.isLock && isKeyInNameSet(presentKeys, key)) addParentFolders(folders, key);
+    for await (const keys of listIndexedKeys(index, toFolderKeyPath(firstLevel)))
+      for (const key of keys) if (!key.isLock && isPresent(key)) addParentFolders(folders, key);
   return (folder: string): boolean => folders.has(Buffer.from(folder, "latin1"));
 }

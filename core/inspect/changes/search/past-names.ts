@@ -11,7 +11,11 @@ import { youngRecordMs } from "../rule/ages.ts";
 import type { AbsentRecords } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 
-type WeekAgo = { lacksKey: KeyTest; lacksRecord: (record: MissingRecord) => boolean };
+type WeekAgo = {
+  index: ContentsIndex | null;
+  lacksKey: KeyTest;
+  lacksRecord: (record: MissingRecord) => boolean;
+};
 
 /** The snapshots since a time that show no large loss, oldest first. */
 export async function listCompleteSnapshots(since: Date, observation: Observation, store: LossStore) {
@@ -37,7 +41,7 @@ export async function readWeekOldPresence(
     const weekAgo = index && (await readPastPresence(absent, index).catch(() => null));
     if (weekAgo !== null) return weekAgo;
   }
-  return { lacksKey: () => false, lacksRecord: () => false };
+  return { index: null, lacksKey: () => false, lacksRecord: () => false };
 }
 
 async function readPastPresence(
@@ -61,6 +65,7 @@ async function readPastPresence(
       existed.add(toMissingRecordKey(record));
   }
   return {
+    index,
     lacksKey: (key) => !isKeyInNameSet(keys, key),
     lacksRecord: (record) => !existed.has(toMissingRecordKey(record)),
   };
