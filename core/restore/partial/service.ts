@@ -14,6 +14,7 @@ import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
 import { checkWarningsAccepted } from "./accepted.ts";
+import type { FindLostAclInCluster } from "./acl/dead-links.ts";
 import type { SnapshotTimeouts } from "./acl/live-acls.ts";
 import { createApprovalCheck, type PlanApplier } from "./approval.ts";
 import type {
@@ -71,6 +72,7 @@ export type PartialRestoreServiceDeps = OriginDeps & {
   /** The folder for plans. */
   folder: string;
   restoreStore: FullRestoreQueries;
+  findLostAcl: FindLostAclInCluster;
 };
 type PlanRequest = Omit<z.output<typeof planInput>, "selections"> & {
   /** For pages, approvals and the audit log. */

@@ -17,7 +17,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
   const { audit, box, clock, dataFolder, db, env, events, log, runner } = deps;
   const { announceRestore, clusters, comparisons, contents, findToRestore } = deps;
   const { fingerprintKey, health, snapshots } = deps;
-  const { drillStore, partialRestoreStore, restoreStore } = deps;
+  const { drillStore, lossStore, partialRestoreStore, restoreStore } = deps;
   const preflights = createPreflightService({
     snapshots,
     comparisons,
@@ -81,6 +81,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     runner,
     store: partialRestoreStore,
     restoreStore,
+    findLostAcl: lossStore.findLostAcl,
     folder: getPlansFolder(dataFolder),
     timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
   });

@@ -125,34 +125,45 @@ export async function estimateLiveCounts(
   return counts;
 }
 
-/** A digest for each manually created token that permits anything, by its identity, and all these digests. */
-type TokenPermissions = { byToken: ReadonlyMap<string, string>; all: ReadonlySet<string> };
+type TokenPermissions = {
+  /** What each manually created token permits, by its identity. `deadLinkIds`: its links to deleted policies and roles. */
+  byToken: ReadonlyMap<string, { permissions: readonly string[]; deadLinkIds: readonly string[] }>;
+  /** The digests of those permissions. */
+  all: ReadonlySet<string>;
+};
+
+export const toLinkPermission = (kind: string, name: string): string => `${kind} ${name}`;
+
+export const hashPermissions = (permissions: readonly string[]): string =>
+  createHash("sha256").update(permissions.toSorted().join("\n")).digest("base64url");
+
+export function toTokenPermissions(byToken: TokenPermissions["byToken"]): TokenPermissions {
+  const permittingTokens = byToken.values().filter(({ permissions }) => permissions.length > 0);
+  return { byToken, all: new Set(permittingTokens.map(({ permissions }) => hashPermissions(permissions))) };
+}
 
 /** Policies and roles count by their names, because a tool that replaces a token often replaces them, too. */
 async function readTokenPermissions(index: ContentsIndex): Promise<TokenPermissions> {
   const linkNames = new Map<string, string>();
   for (const kind of ["acl-policy", "acl-role"] as const)
     for await (const { fields } of readNamedRecords(index, kind))
-      linkNames.set(getTextField(fields, "ID"), `${kind} ${getTextField(fields, "Name")}`);
+      linkNames.set(getTextField(fields, "ID"), toLinkPermission(kind, getTextField(fields, "Name")));
 
-  const byToken = new Map<string, string>();
+  const byToken = new Map<string, { permissions: string[]; deadLinkIds: string[] }>();
   for await (const token of readNamedRecords(index, "acl-token")) {
     if (findRecordOwner(token) !== null) continue;
     const getListItems = (...lists: string[]) =>
       lists.flatMap((list) => getListField(token.fields, list)).filter(isRecordFields);
+    const linkIds = getListItems("Policies", "Roles").map((link) => getTextField(link, "ID"));
     const permissions = [
-      ...getListItems("Policies", "Roles").map((link) => linkNames.get(getTextField(link, "ID")) ?? ""),
+      ...linkIds.map((id) => linkNames.get(id) ?? ""),
       ...getListItems("ServiceIdentities", "NodeIdentities", "TemplatedPolicies").map((item) =>
         JSON.stringify(item),
       ),
       // A token from before Consul 1.4 has its own rules.
       getTextField(token.fields, "Rules"),
     ].filter((permission) => permission !== "");
-    if (permissions.length > 0)
-      byToken.set(
-        token.identity,
-        createHash("sha256").update(permissions.sort().join("\n")).digest("base64url"),
-      );
+    byToken.set(token.identity, { permissions, deadLinkIds: linkIds.filter((id) => !linkNames.has(id)) });
   }
-  return { byToken, all: new Set(byToken.values()) };
+  return toTokenPermissions(byToken);
 }

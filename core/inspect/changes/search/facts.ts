@@ -40,7 +40,8 @@ export async function readDeletionFacts(
 ): Promise<Omit<DeletionFacts, "cleaned"> | null> {
   const { base, snapshot, at } = observation;
   if (base === null) return null;
-  const absent = await findAbsentKeysAndRecords(base.index, observation);
+  const findLostAcl = memoize((id: string) => store.findLostAcl(observation.clusterId, id));
+  const absent = await findAbsentKeysAndRecords(base.index, observation, findLostAcl);
   // After a restore, the base can have what a loss of another snapshot lacks.
   const claimed = mergeMissing(
     losses

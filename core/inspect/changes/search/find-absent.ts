@@ -13,7 +13,7 @@ import { type MissingRecordSet, mergeMissing, type Shortfall, toNameSet } from "
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import type { LossKind } from "../names.ts";
 import { hasBigValue, isWatchableKey } from "../rule/keys.ts";
-import { type AbsentRecord, findAbsentRecords } from "./absent-records.ts";
+import { type AbsentRecord, type FindLostAcl, findAbsentRecords } from "./absent-records.ts";
 import type { Observation } from "./observation.ts";
 import { findCountDecreases } from "./shortfalls.ts";
 
@@ -42,6 +42,7 @@ const vaultLeader = /(?:^|\/)core\/leader\/[^/]+$/;
 export async function findAbsentKeysAndRecords(
   index: ContentsIndex,
   later: Pick<Observation, "inventory" | "primary" | "deleted">,
+  findLostAcl?: FindLostAcl,
 ): Promise<AbsentRecords> {
   const { inventory, deleted } = later;
   const presentKeys = await inventory.readNames("kv");
@@ -51,7 +52,7 @@ export async function findAbsentKeysAndRecords(
   )
     .where((key) => deleted === null || !isKeyInNameSet(deleted.keys, key))
     .where((key) => !vaultLeader.test(toRawKeyName(key)));
-  const records = await findAbsentRecords(index, later);
+  const records = await findAbsentRecords(index, later, findLostAcl);
   return {
     keys,
     keyPaths: await keys.readMissingPaths(),

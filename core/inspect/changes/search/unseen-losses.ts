@@ -2,7 +2,11 @@
 import { createNameSet } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { buildMissingParts } from "../losses/build-parts.ts";
-import { createSnapshotInventory, type DatacenterInventory } from "../losses/inventory.ts";
+import {
+  createSnapshotInventory,
+  type DatacenterInventory,
+  toTokenPermissions,
+} from "../losses/inventory.ts";
 import { isNoticeOrSmaller, type TrackedLoss } from "../losses/loss.ts";
 import { mergeMissing, toNameSet } from "../losses/missing.ts";
 import { listNamesProvingPresence, readNamedRecords } from "../losses/record-names.ts";
@@ -68,7 +72,7 @@ function createInventoryWithout(
     async readTokenPermissions() {
       const permissions = await inventory.readTokenPermissions();
       const byToken = new Map([...(permissions?.byToken ?? [])].filter(([token]) => !identities.has(token)));
-      return { byToken, all: new Set(byToken.values()) };
+      return toTokenPermissions(byToken);
     },
   };
 }

@@ -16,7 +16,7 @@ import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
 export type EarlierPlans = {
   /** The ID in the snapshot by the ID of the restored policy or role. */
   oldIds: Map<string, string>;
-  /** The dead links that a write erased, by token or role. They only count while that write is its last one. */
+  /** The dead links that a write erased or left out, by token or role. They only count while that write is its last one. */
   erased: Map<string, { index: number; ids: string[] }>;
 };
 
@@ -33,8 +33,10 @@ export async function readAclHistoryFromPlans(
       const { index = 0, ref = oldId } = results.byItem.get(n) ?? {};
       if (action === "create" && ref !== oldId && (kind === "acl-policy" || kind === "acl-role"))
         earlier.oldIds.set(ref, oldId);
-      if (deadLinks !== undefined && index > (earlier.erased.get(deadLinks.of)?.index ?? 0))
-        earlier.erased.set(deadLinks.of, { index, ids: deadLinks.ids });
+      if (deadLinks === undefined) continue;
+      const holderId = action === "create" ? ref : deadLinks.of;
+      if (index > (earlier.erased.get(holderId)?.index ?? 0))
+        earlier.erased.set(holderId, { index, ids: deadLinks.ids });
     }
   }
   return earlier;

@@ -2,6 +2,7 @@ import type { SelectedSnapshotData, WantedRecord } from "../planning/plan-archiv
 import { getKindEndpoint } from "../records/index.ts";
 import type { PlanChoice } from "../selection/selection.ts";
 import { toAclSet } from "./acl-set.ts";
+import { listDeadLinks } from "./dead-links.ts";
 import { findAclDependencies } from "./dependencies.ts";
 import type { LiveAcls } from "./live-acls.ts";
 
@@ -10,7 +11,7 @@ import type { LiveAcls } from "./live-acls.ts";
  * again. A link to them is then like any other link to a deleted record, and isn't restored.
  */
 export function excludeAclsDeletedOnPurpose(
-  { acls, records }: SelectedSnapshotData,
+  { acls, records }: Pick<SelectedSnapshotData, "acls" | "records">,
   choice: PlanChoice,
   live: LiveAcls | null,
 ) {
@@ -25,9 +26,17 @@ export function excludeAclsDeletedOnPurpose(
       intendedIds.size === 0 ? allAcls : toAclSet(acls.filter((record) => !wasDeletedOnPurpose(record))),
     intendedIds,
     /** The labels of the intended policies and roles that a record had in the snapshot. */
-    findIntendedDependencies: ({ kind, fields }: WantedRecord): string[] =>
-      findAclDependencies(kind, getKindEndpoint(kind).toBody(fields, allAcls.names), allAcls)
+    findIntendedDependencies: (record: WantedRecord): string[] => [
+      ...findAclDependencies(
+        record.kind,
+        getKindEndpoint(record.kind).toBody(record.fields, allAcls.names),
+        allAcls,
+      )
         .filter(wasDeletedOnPurpose)
         .map((dependency) => getKindEndpoint(dependency.kind).formatLabel(dependency.fields)),
+      ...listDeadLinks(record, allAcls)
+        .filter(({ id }) => intendedIds.has(id))
+        .map(({ label }) => label),
+    ],
   };
 }

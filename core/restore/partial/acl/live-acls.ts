@@ -30,10 +30,20 @@ export async function readLiveAcls(
     for (const knownId of ids) ids.add(earlier.oldIds.get(knownId) ?? knownId);
     return [...ids];
   };
+  const successors = new Map(
+    [...acls.listByKind("acl-policy"), ...acls.listByKind("acl-role")].flatMap((record) =>
+      listIdHistory(record.identity).map((id) => [id, record] as const),
+    ),
+  );
   return {
     ...acls,
     /** An ID, and those that its policy or role had before Snapkeep restored it. */
     listIdHistory,
+    /** The policy or role with an ID, also if Snapkeep has restored it under another one. */
+    findSuccessor: (id: string): WantedRecord | undefined =>
+      listIdHistory(id)
+        .map((knownId) => successors.get(knownId))
+        .find((record) => record !== undefined),
     /** The AccessorID of the token with each secret. */
     accessors: new Map(tokens.map(({ identity, fields }) => [getPlainText(fields, "SecretID"), identity])),
 

@@ -12,18 +12,23 @@ import {
   needsRecordWrite,
   toLeftOutRecord,
 } from "../planning/plan-record.ts";
-import { getAclLinkNames, linkFields, toLinks } from "../records/acl.ts";
+import { getAclLinkNames, linkedKinds, linkFields, toLinks } from "../records/acl.ts";
 import { parseTokenExpiryMs } from "../records/acl-token.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { describeMissingLocalAgent, findLocalAgent } from "../records/local-agent.ts";
 import { type PlanChoice, toKindAndIdentity } from "../selection/selection.ts";
 import { type AclSet, getAclName } from "./acl-set.ts";
+import { followDeadLinks, type LostAclSources, listDeadLinks, listUnfollowedLinks } from "./dead-links.ts";
 import { excludeAclsDeletedOnPurpose } from "./intended.ts";
 import { describeUnlinkedHolders, findHoldersLosingLinks, planAclLinks } from "./links.ts";
 import type { LiveAcls } from "./live-acls.ts";
 import { describeTokenPermissions, findTokenSkipReason, isManagementToken } from "./tokens.ts";
 
-export type AclSources = { reading: PlanConnection; nowMs: number; readLiveAcls: () => Promise<LiveAcls> };
+export type AclSources = LostAclSources & {
+  reading: PlanConnection;
+  nowMs: number;
+  readLiveAcls: () => Promise<LiveAcls>;
+};
 export type AclPlanner = Awaited<ReturnType<typeof createAclPlanner>>;
 
 const isLinkable = ({ kind }: { kind: string }): boolean => kind === "acl-policy" || kind === "acl-role";
@@ -50,8 +55,10 @@ export async function createAclPlanner(
       })
     : null;
   const live = typeof liveAclsOrProblem === "string" ? null : liveAclsOrProblem;
+  const followed = await followDeadLinks(wanted, live, sources);
   const { snapshot, intendedIds, findIntendedDependencies } = excludeAclsDeletedOnPurpose(
-    wanted,
+    // If two records have one name, the snapshot's own comes last, and is the one that is found.
+    { acls: [...followed, ...wanted.acls], records: wanted.records },
     choice,
     live,
   );
@@ -79,6 +86,13 @@ export async function createAclPlanner(
     );
   }
 
+  function listDeadLinkIds(holder: WantedRecord, isCreated: boolean): string[] {
+    if (!isCreated) return (live?.findDeadLinks(holder) ?? []).flatMap((idHistory) => idHistory.slice(0, 1));
+    return listDeadLinks(holder, snapshot)
+      .map(({ id }) => id)
+      .filter((id) => !intendedIds.has(id));
+  }
+
   return {
     snapshot,
     live,
@@ -87,6 +101,17 @@ export async function createAclPlanner(
     names,
     renameLinks,
     findIntendedDependencies,
+    /** Whether a record isn't from the plan's snapshot, which only has a dead link to it. */
+    isFollowed: (record: WantedRecord): boolean => followed.includes(record),
+
+    /** For each link that the written tokens and roles don't get back: `ACL policy shop for ACL role apps`. */
+    describeUnfollowedLinks: (written: readonly ComparedPlanRecord[]): string[] =>
+      written.flatMap(({ kind, identity, label }) => {
+        const record = snapshot.get(kind, identity);
+        return (record === undefined ? [] : listUnfollowedLinks(record, snapshot, live))
+          .filter(({ id }) => !intendedIds.has(id))
+          .map((link) => `${link.label} for ${label}`);
+      }),
 
     /** null: only Consul's API knows. Snapshots of some versions lack auth methods, and rules have no names. */
     isInLiveAcls(record: WantedRecord): boolean | null {
@@ -106,14 +131,12 @@ export async function createAclPlanner(
     /** The parts of an item that only ACL records have. */
     describeTokenAndDeadLinks({
       kind,
+      identity,
       wanted: { body },
       live: liveRecord,
     }: ComparedPlanRecord): Pick<NewPlanItem, "detail" | "deadLinks"> {
-      const holder = liveRecord === null ? undefined : live?.get(kind, liveRecord.ref);
-      const ids =
-        holder === undefined
-          ? []
-          : (live?.findDeadLinks(holder) ?? []).flatMap((idHistory) => idHistory.slice(0, 1));
+      const holder = liveRecord === null ? snapshot.get(kind, identity) : live?.get(kind, liveRecord.ref);
+      const ids = holder === undefined ? [] : listDeadLinkIds(holder, liveRecord === null);
       return {
         ...(kind === "acl-token"
           ? { detail: describeTokenPermissions(body, isManagementToken(body, sets)) }
@@ -201,8 +224,6 @@ async function fetchOtherDatacenterNotes({ client, datacenter }: PlanConnection)
     `Local tokens of ${formatShortList(otherDatacenters)} don't get their links back. Afterwards, restore the same policies and roles with each of these datacenters as the target.`,
   ];
 }
-
-const linkedKinds = { Policies: "acl-policy", Roles: "acl-role" } as const;
 
 /**
  * Finds the name that each policy and role has once the plan has written it. Links are written by name, and a renamed

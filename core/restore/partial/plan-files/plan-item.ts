@@ -65,7 +65,7 @@ const planItem = z.object({
   before: storedValue.nullable(),
   /** The permissions of a token, or the items that change in a config entry. */
   detail: z.string().exactOptional(),
-  /** For an existing token or role: its ID, and its links to deleted policies and roles, which any write erases. */
+  /** For a token or role: its ID, and its links to deleted policies and roles, which it no longer has once it is written. */
   deadLinks: z.object({ of: z.string(), ids: z.array(z.string()) }).exactOptional(),
 });
 export type PlanItem = z.infer<typeof planItem>;

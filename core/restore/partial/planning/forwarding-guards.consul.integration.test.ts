@@ -60,7 +60,15 @@ async function openPlans(datacenter: Name, address: string) {
   const reading = { client, datacenter, token: undefined, signal: new AbortController().signal };
   return {
     async overwrite(): Promise<number> {
-      const sources = { reading, listCheck, nowMs: 0, readLiveAcls: () => expect.unreachable() };
+      const unused = () => expect.unreachable();
+      const sources = {
+        reading,
+        listCheck,
+        nowMs: 0,
+        readLiveAcls: unused,
+        findLostAcl: unused,
+        readSnapshotAcls: unused,
+      };
       return (await planRecords(sources, toPlanChoice([selection]), wanted, values)).items.length;
     },
     async delete(): Promise<number> {

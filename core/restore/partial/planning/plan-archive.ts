@@ -147,6 +147,17 @@ export async function readSelectedSnapshotData(
   return { ...wanted, vaults: vaults.result() };
 }
 
+/** Reads only the ACL records of an archive. @throws AppError `archive_invalid` */
+export async function readArchivedAcls(archive: StoredArchive, signal: AbortSignal): Promise<WantedRecord[]> {
+  const acls: WantedRecord[] = [];
+  const collectAcl = (record: OtherRecord): void => {
+    const acl = isAclKind(record.kind) ? toWantedRecord(record) : null;
+    if (acl !== null) acls.push(acl);
+  };
+  await visitArchive(archive, { other: collectAcl }, null, signal);
+  return acls;
+}
+
 /** Returns null for the kinds that can't be restored. */
 export function toWantedRecord({
   kind,
@@ -164,7 +175,7 @@ type Visitor = { kv?: (record: KvRecord) => void; other: (record: OtherRecord) =
 async function visitArchive(
   archive: StoredArchive,
   visitor: Visitor,
-  plan: PlanValueSink,
+  plan: PlanValueSink | null,
   signal: AbortSignal,
 ): Promise<void> {
   // A plan never uses the catalog, which takes the longest to decode. The checksum below proves that these are the
@@ -179,7 +190,7 @@ async function visitArchive(
     for await (const chunk of await archive.store.open(archive.id)) {
       signal.throwIfAborted();
       await verifier.write(chunk);
-      if (plan.isFull()) await plan.flush();
+      if (plan?.isFull()) await plan.flush();
       if (verifier.isBroken()) break;
     }
     const report = await verifier.end();

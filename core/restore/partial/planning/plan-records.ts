@@ -72,6 +72,7 @@ export async function planRecords(
     items.push({ ...toRecordItem(change, plan), ...acls.describeTokenAndDeadLinks(change) });
     if (plan.isFull()) await plan.flush();
   }
+  const restored = withoutLinked.filter(needsRecordWrite);
   const inSnapshot = new Set(wanted.records.flatMap(toSelectionKeys));
   const notInSnapshot = [...new Set([...choice.records, ...choice.lostRecords])].filter(
     (key) => !inSnapshot.has(key),
@@ -83,10 +84,11 @@ export async function planRecords(
   return {
     items,
     /** The records that are written as they are in the snapshot. */
-    restored: withoutLinked.filter(needsRecordWrite),
+    restored,
     dropped: withoutLinked.flatMap(({ dropped }) => dropped),
     acls,
     losingLinks: losing,
+    unfollowedLinks: acls.describeUnfollowedLinks(restored),
     notInSnapshot,
     leftOut: [...leftOut, ...unlinked],
     withheld,
@@ -153,6 +155,11 @@ async function compareRecordsAndDependencies(planning: Planning, wanted: Selecte
       if (remainingRecord !== null) compared.push(remainingRecord);
       if (neededBy !== null)
         remarks.push({ label, why: ` is added, because it is missing and ${neededBy} needs it.` });
+      if (acls.isFollowed(record))
+        remarks.push({
+          label,
+          why: " isn't in this snapshot, so it is taken from the snapshot of its own loss.",
+        });
       for (const intended of needsRecordWrite(result) ? acls.findIntendedDependencies(record) : [])
         remarks.push({
           label,
@@ -208,7 +215,7 @@ async function compareSelectedRecord(
   wildcards: SelectedSnapshotData["wildcards"],
 ): Promise<ComparedPlanRecord | LeftOutRecord | null> {
   const { kind, identity } = record;
-  const mayChange = choice.mayChangeRecord(kind, identity);
+  const mayChange = choice.mayChangeRecord(kind, identity) && !acls.isFollowed(record);
   const exists = acls.isInLiveAcls(record);
   const owner = findRecordOwner(record);
   if (!mayChange && (exists === true || owner === "consul")) return null;

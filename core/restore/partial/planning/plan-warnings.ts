@@ -243,7 +243,26 @@ function checkRevivedTokens({ records }: PlanFacts): PlanWarningTexts {
   };
 }
 
-function checkAclLinks({ records: { acls, items, losingLinks } }: PlanFacts): PlanWarningTexts {
+/** A plan has one warning for each name, so it gets the details of all causes. */
+function checkAclLinks({ records }: PlanFacts): PlanWarningTexts {
+  const warnings = [checkUnfollowedLinks(records), checkLinksOfLiveRecords(records)].filter(
+    (texts) => texts !== null,
+  );
+  if (warnings[0] === undefined) return null;
+  return { ...warnings[0], detail: warnings.map(({ detail }) => detail).join(" ") };
+}
+
+function checkUnfollowedLinks({ unfollowedLinks }: PlannedRecords): PlanWarningTexts {
+  if (unfollowedLinks.length === 0) return null;
+  return {
+    title: `${formatCountWithNoun(unfollowedLinks.length, "link to a deleted policy or role isn't", "links to deleted policies or roles aren't")} restored`,
+    detail: `${formatShortList(unfollowedLinks, 10)}. These policies and roles were deleted before this snapshot, and Snapkeep can't restore them from a loss.`,
+    todo: "If they are still needed, restore them from an earlier snapshot, before or after this plan.",
+    accept: "Applications may still lack access",
+  };
+}
+
+function checkLinksOfLiveRecords({ acls, items, losingLinks }: PlannedRecords): PlanWarningTexts {
   if (acls.problem !== null && items.some(({ kind }) => kind === "acl-policy" || kind === "acl-role"))
     return {
       title: "Links aren't restored",

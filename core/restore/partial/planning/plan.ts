@@ -48,7 +48,7 @@ type PlanDeps = RecordSources & {
  * @throws AppError with the reason. There is no plan then.
  */
 export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Planned> {
-  const { files, id, archive, reading, nowMs, readLiveAcls, route, snapshotVersion } = deps;
+  const { files, id, archive, reading, route, snapshotVersion } = deps;
   const plan = await files.openAppender(id, "plan");
   const items = await files.openAppender(id, "items").catch(async (error: unknown) => {
     await plan.abandon();
@@ -81,7 +81,7 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
             manifestAt: await saveManifest(wanted.keys, plan),
             locks: keys.notes.locks.length + live.additions.locks,
           };
-    const records = await planRecords({ reading, nowMs, readLiveAcls, listCheck }, choice, wanted, plan);
+    const records = await planRecords({ ...deps, listCheck }, choice, wanted, plan);
     for (const item of records.items) await addItem(item);
     const warnings = await findPlanWarnings({
       reading,

@@ -9,6 +9,7 @@ import { getPlainList, getPlainText, isPlainFields, type PlainFields, pickSetFie
 export const getAclWriteRights = (): AclPermission[] => [{ Resource: "acl", Access: "write" }];
 
 export const linkFields = ["Policies", "Roles"] as const;
+export const linkedKinds = { Policies: "acl-policy", Roles: "acl-role" } as const;
 export const permissionFields = [...linkFields, "ServiceIdentities", "NodeIdentities", "TemplatedPolicies"];
 
 /** The IDs that a token or role of a snapshot links to, also those of deleted policies and roles. */

@@ -1,5 +1,6 @@
 // The plan of a loss gives back no access that was taken away on purpose, whether a user or a program applies it.
 import { afterEach, describe, expect, it } from "vitest";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { aclWords } from "#testing/consul/consul-acls.ts";
 import { readList } from "#testing/consul/record-state.ts";
 import { callConsul } from "#testing/consul-http.ts";
@@ -11,6 +12,7 @@ import {
   first,
   prepareLossFixture,
   remove,
+  restore,
   snapkeep,
   stored,
   take,
@@ -212,6 +214,109 @@ it("a token comes back without the policies and roles whose deletion was marked 
   await restores.apply((await restores.plan([{ kind: "acl-policy", identity: wide }])).id);
   await restores.apply((await restores.plan(ofUser)).id);
   expect(await acl.reads("wide", job)).toEqual([200]);
+});
+
+describe("a token that was deleted after its policy", () => {
+  /** Deletes the records one by one, each with a snapshot and a loss of its own. @returns the IDs of the losses */
+  async function deleteInTurn(...paths: string[]): Promise<string[]> {
+    const ids: string[] = [];
+    await take();
+    await take(8 * dayMs);
+    for (const path of paths) {
+      await call("DELETE", `acl/${path}`);
+      await take();
+      const [loss, ...others] = (await stored()).losses.filter(({ id }) => !ids.includes(id));
+      expect([loss?.severity, others]).toEqual(["warning", []]);
+      ids.push(loss?.id ?? "");
+    }
+    return ids;
+  }
+  const findLoss = async (id: string | undefined) => (await stored()).losses.find((loss) => loss.id === id);
+
+  it.each([
+    ["first", [0, 1, 2], [1, 1, 1]],
+    ["last", [2], [3]],
+  ])("works through its role if the policy is restored %s", async (name, order, createdCounts) => {
+    const acl = aclWords(consul.target());
+    const policy = await acl.policy(name);
+    const role = await acl.role(name, name);
+    const [token, surviving] = [await acl.token([], [name]), await acl.token([name])];
+    const lossIds = await deleteInTurn(`policy/${policy}`, `role/${role}`, `token/${token.AccessorID}`);
+    const counts: number[] = [];
+    for (const at of order) {
+      counts.push(await restore(await findLoss(lossIds[at])));
+      await take();
+    }
+    expect(counts).toEqual(createdCounts);
+    expect(await acl.reads(name, token, surviving)).toEqual([200, 200]);
+    expect((await stored()).losses).toEqual([]);
+  });
+
+  it("is a warning if no snapshot saw it go before the policy was restored, and follows the renamed policy", async () => {
+    const acl = aclWords(consul.target());
+    const policy = await acl.policy("cart");
+    const tokens = [await acl.token(["cart"]), await acl.token(["cart"])];
+    const [lossId] = await deleteInTurn(`policy/${policy}`);
+    for (const { AccessorID } of tokens) await acl.remove(`token/${AccessorID}`);
+    await restore(await findLoss(lossId));
+    await take();
+    const { losses } = await stored();
+    expect(losses).toMatchObject([{ severity: "warning", count: 2 }]);
+    const restored = await callConsul<{ ID: string }>(consul.target(), "GET", "/v1/acl/policy/name/cart");
+    await acl.put(`policy/${restored.ID}`, { ...restored, Name: "basket" });
+    expect(await restore(losses[0])).toBe(2);
+    expect(await acl.reads("cart", ...tokens)).toEqual([200, 200]);
+  });
+
+  it("works with a policy that someone has created again, also if its role still exists", async () => {
+    const acl = aclWords(consul.target());
+    const policy = await acl.policy("manual");
+    await acl.role("manual", "manual");
+    const token = await acl.token([], ["manual"]);
+    const [, lossId] = await deleteInTurn(`policy/${policy}`, `token/${token.AccessorID}`);
+    await acl.policy("manual");
+    expect(await restore(await findLoss(lossId))).toBe(1);
+    expect(await acl.reads("manual", token)).toEqual([200]);
+  });
+
+  it("stays revoked if that policy made it a management token", async () => {
+    const acl = aclWords(consul.target());
+    const policy = await acl.policy("operators", 'acl = "write"');
+    const token = await acl.token(["operators"]);
+    const [, lossId] = await deleteInTurn(`policy/${policy}`, `token/${token.AccessorID}`);
+    const loss = await findLoss(lossId);
+    const plan = await restoresOf(loss?.snapshot?.snapshotId ?? "").plan(loss?.selections ?? []);
+    expect(plan.counts.create).toBe(0);
+    expect(plan.notes.join()).toContain("it is a management token");
+  });
+
+  it("is no warning once that deletion is marked as intended, and its plan warns about the link", async () => {
+    const acl = aclWords(consul.target());
+    const policy = await acl.policy("retired");
+    const token = await acl.token(["retired"], [], { Description: "job" });
+    const [lossId] = await deleteInTurn(`policy/${policy}`);
+    const policyLoss = await findLoss(lossId);
+    await snapkeep.execute("losses.markIntended", { id: lossId ?? "", reason: "retired" });
+    const restores = restoresOf(await take());
+    await acl.remove(`token/${token.AccessorID}`);
+    await take();
+    expect((await stored()).losses.filter(({ severity }) => severity !== "notice")).toEqual([]);
+
+    const plan = await restores.plan([{ kind: "acl-token", identity: token.AccessorID }]);
+    expect(plan.warnings).toMatchObject([
+      { name: "deleted_tokens" },
+      {
+        name: "links",
+        detail: expect.stringContaining(`ACL policy retired for ACL token ${token.AccessorID} (job).`),
+      },
+    ]);
+    await restores.apply(plan.id);
+    expect(await acl.reads("retired", token)).toEqual([403]);
+
+    const earlier = restoresOf(policyLoss?.snapshot?.snapshotId ?? "");
+    await earlier.apply((await earlier.plan([{ kind: "acl-policy", identity: policy }])).id);
+    expect(await acl.reads("retired", token)).toEqual([200]);
+  });
 });
 
 it("a loss isn't called restored from another snapshot that lacks some of it", async () => {
