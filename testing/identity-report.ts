@@ -3,6 +3,7 @@ import type { IdentityReport } from "#core/engine/archive/identity/index.ts";
 /** The report of a comparison with nine equal records. `more` overrides fields. */
 export const identityReport = (more: Partial<IdentityReport> = {}): IdentityReport => ({
   matches: true,
+  missing: 0,
   isExact: false,
   wanted: 9,
   found: 9,

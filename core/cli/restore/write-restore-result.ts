@@ -13,7 +13,8 @@ export async function writeRestoreResult(
 ): Promise<void> {
   await out.write(`${result.datacenter}: ${result.outcome === "not_sent" ? "not sent" : result.outcome}\n`);
   await out.write(`  ${escapeForTerminal(result.text)}\n`);
-  for (const example of result.verdict === "neither" ? (result.report?.examples ?? []) : [])
+  const hasOwnDifferences = result.verdict === "neither" || result.verdict === "snapshot";
+  for (const example of hasOwnDifferences ? (result.report?.examples ?? []) : [])
     await out.write(`  ${escapeForTerminal(example)}\n`);
   if (result.outcome === "restored") await out.write(`  ${result.removed?.text ?? removedUnknownText}\n`);
   if (repair !== "no" && result.nodes !== null)

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { callConsul, writeKey } from "#testing/consul-http.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { waitFor } from "#testing/wait-for.ts";
@@ -7,7 +8,10 @@ import { waitFor } from "#testing/wait-for.ts";
 let fixture: RestoreFixture;
 
 beforeAll(async () => {
-  fixture = await openRestoreFixture(async () => undefined);
+  fixture = await openRestoreFixture(async ({ primary }) => {
+    for (const key of ["jobs/1/x", "jobs/1/y"]) await writeKey(primary.target(), key, "done");
+    await callConsul(primary.target(), "PUT", "/v1/config", { Kind: "service-defaults", Name: "job" });
+  });
 });
 afterAll(() => fixture?.close());
 beforeEach(() => fixture.proxy.clear());
@@ -65,6 +69,23 @@ describe("a comparison finds the outcome if Consul's response doesn't tell it", 
     );
     expect((await fixture.auditOf(row)).at(-1)).toBe("restore.run ok");
     expect(await fixture.markIn("before-500")).toBeNull();
+  });
+
+  it("a folder and a config entry that an application deletes before the comparison: replaced", async () => {
+    const dc1 = fixture.consul.primary.target();
+    await writeKey(dc1, "kept", "damaged");
+    const input = await fixture.input();
+    const answer = await fixture.proxy.hold("answer", put);
+    const id = await fixture.begin(input);
+    await answer.reached;
+    expect(await fixture.markIn("kept")).toBe("from the snapshot");
+    for (const path of ["kv/jobs/1/?recurse", "config/service-defaults/job"])
+      await callConsul(dc1, "DELETE", `/v1/${path}`);
+    answer.release();
+    const row = await fixture.ended(id);
+    expect(row).toMatchObject({ state: "succeeded", verdict: "snapshot" });
+    expect(row.outcomeText).toMatch(/ written since, 1 missing now\./);
+    expect(row.againstSnapshot?.examples).toEqual([expect.stringMatching(/^missing config-entry .*job/)]);
   });
 
   it("a 500 that is answered at once, with nothing replaced: not replaced", async () => {

@@ -206,6 +206,52 @@ describe("the result of a restore, if a missing ACL token", () => {
   });
 });
 
+describe("a record without a tombstone that is missing now", () => {
+  const old = key("old", "", 5);
+  const answered = { isAnswered: true };
+  it.each<[string, TestRecord[], TestRecord[], TestRecord[], Partial<RestoreComparisonSides>, string]>([
+    ["doesn't hide that another record has arrived", [restored], [previous], [restored], {}, "snapshot"],
+    [
+      "doesn't hide a 200 after which previous keys are gone",
+      [old],
+      [old, previous],
+      [old],
+      answered,
+      "snapshot",
+    ],
+    ["needs that 200, because tombstones expire", [old], [old, previous], [old], {}, "neither"],
+    ["isn't excused by a 200 alone", [old], [old], [old], answered, "safety"],
+    [
+      "isn't excused if the previous data lacks records, too",
+      [old],
+      [old, aclToken],
+      [old],
+      answered,
+      "neither",
+    ],
+    [
+      "isn't excused without a safety snapshot",
+      [restored],
+      [],
+      [restored],
+      { ...answered, before: null },
+      "neither",
+    ],
+    [
+      "doesn't excuse a key without a tombstone",
+      [restored, old],
+      [previous],
+      [restored],
+      answered,
+      "neither",
+    ],
+    ["doesn't excuse a previous value", [restored], [previous, old], [previous], answered, "neither"],
+  ])("%s", async (_, sent, before, found, more, verdict) => {
+    const sides = { sent: sideOf([...sent, aclToken]), before: sideOf(before), ...more };
+    expect((await compare(found, sides)).verdict).toBe(verdict);
+  });
+});
+
 it("an aborted comparison has no verdict", async () => {
   await expect(
     compare([restored], {}, { signal: AbortSignal.abort(new Error("stopped")) }),

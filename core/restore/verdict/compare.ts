@@ -91,8 +91,8 @@ export async function compareRestoreSides(
   if (before === null || (isAnswered && snapshot.matches))
     return { verdict: decideRestoreVerdict(snapshot, null), snapshot, safety: null };
   const safety = await compareWithSide(before, liveIndex);
-  if (decideRestoreVerdict(snapshot, safety) === "both") snapshot = await compareWithCatalog();
-  const verdict = decideRestoreVerdict(snapshot, safety);
+  if (decideRestoreVerdict(snapshot, safety, isAnswered) === "both") snapshot = await compareWithCatalog();
+  const verdict = decideRestoreVerdict(snapshot, safety, isAnswered);
   if (verdict === "both") {
     const { matches } = await compareRestoredArchive({
       ...shared,

@@ -107,13 +107,14 @@ export function describeRestoreProof(examination: RestoreComparison, attempt: Re
 
 /** Lists expected differences apart from the matching records, because only those prove the restore. */
 function describeMatchCounts(report: IdentityReport): string {
-  const { equal, wanted, migrated, moved, replicated, writtenSince } = report;
+  const { equal, wanted, migrated, moved, replicated, writtenSince, missing } = report;
   const parts = [
     `${formatCount(equal)} of ${formatCountWithNoun(wanted, "record matches", "records match")}`,
     ...(migrated > 0 ? [`${formatCount(migrated)} migrated by Consul`] : []),
     ...(moved > 0 ? [`${formatCount(moved)} changed by Consul itself`] : []),
     ...(replicated > 0 ? [`${formatCount(replicated)} replicated from the primary datacenter`] : []),
     ...(writtenSince > 0 ? [`${formatCount(writtenSince)} written since`] : []),
+    ...(missing > 0 ? [`${formatCount(missing)} missing now`] : []),
   ];
   return `${parts.join(", ")}.${describeExpectedLosses(report)}`;
 }

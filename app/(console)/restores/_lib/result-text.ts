@@ -87,10 +87,19 @@ const describeCopySource = (row: RestoreResultInput, times: Times): string =>
   `${describeForeignSource(row.origin)} as of ${formatRestorePoint(row.snapshotTakenAt, times)}`;
 
 /** What is still wrong although the data is right, or null. */
-function describeRemainingProblems({ openRepairs: open }: RestoreResultInput): string | null {
+function describeRemainingProblems(row: RestoreResultInput): string | null {
+  const { openRepairs: open } = row;
   if (open?.hasOtherServers) return "other servers answer now";
-  return open && (findNodeProblemToShowFirst(open)?.title ?? "snapshots fail");
+  if (open) return findNodeProblemToShowFirst(open)?.title ?? "snapshots fail";
+  const missingCount = countMissingNow(row);
+  return missingCount === 0
+    ? null
+    : `${formatCountWithNoun(missingCount, "record is", "records are")} missing now`;
 }
+
+/** If a comparison has found the restored data, its only unexplained differences are records that are gone. */
+export const countMissingNow = (row: Pick<RestoreDetail, "verdict" | "againstSnapshot">): number =>
+  row.verdict === "snapshot" ? (row.againstSnapshot?.unexplained ?? 0) : 0;
 
 const restoreTerms = { noun: "restore", doing: "Restoring", done: "restored" };
 const rollbackTerms = { noun: "rollback", doing: "Rolling back", done: "rolled back" };
@@ -207,6 +216,10 @@ function describeInterrupted(row: RestoreResultInput): Sentences {
 
 function explainSuccess(row: RestoreResultInput, times: Times): string {
   const parts = [describeDataMatch(row)];
+  if (countMissingNow(row) > 0)
+    parts.push(
+      "An application may have deleted the missing records after the restore. If you need them, restore only those from the snapshot.",
+    );
   if (row.verdict === "both")
     parts.push(`The data was the same before the ${chooseRestoreOrRollbackText(row).noun}.`);
   if (row.outages.length > 0) parts.push(describeOutage(row, times));
@@ -263,7 +276,8 @@ function describeOutage(row: RestoreResultInput, times: Times): string {
 }
 
 /** Agents and users have written since the restore, so differences are expected. */
-function describeDataMatch({ againstSnapshot: comparison }: RestoreResultInput): string {
+function describeDataMatch(row: RestoreResultInput): string {
+  const { againstSnapshot: comparison } = row;
   if (comparison === null || comparison.isExact) return "The data matches the snapshot.";
   const since = [
     comparison.migrated > 0 ? `${formatCountWithNoun(comparison.migrated, "record")} migrated by Consul` : "",
@@ -274,6 +288,7 @@ function describeDataMatch({ againstSnapshot: comparison }: RestoreResultInput):
       ? `${formatCountWithNoun(comparison.writtenSince, "record")} written since the restore`
       : "",
     comparison.moved > 0 ? `${formatCountWithNoun(comparison.moved, "record")} updated by agents` : "",
+    countMissingNow(row) > 0 ? formatCountWithNoun(countMissingNow(row), "missing record") : "",
   ].filter((part) => part !== "");
   const lostText =
     comparison.lost > 0

@@ -33,6 +33,8 @@ export type AutomaticChangeGroup = AutomaticChange & { readonly count: number; r
 export type IdentityReport = Counts & {
   /** True if there is no unexplained difference. */
   readonly matches: boolean;
+  /** How many of the unexplained records are gone, and could have been deleted since without leaving a tombstone. */
+  readonly missing: number;
   /** True if there is no difference at all. */
   readonly isExact: boolean;
   /**

@@ -63,6 +63,14 @@ describe("a datacenter with the contents of the archive", () => {
     });
   });
 
+  it("matches although a prefix was deleted since, which leaves one tombstone", async () => {
+    const jobs = [key("jöbs/1/x", "", 12), key("jöbs/1/y/z", "", 13), key("jöbs/10", "", 14)];
+    const found = [...records, tombstone("jöbs/1", 140)];
+    const older = [...records, ...jobs, tombstone("jöbs/1", 5)];
+    for (const wanted of [[...records, ...jobs], older])
+      expect(await compare(wanted, found)).toMatchObject({ matches: true, writtenSince: 3 });
+  });
+
   it("matches although keys were written, changed and deleted since", async () => {
     const found = [
       token("t-1", 7),
@@ -107,6 +115,7 @@ describe("a difference without a reason", () => {
     ],
     ["a key that is gone without a tombstone", [token("t-1", 7)], "missing kv a"],
     ["a key that was deleted before the restore", [token("t-1", 7), tombstone("a", 90)], "missing kv a"],
+    ["a key beside a deleted folder", [token("t-1", 7), tombstone("a/", 150)], "missing kv a"],
     ["a token that is gone", [key("a", "1", 10)], "missing acl-token t-1"],
     [
       "another secret of the same token",

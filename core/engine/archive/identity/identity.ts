@@ -14,6 +14,7 @@ import { createDifferenceLines, type DifferenceLine, runArchiveJobInThread } fro
 import { createAutomaticChangeGroups } from "./automatic-changes.ts";
 import type { IdentityReport, KindIdentity } from "./contract.ts";
 import { toKindAndIdentityKey, toNodeIdentity } from "./restore-facts.ts";
+import { createTombstoneSet } from "./tombstone-set.ts";
 
 export type IdentityOptions = {
   /** Reads the archive that should be there, from its beginning. */
@@ -133,11 +134,13 @@ function createDifferenceClassifier(options: IdentityOptions) {
   const endsByItself = new Set(options.endsByItself);
   const externalNodes = new Set(options.externalNodes);
   let fromElsewhere = 0;
+  let missing = 0;
   const tallies = new Map<string, Tally>();
   const examples: string[] = [];
   const automaticChanges = createAutomaticChangeGroups();
   /** With each key, whether a session had locked it. */
   const removedKeys = new Map<string, boolean>();
+  const newerTombstones = createTombstoneSet();
   const isWrittenSinceRestore = (index: number | null | undefined) =>
     sinceIndex !== null && index !== null && index !== undefined && index > sinceIndex;
 
@@ -180,13 +183,8 @@ function createDifferenceClassifier(options: IdentityOptions) {
       if (isFromElsewhere(line)) fromElsewhere += 1;
       if (line.kind === "tombstone") {
         // A key that was deleted after the restore leaves a newer tombstone.
-        const key = Buffer.from(line.id).toString("base64url");
-        if (
-          line.change !== "removed" &&
-          isWrittenSinceRestore(line.after?.modifyIndex) &&
-          removedKeys.delete(key)
-        )
-          getOrCreateTally({ kind: "kv", typeName: "KVS" }).writtenSince += 1;
+        if (line.change !== "removed" && isWrittenSinceRestore(line.after?.modifyIndex))
+          newerTombstones.add(Buffer.from(line.id));
         return;
       }
       const tally = getOrCreateTally(line);
@@ -217,6 +215,7 @@ function createDifferenceClassifier(options: IdentityOptions) {
       )
         removedKeys.set(line.id, Boolean(line.before?.session));
       else {
+        if (line.change === "removed") missing += 1;
         const ns = line.ns === "" ? "" : ` (${line.ns})`;
         noteUnexplained(line, line.kind === "kv" ? `${decodeKeyText(line.id)}${ns}` : line.id);
       }
@@ -224,7 +223,9 @@ function createDifferenceClassifier(options: IdentityOptions) {
 
     report(summary: CompareSummary, foundIndex: number | null): IdentityReport {
       for (const [id, wasLocked] of removedKeys) {
-        if (wasLocked && mayLackLockedKeys) getOrCreateTally({ kind: "kv", typeName: "KVS" }).moved += 1;
+        const tally = getOrCreateTally({ kind: "kv", typeName: "KVS" });
+        if (newerTombstones.covers(Buffer.from(id, "base64url"))) tally.writtenSince += 1;
+        else if (wasLocked && mayLackLockedKeys) tally.moved += 1;
         else noteUnexplainedKeyRemoval(id);
       }
       const comparedKinds = summary.kinds.filter(({ kind }) => classifyKindChurn(kind) !== "always");
@@ -236,6 +237,7 @@ function createDifferenceClassifier(options: IdentityOptions) {
       const unexplainedTotal = sum("unexplained");
       return {
         matches: unexplainedTotal === 0,
+        missing,
         isExact: summary.identical,
         wanted: sum("wanted"),
         found: sum("found"),

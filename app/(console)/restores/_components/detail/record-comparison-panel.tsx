@@ -12,6 +12,7 @@ import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { formatAndList, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { IdentityView, RestoreDetail } from "#core/restore/full/contract.ts";
+import { countMissingNow } from "../../_lib/result-text.ts";
 import classes from "../restores.module.css";
 
 /** Compares the records found after the restore with the expected ones. */
@@ -19,9 +20,12 @@ export function RecordComparisonPanel({ row }: { row: RestoreDetail }) {
   const { againstSnapshot, againstSafety } = row;
   if (againstSnapshot === null && againstSafety === null) return null;
   const examples = againstSnapshot?.examples ?? [];
+  const hasMissingNow = countMissingNow(row) > 0;
   const rows = [
-    ...(againstSnapshot === null ? [] : [{ ...againstSnapshot, name: "the snapshot" }]),
-    ...(againstSafety === null ? [] : [{ ...againstSafety, name: "the safety snapshot" }]),
+    ...(againstSnapshot === null ? [] : [{ ...againstSnapshot, name: "the snapshot", hasMissingNow }]),
+    ...(againstSafety === null
+      ? []
+      : [{ ...againstSafety, name: "the safety snapshot", hasMissingNow: false }]),
   ];
   return (
     <Panel>
@@ -43,7 +47,9 @@ export function RecordComparisonPanel({ row }: { row: RestoreDetail }) {
         rowKey={({ name }) => name}
         columns={[{ head: "Compared with", cell: ({ name }) => name }, ...results]}
       />
-      {againstSnapshot?.matches === false && <Kinds comparison={againstSnapshot} />}
+      {againstSnapshot?.matches === false && (
+        <Kinds comparison={againstSnapshot} hasMissingNow={hasMissingNow} />
+      )}
       <ConsulMigrationNotes done={againstSnapshot?.byConsul ?? []} className={classes.examples} />
       {examples.length > 0 && againstSnapshot?.matches === false && (
         <ul className={classes.examples} aria-label="Examples of differences">
@@ -58,11 +64,15 @@ export function RecordComparisonPanel({ row }: { row: RestoreDetail }) {
   );
 }
 
-const results: readonly TableColumn<IdentityView>[] = [
+const results: readonly TableColumn<IdentityView & { hasMissingNow: boolean }>[] = [
   {
     head: "Result",
-    cell: ({ matches }) =>
-      matches ? <StateText state="ok" word="Match" /> : <StateText state="warning" word="No match" />,
+    cell: ({ matches, hasMissingNow }) =>
+      matches ? (
+        <StateText state="ok" word="Match" />
+      ) : (
+        <StateText state="warning" word={hasMissingNow ? "Records missing" : "No match"} />
+      ),
   },
   {
     head: "Identical",
@@ -89,7 +99,7 @@ const results: readonly TableColumn<IdentityView>[] = [
   },
 ];
 
-function Kinds({ comparison }: { comparison: IdentityView }) {
+function Kinds({ comparison, hasMissingNow }: { comparison: IdentityView; hasMissingNow: boolean }) {
   const words = comparison.kinds
     .filter((kind) => kind.unexplained > 0)
     .map((kind) => {
@@ -99,7 +109,7 @@ function Kinds({ comparison }: { comparison: IdentityView }) {
   if (words.length === 0) return null;
   return (
     <p className={`fs12 t2 ${classes.kinds}`}>
-      The differences from the snapshot include {formatAndList(words)}.
+      {hasMissingNow ? "Missing now:" : "The differences from the snapshot include"} {formatAndList(words)}.
     </p>
   );
 }
