@@ -187,6 +187,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     checkRemovals: scheduler.checkRemovals,
     checkLive: scheduler.checkLive,
     copy: scheduler.copy,
+    compareUnansweredRestores: services.restores.compareUnansweredRestores,
     backUp: services.backups.runRound,
     metrics: createMetrics(services),
 

@@ -13,6 +13,7 @@ import {
   describeFailedComparison,
   describeRestoreProof,
   type FailedRestoreComparison,
+  isRestoreUnanswered,
   type NextStep,
   type RestoreProof,
   type RestoreVerdict,
@@ -84,6 +85,7 @@ export function summarizeComparison(
     cutBy: cutBy ?? null,
     hasSafety,
     mayServersDiffer,
+    lateRestore: isRestoreUnanswered(isAllSent, consulStatus) ? "possible" : undefined,
   });
   return { outcome: end, text, verdict: examination.verdict, report: examination.snapshot };
 }

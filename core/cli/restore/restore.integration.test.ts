@@ -402,13 +402,13 @@ describe("after the first byte, only the comparison says how it ended", () => {
     expect(await isReplaced("marked-lost")).toBe(true);
   });
 
-  it("a connection cut in the body: unchanged, after two comparisons", async () => {
+  it("a connection cut after the whole archive has left: unproven, because Consul may still apply it", async () => {
     await mark("marked-cut");
     await proxy.use({ kind: "cut-request", when: { afterBytes: 1_000 } }, put);
     const { code, out, errors } = await restore(["--json"]);
     expect({ code, result: resultOf(out) }).toMatchObject({
-      code: 1,
-      result: { outcome: "unchanged", consulStatus: null, verdict: "safety", nextSteps: [] },
+      code: 3,
+      result: { outcome: "unproven", consulStatus: null, verdict: "safety" },
     });
     expect(errors).toContain("The datacenter currently has its previous data. Checking again");
     expect(await isReplaced("marked-cut")).toBe(false);
@@ -448,8 +448,8 @@ describe("after the first byte, only the comparison says how it ended", () => {
     ];
     const { code, out, errors } = await fixture.run(args, { env: env() });
     expect({ code, result: resultOf(out) }).toMatchObject({
-      code: 1,
-      result: { outcome: "unchanged", verdict: "safety" },
+      code: 3,
+      result: { outcome: "unproven", verdict: "safety" },
     });
     expect(errors).toContain("The datacenter currently has its previous data. Checking again in 3 s…");
   });

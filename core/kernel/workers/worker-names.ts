@@ -12,6 +12,7 @@ export const workerNames = [
   "disk reserve",
   "drills",
   "health",
+  "late restores",
   "live checks",
   "open repairs",
   "outages",

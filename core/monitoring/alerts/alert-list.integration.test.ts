@@ -153,7 +153,7 @@ describe("of restores and drills", () => {
     const retry = await fixture.input();
     await fixture.mark("still kept");
     await fixture.proxy.use(
-      { kind: "cut-request", when: "before-body" },
+      { kind: "answer-at-once", status: 500, text: "disk is gone" },
       { method: "PUT", path: "/v1/snapshot" },
     );
     expect(await fixture.restore(retry)).toMatchObject({ state: "failed", verdict: "safety" });

@@ -330,6 +330,11 @@ export const restoreDetail = restoreRow.extend({
   /** Restores that rolled back this one. */
   returnedBy: z.array(z.string()),
   canCheckAgain: z.boolean(),
+  isComparedEachMinute: z
+    .boolean()
+    .describe(
+      "The state is unknown because Consul never responded, and can still become succeeded or failed.",
+    ),
   /** Saved auth methods, because Consul's snapshots may lack them. null: none. */
   authMethods: savedAuthMethods.nullable(),
 });

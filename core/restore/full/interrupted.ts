@@ -3,6 +3,7 @@ import { newCorrelationId } from "#core/kernel/ids.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { RestoreJobs } from "./jobs.ts";
+import { lostSecrets } from "./run/deps.ts";
 import { buildUnsentRestoreEnd, markInterrupted, snapkeepStopped } from "./run/interruption.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
 import { createRestoreSubject } from "./system-subject.ts";
@@ -15,8 +16,6 @@ export type InterruptedDeps = {
   /** Identifies this process in its rows. */
   runner: string;
 };
-
-const secrets = { token: undefined, tokenAfter: undefined, areLost: true };
 
 /**
  * Runs once at start. A restore of a killed process only counts as failed if no byte was sent. Otherwise, the
@@ -48,12 +47,16 @@ export async function resumeInterruptedRestores(
     const interrupted = await markInterrupted(deps, row, snapkeepStopped, deps.runner);
     jobs.startRestoreJobAtPhase("comparing", {
       row: interrupted,
-      secrets,
+      secrets: lostSecrets,
       subject: createRestartSubject(interrupted, isRepeatedComparison),
     });
   }
   for (const row of await store.listAllMonitored())
-    jobs.startRestoreJobAtPhase("watching", { row, secrets, subject: createRestartSubject(row) });
+    jobs.startRestoreJobAtPhase("watching", {
+      row,
+      secrets: lostSecrets,
+      subject: createRestartSubject(row),
+    });
   return { settled, openIntents };
 }
 

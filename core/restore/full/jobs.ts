@@ -2,6 +2,7 @@ import { AppError } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import { createJobs } from "#core/platform/jobs/index.ts";
 import type { RestoreProgress, RestoreRunDeps, RestoreSecrets, RunningRestore } from "./run/deps.ts";
+import { isUnanswered } from "./run/outcome-text.ts";
 import { createRestoreRun } from "./run/run.ts";
 import { createRestoreStepRecorder } from "./run/steps.ts";
 import type { RestoreRecord } from "./store.ts";
@@ -18,10 +19,14 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
   const jobs = createJobs<RestoreProgress>({ audit, db, log, noun: "restore", mayFinish: isSending });
   const restore = createRestoreRun(deps);
   const typedSecrets = new Map<string, RestoreSecrets>();
+  /** The same for the comparisons after the end of an unanswered restore. */
+  const lateSecrets = new Map<string, RestoreSecrets>();
 
   /** Starts the work on a committed row. */
   function startRestoreJobAtPhase(from: StartPhase, runStart: RunStart): void {
     const { id } = runStart.row;
+    if (!lateSecrets.has(id) || runStart.secrets.tokenAfter !== undefined)
+      lateSecrets.set(id, runStart.secrets);
     const progress: RestoreProgress = {
       phase: from,
       bytesSent: 0,
@@ -41,6 +46,8 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
     void done.then(async () => {
       await steps.flush();
       typedSecrets.delete(id);
+      const row = await store.find(id).catch(() => null);
+      if (row?.state !== "unknown" || !isUnanswered(row)) lateSecrets.delete(id);
     });
   }
 
@@ -56,6 +63,7 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
     saveEnd: jobs.saveEnd,
     assertNotStopping: jobs.assertNotStopping,
     typedSecrets,
+    lateSecrets,
     /** Returns the function that starts a run after its row and first audit entry are committed. */
     createStarter(row: RestoreRecord, secrets: RestoreSecrets): (subject: AuditSubject) => void {
       return (subject) => {

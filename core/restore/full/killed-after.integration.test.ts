@@ -52,28 +52,29 @@ describe("after being killed after the first byte, the datacenter is compared", 
     expect(await fixture.outcomes(row)).toEqual(["intent", "ok"]);
   });
 
-  it("during the upload, which Consul ignores: the data is unchanged", async () => {
+  it("while a proxy holds the rest of the archive: the data is unchanged, but that proves nothing yet", async () => {
     const isThere = await fixture.mark();
     const held = await fixture.proxy.hold({ afterBytes: 500 }, put);
     const id = await fixture.begin();
     await held.reached;
+    await fixture.inPhase(id, "applying");
     await fixture.killAndStartAgain(fixture.release);
     const row = await fixture.ended(id);
-    expect(row).toMatchObject({ state: "failed", verdict: "safety" });
-    expect(row.outcomeText).toMatch(/dc1 still has its previous data\. Nothing was replaced\.$/);
+    expect(row).toMatchObject({ state: "unknown", verdict: "safety", isComparedEachMinute: true });
+    expect(row.outcomeText).toMatch(/but the whole archive was sent, so Consul may still apply it\.$/);
     expect(await isThere()).toBe(true);
-    expect(await fixture.outcomes(row)).toEqual(["intent", "failed"]);
+    expect(await fixture.outcomes(row)).toEqual(["intent", "unknown"]);
   });
 
-  it("during the comparison after a closed connection: it compares again, and nothing was replaced", async () => {
+  it("during the comparison after a closed connection: it compares again", async () => {
     const isThere = await fixture.mark();
     const id = await beginCutOff();
     await fixture.killAndStartAgain(() => fixture.proxy.clear());
     const row = await fixture.ended(id);
-    expect(row).toMatchObject({ state: "failed", verdict: "safety" });
-    expect(row.outcomeText).toMatch(/dc1 still has its previous data\. Nothing was replaced\.$/);
+    expect(row).toMatchObject({ state: "unknown", verdict: "safety", isComparedEachMinute: true });
+    expect(row.outcomeText).toMatch(/but the whole archive was sent, so Consul may still apply it\.$/);
     expect(await isThere()).toBe(true);
-    expect(await fixture.outcomes(row)).toEqual(["intent", "failed"]);
+    expect(await fixture.outcomes(row)).toEqual(["intent", "unknown"]);
   });
 
   it("while it compares after a 200: it compares again before it says success", async () => {

@@ -9,13 +9,14 @@ beforeAll(async () => {
 });
 afterAll(() => fixture?.close());
 
-it("says that nothing was replaced if the agent only got a part of the archive", async () => {
+it("finds the previous data if the agent only got a part of the archive", async () => {
   const hasLaterKey = await fixture.mark();
   const held = await fixture.proxy.hold({ afterBytes: 500 }, put);
   const id = await fixture.begin();
   await held.reached;
+  await fixture.inPhase(id, "applying");
   await fixture.killAndStartAgain(fixture.release);
-  expect(await fixture.ended(id)).toMatchObject({ state: "failed", verdict: "safety" });
+  expect(await fixture.ended(id)).toMatchObject({ state: "unknown", verdict: "safety" });
   expect(await hasLaterKey()).toBe(true);
 });
 

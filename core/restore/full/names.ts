@@ -41,6 +41,8 @@ export const withoutSafetyReasonCharsMin = 10;
 export const preflightValidMs = 30 * 60_000;
 /** How long a restore can be rolled back directly. After that, a preflight must show the changes first. */
 export const rollbackForMs = 24 * 3_600_000;
+/** How long a restore with an unknown outcome protects its snapshots, which further comparisons need. */
+export const unknownHoldsMs = 24 * 3_600_000;
 /** How long a request waits for approval. */
 export const approvalValidMs = 60 * 60_000;
 

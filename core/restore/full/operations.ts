@@ -19,6 +19,7 @@ import {
   writtenAuthMethods,
 } from "./contract.ts";
 import { formatRestoreLabel } from "./label.ts";
+import { toRestoreSecrets } from "./new-row.ts";
 import { createPreflightOperations } from "./preflight-operations.ts";
 import type { PreflightService } from "./preflights.ts";
 import { createRepairOperations } from "./repairs/operations.ts";
@@ -180,9 +181,10 @@ export function createRestoreOperations(
       target: (_, input) => loadRestoreTarget(input.id),
       run: async (context, { id, token, saveToken }) => {
         const saveTokenFor = saveToken ? context.subject : undefined;
+        const secrets = { ...toRestoreSecrets({ tokenAfter: token }), saveTokenFor };
         return startJobAfterCommit(
           context,
-          await restores.prepareRepeatedComparison(id, token, context.tx, saveTokenFor),
+          await restores.prepareRepeatedComparison(id, secrets, context.tx),
         );
       },
     }),

@@ -110,23 +110,19 @@ describe("a comparison finds the outcome if Consul's response doesn't tell it", 
     expect(await fixture.markIn("before-cut")).toBeNull();
   });
 
-  it.each([1, 200, 2_000])("a connection that is cut after %i bytes: not replaced", async (afterBytes) => {
-    await fixture.mark("kept-by-the-cut");
-    await fixture.proxy.use({ kind: "cut-request", when: { afterBytes } }, put);
-    const row = await fixture.restore();
-    expect(row).toMatchObject({ state: "failed", verdict: "safety", consulStatus: null });
-    expect(row.outcomeText).toBe(
-      "Consul's response was lost. Two comparisons show that dc1 still has its previous data. Nothing was replaced.",
-    );
-    expect(await fixture.markIn("kept-by-the-cut")).toBe("after the snapshot");
-  });
-
-  it("a connection closed before any byte was read: not replaced", async () => {
-    await fixture.mark("kept");
-    await fixture.proxy.use({ kind: "cut-request", when: "before-body" }, put);
-    expect(await fixture.restore()).toMatchObject({ state: "failed", verdict: "safety" });
-    expect(await fixture.markIn("kept")).toBe("after the snapshot");
-  });
+  it.each([1, 2_000])(
+    "a connection that is cut after %i bytes of a small archive: unknown",
+    async (afterBytes) => {
+      await fixture.mark("kept-by-the-cut");
+      await fixture.proxy.use({ kind: "cut-request", when: { afterBytes } }, put);
+      const row = await fixture.restore();
+      expect(row).toMatchObject({ state: "unknown", verdict: "safety", consulStatus: null });
+      expect(row.outcomeText).toBe(
+        "Consul's response was lost. dc1 still has its previous data, but the whole archive was sent, so Consul may still apply it.",
+      );
+      expect(await fixture.markIn("kept-by-the-cut")).toBe("after the snapshot");
+    },
+  );
 
   it("the outcome stays unknown until a later comparison succeeds", async () => {
     await fixture.mark("before-silence");

@@ -10,7 +10,7 @@ import type { RestoreJobs } from "./jobs.ts";
 import { type createRestoreRowWriter, toRestoreSecrets } from "./new-row.ts";
 import { wereClusterAddressesReplaced } from "./other-consul.ts";
 import { findComparisonObstacle, findRollbackObstacle } from "./rows.ts";
-import type { RestoreRunDeps } from "./run/deps.ts";
+import type { RestoreRunDeps, RestoreSecrets } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
 import { assertMaySkipSafety, checkMaySkipSafety } from "./without-safety.ts";
 
@@ -150,16 +150,8 @@ export function createRestoreJobPreparer(deps: Deps) {
       return { id: created.id, start: jobs.createStarter(created, toRequestedSecrets(input, by)) };
     },
 
-    /**
-     * Prepares another comparison for a restore whose outcome is unknown.
-     * @param saveTokenFor the request, if it has asked to save `token`.
-     */
-    async prepareRepeatedComparison(
-      id: string,
-      token: string | undefined,
-      tx: Tx,
-      saveTokenFor?: AuditSubject,
-    ): Promise<PreparedJob> {
+    /** Prepares another comparison for a restore whose outcome is unknown. */
+    async prepareRepeatedComparison(id: string, secrets: RestoreSecrets, tx: Tx): Promise<PreparedJob> {
       jobs.assertNotStopping();
       const restore = await loadRecord(id);
       const obstacle = findComparisonObstacle(restore, {
@@ -172,7 +164,6 @@ export function createRestoreJobPreparer(deps: Deps) {
       const data = { state: "interrupted", phase: "comparing", runner: deps.runner } as const;
       if (!(await store.updateIfInState(id, restore.state, data, tx)))
         throw createConflictError("A comparison is already running.");
-      const secrets = { ...toRestoreSecrets({ tokenAfter: token }), saveTokenFor };
       const claimed = { ...restore, ...data };
       const start = (subject: AuditSubject) =>
         jobs.startRestoreJobAtPhase("comparing", { row: claimed, secrets, subject });

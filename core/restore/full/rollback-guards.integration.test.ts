@@ -11,6 +11,7 @@ import {
 } from "#testing/fixtures/approval-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { rollbackInput } from "./contract.ts";
+import { toRestoreSecrets } from "./new-row.ts";
 import { createVerificationSnapshotTaker } from "./run/sides.ts";
 
 type Row = Parameters<typeof restoreRow>[1];
@@ -80,6 +81,7 @@ describe("a rollback without approval", () => {
       "more than a day old",
     ],
     ["is refused if nothing was sent", { firstByteSentAt: null }, "Nothing was sent"],
+    ["is refused if nothing was replaced", { state: "failed" }, "Nothing was replaced"],
     ["is refused before the outcome is known", { state: "interrupted" }, "still running"],
     [
       "is refused if the safety snapshot was skipped",
@@ -132,8 +134,14 @@ describe("a rollback without approval", () => {
       "already started this rollback. See r-2",
     ],
     [
-      "is refused after another restore has failed",
+      "starts after another restore that has replaced nothing",
       () => addRestore({ sendNumber: 2, state: "failed" }, "r-2"),
+      {},
+      null,
+    ],
+    [
+      "is refused after another restore with an unknown outcome",
+      () => addRestore({ sendNumber: 2, state: "unknown" }, "r-2"),
       {},
       "has run since",
     ],
@@ -169,7 +177,7 @@ it("a restore isn't compared after a rollback with an unknown outcome", async ()
   await addRestore(unknown(0));
   await addRestore({ sendNumber: 2, returnOf: "r-1", state: "unknown" }, "r-2");
   const check = fixture.act(user("ada"), ({ tx }) =>
-    fixture.services.restores.prepareRepeatedComparison("r-1", undefined, tx),
+    fixture.services.restores.prepareRepeatedComparison("r-1", toRestoreSecrets({}), tx),
   );
   expect(await refusal(check)).toContain("has run since");
 });

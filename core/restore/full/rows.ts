@@ -20,7 +20,7 @@ import {
   type WithoutSafety,
 } from "./contract.ts";
 import type { CopyRole } from "./copy/role.ts";
-import { rollbackForMs } from "./names.ts";
+import { rollbackForMs, unknownHoldsMs } from "./names.ts";
 import { buildRestoreNextSteps } from "./next-steps.ts";
 import { otherConsulText } from "./other-consul.ts";
 import { findUnacceptedWarnings, type PreflightCheckResult } from "./preflight/check-result.ts";
@@ -29,7 +29,7 @@ import { findNodeRepairSource } from "./preflight/new-servers-checks.ts";
 import type { RestoreProgress } from "./run/deps.ts";
 import { parseRestoreDoubts } from "./run/doubts.ts";
 import { resolveWorkloadAndTokenImpact } from "./run/late-impact.ts";
-import { mayServersDiffer, parseAcceptedWarningNames } from "./run/outcome-text.ts";
+import { mayBeAppliedAfter, mayServersDiffer, parseAcceptedWarningNames } from "./run/outcome-text.ts";
 import { summarizeRemovedRecords } from "./run/removed.ts";
 import { toRestoreStepView } from "./step-titles.ts";
 import type { RestoreEventRecord, RestoreRecord, RestoreSampleRecord, SentLater } from "./store.ts";
@@ -158,6 +158,7 @@ export function toRestoreDetail(
     whyNoReturn,
     returnedBy: parts.returns.map(({ id }) => id),
     canCheckAgain: findComparisonObstacle(row, parts) === null,
+    isComparedEachMinute: isComparedEachMinute(row, parts),
     authMethods: parts.authMethods,
   };
 }
@@ -230,6 +231,16 @@ export function findComparisonObstacle(
   return null;
 }
 
+/** Whether Consul may still apply its archive, and a comparison can show that. */
+export function isComparedEachMinute(row: RestoreRecord, sinceThen: SinceThen): boolean {
+  if (row.state !== "unknown" || !mayBeAppliedAfter(row, row.checkedAt)) return false;
+  if (mayServersDiffer(row) || parseRestoreDoubts(row).hasMetOtherServers) return false;
+  return (
+    computeMsSinceSent(row, sinceThen.nowMs) <= unknownHoldsMs &&
+    findComparisonObstacle(row, sinceThen) === null
+  );
+}
+
 /** Measured from the first byte, so that a later comparison doesn't make a restore look recent. */
 export function computeMsSinceSent({ firstByteSentAt }: RestoreRecord, nowMs: number): number {
   return firstByteSentAt === null ? 0 : Math.abs(nowMs - firstByteSentAt.getTime());
@@ -244,6 +255,8 @@ export function findRollbackObstacle(
   if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so there is nothing to roll back.";
   if (row.state === "running" || row.state === "interrupted" || row.state === "waiting")
     return "The restore is still running.";
+  if (row.state !== "succeeded" && row.state !== "unknown")
+    return "Nothing was replaced, so there is nothing to roll back.";
   if (row.withoutSafetyReason !== null) return "This restore has no safety snapshot.";
   if (safety === null) return "The safety snapshot was deleted.";
   if (safety.state !== "verified") return `The safety snapshot is ${safety.state}.`;

@@ -28,6 +28,8 @@ import { resolveCopyRole } from "./copy/role.ts";
 import { decideTokenPlan } from "./copy/token-plan.ts";
 import { resumeInterruptedRestores } from "./interrupted.ts";
 import { createRestoreJobs } from "./jobs.ts";
+import { createLateRestoreChecks } from "./late-restores.ts";
+import { unknownHoldsMs } from "./names.ts";
 import { createRestoreRowWriter, type NewRestoreRowDeps, toRestoreSecrets } from "./new-row.ts";
 import { wereClusterAddressesReplaced } from "./other-consul.ts";
 import type { PreflightDeps } from "./preflight/deps.ts";
@@ -44,8 +46,6 @@ export type RestoreService = ReturnType<typeof createRestoreService>;
 
 const logLinesMax = 200;
 const expiryCheckEveryMs = 30_000;
-/** How long the safety snapshot is protected if the outcome is unknown. */
-const unknownHoldsMs = 24 * 3_600_000;
 
 /**
  * Manages restores: one at a time per datacenter, with a row before the first byte and a comparison before any outcome.
@@ -54,12 +54,13 @@ export function createRestoreService(deps: RestoreServiceDeps) {
   const { store, snapshots, clusters, preflights, clock, log, runner, db, audit, watchMs, checks } = deps;
   const authMethods = createAuthMethodBackupService(deps);
   const repairs = createRestoreRepairs(deps);
-  const jobs = createRestoreJobs({
+  const runDeps: RestoreRunDeps = {
     ...deps,
     saveAuthMethods: authMethods.saveLiveAuthMethodsIfAtRisk,
     repairs,
     announceRestore: (restore) => endUnusableRequests().finally(() => deps.announceRestore(restore)),
-  });
+  };
+  const jobs = createRestoreJobs(runDeps);
   const newRows = createRestoreRowWriter(deps);
   const approvals = createRestoreApprovals({
     snapshots,
@@ -125,9 +126,12 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     findSafetySnapshot,
     findRepeatedRequest: approvals.findRepeatedRequest,
   });
+  const { prepareRepeatedComparison } = preparer;
+  const lateChecks = createLateRestoreChecks({ ...runDeps, jobs, prepareRepeatedComparison });
 
   return {
     loadRecord,
+    compareUnansweredRestores: lateChecks.compareUnansweredRestores,
     repairs,
 
     async listPage(
@@ -254,11 +258,12 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     start(): void {
       expiry.start();
       repairs.start();
+      lateChecks.start();
     },
 
     async stop(graceMs: number): Promise<void> {
       // First, so that a restore without sent data doesn't start sending while others end.
-      await Promise.all([jobs.stop(graceMs), preflights.stop(), expiry.stop()]);
+      await Promise.all([jobs.stop(graceMs), preflights.stop(), expiry.stop(), lateChecks.stop()]);
       await repairs.stop();
     },
   };

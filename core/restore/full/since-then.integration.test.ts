@@ -1,8 +1,9 @@
+import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { systemClock } from "#core/kernel/time/clock.ts";
-import { hourMs } from "#core/kernel/time/durations.ts";
+import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
-import { readKey, writeKey } from "#testing/consul-http.ts";
+import { askConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -116,13 +117,66 @@ describe("a clock that was set back", () => {
   });
 });
 
+describe("a restore whose whole archive was sent, and that only a gateway has answered", () => {
+  async function restoreUnanswered() {
+    await writeKey(consul.target(), "later", "not in the snapshot");
+    await proxy.use({ kind: "answer-at-once", status: 504, text: "Gateway Time-out" }, put);
+    const row = await restore();
+    await proxy.clear();
+    expect(row).toMatchObject({ state: "unknown", verdict: "safety", isComparedEachMinute: true });
+    return row;
+  }
+  async function compareAfter(minutes: number, id: string) {
+    aheadMs = minutes * minuteMs;
+    await snapkeep.runtime.compareUnansweredRestores();
+    return fixture.ended(id);
+  }
+
+  it("succeeds once Consul has applied it", async () => {
+    const { id, snapshotId } = await restoreUnanswered();
+    await askConsul(consul.target(), "PUT", "/v1/snapshot", readFileSync(snapkeep.archivePath(snapshotId)));
+    const row = await compareAfter(1, id);
+    expect(row).toMatchObject({ state: "succeeded", canReturn: true, isComparedEachMinute: false });
+    expect(row.outcomeText).toMatch(/^A gateway responded with 504, and a new snapshot confirms/);
+    const rows = (await snapkeep.auditRows()).filter(({ targetId }) => targetId === id);
+    expect(rows.filter(({ action }) => action === "restore.check")).toMatchObject([
+      { outcome: "intent" },
+      { outcome: "ok" },
+    ]);
+  });
+
+  it("fails after ten unchanged minutes, and leaves the rollback of the restore before it", async () => {
+    const earlier = await restore();
+    const { id } = await restoreUnanswered();
+    expect(await compareAfter(9, id)).toMatchObject({ state: "unknown", isComparedEachMinute: true });
+    const row = await compareAfter(10, id);
+    expect(row).toMatchObject({ state: "failed", canReturn: false, isComparedEachMinute: false });
+    expect(row.outcomeText).toMatch(
+      /After 10 minutes, dc1 still has its previous data\. Nothing was replaced/,
+    );
+    expect(await refusal(goBack(id))).toMatch(/^conflict: Nothing was replaced/);
+    expect(await fixture.read(earlier.id)).toMatchObject({ canReturn: true });
+  });
+
+  it("doesn't block a retry, whose data doesn't count as its own", async () => {
+    const { id } = await restoreUnanswered();
+    expect(await restore()).toMatchObject({ state: "succeeded" });
+    expect(await compareAfter(1, id)).toMatchObject({ state: "unknown", isComparedEachMinute: false });
+  });
+});
+
 describe("a restore that is compared again", () => {
   it("keeps its age, and an earlier proof stays", async () => {
     await writeKey(consul.target(), "later", "not in the snapshot");
-    await proxy.use({ kind: "cut-request", when: "before-body" }, put);
+    await proxy.use({ kind: "answer-at-once", status: 500, text: "disk is gone" }, put);
     const first = await restore();
     await proxy.clear();
-    expect(first).toMatchObject({ state: "failed", verdict: "safety", canCheckAgain: true, canReturn: true });
+    expect(first).toMatchObject({
+      state: "failed",
+      verdict: "safety",
+      canCheckAgain: true,
+      canReturn: false,
+    });
     aheadMs = 25 * hourMs;
     await writeKey(consul.target(), "later", "written since");
     await writeKey(consul.target(), "kept", "changed since");
@@ -132,9 +186,6 @@ describe("a restore that is compared again", () => {
       state: "failed",
       verdict: "safety",
       finishedAt: first.finishedAt,
-      canReturn: false,
-      whyNoReturn:
-        "This restore is more than a day old. Start a new restore of the safety snapshot to review the impact first.",
     });
     expect(again).toMatchObject({ checkedAt: first.checkedAt, outcomeText: first.outcomeText });
     const rows = (await snapkeep.auditRows()).filter(({ action }) => action === "restore.check");

@@ -10,6 +10,8 @@ export {
   describeFailedComparison,
   describeRestoreProof,
   isProvenUnchanged,
+  isRestoreUnanswered,
+  lateRestoreMs,
   type RestoreProof,
   verdictDataTexts,
 } from "./proof-text.ts";
@@ -19,5 +21,6 @@ export type { RestoreVerdict } from "./verdict.ts";
 export {
   type RestoreVerification,
   type RestoreVerificationInput,
+  takeSnapshotAndCompare,
   verifyRestoredData,
 } from "./verify-restore.ts";

@@ -2,6 +2,7 @@ import { describeExpectedLosses, type IdentityReport } from "#core/engine/archiv
 import { tooLargeHelp } from "#core/engine/consul/index.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { RestoreComparison } from "./compare.ts";
 import type { FailedRestoreComparison } from "./retry-comparison.ts";
 import type { RestoreVerdict } from "./verdict.ts";
@@ -28,7 +29,27 @@ export type RestoreAttempt = {
    * a leader that dies at that moment comes back with data that the others never get.
    */
   mayServersDiffer?: boolean;
+  /**
+   * Only if `isRestoreUnanswered`. `possible`: Consul may still apply the archive. `overdue`: it hasn't for
+   * `lateRestoreMs`.
+   */
+  lateRestore?: "possible" | "overdue" | undefined;
 };
+
+/** How long a proxy may take to pass an archive on, and Consul to apply it. */
+export const lateRestoreMs = 10 * minuteMs;
+
+/** A status above 500 is a gateway's, which has stopped waiting for Consul. */
+const isFromConsul = (status: number | null): boolean => status !== null && status <= 500;
+
+/** Whether the whole archive is on its way without Consul's own response, so that unchanged data proves nothing yet. */
+export const isRestoreUnanswered = (isAllSent: boolean, consulStatus: number | null): boolean =>
+  isAllSent && !isFromConsul(consulStatus);
+
+function describeResponse(status: number | null): string {
+  if (status === null) return "Consul's response was lost";
+  return isFromConsul(status) ? `Consul responded with ${status}` : `A gateway responded with ${status}`;
+}
 
 const isRefusal = (status: number | null): boolean => status !== null && status >= 400 && status < 500;
 
@@ -43,10 +64,10 @@ const differsFromSafetySnapshot = ({ snapshot, safety }: RestoreComparison): boo
 /** Describes what a comparison after a restore proves, in one sentence. */
 export function describeRestoreProof(examination: RestoreComparison, attempt: RestoreAttempt): RestoreProof {
   const { verdict, snapshot: report } = examination;
-  const { datacenter, consulStatus, cutBy, hasSafety } = attempt;
+  const { datacenter, consulStatus, cutBy, hasSafety, lateRestore } = attempt;
   const isAnswered = consulStatus === 200;
   const because = cutBy === null ? "" : ` (${cutBy})`;
-  const answered = `${consulStatus === null ? "Consul's response was lost" : `Consul responded with ${consulStatus}`}${because}`;
+  const answered = `${describeResponse(consulStatus)}${because}`;
   const toUnprovenResult = (text: string): RestoreProof => ({
     end: "unproven",
     text: `${answered}${text} Check the datacenter before you do anything else.`,
@@ -56,10 +77,17 @@ export function describeRestoreProof(examination: RestoreComparison, attempt: Re
       end: "unproven",
       text: `${answered}, and the leader changed after the whole archive was sent. The current leader of ${datacenter} has ${verdictDataTexts[verdict]}, but other servers may have different data. A second restore makes the servers agree.`,
     };
+  if (verdict === "safety" && lateRestore === "possible")
+    return {
+      end: "unproven",
+      text: `${answered}. ${datacenter} still has its previous data, but the whole archive was sent, so Consul may still apply it.`,
+    };
+  const evidence =
+    lateRestore === "overdue" ? `After ${lateRestoreMs / minuteMs} minutes,` : "Two comparisons show that";
   if (isProvenUnchanged(verdict, consulStatus))
     return {
       end: "unchanged",
-      text: `${answered}. Two comparisons show that ${datacenter} still has its previous data. Nothing was replaced.${consulStatus === 413 ? ` ${tooLargeHelp}` : ""}`,
+      text: `${answered}. ${evidence} ${datacenter} still has its previous data. Nothing was replaced.${consulStatus === 413 ? ` ${tooLargeHelp}` : ""}`,
     };
   switch (verdict) {
     case "snapshot":

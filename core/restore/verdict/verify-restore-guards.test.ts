@@ -121,6 +121,13 @@ describe("a second comparison", () => {
       "consul_unreachable",
       [5_000],
     ],
+    [
+      "is left to a caller that compares later",
+      [previous, restored],
+      { ...lost, settleMs: null },
+      "safety",
+      [],
+    ],
     ["isn't needed after a 200", [previous, restored], {}, "safety", []],
     ["isn't needed if the snapshot is there", [restored, previous], lost, "snapshot", []],
     ["doesn't follow a first one that failed", ["not_found", previous], lost, "not_found", []],

@@ -45,8 +45,11 @@ export type RestoreVerificationInput = RestoreComparisonSides & {
    * The unpacked size of the restored state. Consul must apply it, and a datacenter of that size takes longer to read.
    */
   stateBytes: number;
-  /** How long Consul may still be applying a small archive after its response was lost. */
-  settleMs: number;
+  /**
+   * How long Consul may still be applying a small archive without a 200. null: no second comparison, because the caller
+   * compares again later.
+   */
+  settleMs: number | null;
   inProcess?: boolean;
 };
 
@@ -93,6 +96,7 @@ export async function verifyRestoredData(
     });
   const first = await compareWithRetries();
   if ("problem" in first || question.isAnswered || first.verdict === "snapshot") return first;
+  if (question.settleMs === null) return first;
   await deps.onFirstResult?.(first);
   // Consul may have received the whole archive and still be reading it. It would then replace the data a moment later.
   const settleMs = estimateMaxApplyMs(question.settleMs, question.stateBytes);
@@ -110,7 +114,8 @@ export async function verifyRestoredData(
 const fetchPrimaryOrNull = (question: RestoreVerificationInput): Promise<ConsulPrimary | null> =>
   question.readPrimary().catch(nullIfExpected);
 
-async function takeSnapshotAndCompare(
+/** One comparison, without retries. @throws AppError if Consul or an archive can't be read. */
+export async function takeSnapshotAndCompare(
   question: RestoreVerificationInput,
   clock: Clock,
   signal: AbortSignal,

@@ -37,7 +37,7 @@ export type RestoreResultInput = Pick<
   | "canCheckAgain"
   | "mayServersDiffer"
 > &
-  Partial<Pick<RestoreDetail, "isCopy" | "consulStatus">>;
+  Partial<Pick<RestoreDetail, "isCopy" | "consulStatus" | "isComparedEachMinute">>;
 type ResultText = { name: StateName; tone: UiTone; title: string; meaning: string };
 
 /**
@@ -352,6 +352,11 @@ function describeUnknownOutcome(row: RestoreResultInput, times: Times): Sentence
         meaning: `A comparison found all data from the snapshot. Consul didn't confirm the ${chooseRestoreOrRollbackText(row).noun}${row.safetySnapshot === null ? " and there is no safety snapshot" : ""}, so the current data may have been there before.`,
       };
     case "safety":
+      if (row.isComparedEachMinute)
+        return {
+          title: unknownTitle,
+          meaning: `Consul never responded, and may still apply the archive. Snapkeep compares the data each minute. If it stays unchanged for ten minutes, the ${chooseRestoreOrRollbackText(row).noun} has failed. You can try again without waiting.`,
+        };
       return {
         title: unknownTitle,
         meaning: row.canCheckAgain

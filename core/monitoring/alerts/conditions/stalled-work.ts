@@ -17,6 +17,7 @@ const taskTexts: Record<WorkerName, string> = {
   retention: "apply retention rules",
   "archive checks": "check stored archives for damage",
   drills: "start scheduled restore drills",
+  "late restores": "find out whether Consul has applied a restore",
   "open repairs": "check whether restores still need a repair",
   "restore requests": "close expired requests for a restore",
   "audit feed": "send audit entries to your SIEM",

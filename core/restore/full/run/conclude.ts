@@ -1,24 +1,21 @@
-import { readPrimaryIfSecondary, type SendArchiveOutcome } from "#core/engine/consul/index.ts";
+import type { SendArchiveOutcome } from "#core/engine/consul/index.ts";
 import { settleAllThenThrowIfFailed } from "#core/kernel/concurrency/wait-for-all.ts";
-import { nullIfExpected } from "#core/kernel/errors.ts";
-
 import {
   type FailedRestoreComparison,
   isProvenUnchanged,
   type RestoreComparison,
   type RestoreVerification,
-  type RestoreVerificationInput,
   sleepOrThrowOnAbort,
   verdictDataTexts,
   verifyRestoredData,
 } from "#core/restore/verdict/index.ts";
 import type { RestoreSample } from "../contract.ts";
 import type { LateImpact } from "../preflight/late-impact.ts";
-import { readTokenThatTookSnapshot } from "../repairs/previous-token.ts";
 import { toRestoreRow } from "../rows.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { CheckCounter } from "./check-counter.ts";
-import type { RestoreRunDeps, RestoreSecrets, RunningRestore } from "./deps.ts";
+import { buildComparisonInput } from "./comparison-input.ts";
+import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { mergeDoubtsIntoVerdictJson } from "./doubts.ts";
 import { endRestore } from "./end.ts";
 import { readWorkloadAndTokenImpact } from "./late-impact.ts";
@@ -36,7 +33,7 @@ import {
   summarizeRemovedRecords,
 } from "./removed.ts";
 import { repairAndStoreSnapshot } from "./repair.ts";
-import { createSnapshotSide, createVerificationSnapshotTaker, type FreshSnapshots } from "./sides.ts";
+import { createVerificationSnapshotTaker, type FreshSnapshots } from "./sides.ts";
 import { recordTokenStep } from "./token-step.ts";
 import { fetchDatacenterSample } from "./watch.ts";
 
@@ -46,7 +43,7 @@ const skipHealthCheckCount: CheckCounter = async () => null;
 
 /** The second half of a restore, which also runs after a restart: compare, save the outcome, monitor. */
 export function createPostRestoreSteps(deps: RestoreRunDeps) {
-  const { store, snapshots, clusters, clock, log } = deps;
+  const { store, clusters, clock, log } = deps;
   const watch = createMonitoring(deps, recordSample);
 
   /** Compares the datacenter, saves the outcome, and monitors the datacenter if it has the restored data. */
@@ -103,15 +100,8 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
     freshSnapshots: FreshSnapshots,
   ): Promise<{ outcome: SendArchiveOutcome; tokenAfter: string | undefined }> {
     const { row, job, secrets, steps } = restoring;
-    const tokens = getCandidateTokens(secrets);
-    let previous: Promise<string | null> | null = null;
-    const readPreviousTokenOnce = () => (previous ??= readTokenThatTookSnapshot(deps, row));
-    const question = {
-      ...(await buildComparisonInput(row)),
-      fresh: freshSnapshots,
-      tokens,
-      lastToken: readPreviousTokenOnce,
-    };
+    const question = await buildComparisonInput(deps, restoring, freshSnapshots);
+    const { tokens } = question;
     const stepText = "Comparing a new snapshot with the restored one";
     const { result, outcome } = await steps.run("compared", stepText, async (setText) => {
       const { signal } = job;
@@ -131,7 +121,7 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
     });
     const tokenDeps = { store, steps, client: () => clusters.getClient(row.clusterId ?? "") };
     const isPrevious = !("problem" in result) && result.tokenAt === tokens.length;
-    const previousToken = isPrevious ? await readPreviousTokenOnce() : null;
+    const previousToken = isPrevious ? await question.lastToken() : null;
     await recordTokenStep(tokenDeps, { row, secrets, tokens, previousToken }, result).catch(
       (error: unknown) => log.warn({ err: error, restoreId: row.id }, "token status could not be read"),
     );
@@ -139,30 +129,6 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
     if (outcome.state === "succeeded" && compared !== null)
       await repairAndStoreSnapshot(deps, restoring, compared);
     return { outcome, tokenAfter: previousToken ?? secrets.tokenAfter };
-  }
-
-  async function buildComparisonInput(
-    row: RestoreRecord,
-  ): Promise<Omit<RestoreVerificationInput, "fresh" | "tokens">> {
-    // The comparison itself reports a missing snapshot. A database error says nothing about the snapshot.
-    const snapshot = await snapshots.openArchive(row.snapshotId).catch(nullIfExpected);
-    return {
-      readPrimary: async () =>
-        readPrimaryIfSecondary(await clusters.getClient(row.clusterId ?? ""), row.datacenter),
-      sent: createSnapshotSide(deps, row.snapshotId),
-      before: row.safetySnapshotId === null ? null : createSnapshotSide(deps, row.safetySnapshotId),
-      liveIndex: row.liveIndex === null ? null : Number(row.liveIndex),
-      sentIndex: snapshot?.raftIndex ?? null,
-      isAnswered: row.consulStatus === 200,
-      stateBytes: await readStateBytes(row),
-      settleMs: deps.settleMs,
-    };
-  }
-
-  /** The unpacked size, as Consul writes it. For a deleted snapshot, only the archive's size is known. */
-  async function readStateBytes(row: RestoreRecord): Promise<number> {
-    const snapshot = await snapshots.get(row.snapshotId).catch(nullIfExpected);
-    return snapshot?.stateBytes ?? Number(row.bytesTotal);
   }
 
   /** Saved at once, because the second comparison can fail, and Snapkeep can stop before it. */
@@ -193,7 +159,7 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
     if (wasAlreadyProvenUnchanged(row) && !isProof)
       return createStillUnchangedOutcome(row, `has ${verdictDataTexts[verdict]}`);
     const checkedAt = new Date(clock.nowMs());
-    const outcome = toComparedOutcome(row, result);
+    const outcome = toComparedOutcome(row, result, checkedAt);
     const removed = outcome.state === "succeeded" ? removedCounts : {};
     const doubt = { mayServersDiffer: mayServersDiffer(row, result) };
     const verdictJson = JSON.stringify({ snapshot, safety, ...doubt, ...lateImpact, ...removed });
@@ -224,10 +190,4 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
   }
 
   return { verifyEndAndMonitorRestore, watch, recordSample };
-}
-
-/** In the order of use. undefined is the cluster's own token. */
-function getCandidateTokens({ tokenAfter, token }: RestoreSecrets): (string | undefined)[] {
-  const tokens = [tokenAfter, undefined, token];
-  return [...new Set(tokens.filter((candidate, at) => candidate !== undefined || at === 1))];
 }

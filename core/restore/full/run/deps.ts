@@ -33,7 +33,7 @@ export type RestoreRunDeps = {
   answerTimeoutMs: number;
   /** How long a datacenter is monitored after a restore. */
   watchMs: number;
-  /** How long Consul may still apply an archive after its response was lost. */
+  /** How long Consul may still apply an archive after an error. */
   settleMs: number;
   /**
    * Saves the auth methods that a safety snapshot may lack, and returns their names. If that fails, nothing is sent.
@@ -54,6 +54,9 @@ export type RestoreSecrets = {
   /** The same for the request that has asked to save `tokenAfter` as the cluster's token. */
   saveTokenFor?: AuditSubject | undefined;
 };
+
+/** For a restore of an earlier process. */
+export const lostSecrets: RestoreSecrets = { token: undefined, tokenAfter: undefined, areLost: true };
 
 /** The current state of a restore in its process, newer than the row. */
 export type RestoreProgress = {

@@ -4,6 +4,9 @@ import type { RestoreRecord } from "../store.ts";
 import { toComparedOutcome, toFailedRunOutcome, wasAlreadyProvenUnchanged } from "./outcome-text.ts";
 
 const doubted = { verdictJson: JSON.stringify({ mayServersDiffer: true }) };
+const sameLeader = { isMissingOnNewLeader: false };
+const compared = { finishedAt: new Date(0), verdict: "safety" } as const;
+const tenMinutesLater = new Date(600_000);
 
 it.each([
   ["it ended with the data from before", true, {}],
@@ -35,9 +38,14 @@ it.each([
 
 it.each([
   ["a new leader has the previous data", "unknown", {}, {}],
-  ["the leader is the same", "failed", {}, { isMissingOnNewLeader: false }],
+  ["the leader is the same", "unknown", {}, sameLeader],
+  ["only a gateway has responded", "unknown", { consulStatus: 504 }, sameLeader],
+  ["Consul's error has arrived after all", "failed", { consulStatus: 500 }, sameLeader],
+  ["the data has been unchanged for ten minutes", "failed", { finishedAt: new Date(0) }, sameLeader],
+  ["it has been unchanged for less", "unknown", { finishedAt: new Date(1) }, sameLeader],
   ["only a part was sent", "failed", { bytesSent: 9n }, {}],
-  ["the election came after the proof", "failed", { finishedAt: new Date(0), verdict: "safety" }, {}],
+  ["the election came after the proof", "failed", { ...compared, checkedAt: tenMinutesLater }, {}],
+  ["the election came before the proof", "unknown", { ...compared, checkedAt: new Date(0) }, {}],
   [
     "the old leader is back with the restored data",
     "unknown",
@@ -48,7 +56,9 @@ it.each([
   const sent = { bytesSent: 10n, bytesTotal: 10n, consulStatus: null, finishedAt: null, verdictJson: null };
   const examination = { snapshot: identityReport({}), safety: null, isMissingOnNewLeader: true };
   const row = { ...sent, ...rowChange } as RestoreRecord;
-  expect(toComparedOutcome(row, { ...examination, verdict: "safety", ...change }).state).toBe(state);
+  expect(
+    toComparedOutcome(row, { ...examination, verdict: "safety", ...change }, tenMinutesLater).state,
+  ).toBe(state);
 });
 
 it.each([
@@ -64,5 +74,5 @@ it.each([
 ] as const)("with the status %s and %s, a restore is %s", (consulStatus, _, state, verdict, safety) => {
   const row = { consulStatus, safetySnapshotId: safety && "s-1", verdictJson: null } as RestoreRecord;
   const examination = { verdict, snapshot: identityReport(), safety: safety && identityReport(safety) };
-  expect(toComparedOutcome(row, examination).state).toBe(state);
+  expect(toComparedOutcome(row, examination, tenMinutesLater).state).toBe(state);
 });

@@ -8,6 +8,8 @@ import {
   describeRestoreProof,
   type FailedRestoreComparison,
   isProvenUnchanged,
+  isRestoreUnanswered,
+  lateRestoreMs,
   type RestoreComparison,
   type RestoreProof,
 } from "#core/restore/verdict/index.ts";
@@ -61,16 +63,32 @@ const statesByProof: Record<RestoreProof["end"], SendArchiveOutcome["state"]> = 
   unproven: "unknown",
 };
 
+export const isUnanswered = ({ bytesSent, bytesTotal, consulStatus }: RestoreRecord): boolean =>
+  isRestoreUnanswered(bytesSent >= bytesTotal, consulStatus);
+
+/** Whether Consul could still apply the archive after a comparison at this time. */
+export function mayBeAppliedAfter(row: RestoreRecord, checkedAt: Date | null): boolean {
+  if (!isUnanswered(row)) return false;
+  if (row.finishedAt === null || checkedAt === null) return true;
+  return checkedAt.getTime() - row.finishedAt.getTime() < lateRestoreMs;
+}
+
 /** The outcome according to the comparison. */
-export function toComparedOutcome(row: RestoreRecord, examination: RestoreComparison): SendArchiveOutcome {
+export function toComparedOutcome(
+  row: RestoreRecord,
+  examination: RestoreComparison,
+  checkedAt: Date,
+): SendArchiveOutcome {
   const { datacenter, consulStatus, cutBy, safetySnapshotId } = row;
   const hasSafety = safetySnapshotId !== null;
+  const lateRestore = mayBeAppliedAfter(row, checkedAt) ? "possible" : "overdue";
   const { end, text } = describeRestoreProof(examination, {
     datacenter,
     consulStatus,
     cutBy,
     hasSafety,
     mayServersDiffer: mayServersDiffer(row, examination),
+    lateRestore: isUnanswered(row) ? lateRestore : undefined,
   });
   return { state: statesByProof[end], text, consulStatus };
 }
@@ -78,7 +96,8 @@ export function toComparedOutcome(row: RestoreRecord, examination: RestoreCompar
 /** Whether an earlier comparison has proven that nothing was replaced. */
 export function wasAlreadyProvenUnchanged(row: RestoreRecord): boolean {
   const { finishedAt, verdict, consulStatus } = row;
-  return finishedAt !== null && isProvenUnchanged(verdict, consulStatus) && !mayServersDiffer(row);
+  if (finishedAt === null || mayBeAppliedAfter(row, row.checkedAt)) return false;
+  return isProvenUnchanged(verdict, consulStatus) && !mayServersDiffer(row);
 }
 
 /**

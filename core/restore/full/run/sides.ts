@@ -44,9 +44,9 @@ export type FreshSnapshots = ReturnType<typeof createVerificationSnapshotTaker>;
 export function createVerificationSnapshotTaker(
   deps: SameServersDeps & Pick<RestoreRunDeps, "checks" | "log">,
   row: RestoreRecord,
+  id = `check-${row.id}`,
 ) {
   const { clusters, snapshots, checks, log } = deps;
-  const id = `check-${row.id}`;
   let last: ComparedSnapshot | null = null;
 
   async function discard(): Promise<void> {

@@ -23,7 +23,7 @@ export function RollbackOffer({ row }: { row: RestoreDetail }) {
   const dialog = useDialog<string>();
   const safety = row.safetySnapshot;
   const mayHaveReplaced = row.state === "succeeded" || row.state === "unknown";
-  if (safety === null || !(row.canReturn || mayHaveReplaced)) return null;
+  if (safety === null || !mayHaveReplaced) return null;
   const rollbackId = row.returnedBy.at(-1);
   return (
     <>
