@@ -20,5 +20,6 @@ export const writeAuthMethods = createServerAction("restores.writeAuthMethods");
 export const planNodeRepair = createServerAction("restores.planNodeRepair");
 export const repairNodes = createServerAction("restores.repairNodes");
 export const restorePreviousToken = createServerAction("restores.usePreviousToken");
+export const checkRollbackTokens = createServerAction("restores.checkRollbackTokens");
 export const returnToSafety = createServerAction("restores.returnToSafety");
 export const dismissRepairs = createServerAction("restores.dismissRepairs");

@@ -25,6 +25,7 @@ export {
   type WriteTarget,
 } from "./acl/primary.ts";
 export { type ListedResource, readFullyReadableResources } from "./acl/readable-resources.ts";
+export { readLiveTokenIds } from "./acl/token-list.ts";
 export { type ConsulClient, createConsulClient } from "./client.ts";
 export type { ConsulSnapshotResponse } from "./client-types.ts";
 export { fetchRespondingAgents } from "./cluster/agents.ts";

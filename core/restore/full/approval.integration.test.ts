@@ -282,7 +282,12 @@ describe("if a cluster's restores need an approval", () => {
     expect([(await read(id)).isRolledBack, (await read(first)).isRolledBack]).toEqual([false, true]);
     const other = await request();
     await approve(other, bob);
-    await ended(other);
+    const { finishedAt } = await ended(other);
+    await snapkeep.execute("restores.finishWatch", { id: other });
+    expect(await read(other)).toMatchObject({
+      canReturn: true,
+      returnUntil: new Date(Date.parse(finishedAt ?? "") + 600_000).toISOString(),
+    });
     aheadMs = 3_600_000;
     // The page says so before its form.
     expect(await snapkeep.execute("restores.get", { id: other })).toMatchObject({
@@ -290,7 +295,7 @@ describe("if a cluster's restores need an approval", () => {
       whyNoReturn: expect.stringContaining("require approval"),
     });
     expect(await refusal(snapkeep.execute("restores.returnToSafety", { ...back, id: other }, ada))).toMatch(
-      /^conflict: Monitoring has ended, and restores in this cluster require approval\./,
+      /^conflict: The time for a direct rollback is over, and restores in this cluster require approval\./,
     );
   });
 });

@@ -12,7 +12,7 @@ import {
   restoreSteps,
   withoutSafetyReasonCharsMin,
 } from "./names.ts";
-import { oneTimeToken, snapshotAndTarget, withoutSafety } from "./preflight-contract.ts";
+import { oneTimeToken, preflightCheckView, snapshotAndTarget, withoutSafety } from "./preflight-contract.ts";
 
 export * from "./choice/contract.ts";
 export * from "./names.ts";
@@ -77,6 +77,13 @@ export const checkAgainInput = restoreRef.extend({
 });
 /** A rollback: restores the safety snapshot of a restore into the same datacenter. */
 export const rollbackInput = restoreRef.extend({
+  accepted: z
+    .array(z.enum(preflightNames))
+    .max(preflightNames.length)
+    .describe(
+      "Needs deleted_tokens if the rollback makes a token valid again that was deleted after the restore.",
+    )
+    .default([]),
   confirmDatacenter: z.string().trim().max(1_000),
   reason,
   withoutSafetyReason,
@@ -92,6 +99,12 @@ export const rollbackInput = restoreRef.extend({
     .default(false),
 });
 export type RollbackInput = z.input<typeof rollbackInput>;
+export const checkRollbackTokensInput = restoreRef.extend({ token: oneTimeToken });
+export const rollbackTokenCheck = z.object({
+  warning: preflightCheckView.nullable().describe("The warning that the rollback has to accept."),
+  problem: z.string().nullable().describe("Why the tokens are unknown. That doesn't stop the rollback."),
+});
+export type RollbackTokenCheck = z.infer<typeof rollbackTokenCheck>;
 
 /** Writes back the auth methods that were saved with the safety snapshot. */
 export const writeAuthMethodsInput = restoreRef.extend({ token: oneTimeToken });
@@ -325,6 +338,7 @@ export const restoreDetail = restoreRow.extend({
   /** The snapshot is from another connected datacenter. */
   isCopy: z.boolean(),
   canReturn: z.boolean(),
+  returnUntil: z.string().nullable().describe("The deadline of the rollback. null unless canReturn is true."),
   /** The reason for the disabled button. */
   whyNoReturn: z.string().nullable(),
   /** Restores that rolled back this one. */

@@ -8,12 +8,14 @@ import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import {
   authMethodsCheck,
   checkAgainInput,
+  checkRollbackTokensInput,
   declineRestoreInput,
   restoreDetail,
   restoreListInput,
   restorePage,
   restoreRef,
   rollbackInput,
+  rollbackTokenCheck,
   startRestoreInput,
   writeAuthMethodsInput,
   writtenAuthMethods,
@@ -166,10 +168,28 @@ export function createRestoreOperations(
       audit: "long-act",
       auditAction: "restore.run",
       target: (_, input) => loadRollbackTarget(input.id),
-      before: restores.assertTokenAfterRollback,
+      before: async (input) => {
+        await restores.assertTokenAfterRollback(input);
+        await restores.assertRevokedTokensAccepted(input);
+      },
       reason: (input) => input.reason,
       run: async (context, input) =>
         startJobAfterCommit(context, await restores.prepareRollback(input, toRequester(context), context.tx)),
+    }),
+    "restores.checkRollbackTokens": defineOperation({
+      api: [
+        "POST /restores/{id}/return/check",
+        "Check whether a rollback would make deleted ACL tokens valid again",
+      ],
+      uses: "answer",
+      input: checkRollbackTokensInput,
+      output: rollbackTokenCheck,
+      permission: "restore.run",
+      audit: "none",
+      auditAction: "restore.get",
+      seenWith: "restore.read",
+      target: (_, input) => loadRestoreTarget(input.id),
+      run: (_, input) => restores.checkRollbackTokens(input.id, input.token),
     }),
     "restores.checkAgain": defineOperation({
       api: ["POST /restores/{id}/check", "Compare the datacenter with the snapshot again", { status: 202 }],

@@ -1,7 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Origin } from "#core/inspect/origin/contract.ts";
-import { AppError, createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
+import { createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
@@ -10,9 +10,9 @@ import {
   preflightValidMs,
   type WithoutSafety,
 } from "./contract.ts";
-import { findStoppingWarnings } from "./preflight/acceptance.ts";
+import { createMissingAcceptanceError, findStoppingWarnings } from "./preflight/acceptance.ts";
 import type { PreflightCheckResult } from "./preflight/check-result.ts";
-import { formatWarningWithName, parsePreflightChecks, wasAccepted } from "./preflight/check-result.ts";
+import { parsePreflightChecks, wasAccepted } from "./preflight/check-result.ts";
 import type { PreflightContext, PreflightTarget } from "./preflight/deps.ts";
 import { parsePreflightImpact } from "./preflight/impact.ts";
 import { findOriginInChecks } from "./preflight/origin-check.ts";
@@ -125,12 +125,7 @@ export function createPreflightBinding(deps: {
         isTargetEmpty: parsePreflightImpact(preflight)?.isTargetEmpty === true,
         hasTokenAfter: Boolean(request.tokenAfter),
       });
-      if (missing.length > 0)
-        throw new AppError({
-          code: "invalid_input",
-          field: "accepted",
-          userMessage: `Accept the warnings first. Missing: ${missing.map(formatWarningWithName).join("; ")}. Add these names to "accepted".`,
-        });
+      if (missing.length > 0) throw createMissingAcceptanceError(missing);
       const accepted = warnings.map(({ name }) => name).filter((name) => request.accepted.includes(name));
       const withoutSafety = await checkMaySkipSafety(deps, preflight, lines);
       return { liveIndex: preflight.liveIndex, accepted, withoutSafety, origin: findOriginInChecks(lines) };

@@ -9,7 +9,7 @@ import { approvalValidMs, type rollbackInput, type startRestoreInput } from "./c
 import type { RestoreJobs } from "./jobs.ts";
 import { type createRestoreRowWriter, toRestoreSecrets } from "./new-row.ts";
 import { wereClusterAddressesReplaced } from "./other-consul.ts";
-import { findComparisonObstacle, findRollbackObstacle } from "./rows.ts";
+import { findComparisonObstacle, findRollbackObstacle, type RollbackLimits } from "./rows.ts";
 import type { RestoreRunDeps, RestoreSecrets } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
 import { assertMaySkipSafety, checkMaySkipSafety } from "./without-safety.ts";
@@ -82,14 +82,16 @@ export function createRestoreJobPreparer(deps: Deps) {
     return { id: created.id, start: jobs.createStarter(created, secrets) };
   }
 
-  /** The approval of a restore covers its rollback during the monitoring, and for as long if the outcome is unknown. */
-  async function isRollbackApprovalNeeded(restore: RestoreRecord): Promise<boolean> {
-    const isWatched = restore.phase === "watching" && (restore.watchUntil?.getTime() ?? 0) > clock.nowMs();
-    const sinceEndMs = Math.abs(clock.nowMs() - (restore.finishedAt?.getTime() ?? 0));
-    const isOpen = restore.state === "unknown" && sinceEndMs <= deps.watchMs;
-    if (isWatched || isOpen) return false;
+  /** What decides whether a restore can still be rolled back. */
+  async function readRollbackLimits(restore: RestoreRecord, tx?: Tx): Promise<RollbackLimits> {
     // A restore outlives its cluster.
-    return (await needsApproval(restore.clusterId ?? "").catch(nullIfNotFound)) === true;
+    const hasApprovals = (await needsApproval(restore.clusterId ?? "").catch(nullIfNotFound)) === true;
+    return {
+      sentLater: await store.findLaterRestoreKind(restore, tx),
+      isOtherConsul: await wereClusterAddressesReplaced(clusters, restore),
+      approvedForMs: hasApprovals ? deps.watchMs : null,
+      nowMs: clock.nowMs(),
+    };
   }
 
   return {
@@ -99,7 +101,7 @@ export function createRestoreJobPreparer(deps: Deps) {
     request: (input: z.output<typeof startRestoreInput>, by: Requester, tx: Tx) =>
       prepareRestoreOrRequest(input, by, true, tx),
 
-    isRollbackApprovalNeeded,
+    readRollbackLimits,
 
     /** A rollback: restores the safety snapshot of a restore into the same datacenter. */
     async prepareRollback(
@@ -117,13 +119,8 @@ export function createRestoreJobPreparer(deps: Deps) {
         throw createConflictError(
           `${started.byName} has already started this rollback. See ${started.id} for its result.`,
         );
-      const parts = {
-        sentLater: await store.findLaterRestoreKind(restore, tx),
-        isOtherConsul: await wereClusterAddressesReplaced(clusters, restore),
-        needsApproval: await isRollbackApprovalNeeded(restore),
-        nowMs: clock.nowMs(),
-      };
-      const obstacle = findRollbackObstacle(restore, await findSafetySnapshot(restore), parts);
+      const limits = await readRollbackLimits(restore, tx);
+      const obstacle = findRollbackObstacle(restore, await findSafetySnapshot(restore), limits);
       if (obstacle !== null || safetySnapshotId === null || clusterId === null)
         throw createConflictError(obstacle ?? "This restore can't be rolled back.");
       await newRows.assertNoOtherWriter(clusterId, datacenter, tx);
@@ -137,7 +134,7 @@ export function createRestoreJobPreparer(deps: Deps) {
           reason,
           withoutSafetyReason,
           preflightId: null,
-          accepted: [],
+          accepted: input.accepted.filter((name) => name === "deleted_tokens"),
           liveIndex: null,
           origin: { kind: "same", source: null },
           returnOf: restore.id,

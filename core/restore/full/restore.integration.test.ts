@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { createToken } from "#testing/consul/consul-token.ts";
-import { callConsul, writeKey } from "#testing/consul-http.ts";
+import { askConsul, callConsul, writeKey } from "#testing/consul-http.ts";
 import { openRestoreFixture, type RestoreFixture } from "#testing/fixtures/restore-fixture.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { refusal } from "#testing/refusal.ts";
@@ -339,6 +339,61 @@ describe("the rollback", () => {
     for (const [target] of await restores(first.snapshotId)) expect(target).toContain(first.snapshotId);
     // The rollback took its own safety snapshot, so it can be rolled back, too.
     expect(second.canReturn).toBe(true);
+  });
+
+  describe("of a restore that has removed a token", () => {
+    const dc1 = () => fixture.consul.primary.target();
+    const createAccessor = async (Description: string) =>
+      (await callConsul<{ AccessorID: string }>(dc1(), "PUT", "/v1/acl/token", { Description })).AccessorID;
+    const exists = async (id: string) =>
+      (await askConsul(dc1(), "GET", `/v1/acl/token/${id}`)).status === 200;
+    const rollBack = (id: string, accepted: "deleted_tokens"[] = []) =>
+      fixture
+        .snapkeep()
+        .execute("restores.returnToSafety", { id, confirmDatacenter: "dc1", reason: "back", accepted });
+    async function restoreAndRevoke(isRevoked: boolean) {
+      const leaked = await createAccessor("leaked");
+      const { id: snapshotId } = await fixture.snapkeep().takeIndexed();
+      const removed = await createAccessor("removed");
+      const { id } = await fixture.restore({ snapshotId });
+      if (isRevoked) await callConsul(dc1(), "DELETE", `/v1/acl/token/${leaked}`);
+      return { id, leaked, removed };
+    }
+    const tokenList = { method: "GET", path: "/v1/acl/tokens" };
+    const unreadable = { kind: "answer-at-once", status: 500, text: "not now" } as const;
+
+    it("needs no name to bring that token back", async () => {
+      const { id, removed } = await restoreAndRevoke(false);
+      expect(await fixture.ended((await rollBack(id)).id)).toMatchObject({ state: "succeeded" });
+      expect(await exists(removed)).toBe(true);
+    });
+
+    it("needs deleted_tokens for a token that was revoked afterwards", async () => {
+      const { id, leaked } = await restoreAndRevoke(true);
+      const { warning } = await fixture.snapkeep().execute("restores.checkRollbackTokens", { id });
+      expect(warning).toMatchObject({
+        title: expect.stringContaining(" 1 "),
+        detail: expect.stringContaining("leaked"),
+      });
+      expect(await refusal(rollBack(id))).toMatch(/^invalid_input: .*"deleted_tokens"/);
+      // Only the check right before the rollback sees the token.
+      await fixture.proxy.use(unreadable, { ...tokenList, times: 1 });
+      expect(await fixture.ended((await rollBack(id)).id)).toMatchObject({ state: "failed", bytesSent: 0 });
+      expect(await exists(leaked)).toBe(false);
+      const rollback = await fixture.ended((await rollBack(id, ["deleted_tokens"])).id);
+      expect(rollback).toMatchObject({ state: "succeeded", accepted: ["deleted_tokens"] });
+      expect(await exists(leaked)).toBe(true);
+    });
+
+    it("goes on if the live tokens can't be read, and says so", async () => {
+      const { id } = await restoreAndRevoke(true);
+      await fixture.proxy.use(unreadable, tokenList);
+      const { state, steps } = await fixture.ended((await rollBack(id)).id);
+      expect([state, steps[0]?.text]).toEqual([
+        "succeeded",
+        expect.stringMatching(/^Could not read the ACL tokens/),
+      ]);
+    });
   });
 });
 

@@ -16,7 +16,11 @@ import { createVerificationSnapshotTaker } from "./run/sides.ts";
 
 type Row = Parameters<typeof restoreRow>[1];
 const watchMs = 10 * minuteMs;
-const watched = (untilMs = 1): Row => ({ phase: "watching", watchUntil: at(untilMs) });
+const watched = (untilMs = 1): Row => ({
+  phase: "watching",
+  watchUntil: at(untilMs),
+  finishedAt: at(untilMs - watchMs),
+});
 const unknown = (endMs: number): Row => ({ state: "unknown", finishedAt: at(endMs) });
 
 let fixture: ApprovalFixture;
@@ -58,12 +62,8 @@ async function expectRollback(refused: string | null, more: object = {}): Promis
 describe("a rollback without approval", () => {
   it.each<[string, Row, string | null]>([
     ["starts during the monitoring", watched(), null],
-    ["is refused once its time is over", watched(0), "require approval"],
-    [
-      "is refused if the monitoring was ended early",
-      { watchUntil: at(1), finishedAt: at(0) },
-      "require approval",
-    ],
+    ["is refused once its time is over", watched(-1), "require approval"],
+    ["starts although the monitoring was ended early", { ...watched(), phase: "done" }, null],
     ["starts for as long after an unknown outcome", unknown(-watchMs), null],
     ["is refused later", unknown(-watchMs - 1), "require approval"],
     ["is refused if the clock was set back further", unknown(watchMs + 1), "require approval"],

@@ -77,34 +77,40 @@ export function toRestoreRow(
   });
 }
 
-export type RestoreDetailParts = RowParts & {
-  steps: readonly RestoreEventRecord[];
-  log: { lines: readonly RestoreEventRecord[]; total: number };
-  samples: readonly RestoreSampleRecord[];
-  safety: SnapshotDetail | null;
-  returns: readonly { id: string }[];
+type SinceThen = {
   sentLater: SentLater;
   /** The cluster no longer has the addresses of this restore. */
   isOtherConsul: boolean;
-  /** The restore's approval no longer covers its rollback. */
-  needsApproval: boolean;
-  withoutSafety: WithoutSafety;
-  authMethods: SavedAuthMethods | null;
-  /** The checks of its preflight. */
-  lines: readonly PreflightCheckResult[];
-  /** For a rollback, those of the restore that it undoes. The same tokens, certificates and locks change again. */
-  undoneLines: readonly PreflightCheckResult[] | null;
-  /** For a rollback, whether its snapshot has Vault's storage. null: unknown, or another restore. */
-  hasVault: boolean | null;
-  copyRole: CopyRole;
-  /** The scope of the snapshot while the restore waits for approval, and otherwise null. */
-  requestSource: Scope | null;
-  /** Who has declined or withdrawn its request. */
-  enderName: string | null;
-  tokenPlan: RestoreDetail["tokenPlan"];
-  openRepairs: RestoreDetail["openRepairs"];
   nowMs: number;
 };
+export type RollbackLimits = SinceThen & {
+  /** How long after its end the approval of a restore covers its rollback. null: the cluster requires no approval. */
+  approvedForMs: number | null;
+};
+
+export type RestoreDetailParts = RowParts &
+  RollbackLimits & {
+    steps: readonly RestoreEventRecord[];
+    log: { lines: readonly RestoreEventRecord[]; total: number };
+    samples: readonly RestoreSampleRecord[];
+    safety: SnapshotDetail | null;
+    returns: readonly { id: string }[];
+    withoutSafety: WithoutSafety;
+    authMethods: SavedAuthMethods | null;
+    /** The checks of its preflight. */
+    lines: readonly PreflightCheckResult[];
+    /** For a rollback, those of the restore that it undoes. The same tokens, certificates and locks change again. */
+    undoneLines: readonly PreflightCheckResult[] | null;
+    /** For a rollback, whether its snapshot has Vault's storage. null: unknown, or another restore. */
+    hasVault: boolean | null;
+    copyRole: CopyRole;
+    /** The scope of the snapshot while the restore waits for approval, and otherwise null. */
+    requestSource: Scope | null;
+    /** Who has declined or withdrawn its request. */
+    enderName: string | null;
+    tokenPlan: RestoreDetail["tokenPlan"];
+    openRepairs: RestoreDetail["openRepairs"];
+  };
 
 export function toRestoreDetail(
   row: RestoreRecord,
@@ -155,6 +161,7 @@ export function toRestoreDetail(
     ),
     isCopy: isCopyOrigin(parseRestoreOrigin(row)),
     canReturn: whyNoReturn === null,
+    returnUntil: whyNoReturn === null ? computeRollbackDeadline(row, parts) : null,
     whyNoReturn,
     returnedBy: parts.returns.map(({ id }) => id),
     canCheckAgain: findComparisonObstacle(row, parts) === null,
@@ -210,8 +217,6 @@ function toSafetySnapshotView(safety: SnapshotDetail | null): RestoreDetail["saf
   return { id, takenAt, archiveBytes, raftIndex, pinned, state };
 }
 
-type SinceThen = Pick<RestoreDetailParts, "sentLater" | "isOtherConsul" | "nowMs">;
-
 /** After this time, later changes hide the effects of a restore. */
 const checkForMs = 7 * 24 * 3_600_000;
 
@@ -250,7 +255,7 @@ export function computeMsSinceSent({ firstByteSentAt }: RestoreRecord, nowMs: nu
 export function findRollbackObstacle(
   row: RestoreRecord,
   safety: SnapshotDetail | null,
-  { sentLater, isOtherConsul, needsApproval, nowMs }: SinceThen & Pick<RestoreDetailParts, "needsApproval">,
+  { sentLater, isOtherConsul, approvedForMs, nowMs }: RollbackLimits,
 ): string | null {
   if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so there is nothing to roll back.";
   if (row.state === "running" || row.state === "interrupted" || row.state === "waiting")
@@ -266,10 +271,19 @@ export function findRollbackObstacle(
     return "Another restore has run since then. Start a new restore of the safety snapshot to review the impact first.";
   if (isOtherConsul)
     return `${otherConsulText}. Start a new restore of the safety snapshot to review the impact first.`;
-  if (needsApproval)
-    return "Monitoring has ended, and restores in this cluster require approval. Request a restore of the safety snapshot.";
+  if (approvedForMs !== null && Math.abs(nowMs - (row.finishedAt?.getTime() ?? 0)) > approvedForMs)
+    return "The time for a direct rollback is over, and restores in this cluster require approval. Request a restore of the safety snapshot.";
   if (computeMsSinceSent(row, nowMs) <= rollbackForMs) return null;
   return "This restore is more than a day old. Start a new restore of the safety snapshot to review the impact first.";
+}
+
+function computeRollbackDeadline(
+  { firstByteSentAt, finishedAt }: RestoreRecord,
+  { approvedForMs }: RollbackLimits,
+): string {
+  const dayEndMs = (firstByteSentAt?.getTime() ?? 0) + rollbackForMs;
+  const approvalEndMs = approvedForMs === null ? dayEndMs : (finishedAt?.getTime() ?? 0) + approvedForMs;
+  return new Date(Math.min(dayEndMs, approvalEndMs)).toISOString();
 }
 
 function toApprovalState({ state, approvedAt, startedAt, finishedAt }: RestoreRecord, expiresAt: Date) {

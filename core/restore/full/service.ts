@@ -20,6 +20,7 @@ import type {
   AuthMethodsCheck,
   RestoreDetail,
   RestorePage,
+  RollbackTokenCheck,
   restoreListInput,
   rollbackInput,
   WrittenAuthMethods,
@@ -31,11 +32,12 @@ import { createRestoreJobs } from "./jobs.ts";
 import { createLateRestoreChecks } from "./late-restores.ts";
 import { unknownHoldsMs } from "./names.ts";
 import { createRestoreRowWriter, type NewRestoreRowDeps, toRestoreSecrets } from "./new-row.ts";
-import { wereClusterAddressesReplaced } from "./other-consul.ts";
+import { createMissingAcceptanceError } from "./preflight/acceptance.ts";
 import type { PreflightDeps } from "./preflight/deps.ts";
 import { createRestoreJobPreparer } from "./preparations.ts";
 import { createRestoreRepairs } from "./repairs/service.ts";
-import { toRestoreDetail, toRestoreRow } from "./rows.ts";
+import { checkRollbackTokens } from "./rollback-tokens.ts";
+import { findRollbackObstacle, toRestoreDetail, toRestoreRow } from "./rows.ts";
 import type { RestoreRunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
 import { checkMaySkipSafety } from "./without-safety.ts";
@@ -113,7 +115,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     restore.returnOf === null ? restore : loadOriginalRestore(await loadRecord(restore.returnOf));
   const findSafetySnapshot = async ({ safetySnapshotId }: RestoreRecord) =>
     safetySnapshotId === null ? null : snapshots.get(safetySnapshotId).catch(nullIfExpected);
-  const { isRollbackApprovalNeeded, ...preparer } = createRestoreJobPreparer({
+  const { readRollbackLimits, ...preparer } = createRestoreJobPreparer({
     snapshots,
     clusters,
     store,
@@ -177,9 +179,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         samples: await store.listSamples(id),
         safety: await findSafetySnapshot(restore),
         returns: await store.listRollbacks(id),
-        sentLater: await store.findLaterRestoreKind(restore),
-        isOtherConsul: await wereClusterAddressesReplaced(clusters, restore),
-        needsApproval: await isRollbackApprovalNeeded(restore),
+        ...(await readRollbackLimits(restore)),
         withoutSafety: await checkMaySkipSafety(deps, restore, []),
         authMethods: await authMethods.readSaved(restore),
         lines,
@@ -193,7 +193,6 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         enderName: await approvals.readEnderName(restore),
         tokenPlan: cluster && decideTokenPlan({ cluster, lines, secrets: jobs.typedSecrets.get(id) }),
         openRepairs: await repairs.readOpenRepairs(restore),
-        nowMs: clock.nowMs(),
       };
       return toRestoreDetail(restore, jobs.get(id)?.progress ?? null, parts, viewer);
     },
@@ -206,6 +205,17 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       if (!tokenAfter || safety?.state !== "verified") return;
       const { inSnapshot, text } = await preflights.checkTokenInSnapshot(safety.id, tokenAfter);
       if (!inSnapshot) throw new AppError({ code: "invalid_input", field: "tokenAfter", userMessage: text });
+    },
+    checkRollbackTokens: async (id: string, token: string | undefined): Promise<RollbackTokenCheck> =>
+      checkRollbackTokens(deps, await loadRecord(id), toRestoreSecrets({ token }).token),
+    /** Asks Consul, so it can't run in a transaction. The rollback itself reports any other obstacle. */
+    async assertRevokedTokensAccepted(input: z.output<typeof rollbackInput>): Promise<void> {
+      if (input.accepted.includes("deleted_tokens")) return;
+      const restore = await loadRecord(input.id);
+      const safety = await findSafetySnapshot(restore);
+      if (findRollbackObstacle(restore, safety, await readRollbackLimits(restore)) !== null) return;
+      const { warning } = await checkRollbackTokens(deps, restore, toRestoreSecrets(input).token);
+      if (warning !== null) throw createMissingAcceptanceError([warning]);
     },
     ...preparer,
 

@@ -1,5 +1,6 @@
+import { AppError } from "#core/kernel/errors.ts";
 import { isRoutineWarning } from "#core/restore/verdict/index.ts";
-import type { PreflightCheckResult } from "./check-result.ts";
+import { formatWarningWithName, type PreflightCheckResult } from "./check-result.ts";
 
 export type WarningAcceptance = {
   accepted: readonly string[];
@@ -25,3 +26,10 @@ export function findStoppingWarnings(
     (line) => line.result !== "pass" && !accepted.includes(line.name) && (isStrict || !isRoutine(line)),
   );
 }
+
+export const createMissingAcceptanceError = (missing: readonly PreflightCheckResult[]): AppError =>
+  new AppError({
+    code: "invalid_input",
+    field: "accepted",
+    userMessage: `Accept the warnings first. Missing: ${missing.map(formatWarningWithName).join("; ")}. Add these names to "accepted".`,
+  });

@@ -1,8 +1,10 @@
 import { AppError } from "#core/kernel/errors.ts";
 import type { PreflightCheckView } from "../contract.ts";
 import type { PreflightTarget } from "../preflight/deps.ts";
+import { checkRollbackTokens } from "../rollback-tokens.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
+import { parseAcceptedWarningNames } from "./outcome-text.ts";
 
 const toTarget = ({ snapshotId, clusterId, datacenter }: RestoreRecord): PreflightTarget => ({
   snapshotId,
@@ -26,15 +28,24 @@ function assertNoNewProblems({ returnOf }: RestoreRecord, newProblems: readonly 
 
 /** Repeats the quick checks, which compare no data. @throws AppError `conflict` with what is new. */
 export async function assertQuickChecksPass(
-  { preflights }: Pick<RestoreRunDeps, "preflights">,
+  deps: RestoreRunDeps,
   { row, secrets, steps }: RunningRestore,
 ): Promise<void> {
+  const { preflights, store } = deps;
   await steps.run("preflight", "Checking the leader, servers, token and disk space", async (setText) => {
     assertNoNewProblems(
       row,
       await preflights.recheckForNewProblems(toTarget(row), getPreflightId(row), secrets.token),
     );
-    setText("No new problems with the leader, servers, token or disk space. This step doesn't compare data");
+    const undoneRestore = row.returnOf === null ? null : await store.find(row.returnOf);
+    const tokenCheck = undoneRestore && (await checkRollbackTokens(deps, undoneRestore, secrets.token));
+    if (tokenCheck?.warning && !parseAcceptedWarningNames(row).includes("deleted_tokens"))
+      assertNoNewProblems(row, [tokenCheck.warning]);
+    if (tokenCheck?.problem) await steps.log(tokenCheck.problem);
+    setText(
+      tokenCheck?.problem ??
+        "No new problems with the leader, servers, token or disk space. This step doesn't compare data",
+    );
   });
 }
 

@@ -33,6 +33,7 @@ import { useRestoreReview } from "../review/use-review.ts";
 import { RejectedTokenNote } from "../tokens/rejected-token-note.tsx";
 import { SaveTokenCheckbox } from "../tokens/save-token-checkbox.tsx";
 import { useClusterForTokenChange } from "../tokens/use-token-cluster.ts";
+import { RevokedTokensNote, useRevokedTokens } from "./revoked-tokens.tsx";
 
 type Props = {
   row: RestoreDetail;
@@ -53,7 +54,11 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
     router.push(`/restores/${id}`);
   });
   const check = useRollbackPreflight(snapshotId);
-  const checkAgain = () => check.rerunPreflight(draft.token.trim());
+  const revokedTokens = useRevokedTokens(row.id);
+  function checkAgain(): void {
+    check.rerunPreflight(draft.token.trim());
+    revokedTokens.check(draft.token.trim());
+  }
   const blockers = check.preflight?.lines.filter(({ result }) => result === "block") ?? [];
   const lacksToken = row.openRepairs?.isTokenRejected === true && draft.token.trim() === "";
   const { maySaveToken } = useClusterForTokenChange(row.clusterId);
@@ -77,11 +82,21 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
       blocked={
         blockers[0]?.title ??
         (needsTokenAfter && !hasTokenAfter ? "Enter a token from the safety snapshot" : null) ??
+        (revokedTokens.warning !== null && !revokedTokens.isAccepted
+          ? "Confirm the warning about deleted tokens"
+          : null) ??
         describeMissingRestoreInput(draft, name) ??
         explainPreflightWait(check, draft)
       }
       onAct={() =>
-        rollBack.mutate(toRollbackInput(row.id, { ...draft, savesToken: draft.savesToken && maySaveToken }))
+        rollBack.mutate(
+          {
+            ...toRollbackInput(row.id, { ...draft, savesToken: draft.savesToken && maySaveToken }),
+            accepted: revokedTokens.isAccepted ? ["deleted_tokens"] : [],
+          },
+          // A token can have been deleted since the dialog was opened.
+          { onError: () => revokedTokens.check(draft.token.trim()) },
+        )
       }
     >
       <Note tone="bad" title={`All data in ${name} will be reset to ${point}.`}>
@@ -113,6 +128,7 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
           bootstrap token.
         </Note>
       )}
+      {blockers.length === 0 && <RevokedTokensNote {...revokedTokens} />}
       <SafetySnapshotField
         draft={draft}
         onChange={setDraft}
@@ -143,7 +159,7 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
           hasPreviousToken={tokenWarning.hasPreviousToken === true}
         />
       )}
-      {blockers.length === 0 && <Impact {...check} name={name} />}
+      {blockers.length === 0 && <Impact {...check} name={name} hasTokenCheck={revokedTokens.isKnown} />}
       {rollBack.isError && check.preflight?.target.needsApproval && (
         <Link className="link" href={buildNewRestoreHref({ ...row, snapshotId })}>
           Request a restore of the safety snapshot…
@@ -201,15 +217,22 @@ function summarizeRollbackImpact({ preflight, problem }: RollbackCheck): string 
   return `The rollback ${effects.length === 0 ? "changes no records" : formatAndList(effects)}.`;
 }
 
-function Impact({ preflight, problem, name }: RollbackCheck & { name: string }) {
+function Impact({
+  preflight,
+  problem,
+  name,
+  hasTokenCheck,
+}: RollbackCheck & { name: string; hasTokenCheck: boolean }) {
   if (problem !== null)
     return (
       <Note tone="warn" title="Could not compare with the live data.">
         {problem}
       </Note>
     );
-  // The note at the top already says that later writes are lost.
-  const warnings = preflight?.lines.filter((line) => needsUserDecision(line) && line.name !== "age") ?? [];
+  // The notes at the top already say that later writes are lost, and which deleted tokens matter.
+  const shownNames = hasTokenCheck ? ["age", "deleted_tokens"] : ["age"];
+  const warnings =
+    preflight?.lines.filter((line) => needsUserDecision(line) && !shownNames.includes(line.name)) ?? [];
   return (
     <>
       {warnings.map(({ name, title, detail, todo }) => (

@@ -10,6 +10,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Note } from "#app/_ui/status/note.tsx";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { restoreDetailQuery } from "../../queries.ts";
@@ -21,6 +22,7 @@ const RollbackDialog = lazyDialog(() =>
 /** Offers the rollback, or says why it isn't possible. */
 export function RollbackOffer({ row }: { row: RestoreDetail }) {
   const dialog = useDialog<string>();
+  const times = useTimeFormatters();
   const safety = row.safetySnapshot;
   const mayHaveReplaced = row.state === "succeeded" || row.state === "unknown";
   if (safety === null || !mayHaveReplaced) return null;
@@ -37,7 +39,9 @@ export function RollbackOffer({ row }: { row: RestoreDetail }) {
       >
         {row.returnOf === null ? "Roll back…" : "Reverse this rollback…"}
       </GuardedButton>
-      <span className="fs12 t3">{row.whyNoReturn ?? "Rollback is available for 24 hours."}</span>
+      <span className="fs12 t3">
+        {row.whyNoReturn ?? `Rollback is available until ${times.exact(row.returnUntil)}.`}
+      </span>
       {!row.canReturn && !row.isRolledBack && safety.state === "verified" && (
         <Link className="link" href={buildNewRestoreHref({ ...row, snapshotId: safety.id })}>
           Review a restore of the safety snapshot…

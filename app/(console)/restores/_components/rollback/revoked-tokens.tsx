@@ -1,0 +1,47 @@
+"use client";
+
+import { useEffect, useState } from "react";
+import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import { useAction } from "#app/_client/server-actions/use-action.ts";
+import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { checkRollbackTokens } from "../../actions.ts";
+
+/** Asks which tokens were deleted after the restore, and remembers whether the user has accepted exactly those. */
+export function useRevokedTokens(restoreId: string) {
+  const [acceptedDetail, setAcceptedDetail] = useState<string | null>(null);
+  const { data, mutate: check } = useAction({
+    // Not cached, because the input is a token.
+    gcTime: 0,
+    mutationFn: (token: string) => awaitActionData(checkRollbackTokens({ id: restoreId, token })),
+  });
+  useEffect(() => check(""), [check]);
+  const warning = data?.warning ?? null;
+  return {
+    warning,
+    problem: data?.problem ?? null,
+    isKnown: data?.problem === null,
+    isAccepted: warning !== null && warning.detail === acceptedDetail,
+    accept: (isOn: boolean) => setAcceptedDetail(isOn ? (warning?.detail ?? null) : null),
+    check,
+  };
+}
+
+export function RevokedTokensNote({
+  warning,
+  problem,
+  isAccepted,
+  accept,
+}: ReturnType<typeof useRevokedTokens>) {
+  if (warning === null) return problem !== null && <Note tone="warn" title={problem} />;
+  return (
+    <>
+      <Note tone="warn" title={`${warning.title}.`}>
+        {warning.detail} <b>{warning.todo}</b>
+      </Note>
+      <PlainCheckbox checked={isAccepted} onToggle={(event) => accept(event.currentTarget.checked)}>
+        {warning.accept}
+      </PlainCheckbox>
+    </>
+  );
+}
