@@ -253,7 +253,11 @@ it.each<[string, string | RegExp, RestoreChange, RestoreChange]>([
   await addRestore({ state: "unknown", firstByteSentAt: at(0), sendNumber: 1, ...own });
   await addRestore(other, "r-2");
   const comparing = fixture.db.transaction((tx) =>
-    fixture.services.restores.prepareRepeatedComparison("r-1", undefined, tx),
+    fixture.services.restores.prepareRepeatedComparison(
+      "r-1",
+      { token: undefined, tokenAfter: undefined },
+      tx,
+    ),
   );
   expect(await refusal(comparing)).toMatch(outcome);
 });

@@ -214,12 +214,12 @@ describe("a record without a tombstone that is missing now", () => {
     [
       "doesn't hide a 200 after which previous keys are gone",
       [old],
-      [old, previous],
+      [previous, old],
       [old],
       answered,
       "snapshot",
     ],
-    ["needs that 200, because tombstones expire", [old], [old, previous], [old], {}, "neither"],
+    ["needs that 200, because tombstones expire", [old], [previous, old], [old], {}, "neither"],
     ["isn't excused by a 200 alone", [old], [old], [old], answered, "safety"],
     [
       "isn't excused if the previous data lacks records, too",

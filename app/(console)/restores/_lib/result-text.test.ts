@@ -321,3 +321,13 @@ it("a rollback is called a rollback", () => {
     "The rollback of dc1 was cancelled",
   ]);
 });
+
+it("warns of records that are missing after a proven restore, and advises no rollback", () => {
+  const againstSnapshot = { ...equal, matches: false, isExact: false, unexplained: 2 };
+  const row = { ...base, state: "succeeded", phase: "done", verdict: "snapshot", againstSnapshot } as const;
+  expect(describeRestoreResult(row, times).tone).toBe("warn");
+  expect(say(row)).toMatch(
+    /was restored to .*, but 2 records are missing now\. .* except for 2 missing records/,
+  );
+  expect(say(row)).not.toMatch(/roll ?back/i);
+});

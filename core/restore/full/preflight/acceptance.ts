@@ -1,5 +1,6 @@
 import { AppError } from "#core/kernel/errors.ts";
 import { isRoutineWarning } from "#core/restore/verdict/index.ts";
+import type { PreflightCheckView } from "../contract.ts";
 import { formatWarningWithName, type PreflightCheckResult } from "./check-result.ts";
 
 export type WarningAcceptance = {
@@ -27,7 +28,7 @@ export function findStoppingWarnings(
   );
 }
 
-export const createMissingAcceptanceError = (missing: readonly PreflightCheckResult[]): AppError =>
+export const createMissingAcceptanceError = (missing: readonly PreflightCheckView[]): AppError =>
   new AppError({
     code: "invalid_input",
     field: "accepted",
