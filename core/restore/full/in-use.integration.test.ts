@@ -182,9 +182,9 @@ describe("workloads", () => {
   });
 
   it.each([
-    ["a login token", "oldPod", "succeeded", 1],
-    ["any other token", "typed", "unknown", 0],
-  ] as const)("deleting %s before the comparison (%s) ends as %s", async (_, token, state, kept) => {
+    ["a login token", "oldPod", 0],
+    ["any other token", "typed", 1],
+  ] as const)("deleting %s before the comparison (%s) leaves %i missing", async (_, token, missing) => {
     const input = await words.input(dc);
     const sending = await proxy.hold("answer", { method: "PUT", path: "/v1/snapshot" });
     const id = await words.begin(input);
@@ -192,8 +192,8 @@ describe("workloads", () => {
     await acls.remove(`token/${tokens[token]?.AccessorID}`);
     sending.release();
     const row = await words.ended(id);
-    expect(row.state).toBe(state);
-    expect(await keptBy(row)).toHaveLength(kept);
+    expect(row).toMatchObject({ state: "succeeded", againstSnapshot: { unexplained: missing } });
+    expect(await keptBy(row)).toHaveLength(1);
     expect((await page()).lastGood?.id).not.toBe(row.safetySnapshot?.id);
   });
 });
