@@ -17,6 +17,7 @@ import { Phases } from "#app/_ui/status/phases.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
 import { Time, useNow, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail as Detail } from "#core/restore/full/contract.ts";
+import { countMissingNow } from "../../_lib/result-text.ts";
 import { listRestorePhases } from "../../_lib/step-phases.tsx";
 import { restoreDetailQuery } from "../../queries.ts";
 import { EarlierPreflight } from "../preflight/used-preflight.tsx";
@@ -120,9 +121,11 @@ function Result({ row }: { row: Detail }) {
 }
 
 /** A restore can succeed although a step didn't, such as the monitoring. */
-function needsReview({ state, steps, isRolledBack }: Detail): boolean {
+function needsReview(row: Detail): boolean {
+  const { state, steps, isRolledBack } = row;
   if (isRolledBack) return false;
   if (state !== "succeeded") return state === "unknown";
+  if (countMissingNow(row) > 0) return true;
   return steps.some((step) => step.state === "failed" || (step.state === "skipped" && step.step === "watch"));
 }
 
