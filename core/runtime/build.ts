@@ -37,6 +37,7 @@ import { resetTwoFactorTrustOnNewIssuer } from "./provider-change.ts";
 import { createServices } from "./services.ts";
 import { applySettingsFile } from "./settings-file/apply.ts";
 import { readSavedConfigs } from "./settings-file/empty-files.ts";
+import { settingsFileCallerName } from "./settings-file/leftovers.ts";
 
 export type Runtime = Awaited<ReturnType<typeof buildRuntime>>;
 
@@ -107,7 +108,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   await cleanUpOrResumeInterruptedWork(services, openIntents);
   if (options.lease !== undefined) await cleanUpArchivesDeletedElsewhere({ deletion, env, log });
   const scheduler = createScheduler(services, execute, options);
-  const settingsFileCaller = { kind: "system", name: "settings file" } as const;
+  const settingsFileCaller = { kind: "system", name: settingsFileCallerName } as const;
   await applySettingsFile(env.SNAPKEEP_SETTINGS ?? null, {
     clusters,
     managed,

@@ -50,7 +50,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
   backups: async () => [],
   databaseUses: async () => [],
   managed: {
-    getDeviations: () => ({ keptFields: [], refusedMoves: [] }),
+    getDeviations: () => ({ keptFields: [], refusedMoves: [], leftovers: [] }),
     getManagedReason: () => null,
     getSettingsFileWarning: () => null,
   },

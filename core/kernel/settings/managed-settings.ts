@@ -4,7 +4,11 @@ import type { FollowedFiles } from "./follow-files.ts";
 /** The credentials of a cluster, destination or channel that come from files, by field. */
 export type FileCredentials = FollowedFiles<Readonly<Record<string, string>>>;
 /** Where saved settings differ from the file: fields that it omits, and new locations that weren't applied. */
-type Deviations = { keptFields: readonly string[]; refusedMoves: readonly string[] };
+type Deviations = {
+  keptFields: readonly string[];
+  refusedMoves: readonly string[];
+  leftovers: readonly string[];
+};
 export type ManagedSettings = ReturnType<typeof createManagedSettings>;
 
 /** Blocks changes to objects of the settings file: the next start would revert them. */
@@ -13,7 +17,7 @@ export function createManagedSettings() {
   let credentialsById: ReadonlyMap<string, FileCredentials> = new Map();
   let managedReason = "";
   let doubt: string | null = null;
-  let deviations: Deviations = { keptFields: [], refusedMoves: [] };
+  let deviations: Deviations = { keptFields: [], refusedMoves: [], leftovers: [] };
   const getManagedReason = (id: string): string | null => (managedIds.has(id) ? managedReason : null);
   return {
     /** @param warnings describe settings in the file that have no effect. */

@@ -14,6 +14,7 @@ import {
   readLastAppliedSettingsFile,
   writeLastAppliedSettingsFile,
 } from "./last-applied.ts";
+import { removeOrNameLeftovers } from "./leftovers.ts";
 import type { MatchedEntry } from "./match-entries.ts";
 import { type PlanDeps, type PlannedEdit, planEdits } from "./plan-edits.ts";
 import {
@@ -76,6 +77,8 @@ export async function applySettingsFile(file: string | null, deps: Deps): Promis
       ...refusals.map(({ position, error }) => `${position}: ${error.userMessage}`),
     ];
     if (faults.length > 0) throw createInvalidSettingsError(file, faults);
+    const configs = await deps.readConfigs();
+    const leftovers = await removeOrNameLeftovers(savedEntries, applied?.ids ?? [], { execute, configs });
     const ids = savedEntries.map(({ id }) => id);
     const fields = Object.fromEntries(savedEntries.map((saved) => [saved.id, listFieldsInEffect(saved)]));
     await writeLastAppliedSettingsFile(db.prisma, {
@@ -89,7 +92,8 @@ export async function applySettingsFile(file: string | null, deps: Deps): Promis
     managed.markAsManaged(file, ids, doubts);
     managed.followCredentials(followCredentials(read, mapIdsByName(savedEntries)));
     managed.setDeviations({
-      keptFields: await describeKeptFields(savedEntries, { execute, configs: await deps.readConfigs() }),
+      keptFields: await describeKeptFields(savedEntries, { execute, configs }),
+      leftovers,
       refusedMoves: savedEntries.map(({ refusedMove }) => refusedMove).filter((text) => text !== null),
     });
   });

@@ -294,3 +294,59 @@ it("doctor and the first start name all mistakes at once", async () => {
   );
   expect(await runDoctor({ clusters: [prod()] })).toEqual([]);
 });
+
+it("an entry that loses its datacenter is the same entry, and any other leftover gets a notice", async () => {
+  const clusters = [{ name: "main", addresses: [consul.server.httpAddress] }];
+  const withEntries = (...scopes: object[]) => ({
+    clusters,
+    schedules: scopes.map((scope) => ({ cluster: "main", cron: "32 * * * *", ...scope })),
+    retention: scopes.map((scope) => ({ cluster: "main", last: 100, ...scope })),
+  });
+  async function listScopes({ execute }: TestRuntime) {
+    const items = [
+      (await execute("schedules.list", {})).schedules,
+      (await execute("retention.list", {})).retentions,
+    ];
+    return items.map((list) => list.map(({ datacenter }) => datacenter).sort());
+  }
+  await start(withEntries({ datacenter: "dc1" }));
+  expect(await listScopes(await start(withEntries({})))).toEqual([[null], [null]]);
+
+  await start(withEntries({}, { datacenter: "dc1" }));
+  await start(withEntries({}));
+  const running = await start(withEntries({}));
+  expect(await listScopes(running)).toEqual([
+    ["dc1", null],
+    ["dc1", null],
+  ]);
+  expect(await listAlerts(running)).toEqual([
+    expect.stringContaining("main/dc1 under schedules; main/dc1 under retention"),
+  ]);
+});
+
+it("null counts as omitted, and never replaces the value from a file", async () => {
+  const pathFile = path.join(folder, "path.txt");
+  mkdirSync(path.join(folder, "disk"));
+  writeFileSync(pathFile, path.join(folder, "disk"));
+  const config = { kind: "folder", pathFile, path: null, bucket: null };
+  const settings = {
+    $schema: "./settings.schema.json",
+    clusters: [
+      { name: "main", addresses: [consul.server.httpAddress], caPemFile: null, tlsServerName: null },
+    ],
+    retention: [
+      { cluster: "main", datacenter: null, daily: 30, yearly: null },
+      { cluster: "main", datacenter: "dc1", yearly: 2 },
+    ],
+    destinations: [{ name: "disk", encryption: "none", config, checkDays: null }],
+    channels: null,
+  };
+  expect(await runDoctor(settings)).toEqual([]);
+  const running = await start(settings);
+  const { retentions } = await running.execute("retention.list", {});
+  expect(retentions.map(({ daily, yearly }) => [daily, yearly]).sort()).toEqual([
+    [0, 2],
+    [30, 0],
+  ]);
+  expect(await listAlerts(running)).toEqual([]);
+});

@@ -33,7 +33,10 @@ export async function planEdits(
     else if ("name" in entry && isRecord(saved?.config))
       entryWithSecrets = fillInSavedSecrets(entry, emptyFields, saved.config);
     const earlierFields = saved && applied?.fields[saved.id];
-    const edit = buildEdit(addDefaults(kind, entryWithSecrets, fields), fields, earlierFields);
+    const values = addDefaults(kind, entryWithSecrets, fields);
+    // The file is the truth, so a datacenter's new rules take nothing from its cluster's.
+    const edit =
+      kind === "retention" && saved === undefined ? values : buildEdit(values, fields, earlierFields);
     const refusedMove = await explainRefusedMove(matchedEntry, edit, movedIds, deps);
     plannedEdits.push({
       ...matchedEntry,

@@ -12,6 +12,7 @@ import { saveChannelInput } from "#core/monitoring/alerts/contract.ts";
 import { clusterInput } from "#core/platform/clusters/contract.ts";
 import { saveDrillScheduleInput } from "#core/restore/drills/contract.ts";
 import { describeRepeatedEntries } from "./ambiguities.ts";
+import { omitRefusedNulls } from "./omit-nulls.ts";
 import { type JsonFile, readJsonSettingsFile } from "./read-json.ts";
 
 /** The settings file identifies clusters by name, because Snapkeep creates the IDs. */
@@ -116,7 +117,9 @@ export function tryReadSettingsFile(file: string): SettingsFile | InvalidSetting
   }
   const { value, text: written, lines, repeats } = json;
   const notes: FileNotes = { doubts: [...repeats], fileFields: [], unreadFields: new Map() };
-  const rawSettings = resolveFileFields(value, notes);
+  // Only editors read this field.
+  if (isRecord(value)) delete value.$schema;
+  const rawSettings = omitRefusedNulls(declaredSettings, resolveFileFields(value, notes));
   const { doubts, fileFields, unreadFields } = notes;
   // The schema itself refuses the unknown fields of the file and of its entries.
   for (const path of listUnknownFields(declaredSettings, rawSettings).filter(
@@ -155,24 +158,28 @@ function resolveFileFields(value: unknown, notes: FileNotes, at: readonly string
     return value.map((inner, index) => resolveFileFields(inner, notes, [...at, String(index)]));
   if (typeof value !== "object" || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([name, inner]) => {
-      const here = [...at, name];
-      const isFile = name.endsWith("File") && !paths.includes(name);
-      if (!isFile || typeof inner !== "string") return [name, resolveFileFields(inner, notes, here)];
-      const setting = here.join(".");
-      const field = name.slice(0, -"File".length);
-      let secret: string;
-      try {
-        secret = readSecretFile(setting, inner, { mayBeEmpty: true });
-      } catch (error) {
-        notes.unreadFields.set([...at, field].join("."), describeFault(error));
-        return [field, undefined];
-      }
-      fileFields.push({ setting, field, file: inner, isEmpty: secret === "" });
-      if (field === "token" && !isBareToken(secret))
-        doubts.push(`the file of ${setting} must contain only a token`);
-      if (field in value) doubts.push(`${setting} and ${field} set the same value`);
-      return [field, secret];
-    }),
+    // A field that is null must not replace the value from its file.
+    Object.entries(value)
+      .filter(([name, inner]) => inner !== null || typeof Reflect.get(value, `${name}File`) !== "string")
+      .map(([name, inner]) => {
+        const here = [...at, name];
+        const isFile = name.endsWith("File") && !paths.includes(name);
+        if (!isFile || typeof inner !== "string") return [name, resolveFileFields(inner, notes, here)];
+        const setting = here.join(".");
+        const field = name.slice(0, -"File".length);
+        let secret: string;
+        try {
+          secret = readSecretFile(setting, inner, { mayBeEmpty: true });
+        } catch (error) {
+          notes.unreadFields.set([...at, field].join("."), describeFault(error));
+          return [field, undefined];
+        }
+        fileFields.push({ setting, field, file: inner, isEmpty: secret === "" });
+        if (field === "token" && !isBareToken(secret))
+          doubts.push(`the file of ${setting} must contain only a token`);
+        if (Object.hasOwn(value, field) && Reflect.get(value, field) !== null)
+          doubts.push(`${setting} and ${field} set the same value`);
+        return [field, secret];
+      }),
   );
 }

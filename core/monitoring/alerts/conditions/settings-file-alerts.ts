@@ -4,7 +4,7 @@ import { createLinkAction, destinationsLinkAction } from "./condition-text.ts";
 /** Finds what the settings file says, but isn't in effect, and the other way round. */
 export function findSettingsFileAlerts({ ask: { managed } }: ConditionContext): AlertFinding[] {
   const doubt = managed.getSettingsFileWarning();
-  const { keptFields, refusedMoves } = managed.getDeviations();
+  const { keptFields, refusedMoves, leftovers } = managed.getDeviations();
   const findings: AlertFinding[] = [];
   if (doubt !== null)
     findings.push({
@@ -35,6 +35,17 @@ export function findSettingsFileAlerts({ ask: { managed } }: ConditionContext): 
         title: "Some saved settings aren't in the settings file.",
         detail: `These fields differ from their defaults. ${keptFields.join("; ")}. Add each field to its entry, with the value that you want.`,
         action: createLinkAction("What to do", "/manual/settings#settings-from-a-file"),
+        canWait: true,
+      },
+    });
+  if (leftovers.length > 0)
+    findings.push({
+      id: "leftovers",
+      content: {
+        severity: "notice",
+        title: "Former entries of the settings file override its current ones.",
+        detail: `These are no longer in the file, but still apply instead of their cluster's entry: ${leftovers.join("; ")}. Remove each of them in the console, or put it back into the file.`,
+        action: createLinkAction("Schedules", "/schedules"),
         canWait: true,
       },
     });
