@@ -236,3 +236,15 @@ it("a schedule and the rules of its scope are saved and removed as one change, o
   await snapkeep.execute("schedules.remove", { id: again.id, retention: "remove" });
   expect(await both()).toEqual([[], []]);
 });
+
+it("a datacenter's first rules start from those of its cluster", async () => {
+  await snapkeep.execute("retention.save", { clusterId, last: 24, daily: 30, leastDays: 2 });
+  await snapkeep.execute("retention.save", { ...dc, yearly: 3 });
+  const { retentions } = await snapkeep.execute("retention.list", {});
+  expect(retentions.find(({ datacenter }) => datacenter === "dc1")).toMatchObject({
+    last: 24,
+    daily: 30,
+    yearly: 3,
+    leastDays: 2,
+  });
+});

@@ -189,13 +189,16 @@ export function createRetentionService(deps: RetentionServiceDeps) {
 
     async save(edit: z.output<typeof editRetentionInput>, byName: string, tx: Tx) {
       const before = await store.findByScope(edit.clusterId, edit.datacenter, tx);
-      const input = completeEdit(saveRetentionInput, before ?? newRulesDefaults, edit);
+      // A datacenter's first rules start from those that it has had until now.
+      const inherited = before ?? (await store.findByScope(edit.clusterId, null, tx));
+      const saved = before ?? (inherited && { ...inherited, enabled: true }) ?? newRulesDefaults;
+      const input = completeEdit(saveRetentionInput, saved, edit);
       assertTimeZone(input.timeZone);
       if (input.enabled) assertKeepsSomething(input);
       await clusters.get(input.clusterId);
       const now = new Date(clock.nowMs());
       if (before !== null) managed.assertNotManaged(before.id);
-      assertUnambiguousZone(input.timeZone, before?.timeZone);
+      assertUnambiguousZone(input.timeZone, inherited?.timeZone);
       const after: RetentionRecord = {
         ...input,
         id: before?.id ?? newRetentionId(),
