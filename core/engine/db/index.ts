@@ -32,6 +32,7 @@ export {
 export { computeKeyMark, computeMarkFromKey, readKeyMark, writeKeyMark } from "./key-mark.ts";
 export { isDatabaseFromNewerVersion } from "./migrations.ts";
 export { defineOperation } from "./operation.ts";
+export { describeIgnoredParameters } from "./postgresql/address.ts";
 export type { PostgresqlSource } from "./postgresql/connect.ts";
 export { type PostgresqlContents, readPostgresqlDataState } from "./postgresql/contents.ts";
 export { postgresqlDialect } from "./postgresql/dialect.ts";
@@ -42,7 +43,6 @@ export { type ActiveInstanceStatus, acquireAndKeepLease } from "./postgresql/lea
 export type { Lease } from "./postgresql/lease-keeping.ts";
 export { copyToPostgresql } from "./postgresql/move.ts";
 export { assertCanTakeOverPostgresql, openPostgresql } from "./postgresql/open.ts";
-export { describeIgnoredParameters } from "./postgresql/parameters.ts";
 export { withSavepoint } from "./savepoint.ts";
 export { createObservedTimeClock } from "./seen-time.ts";
 export { readSetting, writeSetting } from "./settings.ts";

@@ -1,6 +1,10 @@
 import { expect, it } from "vitest";
-import { formatDatabaseAddress, parsePostgresqlUrl, withRenewedLogin } from "./address.ts";
-import { describeIgnoredParameters } from "./parameters.ts";
+import {
+  describeIgnoredParameters,
+  formatDatabaseAddress,
+  parsePostgresqlUrl,
+  withRenewedLogin,
+} from "./address.ts";
 
 it.each([
   ["postgres://u:p@db/sk", "db:5432/sk"],
@@ -58,8 +62,14 @@ it.each([
 );
 
 it.each([
-  ["sslMode=verify-full", ['"sslMode" in the URL of the database. Did you mean sslmode?']],
-  ["ssl_root_cert=ca", ["Did you mean sslrootcert?"]],
+  ["sslMode=verify-full", '"sslMode". Write sslmode'],
+  ["ssl_root_cert=ca", "Write sslrootcert"],
+])("refuses the misspelt parameter in ?%s", (query, text) =>
+  expect(() => parsePostgresqlUrl(`postgresql://db/sk?${query}`)).toThrow(text),
+);
+
+it.each([
+  ["sslcrl=revoked.pem", ['"sslcrl"']],
   ["connection_limit=5", ['"connection_limit"']],
   ["sslmode=require&schema=a&application_name=b", []],
 ])("names what has no effect in ?%s", (query, warnings) =>

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { AppError } from "#core/kernel/errors.ts";
+import { findSimilarParameter, listIgnoredParameters } from "./parameters.ts";
 
 /** A host that starts with a slash is the folder of a socket. */
 export type PostgresqlServer = { host: string; port: number };
@@ -45,6 +46,13 @@ export function parsePostgresqlUrl(
   assertPasswordEscaped(authority, rest);
   const [, path = "", query = ""] = /^\/?([^?#]*)\??([^#]*)/s.exec(rest) ?? [];
   const parameters = Object.fromEntries([...new URLSearchParams(query)].filter(([, value]) => value !== ""));
+  for (const name of listIgnoredParameters(parameters)) {
+    const similar = findSimilarParameter(name);
+    if (similar !== null)
+      throw createInvalidUrlError(
+        `it has the unknown parameter ${JSON.stringify(name)}. Write ${similar}, or remove it`,
+      );
+  }
   const at = authority.lastIndexOf("@");
   const [user = "", ...password] = authority.slice(0, Math.max(at, 0)).split(":");
   const sslmode = parameters.sslmode ?? chooseDefaultSslMode(parameters, env.PGSSLMODE || undefined);
@@ -136,3 +144,9 @@ export function formatDatabaseAddress(url: string): string {
   const { servers, database = "" } = parsePostgresqlUrl(url);
   return `${servers.map(formatHostAndPort).join(",")}/${database}`;
 }
+
+/** A warning for each parameter without effect. It has no values, which can be passwords. */
+export const describeIgnoredParameters = (url: string): string[] =>
+  listIgnoredParameters(parsePostgresqlUrl(url).parameters).map(
+    (name) => `Snapkeep ignores the parameter ${JSON.stringify(name)} in the URL of the database.`,
+  );

@@ -1,5 +1,4 @@
 import { closest, distance } from "fastest-levenshtein";
-import { parsePostgresqlUrl } from "./address.ts";
 
 /** Parameters of the URL that the driver knows under the same name. */
 export const driverParameters = [
@@ -31,14 +30,14 @@ const usedParameters = [
   "user",
 ];
 
-/** A warning for each parameter without effect. It has no values, which can be passwords. */
-export function describeIgnoredParameters(url: string): string[] {
-  const ignored = Object.keys(parsePostgresqlUrl(url).parameters).filter(
-    (name) => !usedParameters.includes(name),
-  );
-  return ignored.map((name) => {
-    const similar = closest(name.toLowerCase(), usedParameters);
-    const hint = distance(name.toLowerCase(), similar) <= 2 ? ` Did you mean ${similar}?` : "";
-    return `Snapkeep ignores the parameter ${JSON.stringify(name)} in the URL of the database.${hint}`;
-  });
+/** libpq has this one, so it is no misspelling of `sslcert`. */
+const libpqParameter = "sslcrl";
+
+export const listIgnoredParameters = (parameters: object): string[] =>
+  Object.keys(parameters).filter((name) => !usedParameters.includes(name));
+
+/** A misspelt parameter was often meant to protect the connection. @returns the known parameter that a name resembles */
+export function findSimilarParameter(name: string): string | null {
+  const similar = closest(name.toLowerCase(), usedParameters);
+  return name !== libpqParameter && distance(name.toLowerCase(), similar) <= 2 ? similar : null;
 }
