@@ -72,7 +72,8 @@ export type ErrorReason =
   | "not_bootstrapped"
   | "no_response"
   | "response_too_large"
-  | "consul_too_old";
+  | "consul_too_old"
+  | "copy_differs";
 
 export type AppErrorInit = {
   code: ErrorCode;

@@ -52,6 +52,7 @@ export function createDestinationView(deps: {
       heldFor,
       heldText,
       heldSince,
+      failureText,
       ...rest
     } = record;
     const counts = await store.countByState(record.id);
@@ -104,6 +105,7 @@ export function createDestinationView(deps: {
         lostText ??
         heldText ??
         drivers.describeUnresponsive(record) ??
+        failureText ??
         describeCopyFault(await store.findLatestFault(record.id), true),
     };
   };

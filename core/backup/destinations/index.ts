@@ -8,6 +8,7 @@ export { isBackupFolder } from "./listing/reconcile.ts";
 export { recordExistingCopies } from "./listing/unrecorded-copies.ts";
 export { createDestinationOperations } from "./operations.ts";
 export { fingerprintDataFolder, readMarker } from "./ownership/marker.ts";
+export { listOnlyArchives } from "./ownership/move.ts";
 export { assertNoOverlap } from "./ownership/no-overlap.ts";
 export { createOwnership } from "./ownership/ownership.ts";
 export { createFoundFileStore } from "./queries/found-file-store.ts";

@@ -187,6 +187,7 @@ export function createDestinationSaver(deps: {
           : pickOwnershipFields(before)),
         // After a change of the key or address, the time limit for alerts starts again.
         failingSince: null,
+        failureText: null,
         placedAt: before === null || isMoved || newKeys !== null ? now : before.placedAt,
         byName,
         createdAt: before?.createdAt ?? now,
@@ -195,6 +196,7 @@ export function createDestinationSaver(deps: {
       };
       if (drivers.usesRuleBasedLocks(after)) await own.assertHasRulesForLocks(after);
       await store.putDestination(after, tx);
+      await store.retryWaitingCopies(id, now, tx);
       if (newKeys !== null) await deps.replaceCopiesForNewKeys(id, savedKeys, tx);
       // Turning this off asks for all archives, also for those from before a restore of Snapkeep.
       if (before?.giveUpDays != null && after.giveUpDays === null) await store.forgetArchivesLost(tx);

@@ -152,12 +152,20 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     ...remoteArchives.getLiveProgress(snapshot.id),
   });
 
+  /** Verifies a possibly damaged archive and saves the result. */
+  const recheckArchive = (id: string): Promise<void> =>
+    integrity
+      .verifyUnlessRunning(id)
+      .catch((error: unknown) =>
+        log.warn({ err: error, snapshotId: id }, "suspect archive could not be checked"),
+      );
   const opening = createArchiveOpener({
     archives,
     store,
     mountCheck,
     integrity,
     requireRow,
+    recheckArchive,
     log,
   });
 
@@ -261,13 +269,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     assertFits: diskSpace.assertFits,
     readDiskBytes: () => archives.readDiskBytes(),
 
-    /** Verifies a possibly damaged archive and saves the result. */
-    recheckArchive: (id: string): Promise<void> =>
-      integrity
-        .verifyUnlessRunning(id)
-        .catch((error: unknown) =>
-          log.warn({ err: error, snapshotId: id }, "suspect archive could not be checked"),
-        ),
+    recheckArchive,
 
     async cleanUpAfterCrash() {
       await remoteArchives.cleanUpAfterCrash();

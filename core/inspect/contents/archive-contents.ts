@@ -75,10 +75,11 @@ export async function openStoredContentsIndex(
 }
 
 async function createIndex(
-  { id, store }: StoredArchive,
+  archive: StoredArchive,
   fingerprintKey: string,
   signal?: AbortSignal,
 ): Promise<void> {
+  const { id, store } = archive;
   const writer = await store.create(id, "contents");
   try {
     const { report, isIndexed, indexFault } = await runArchiveJobInThread(
@@ -86,7 +87,7 @@ async function createIndex(
       [() => store.open(id)],
       { signal, onOutput: (bytes) => writer.write(bytes) },
     );
-    if (!report.ok) throw createDamagedArchiveError(report.findings[0]?.text);
+    if (!report.ok) throw await recordArchiveDamage(archive, report.findings[0]?.text);
     if (!isIndexed) throw createNotIndexedError(indexFault);
     await writer.commit();
   } catch (error) {
@@ -112,12 +113,16 @@ export async function readArchivedKeys(
   keys: readonly (RecordPosition & { readonly keyId: string })[],
 ): Promise<KvRecord[]> {
   const records = await readRecords(archive, keys);
-  return keys.map(({ keyId }, at) => {
-    const record = records[at];
-    if (record && isKvRecord(record) && parseKeyId(keyId).key.equals(shortenLongKey(record.key)))
-      return record;
-    throw createDamagedArchiveError("another key was expected at this offset");
-  });
+  const expectedRecords = keys
+    .map(({ keyId }, at) => {
+      const record = records[at];
+      return record && isKvRecord(record) && parseKeyId(keyId).key.equals(shortenLongKey(record.key))
+        ? record
+        : null;
+    })
+    .filter((record) => record !== null);
+  if (expectedRecords.length === keys.length) return expectedRecords;
+  throw await recordArchiveDamage(archive, "another key was expected at this offset");
 }
 
 /** Reads any record except keys from the archive, without redaction. */
@@ -127,7 +132,7 @@ export async function readArchivedRecord(
 ): Promise<OtherRecord> {
   const [record] = await readRecords(archive, [position]);
   if (record === undefined || isKvRecord(record))
-    throw createDamagedArchiveError("the index names a key at this offset");
+    throw await recordArchiveDamage(archive, "the index names a key at this offset");
   return record;
 }
 
@@ -140,11 +145,16 @@ async function readRecords(archive: StoredArchive, positions: readonly RecordPos
     const buffers = await readStateRanges(await archive.store.open(archive.id), positions);
     return buffers.map((bytes) => decodeStateRecord(bytes));
   } catch (error) {
-    throw error instanceof ArchiveFormatError ? createDamagedArchiveError(error.message) : error;
+    throw error instanceof ArchiveFormatError ? await recordArchiveDamage(archive, error.message) : error;
   }
 }
 
-export function createDamagedArchiveError(text = "It failed verification."): AppError {
+/** Lets the history show the damage that a reader has found. @returns the error for the reader */
+export async function recordArchiveDamage(
+  { recheck }: Pick<StoredArchive, "recheck">,
+  text = "It failed verification.",
+): Promise<AppError> {
+  await recheck?.();
   return new AppError({
     code: "archive_invalid",
     userMessage: `The stored archive has changed since it was verified: ${text}`,

@@ -4,7 +4,7 @@ import { describeMixedPartitions, exportKeys, findKvImportFault } from "#core/en
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import { createDamagedArchiveError } from "./archive-contents.ts";
+import { recordArchiveDamage } from "./archive-contents.ts";
 
 const namedMax = 20;
 
@@ -63,8 +63,8 @@ export function createFolderExport(
           },
           async onReport({ ok, findings, digests }) {
             if (ok && digests.archiveSha256 === archive.sha256) return true;
-            await snapshots.recheckArchive(id);
-            throw createDamagedArchiveError(findings[0]?.text ?? "It has another checksum.");
+            const recheck = (): Promise<void> => snapshots.recheckArchive(id);
+            throw await recordArchiveDamage({ recheck }, findings[0]?.text ?? "It has another checksum.");
           },
         });
       }

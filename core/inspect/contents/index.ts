@@ -1,4 +1,4 @@
-export { readArchivedKeys, readArchivedValue } from "./archive-contents.ts";
+export { readArchivedKeys, readArchivedValue, recordArchiveDamage } from "./archive-contents.ts";
 export {
   chooseHiddenTexts,
   chooseSecretDisclosure,

@@ -22,7 +22,7 @@ import {
 } from "#core/engine/archive/index.ts";
 import { redactFreeTexts, redactTextsWithSecrets } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
-import { AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import {
@@ -84,12 +84,7 @@ export function createContentsService(deps: {
   const dueIndexes = createDueIndexBuilder({ snapshots, clock, log, create: openOrCreate });
 
   function openOrCreate(archive: StoredArchive, signal?: AbortSignal): Promise<ContentsIndex> {
-    return openOrCreateContentsIndex(archive, fingerprintKey, signal && { signal }).catch(
-      async (error: unknown) => {
-        if (isAppError(error) && error.code === "archive_invalid") await snapshots.recheckArchive(archive.id);
-        throw error;
-      },
-    );
+    return openOrCreateContentsIndex(archive, fingerprintKey, signal && { signal });
   }
 
   async function open(id: string): Promise<{ archive: StoredArchive; index: ContentsIndex }> {

@@ -21,6 +21,7 @@ export function wireDatabaseBackups(
     clock,
     log,
     store: copyStore,
+    archives: deps.deletion.archives,
     onSurprise: listingTimes.markOutdated,
     home: fingerprintDataFolder(dataFolder),
   });

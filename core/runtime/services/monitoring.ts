@@ -42,6 +42,7 @@ export function wireMonitoring(deps: Deps) {
     listingTimes,
     clock,
     copyStore,
+    archives: deps.deletion.archives,
   });
   const protection = createProtectionService({
     readSettings,

@@ -253,7 +253,11 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
           checked={enabled}
           onChange={(event) => updateDraft({ enabled: event.currentTarget.checked })}
         />
-        <RemoveLocalField days={giveUpDays} onChange={(days) => updateDraft({ giveUpDays: days })} />
+        <RemoveLocalField
+          destinationId={saved?.id}
+          days={giveUpDays}
+          onChange={(days) => updateDraft({ giveUpDays: days })}
+        />
         <Switch
           label="Import snapshots found here"
           description="Adds .snap files from other tools to the snapshot history, including future files. The files stay where they are."

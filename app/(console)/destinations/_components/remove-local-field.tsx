@@ -1,15 +1,25 @@
 "use client";
 
 import { Switch } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
+import { formatAndList } from "#core/kernel/text/format-text.ts";
+import { destinationsQuery } from "../queries.ts";
 
 const usualDays = 30;
 
-type Props = { days: number | null; onChange: (days: number | null) => void };
+type Props = {
+  destinationId: string | undefined;
+  days: number | null;
+  onChange: (days: number | null) => void;
+};
 
 /** Sets when local archives are removed after their copy was verified. null: never. */
-export function RemoveLocalField({ days, onChange }: Props) {
+export function RemoveLocalField({ destinationId, days, onChange }: Props) {
+  const removers = (useQuery(destinationsQuery).data?.destinations ?? [])
+    .filter(({ id, giveUpDays, enabled }) => id !== destinationId && enabled && giveUpDays !== null)
+    .map(({ name }) => name);
   const [lastDays, setLastDays] = useState(usualDays);
   if (days !== null && days !== lastDays) setLastDays(days);
   return (
@@ -20,6 +30,12 @@ export function RemoveLocalField({ days, onChange }: Props) {
         checked={days !== null}
         onChange={(event) => onChange(event.currentTarget.checked ? lastDays : null)}
       />
+      {days === null && removers.length > 0 && (
+        <small className="t2">
+          Snapkeep removes local archives for {formatAndList(removers)}. While this is off, it downloads such
+          an archive again from this destination once its other copies have expired.
+        </small>
+      )}
       {days !== null && (
         <WholeNumberInput
           label="Archives older than"

@@ -112,9 +112,9 @@ describe("a bucket with errors", () => {
   }
 
   it.each([
-    ["everything gets its copies at once", {}, 0],
-    ["copies raises no second alert", { method: "PUT" }, 1],
-  ])("that works again after a day of refusing %s", async (_, requests, alertsLeft) => {
+    ["everything", {}],
+    ["copies", { method: "PUT" }],
+  ])("that works again after a day of refusing %s gets its copies at once", async (_, requests) => {
     await copies();
     await proxy.use(refusal(403, "AccessDenied"), { ...requests, path: `/${bucket}/` });
     await snapkeep.takeIndexed();
@@ -123,7 +123,7 @@ describe("a bucket with errors", () => {
     expect(outage).toEqual([expect.stringContaining("Copies to far have failed")]);
     await proxy.clear();
     await snapkeep.takeIndexed();
-    expect(await alertsAfter(0)).toEqual(outage.slice(0, alertsLeft));
+    expect(await alertsAfter(0)).toEqual([]);
     expect(await alertsAfter(hourMs)).toEqual([]);
   });
 
@@ -142,7 +142,7 @@ describe("a bucket with errors", () => {
     await proxy.clear();
     await proxy.use({ kind: "flip-response-bit", atByte: 1_000 }, { method: "GET" });
     rmSync(snapkeep.archivePath(taken.id));
-    await expect(snapkeep.execute("snapshots.archive", { id: taken.id })).rejects.toThrow();
+    await snapkeep.execute("snapshots.archive", { id: taken.id });
     await snapkeep.runtime.copy();
     expect((await snapkeep.execute("snapshots.get", { id: taken.id })).state).toBe("corrupt");
     expect(existsSync(snapkeep.archivePath(taken.id))).toBe(false);

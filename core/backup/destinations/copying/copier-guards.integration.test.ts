@@ -42,6 +42,7 @@ async function openFixture({ isRehearsal = false } = {}) {
   const ownership = createOwnership({
     ...fixture,
     store,
+    archives: fixture.local,
     home: "here",
     isRehearsal,
     onSurprise: listingTimes.markOutdated,

@@ -65,6 +65,7 @@ export function createCopier(deps: CopierDeps) {
     ownership,
     deletion,
     snapshots,
+    oldDatabase,
     clock,
     log,
     checks,
@@ -151,10 +152,20 @@ export function createCopier(deps: CopierDeps) {
   /** Latest first. An unreachable destination isn't tried again for every copy. */
   async function writeWaitingCopies(destination: DestinationRecord, driver: Driver): Promise<void> {
     await retention.requeueOrSkipCopiesByRules(destination);
-    while (!stopping.signal.aborted) {
+    const hasWritten = await writeDueCopies(destination, driver);
+    // A good write shows that the destination works again. Each failed copy gets one more try for it.
+    if (hasWritten && (await store.retryFailedCopies(destination.id)).count > 0)
+      await writeDueCopies(destination, driver);
+  }
+
+  /** @returns whether there were copies to write, and none has failed */
+  async function writeDueCopies(destination: DestinationRecord, driver: Driver): Promise<boolean> {
+    for (let hasWritten = false; !stopping.signal.aborted; hasWritten = true) {
       const nextCopy = await store.findNextWaitingCopy(destination.id, getNow());
-      if (nextCopy === null || !(await writer.processWaitingCopy(destination, driver, nextCopy))) return;
+      if (nextCopy === null) return hasWritten;
+      if (!(await writer.processWaitingCopy(destination, driver, nextCopy))) break;
     }
+    return false;
   }
 
   /** If the location can't be used, the next copy shows the reason. */
@@ -181,8 +192,12 @@ export function createCopier(deps: CopierDeps) {
   ): Promise<AppError> {
     const { id, heldFor, failingSince } = destination;
     if (stopping.signal.aborted || heldFor !== null) return failure;
-    if (failingSince === null) await store.noteFailing(id, getNow());
-    else if (!ownership.isRightLocation(destination) && clock.nowMs() - failingSince.getTime() > dayMs)
+    await store.noteFailing(id, getNow(), formatFullMessage(failure));
+    if (
+      failingSince !== null &&
+      !ownership.isRightLocation(destination) &&
+      clock.nowMs() - failingSince.getTime() > dayMs
+    )
       await store.putOnHold(destination, "unreachable", failure.userMessage, failingSince);
     return failure;
   }

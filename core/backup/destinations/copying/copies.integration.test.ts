@@ -177,10 +177,10 @@ describe("a folder", () => {
     const { id, archiveSha256 } = await snapkeep.takeIndexed();
     await snapkeep.runtime.copy();
     rmSync(snapkeep.archivePath(id));
-    await expect(snapkeep.execute("snapshots.archive", { id })).rejects.toThrow();
-    expect((await snapkeep.snapshotRow(id))?.state).toBe("corrupt");
+    await snapkeep.execute("snapshots.archive", { id });
+    expect(await snapkeep.snapshotRow(id)).toMatchObject({ state: "verified", awayAt: expect.any(String) });
     await snapkeep.runtime.copy();
-    expect((await snapkeep.snapshotRow(id))?.state).toBe("verified");
+    expect(await snapkeep.snapshotRow(id)).toMatchObject({ state: "verified", awayAt: null });
     expect(sha256(readFileSync(snapkeep.archivePath(id)))).toBe(archiveSha256);
   });
 
@@ -262,7 +262,7 @@ describe("encryption", () => {
     await snapkeep.runtime.copy();
     await encrypt();
     rmSync(snapkeep.archivePath(taken.id));
-    await expect(snapkeep.execute("snapshots.archive", { id: taken.id })).rejects.toThrow();
+    await snapkeep.execute("snapshots.archive", { id: taken.id });
     await snapkeep.runtime.copy();
     expect(sha256(readFileSync(snapkeep.archivePath(taken.id)))).toBe(taken.archiveSha256);
   });
@@ -291,7 +291,7 @@ describe("a bucket", () => {
     await snapkeep.runtime.copy();
     expect(await copies()).toMatchObject([{ snapshotId: taken.id, state: "good", text: null }]);
     rmSync(snapkeep.archivePath(taken.id));
-    await expect(snapkeep.execute("snapshots.archive", { id: taken.id })).rejects.toThrow();
+    await snapkeep.execute("snapshots.archive", { id: taken.id });
     await snapkeep.runtime.copy();
     expect(sha256(readFileSync(snapkeep.archivePath(taken.id)))).toBe(taken.archiveSha256);
   });
@@ -311,7 +311,7 @@ describe("a bucket", () => {
     // Deletes everything, here and in the bucket.
     await s3.hide("locked-backups", ".snap");
     rmSync(snapkeep.archivePath(taken.id));
-    await expect(snapkeep.execute("snapshots.archive", { id: taken.id })).rejects.toThrow();
+    await snapkeep.execute("snapshots.archive", { id: taken.id });
     await snapkeep.runtime.copy();
     expect(sha256(readFileSync(snapkeep.archivePath(taken.id)))).toBe(taken.archiveSha256);
     // The snapshot is deleted and the retention period over, but the copy is still locked.

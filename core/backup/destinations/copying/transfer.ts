@@ -37,11 +37,16 @@ export async function assertReadsBack(
 ): Promise<void> {
   const condition: CopyCondition = await verifyAndRememberCopy(driver, { ...copy, version: stored.version });
   if (condition === "good") return;
-  const userMessage =
-    condition === "gone" || condition === "hidden"
-      ? "The file was missing right after it was written."
-      : "The copy doesn't match the archive.";
-  throw new AppError({ code: "storage_failed", userMessage });
+  if (condition === "gone" || condition === "hidden")
+    throw new AppError({
+      code: "storage_failed",
+      userMessage: "The file was missing right after it was written.",
+    });
+  throw new AppError({
+    code: "storage_failed",
+    reason: "copy_differs",
+    userMessage: "The copy doesn't match the archive.",
+  });
 }
 
 /** Removes the objects that a new copy replaces. */

@@ -1,5 +1,6 @@
 import type { Readable } from "node:stream";
 import type { CopyCondition, DeletionService } from "#core/backup/deletion/index.ts";
+import type { OldDatabase } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { isRemoteOnly } from "#core/backup/snapshots/names.ts";
 import { type Driver, encryptedSuffix, type StoredObject } from "#core/engine/storage/index.ts";
@@ -8,6 +9,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { Drivers } from "../drivers.ts";
+import { readEncryptionLimits } from "../encryption/unencrypted.ts";
 import type { Locks } from "../expiry/locks.ts";
 import type { OtherCopiesReader } from "../local-archives/copy-reader.ts";
 import type { DestinationOwnership } from "../ownership/ownership.ts";
@@ -29,7 +31,11 @@ export type CopyWriterDeps = {
     DeletionService,
     "verifyAndRememberCopy" | "removeReplacedVersion" | "removeUnencryptedObject"
   >;
-  snapshots: Pick<SnapshotService, "addChangeGuard" | "get" | "openArchive">;
+  snapshots: Pick<
+    SnapshotService,
+    "addChangeGuard" | "get" | "openArchive" | "recheckArchive" | "refreshArchiveState"
+  >;
+  oldDatabase: Pick<OldDatabase, "readOpenFinding">;
   clock: Clock;
   log: Logger;
 };
@@ -81,7 +87,7 @@ export function createCopyWriter(
     const waitMs = retryDelaysMs[Math.min(copy.attempts, retryDelaysMs.length - 1)] ?? dayMs;
     const nextTryAt = new Date(clock.nowMs() + waitMs);
     await store.update(copy.id, { ...waiting, attempts: copy.attempts + 1, nextTryAt });
-    await store.noteFailing(id, getNow());
+    await store.noteFailing(id, getNow(), formatFullMessage(failure));
   }
 
   /**
@@ -110,21 +116,31 @@ export function createCopyWriter(
     return hiddenVersion === null ? current : readVersion(hiddenVersion);
   }
 
+  async function putLocalArchive(snapshotId: string, put: Parameters<ArchiveSource>[0]): Promise<void> {
+    await put(await (await snapshots.openArchive(snapshotId)).open()).catch(async (error: unknown) => {
+      // Either of the two files can be the damaged one.
+      if (isAppError(error) && error.reason === "copy_differs") await snapshots.recheckArchive(snapshotId);
+      throw error;
+    });
+  }
+
   /** @returns null if the copy isn't good, and nothing can replace it. */
   async function verifyOrWriteCopy(
     destination: DestinationRecord,
     driver: Driver,
     copy: CopyRecord,
   ): Promise<VerifiedCopy | null> {
+    // The archive may have been deleted since it was last checked.
+    await snapshots.refreshArchiveState(copy.snapshotId);
     const snapshot = await findSnapshot(copy);
     // The file of another program or installation is only read.
     const canWrite = snapshot !== null && snapshot.state !== "corrupt" && !copy.isFound;
     const isLocal = canWrite && !isRemoteOnly(snapshot);
     const streamFromArchiveOrCopy: ArchiveSource = async (put) =>
-      isLocal
-        ? put(await (await snapshots.openArchive(copy.snapshotId)).open())
-        : deps.fromCopies(copy.snapshotId, put, copy.id);
-    if (isLocal && copy.copiedAt === null)
+      isLocal ? putLocalArchive(copy.snapshotId, put) : deps.fromCopies(copy.snapshotId, put, copy.id);
+    const needsEncryption = async (): Promise<boolean> =>
+      drivers.isEncrypted(destination) && store.canBeEncrypted(copy.id, await readEncryptionLimits(deps));
+    if (isLocal && (copy.copiedAt === null || (await needsEncryption())))
       return writeCopy(destination, driver, copy, streamFromArchiveOrCopy);
     const { condition, version } = await verifyExistingFile(driver, copy);
     if (condition === "good") {
@@ -190,7 +206,7 @@ export function createCopyWriter(
           ? await ownership.refreshHoldReason(destination, driver, { atOnce: true })
           : null;
         if (holdReason !== null) {
-          const wasJustWritten = verified.objectName !== undefined;
+          const wasJustWritten = verified.objectName === copy.objectName;
           await store.update(id, {
             state: "waiting",
             text: holdReason,

@@ -29,7 +29,13 @@ async function openFixture() {
   const deps = { ...fixture, store: fixture.copies, drivers };
   const locks = createLocks(deps);
   const checks = createCopyChecks({ ...deps, locks });
-  const ownership = createOwnership({ ...deps, home: "here", isRehearsal: false, onSurprise: () => {} });
+  const ownership = createOwnership({
+    ...deps,
+    archives: fixture.local,
+    home: "here",
+    isRehearsal: false,
+    onSurprise: () => {},
+  });
   const fromCopies = createCopyReader({
     ...deps,
     checkCopy: async (...given) => void (await checks.verifyCopyAndSaveResult(...given)),

@@ -61,13 +61,20 @@ export function assessHostLoss(coverage: CopyCoverage, now: number): HostLoss {
       help: null,
     };
   }
-  const encrypted = offHost.filter(({ isSealed }) => isSealed).map(({ name }) => name);
+  const holders = offHost.filter(({ id }) =>
+    datacenters.some(({ copies, latestAwayAt }) =>
+      copies.some(
+        (copy) => copy.destinationId === id && copy.state !== "held" && copy.latestAt === latestAwayAt,
+      ),
+    ),
+  );
+  const encrypted = holders.filter(({ isSealed }) => isSealed).map(({ name }) => name);
   const kits =
     encrypted.length === 0 ? "" : ` Keep the recovery kit for ${formatAndList(encrypted)} off-host, too.`;
   return {
     tone: "good",
     title: `${formatNamesWithVerb(withOffHostCopy)} an off-host copy`,
-    detail: `The latest copies are in ${formatAndList(offHost.map(({ name }) => name))}.${kits}`,
+    detail: `The latest copies are in ${formatAndList(holders.map(({ name }) => name))}.${kits}`,
     help: null,
   };
 }

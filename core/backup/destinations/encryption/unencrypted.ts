@@ -1,6 +1,9 @@
 import { z } from "zod";
 import { backupPrefix } from "#core/backup/deletion/index.ts";
+import type { OldDatabase } from "#core/backup/retention/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import { isCopyName } from "../copying/object-name.ts";
 
 /** Snapkeep's files that an encrypted destination has without encryption. */
@@ -30,3 +33,12 @@ export function countUnencrypted(names: readonly string[], haveStayed: boolean):
     ? null
     : { copies: names.length - backupFiles, backupFiles, example, haveStayed };
 }
+
+/** Which unencrypted copies can be replaced now. */
+export const readEncryptionLimits = async (
+  { oldDatabase, clock }: { oldDatabase: Pick<OldDatabase, "readOpenFinding">; clock: Clock },
+  tx?: Tx,
+) => ({
+  now: new Date(clock.nowMs()),
+  seenAfter: new Date((await oldDatabase.readOpenFinding(tx))?.seenMs ?? 0),
+});

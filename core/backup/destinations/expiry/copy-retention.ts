@@ -9,6 +9,7 @@ import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { Drivers } from "../drivers.ts";
+import { readEncryptionLimits } from "../encryption/unencrypted.ts";
 import type { RetainedCopy } from "../queries/retained-copies-sql.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import { planMissingCopies, selectCopiesToDelete } from "./copy-rules.ts";
@@ -53,10 +54,8 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   async function requeueOrSkipCopiesByRules(destination: DestinationRecord): Promise<void> {
     const { id } = destination;
     const now = new Date(clock.nowMs());
-    if (isRetentionCheckDue(destination) && drivers.isEncrypted(destination)) {
-      const seenAfter = new Date((await deps.oldDatabase.readOpenFinding())?.seenMs ?? 0);
-      await store.queueEncryptedCopies(id, { now, seenAfter });
-    }
+    if (isRetentionCheckDue(destination) && drivers.isEncrypted(destination))
+      await store.queueEncryptedCopies(id, await readEncryptionLimits(deps));
     const rules = parseDestinationRules(destination);
     if (rules === null || !(isRetentionCheckDue(destination) || (await store.findNextWaitingCopy(id, now))))
       return;

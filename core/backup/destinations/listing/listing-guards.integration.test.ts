@@ -40,7 +40,13 @@ async function openFixture() {
     foundStore: createFoundFileStore(fixture.db),
     drivers: { isEncrypted: () => false },
   };
-  const ownership = createOwnership({ ...deps, home: "here", isRehearsal: false, onSurprise: () => {} });
+  const ownership = createOwnership({
+    ...deps,
+    archives: fixture.local,
+    home: "here",
+    isRehearsal: false,
+    onSurprise: () => {},
+  });
   await ownership.refreshHoldReason(await fixture.destination("a"), driver, { atOnce: true });
   const list = async () =>
     reconcileDestination({ ...deps, ownership }, await fixture.destination("a"), driver);

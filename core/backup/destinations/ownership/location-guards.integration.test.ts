@@ -26,7 +26,14 @@ async function reasonAfter(change: Step, found: FoundMarker) {
   await change(fixture);
   const [destination, driver] = [await fixture.destination("a"), await fixture.open("a")];
   return (
-    (await checkForWrongLocation(createCopyStore(fixture.db), destination, driver, found))?.reason ?? null
+    (
+      await checkForWrongLocation(
+        { archives: fixture.local, store: createCopyStore(fixture.db) },
+        destination,
+        driver,
+        found,
+      )
+    )?.reason ?? null
   );
 }
 
@@ -68,7 +75,12 @@ it("a folder that stops responding is neither the wrong location, nor without a 
   const driver = await fixture.open("a");
   const [store, destination] = [createCopyStore(fixture.db), await fixture.destination("a")];
   await expect(
-    checkForWrongLocation(store, destination, { ...driver, open: noResponse }, null),
+    checkForWrongLocation(
+      { archives: fixture.local, store },
+      destination,
+      { ...driver, open: noResponse },
+      null,
+    ),
   ).rejects.toThrow("respond");
   const list = () => ({ [Symbol.asyncIterator]: () => ({ next: noResponse }) });
   await expect(readMarker({ ...driver, list })).rejects.toThrow("respond");

@@ -1,22 +1,26 @@
 import { randomUUID } from "node:crypto";
 import { verifyStoredCopy } from "#core/backup/deletion/index.ts";
-import { type Driver, isNoResponse } from "#core/engine/storage/index.ts";
+import { type ArchiveStore, type Driver, isNoResponse } from "#core/engine/storage/index.ts";
 import type { DestinationHoldReason } from "../names.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
 import type { FoundMarker } from "./marker.ts";
+import { listOnlyArchives } from "./move.ts";
 
 export type LocationProblem = { reason: DestinationHoldReason; text: string };
-type Store = Pick<
-  CopyStore,
-  "findDestination" | "readOrCreateInstallationId" | "listArchivesOnlyThere" | "listSampleCopies"
->;
+export type LocationDeps = {
+  store: Pick<
+    CopyStore,
+    "findDestination" | "readOrCreateInstallationId" | "listOnlyCopies" | "listSampleCopies"
+  >;
+  archives: Pick<ArchiveStore, "list">;
+};
 
 /**
  * Whatever its address, a location is a destination if it has its marker, or if it has none and a known copy reads back.
  * @returns what shows that the location is another one, or null.
  */
 export async function checkForWrongLocation(
-  store: Store,
+  { store, archives }: LocationDeps,
   destination: DestinationRecord,
   driver: Driver,
   marker: FoundMarker,
@@ -46,7 +50,7 @@ export async function checkForWrongLocation(
     // A destination that was on hold has seen files here, although it has written none.
     (destination.heldFor === null || destination.heldFor === "unreachable") &&
     samples.every(({ state }) => state !== "good") &&
-    (await store.listArchivesOnlyThere(destination.id)).length === 0;
+    (await listOnlyArchives({ store, archives }, destination.id)).length === 0;
   return isNew ? null : { reason: "missing", text: await describeMissingMarker(driver) };
 }
 

@@ -20,7 +20,14 @@ async function openFixture() {
   const surprises: string[] = [];
   const onSurprise = (id: string) => void surprises.push(id);
   const start = (home: string, isRehearsal = false) =>
-    createOwnership({ ...fixture, store: fixture.copies, home, isRehearsal, onSurprise });
+    createOwnership({
+      ...fixture,
+      archives: fixture.local,
+      store: fixture.copies,
+      home,
+      isRehearsal,
+      onSurprise,
+    });
   const running = { ownership: start("here") };
   const look = async (faults: Partial<typeof driver> = {}) =>
     running.ownership.refreshHoldReason(

@@ -117,7 +117,13 @@ export function createCopyCoverageStore({ prisma, dialect }: Pick<Database, "pri
           AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "destinationId" = ${id} AND "snapshotId" = "s"."id" AND NOT "isFound")`;
       return Number(row?.count ?? 0n);
     },
-    /** Makes waiting copies due immediately. */
+    /** Ends the pauses of the copies whose write has failed. */
+    retryFailedCopies: (destinationId: string) =>
+      prisma.copy.updateMany({
+        where: { destinationId, state: "waiting", NOT: { nextTryAt: null } },
+        data: { nextTryAt: null },
+      }),
+    /** Makes waiting and bad copies due immediately. */
     retryWaitingCopies: (destinationId: string, now: Date, tx: Tx = prisma) =>
       tx.copy.updateMany({
         where: { destinationId, state: { in: ["waiting", ...badCopyStates] }, nextTryAt: { gt: now } },

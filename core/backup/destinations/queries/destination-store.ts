@@ -18,6 +18,11 @@ const toUnencryptedSettingKey = (id: string): string => `unencrypted:${id}`;
 
 /** The rows of destinations, with their markers and holds. */
 export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
+  const clearFailing = (id: string) =>
+    prisma.destination.updateMany({
+      where: { id, NOT: { failingSince: null } },
+      data: { failingSince: null, failureText: null },
+    });
   return {
     listDestinations: () => prisma.destination.findMany({ orderBy: { name: "asc" } }).then(sortByName),
     findDestination: (id: string, tx: Tx = prisma) => tx.destination.findUnique({ where: { id } }),
@@ -85,19 +90,19 @@ export function createDestinationStore({ prisma }: Pick<Database, "prisma">) {
         data: { heldFor: "unreachable", heldText, heldSince: now },
       });
     },
-    noteFailing: (id: string, failingSince: Date) =>
-      prisma.destination.updateMany({ where: { id, failingSince: null }, data: { failingSince } }),
-    clearFailing: (id: string) =>
-      prisma.destination.updateMany({
-        where: { id, NOT: { failingSince: null } },
-        data: { failingSince: null },
-      }),
+    /** A destination has its last error until its next success. */
+    async noteFailing(id: string, failingSince: Date, failureText: string): Promise<void> {
+      await prisma.destination.updateMany({ where: { id, failingSince: null }, data: { failingSince } });
+      const where = { id, OR: [{ failureText: null }, { NOT: { failureText } }] };
+      await prisma.destination.updateMany({ where, data: { failureText } });
+    },
+    clearFailing,
     /** Call it when the destination has responded. It works again if no copy has failed since. */
     async clearFailingIfNoCopyFailed(id: string): Promise<void> {
       const failed = await prisma.copy.count({
         where: { destinationId: id, state: "waiting", attempts: { gt: 0 } },
       });
-      if (failed === 0) await prisma.destination.updateMany({ where: { id }, data: { failingSince: null } });
+      if (failed === 0) await clearFailing(id);
     },
   };
 }

@@ -1,6 +1,12 @@
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import { newestCopiesFirst } from "./copy-sql.ts";
 
+type EncryptionLimits = { now: Date; seenAfter: Date };
+
+const canBeEncryptedSql = `"objectName" NOT LIKE '%.age' AND NOT "isFound"
+  AND ("lockedUntil" IS NULL OR "lockedUntil" <= ?) AND COALESCE("seenAt", "takenAt") > ?
+  AND EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "Copy"."snapshotId" AND "s"."awayAt" IS NULL AND "s"."state" <> 'corrupt')`;
+
 /** Queries about all copies in a destination, for when it is recognized, moved, encrypted or removed. */
 export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
   /**
@@ -81,27 +87,23 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
       return count;
     },
     listOnlyCopies,
-    /** The names of the archives that exist only in this destination, as far as the database knows. */
-    listArchivesOnlyThere: async (destinationId: string): Promise<string[]> =>
-      (await listOnlyCopies(destinationId))
-        .filter(({ isLocal }) => !isLocal)
-        .map(({ objectName }) => objectName),
     /**
-     * Replaces unencrypted copies by encrypted ones. Copies without a local archive stay until they expire, and locked
-     * ones until they can be deleted.
+     * Lets unencrypted copies wait to be replaced by encrypted ones. Each row keeps its file until then. Copies without
+     * a local archive stay until they expire, and locked ones until they can be deleted.
      * @param seenAfter earlier copies stay, because another instance may need them and lacks the key.
      */
-    queueEncryptedCopies: (
-      destinationId: string,
-      { now, seenAfter }: { now: Date; seenAfter: Date },
-      tx: Tx = prisma,
-    ) =>
-      tx.$executeRaw`
-        UPDATE "Copy" SET "objectName" = "objectName" || '.age', "nextTryAt" = NULL, "attempts" = 0,
-          "state" = CASE "state" WHEN 'expired' THEN 'expired' ELSE 'waiting' END,
-          "copiedAt" = CASE "state" WHEN 'expired' THEN "copiedAt" END
-        WHERE "destinationId" = ${destinationId} AND "objectName" NOT LIKE '%.age' AND NOT "isFound"
-          AND ("lockedUntil" IS NULL OR "lockedUntil" <= ${now}) AND COALESCE("seenAt", "takenAt") > ${seenAfter}
-          AND EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "Copy"."snapshotId" AND "s"."awayAt" IS NULL AND "s"."state" <> 'corrupt')`,
+    queueEncryptedCopies: (destinationId: string, limits: EncryptionLimits, tx: Tx = prisma) =>
+      tx.$executeRawUnsafe(
+        `UPDATE "Copy" SET "state" = 'waiting', "nextTryAt" = NULL, "attempts" = 0
+        WHERE "destinationId" = ? AND "state" IN ('good', 'unreadable') AND ${canBeEncryptedSql}`,
+        destinationId,
+        limits.now,
+        limits.seenAfter,
+      ),
+    /** Whether a copy is one of those. */
+    async canBeEncrypted(id: string, { now, seenAfter }: EncryptionLimits): Promise<boolean> {
+      const sql = `SELECT "id" FROM "Copy" WHERE "id" = ? AND ${canBeEncryptedSql}`;
+      return (await prisma.$queryRawUnsafe<unknown[]>(sql, id, now, seenAfter)).length > 0;
+    },
   };
 }

@@ -67,11 +67,22 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
   const saves = createTurns();
 
   /** A preflight and the background check can find the same fault at the same moment. Only the first one logs it. */
-  const saveOnce = (id: string, fault: Fault | null, end: JobEnd): Promise<void> =>
-    saves.inTurn(async () => {
-      const current = await store.find(id);
-      if (current === null || getFaultCode(current) !== (fault?.code ?? null)) await saveEnd(end);
-    }, id);
+  async function saveOnce(
+    id: string,
+    end: JobEnd,
+    isNews: (current: SnapshotRecord) => boolean,
+  ): Promise<void> {
+    const save = (): Promise<void> =>
+      saves.inTurn(async () => {
+        const current = await store.find(id);
+        if (current === null || isNews(current)) await saveEnd(end);
+      }, id);
+    if (!deps.isInTransaction()) return save();
+    // Written separately after the caller's transaction, which may be rolled back because of this result.
+    outsideTransaction.runInAsyncScope(
+      () => void save().catch((error: unknown) => log.warn({ err: error }, failure)),
+    );
+  }
 
   /** Saves the result of a check, with an audit entry if the state changes. */
   async function saveResult(
@@ -100,12 +111,27 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
       text,
       row: (tx) => store.updateIfInState(id, [...statesWithArchive], { ...columns, ...checkedAt }, tx),
     };
-    if (!deps.isInTransaction()) await saveOnce(id, fault, end);
-    // Written separately after the caller's transaction, which may be rolled back because of this result.
-    else
-      outsideTransaction.runInAsyncScope(
-        () => void saveOnce(id, fault, end).catch((error: unknown) => log.warn({ err: error }, failure)),
-      );
+    await saveOnce(id, end, (current) => getFaultCode(current) !== (fault?.code ?? null));
+    return { ...row, ...columns };
+  }
+
+  /** A missing archive with a copy is an archive that only a destination has. It is downloaded when it is needed. */
+  async function saveAsRemoteOnly(row: SnapshotRecord): Promise<SnapshotRecord> {
+    const { id } = row;
+    const awayAt = new Date(clock.nowMs());
+    const columns = { state: classifyStaleness(row), failureCode: null, failureText: null, awayAt };
+    log.warn({ snapshotId: id }, "archive is missing, but has a copy");
+    const end: JobEnd = {
+      subject: createSystemSubject({
+        action: "snapshot.check",
+        by: "snapkeep",
+        target: toSnapshotAuditTarget(row),
+      }),
+      outcome: "failed",
+      text: `${missingText} Snapkeep uses its copy.`,
+      row: (tx) => store.updateIfInState(id, [...statesWithArchive], columns, tx),
+    };
+    await saveOnce(id, end, (current) => !isRemoteOnly(current));
     return { ...row, ...columns };
   }
 
@@ -113,7 +139,10 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
   async function checkSizeAndSaveState(row: SnapshotRecord, facts: ArchiveFacts): Promise<SnapshotRecord> {
     if (facts === null) {
       // A missing archive folder says nothing about a single archive.
-      return (await mountCheck.isMounted()) ? saveResult(row, createMissingFault(missingText)) : row;
+      if (!(await mountCheck.isMounted())) return row;
+      return (await store.hasCopy(row.id))
+        ? saveAsRemoteOnly(row)
+        : saveResult(row, createMissingFault(missingText));
     }
     const { bytes, changedAtMs } = facts;
     const expectedBytes = Number(row.archiveBytes ?? bytes);

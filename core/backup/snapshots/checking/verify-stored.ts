@@ -8,7 +8,13 @@ import { runArchiveJobInThread } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 
 /** A stored archive, with the digest that its index must have. */
-export type StoredArchive = { id: string; store: ArchiveStore; stateSha256: string };
+export type StoredArchive = {
+  id: string;
+  store: ArchiveStore;
+  stateSha256: string;
+  /** Verifies it and saves the result. A reader that finds damage calls this. An archive outside of the history has none. */
+  recheck?: () => Promise<void>;
+};
 
 /** Reads the stored archive once more, from the first byte to the last, and decodes every record. */
 export async function verifyStoredArchive(

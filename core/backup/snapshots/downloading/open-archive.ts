@@ -15,6 +15,7 @@ export function createArchiveOpener({
   mountCheck,
   integrity,
   requireRow,
+  recheckArchive,
   log,
 }: {
   log: Logger;
@@ -22,6 +23,7 @@ export function createArchiveOpener({
   store: Pick<SnapshotStore, "listGoodSnapshots">;
   mountCheck: Pick<MountCheck, "isMounted">;
   integrity: Pick<ReturnType<typeof createIntegrityChecks>, "checkSizeAndSaveState">;
+  recheckArchive: (id: string) => Promise<void>;
   /** @throws AppError `not_found` */
   requireRow: (id: string) => Promise<SnapshotRecord>;
 }) {
@@ -32,6 +34,7 @@ export function createArchiveOpener({
     id,
     store: archives,
     stateSha256: stateSha256 ?? "",
+    recheck: () => recheckArchive(id),
   });
 
   /** A row whose archive is there. @throws AppError `not_found`. */
@@ -42,7 +45,9 @@ export function createArchiveOpener({
     const isKept = statesWithArchive.includes(savedRow.state);
     const facts = await archives.stat(id);
     const snapshot = isKept ? await integrity.checkSizeAndSaveState(savedRow, facts) : savedRow;
-    if (facts !== null && isKept) return { found: snapshot, ...facts };
+    // The check may just have found that only a destination has the archive.
+    const usableFacts = facts ?? (isRemoteOnly(snapshot) ? await archives.stat(id) : null);
+    if (usableFacts !== null && isKept) return { found: snapshot, ...usableFacts };
     throw new AppError({ code: "not_found", userMessage: await explainMissingArchive(id, isKept) });
   }
 

@@ -5,6 +5,8 @@ import { withArchiveFilter } from "./row-filters.ts";
 import { createSqlQueries } from "./sql-queries.ts";
 
 const idsAtOnce = 5_000;
+const hasCopySql = `EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id"
+  AND ("state" = 'good' OR ("state" IN ('waiting', 'copying') AND "copiedAt" IS NOT NULL)))`;
 const localArchives = { ...withArchiveFilter, awayAt: null };
 const missingArchives = { state: "corrupt", failureCode: missingArchiveCode } as const;
 
@@ -54,6 +56,14 @@ export function createIntegrityStore(db: Database) {
         if (keptRows.length > 0) yield keptRows;
       }
     },
+    /** Whether a snapshot has a copy that is good or waits to be verified. */
+    hasCopy: async (id: string): Promise<boolean> =>
+      (
+        await queryRows({
+          text: `SELECT "id" FROM "Snapshot" WHERE "id" = ? AND ${hasCopySql}`,
+          params: [id],
+        })
+      ).length > 0,
     /**
      * For a new archive folder: marks snapshots as remote-only if their archive isn't in `present`, and they have a copy
      * that is good or waits to be verified.
@@ -61,8 +71,7 @@ export function createIntegrityStore(db: Database) {
     markAbsentAsRemoteOnly: (now: Date, present: readonly string[]) =>
       prisma.$executeRawUnsafe(
         `UPDATE "Snapshot" SET "awayAt" = ? WHERE "awayAt" IS NULL AND "state" IN ('verified', 'stale') AND "id" NOT IN (${dialect.texts("?")})
-          AND EXISTS (SELECT 1 FROM "Copy" WHERE "snapshotId" = "Snapshot"."id"
-            AND ("state" = 'good' OR ("state" IN ('waiting', 'copying') AND "copiedAt" IS NOT NULL)))`,
+          AND ${hasCopySql}`,
         now,
         JSON.stringify(present),
       ),

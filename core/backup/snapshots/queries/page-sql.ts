@@ -2,7 +2,13 @@ import type { z } from "zod";
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import { findDownloadName } from "#core/kernel/text/download-name.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import { type Measure, type SnapshotSort, type snapshotListInput, statesWithArchive } from "../contract.ts";
+import {
+  type Measure,
+  missingArchiveCode,
+  type SnapshotSort,
+  type snapshotListInput,
+  statesWithArchive,
+} from "../contract.ts";
 import { lossCheckLabel, lossCheckName } from "../names.ts";
 import type { HistoryCursor, HistoryPosition } from "./page-cursor.ts";
 
@@ -173,12 +179,12 @@ export function buildPageCountsSql(
 /** Whether a snapshot has an archive. */
 export const isKeptSql = `"state" IN (${statesWithArchive.map((state) => `'${state}'`).join(", ")})`;
 
-/** The number of visible archives, and the size of the local ones. */
+/** The number of visible archives, how many are good and local, and the size of the local ones. */
 export function buildStoredTotalsSql(reach: Reach): SnapshotSql {
   const { text, params } = joinSqlWithAnd(reach === null ? [] : [joinSqlWithOr(reach.map(buildScopeSql))]);
   return snapshotSql(
-    `SELECT count(*) AS "count", count(*) FILTER (WHERE "awayAt" IS NULL) AS "localCount",
-      CAST(coalesce(sum("archiveBytes") FILTER (WHERE "awayAt" IS NULL), 0) AS BIGINT) AS "bytes" FROM "Snapshot"
+    `SELECT count(*) AS "count", count(*) FILTER (WHERE "awayAt" IS NULL AND "state" <> 'corrupt') AS "localCount",
+      CAST(coalesce(sum("archiveBytes") FILTER (WHERE "awayAt" IS NULL AND "failureCode" IS DISTINCT FROM '${missingArchiveCode}'), 0) AS BIGINT) AS "bytes" FROM "Snapshot"
       WHERE ${isKeptSql} AND ${text}`,
     ...params,
   );

@@ -1,8 +1,14 @@
-import type { CopyStore, createListingTimes, Drivers } from "#core/backup/destinations/index.ts";
+import {
+  type CopyStore,
+  type createListingTimes,
+  type Drivers,
+  listOnlyArchives,
+} from "#core/backup/destinations/index.ts";
 import type { EncryptionState } from "#core/backup/destinations/names.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { readTokenSelf } from "#core/engine/consul/index.ts";
+import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
@@ -122,11 +128,12 @@ export function createSystemStatusReader(deps: {
     | "listDestinations"
     | "listLateCopies"
     | "findLatestFault"
-    | "listArchivesOnlyThere"
+    | "listOnlyCopies"
     | "countUnacceptedSnapshots"
     | "readUnencryptedFiles"
     | "listFailedLocks"
   >;
+  archives: Pick<ArchiveStore, "list">;
   drivers: Pick<Drivers, "describeUnresponsive" | "getEncryptionState">;
   listingTimes: Pick<ReturnType<typeof createListingTimes>, "describeListingFailure">;
   clock: Clock;
@@ -176,7 +183,10 @@ export function createSystemStatusReader(deps: {
       const { id, name, enabled, heldFor } = destination;
       const isInUse = enabled && heldFor === null && deps.drivers.describeUnresponsive(destination) === null;
       const fault = isInUse ? deps.listingTimes.describeListingFailure(destination) : null;
-      const unchecked = !enabled && heldFor !== null ? (await copyStore.listArchivesOnlyThere(id)).length : 0;
+      const unchecked =
+        !enabled && heldFor !== null
+          ? (await listOnlyArchives({ store: copyStore, archives: deps.archives }, id)).length
+          : 0;
       const unencrypted = await copyStore.readUnencryptedFiles(id);
       return {
         id,

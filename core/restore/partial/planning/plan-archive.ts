@@ -8,7 +8,8 @@ import {
   registerType,
   toPlainFields,
 } from "#core/engine/archive/index.ts";
-import { AppError, createPublicError } from "#core/kernel/errors.ts";
+import { recordArchiveDamage } from "#core/inspect/contents/index.ts";
+import { type AppError, createPublicError } from "#core/kernel/errors.ts";
 import {
   isAclKind,
   plannedBytesMax,
@@ -195,9 +196,7 @@ async function visitArchive(
     }
     const report = await verifier.end();
     if (report.ok && report.digests.stateSha256 === archive.stateSha256) return;
-    const text = report.findings[0]?.text ?? "Its contents are different.";
-    const userMessage = `The stored archive has changed since it was verified: ${text}`;
-    throw new AppError({ code: "archive_invalid", userMessage });
+    throw await recordArchiveDamage(archive, report.findings[0]?.text ?? "Its contents are different.");
   } finally {
     verifier.abort();
   }
