@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from "node:fs";
+import { readFileSync, truncateSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { startTcpProxy, type TcpProxy } from "#testing/faults/tcp-proxy.ts";
@@ -35,8 +35,9 @@ it("a destination gets copies and the database while a repair and a backup wait 
   await snapkeep.runtime.copy();
   link.cut();
   const archive = readFileSync(snapkeep.archivePath(lost.id));
-  rmSync(snapkeep.archivePath(lost.id));
-  await expect(snapkeep.execute("snapshots.download", { id: lost.id })).rejects.toThrow("missing");
+  truncateSync(snapkeep.archivePath(lost.id), 10);
+  await snapkeep.execute("snapshots.archive", { id: lost.id });
+  expect((await snapkeep.execute("snapshots.get", { id: lost.id })).state).toBe("corrupt");
   await addBucket("near", s3.endpoint);
   const { id } = await snapkeep.takeIndexed();
 

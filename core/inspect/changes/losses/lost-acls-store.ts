@@ -1,6 +1,7 @@
 import type { Database } from "#core/engine/db/index.ts";
 import { isPolicyOrRole, storedMissing } from "./missing.ts";
 import type { NonKeyLossKind } from "./record-names.ts";
+import { lossFilters } from "./state.ts";
 
 /** `snapshotId`: the last snapshot that had it. */
 export type LostAcl = { kind: NonKeyLossKind; name: string; snapshotId: string | null };
@@ -13,7 +14,7 @@ export function createLostAclStore({ prisma }: Database) {
      */
     async findLostAcl(clusterId: string, id: string): Promise<LostAcl | null> {
       const rows = await prisma.loss.findMany({
-        where: { clusterId, markedBy: null, missingJson: { contains: JSON.stringify(id) } },
+        where: { clusterId, NOT: lossFilters.intended, missingJson: { contains: JSON.stringify(id) } },
         orderBy: { startedAt: "desc" },
         select: { snapshotId: true, missingJson: true },
       });

@@ -120,6 +120,11 @@ it.each<[string, boolean, Change]>([
   ],
   ["is in a third-level folder without earlier deletions", false, team],
   ["is in one with three", true, { ...team, lessons: lost("config/prod/billing/", 100, 100, 100) }],
+  ...["2026", "2026-10", "daily-20261005"].map((name): [string, boolean, Change] => [
+    `is in the dated folder ${name}`,
+    true,
+    { ...team, name: `config/prod/${name}/url`, surviving: [...team.surviving, `config/prod/${name}/`] },
+  ]),
   ["is in one of Vault's storage", true, { ...team, vaultPaths: ["config/"] }],
   ["is in one that is Vault's storage", false, { ...team, vaultPaths: ["config/prod/billing/"] }],
   ["is in one whose parent has lessons of 2.0", true, { ...team, lessons: fromTwoLevels(team.lessons) }],

@@ -21,6 +21,10 @@ export function findInnermostFolder(name: string, isMatch: (folder: string) => b
 
 const countLevels = (folder: string): number => folder.split("/").length - 1;
 
+/** A folder such as `backups/db/2026-10/` is no team. It only loses keys, while the next one gains them. */
+const countGroupLevels = (folder: string): number =>
+  /^(?:[^/]*\/){2}[^/]*(?<!\d)20\d\d(?:[-_.]?[01]\d|\/)/.test(folder) ? 2 : groupLevels;
+
 /** Vault spreads one kind of deletion over many folders, such as its tokens and leases, so it gets no third level. */
 export function createGroupFinder(vaultPaths: readonly string[]) {
   const vaults = vaultPaths.map((path) => ({ path, levels: Math.max(2, countLevels(path)) }));
@@ -35,7 +39,7 @@ export function createGroupFinder(vaultPaths: readonly string[]) {
   return {
     /** The group of a record that counts in this folder. Only keys have folders. */
     toGroup: ({ kind }: NamedLossRecord, folder: string): string =>
-      kind === "kv" ? keepLevels(folder, findVault(folder)?.levels ?? groupLevels) : kind,
+      kind === "kv" ? keepLevels(folder, findVault(folder)?.levels ?? countGroupLevels(folder)) : kind,
     /** The folder in which new keys replace deleted ones. It can have any level, except in Vault's storage. */
     toReplacementFolder: (folder: string): string =>
       keepLevels(folder, findVault(folder)?.levels ?? Infinity),
