@@ -83,6 +83,31 @@ function listUncheckedJson() {
     .flatMap((file) => findUncheckedJson(readFileSync(file, "utf8")).map((line) => `${file}:${line}`));
 }
 
+/** Old entries move to files, so a state that is read from the audit log would change. Each exception says why it can't. */
+const auditLogReaders = [
+  "core/platform/audit/",
+  "core/monitoring/evidence/",
+  // They handle all tables, or run once.
+  "core/engine/db/",
+  "core/runtime/database/",
+  // They end the entries that a crash has left open.
+  "core/runtime/background/audit-intent-closer.ts",
+  "core/backup/snapshots/storing/crash-cleanup.ts",
+  // It lists what the log still has, and says so.
+  "core/runtime/keyring/consequences.ts",
+  // It names who has just ended an alert.
+  "core/monitoring/alerts/store.ts",
+];
+const readsAuditLog =
+  /\.auditEntry\.|"AuditEntry" |\baudit\.(find|listOpenIntents|listCorrelated|list\(|get\()/;
+
+const listAuditLogReads = () =>
+  output.modules
+    .map(({ source }) => source)
+    .filter((file) => /^(core|server)\/.*(?<!\.test)\.ts$/.test(file))
+    .filter((file) => !auditLogReaders.some((start) => file.startsWith(start)))
+    .filter((file) => readsAuditLog.test(readFileSync(file, "utf8")));
+
 function listMissingClasses() {
   const files = readdirSync("app", { recursive: true }).map((name) => `app/${name}`);
   const read = (/** @type {string} */ file) => readFileSync(file, "utf8");
@@ -105,6 +130,7 @@ const violations = [
   ...formatChains("no-cycles", findCycles()),
   ...formatChains("client-never-reaches-server", findChainsFromClientToServer()),
   ...listUncheckedJson().map((call) => `json-needs-a-schema: ${call} (see core/kernel/stored-json.ts)`),
+  ...listAuditLogReads().map((file) => `no-state-from-the-audit-log: ${file}`),
   ...listMissingClasses().map((use) => `css-class-exists: ${use}`),
 ];
 for (const line of violations) console.log(line);

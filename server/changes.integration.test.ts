@@ -62,6 +62,23 @@ it("only tells each role about what it can see", async () => {
   expect(await told).not.toMatch(/audit|people|account/);
 });
 
+it("tells a user that their own roles have changed, and not that those of others have", async () => {
+  const { people } = await snapkeep.execute("people.list", {});
+  const [user, newcomer] = people.toSorted((a, b) => b.sessions - a.sessions);
+  const told = readUntil(await open({ cookie: server.cookie }), (text) => text.includes("roles"));
+  const promote = (id = "") =>
+    snapkeep.execute(
+      "people.setGrants",
+      { id, grants: [{ role: "administrator" }, { role: "restorer" }] },
+      systemCaller,
+    );
+  await promote(newcomer?.id);
+  await snapkeep.take();
+  await readUntil(await open({ cookie: server.cookie }), () => true);
+  await promote(user?.id);
+  expect(await told).toMatch(/people.*\ndata: roles\n/s);
+});
+
 it("is refused without a session, and ends with it", async () => {
   expect((await open({})).status).toBe(401);
   const answer = await open({ cookie: server.cookie });

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { isDeepStrictEqual } from "node:util";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { RequestContext, TicketOwner } from "#core/kernel/operations/operation.ts";
 import { filterVisibleTopics, type Runtime } from "#core/runtime/index.ts";
@@ -22,7 +23,7 @@ let lastSessionCheck: Promise<void> = Promise.resolve();
 /**
  * Sends server-sent events with the changed topics that the caller can see, and regular beats that show that the stream works. Only for signed-in
  * users: the session is checked again with every beat and after every change of accounts or sessions. The first event
- * contains the changes `within` the milliseconds since the page started to load.
+ * contains the changes `within` the milliseconds since the page started to load. `roles` says that the caller's own have changed.
  */
 export function streamChangeEvents(
   runtime: Runtime,
@@ -64,8 +65,9 @@ export function streamChangeEvents(
           );
         return null;
       });
-    if (caller === null) res.end();
-    else currentCaller = caller;
+    if (caller === null) return void res.end();
+    if (!isDeepStrictEqual(caller.grants, currentCaller.grants)) res.write("data: roles\n\n");
+    currentCaller = caller;
   }
 
   res.writeHead(200, {

@@ -55,6 +55,7 @@ const topicsByTable: Record<TableName | "AuditAppend", readonly ChangeTopic[]> =
   Copy: ["copies"],
   FormerCluster: [],
   Deletion: [],
+  SnapshotRequest: [],
   Destination: ["copies"],
   Approval: ["approvals", "recoveries"],
   Channel: ["alerts"],

@@ -32,8 +32,9 @@ export function reloadMissedChanges(client: QueryClient): void {
 /**
  * Reloads data when the server reports a change. One tab, chosen with Web Locks, keeps the stream open for all tabs,
  * because a browser has only six connections per server. Without Web Locks or the stream, pages poll.
+ * @param reloadRoles renders the page again, with what the user may do now.
  */
-export function reloadQueriesOnServerChanges(client: QueryClient): () => void {
+export function reloadQueriesOnServerChanges(client: QueryClient, reloadRoles: () => void): () => void {
   if (!("locks" in navigator)) return () => undefined;
   const channel = new BroadcastChannel(name);
   const stop = new AbortController();
@@ -50,6 +51,10 @@ export function reloadQueriesOnServerChanges(client: QueryClient): () => void {
     }
     isStreaming = true;
     timeout = setTimeout(() => handleMessage(null), silentMs);
+    if (message === "roles") {
+      reloadRoles();
+      return void client.invalidateQueries();
+    }
     for (const topic of message.split(" ")) {
       if (topic !== heartbeat) changedAt.set(topic, performance.now());
       void reloadTopic(client, topic);

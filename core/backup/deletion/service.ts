@@ -90,12 +90,15 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     /** Whether a copy was read in full within the last day. */
     wasRecentlyVerified: (copyId: string): boolean => verifiedCopies.get(copyId) !== null,
 
-    /** Finishes a deletion that a user or a rule has started: the row must have the state `deleting`. */
-    async removeSnapshot(id: string): Promise<void> {
+    /**
+     * Finishes a deletion that a user or a rule has started: the row must have the state `deleting`.
+     * @param isManual a user or an API token has started it.
+     */
+    async removeSnapshot(id: string, isManual = false): Promise<void> {
       if ((await store.findSnapshot(id))?.state !== "deleting")
         throw createConflictError("The snapshot isn't being deleted.");
       await removeArchive(id);
-      await store.removeSnapshot(id, new Date(clock.nowMs()));
+      await store.removeSnapshot(id, new Date(clock.nowMs()), isManual);
     },
     findDeletionTime: store.findDeletionTime,
     /** Removes the archives that a deletion on another host has left here. @returns their IDs. */

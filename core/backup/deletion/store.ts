@@ -25,10 +25,10 @@ export function createDeletionStore({ prisma, transaction }: Database) {
         select: { id: true, state: true, awayAt: true, archiveSha256: true },
       }),
     /** Replaces the snapshot's row by the record of its deletion. */
-    removeSnapshot: (id: string, at: Date): Promise<void> =>
+    removeSnapshot: (id: string, at: Date, isManual: boolean): Promise<void> =>
       transaction(async (tx) => {
         const { count } = await tx.snapshot.deleteMany({ where: { id, state: "deleting" } });
-        if (count > 0) await tx.deletion.upsert({ where: { id }, create: { id, at }, update: { at } });
+        if (count > 0) await tx.deletion.upsert({ where: { id }, create: { id, at, isManual }, update: { at, isManual } });
       }),
     /** When a snapshot was deleted. Null: it wasn't, or it is in the history again. */
     async findDeletionTime(id: string): Promise<Date | null> {

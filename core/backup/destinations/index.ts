@@ -12,6 +12,7 @@ export { listOnlyArchives } from "./ownership/move.ts";
 export { assertNoOverlap } from "./ownership/no-overlap.ts";
 export { createOwnership } from "./ownership/ownership.ts";
 export { createFoundFileStore } from "./queries/found-file-store.ts";
+export { toLocationKey } from "./save.ts";
 export { createDestinationService, type DestinationService } from "./service.ts";
 export { type CopyStore, createCopyStore, type DestinationRecord } from "./store.ts";
 export { isOnHold } from "./views.ts";

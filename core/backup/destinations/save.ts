@@ -223,5 +223,5 @@ const isSameScope = (destination: DestinationRecord, other: SaveInput): boolean 
 const isSameLocation = (config: DriverConfig, other: DriverConfig): boolean =>
   formatDestinationLocation(config) === formatDestinationLocation(other);
 /** A location with another address, such as a link to a folder, is only recognized by its marker. */
-const toLocationKey = (config: DriverConfig): string =>
+export const toLocationKey = (config: DriverConfig): string =>
   config.kind === "folder" ? path.resolve(config.path) : formatDestinationLocation(config);

@@ -1,7 +1,10 @@
 import { ruleNames } from "#core/backup/retention/contract.ts";
 import type { RetentionService } from "#core/backup/retention/index.ts";
 import { loadDatacenterAuditTarget } from "#core/backup/snapshots/index.ts";
-import { defineOperation } from "#core/engine/db/index.ts";
+import { isDeepStrictEqual } from "node:util";
+import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
+import { toAuditChanges } from "#core/kernel/operations/audit-changes.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import { pickScope } from "#core/kernel/operations/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -41,11 +44,22 @@ function toAuditedSchedule(schedule: object | null, rules: Rules): object | null
 export function createScheduleOperations(deps: {
   schedules: ScheduleService;
   clusters: ClusterService;
+  audit: Pick<AuditService, "write">;
   retention: Pick<RetentionService, "findOwnRules" | "remove" | "save">;
   /** Call it after every change. */
   reschedule: () => void;
 }) {
   const { schedules, clusters, retention, reschedule } = deps;
+
+  /** Rules that change with a schedule get their own entry, too. */
+  async function writeRetentionEntry({ subject, tx }: OperationRunContext, before: Rules, after: Rules): Promise<void> {
+    const changes = toAuditChanges(ruleFields, before, after);
+    if (isDeepStrictEqual(changes.before, changes.after)) return;
+    const action = after === null ? "retention.remove" : "retention.set";
+    const target = after === null ? { ...subject.target, kind: "retention", id: before?.id ?? null } : subject.target;
+    await deps.audit.write({ ...subject, action, target, changes }, "ok", undefined, tx);
+  }
+
   const readDefaults = {
     permission: "snapshot.read" as const,
     audit: "none" as const,
@@ -103,6 +117,7 @@ export function createScheduleOperations(deps: {
         const { before, after } = await schedules.save(schedule, context.caller.name, context.tx);
         const savedRetention =
           rules === null ? null : await retention.save(rules, context.caller.name, context.tx);
+        if (savedRetention !== null) await writeRetentionEntry(context, savedRetention.before, savedRetention.after);
         context.changed(
           toAuditedSchedule(before, savedRetention?.before ?? null),
           toAuditedSchedule(after, savedRetention?.after ?? null),
@@ -132,6 +147,7 @@ export function createScheduleOperations(deps: {
         const rules = input.retention === "keep" ? null : await retention.findOwnRules(scope, context.tx);
         const removed = await schedules.remove(id, context.tx);
         if (rules !== null) await retention.remove(rules.id, context.tx);
+        await writeRetentionEntry(context, rules, null);
         context.changed(toAuditedSchedule(removed, rules), null);
         context.afterCommit(reschedule);
         return { id };

@@ -32,7 +32,7 @@ export function createSnapshotEdits(deps: {
    * finishes the deletion, and no row is left without an archive.
    * @throws AppError `conflict` if it is pinned or in progress.
    */
-  async function markAndRemove(id: string): Promise<SnapshotRecord> {
+  async function markAndRemove(id: string, isManual: boolean): Promise<SnapshotRecord> {
     const snapshot = await requireRow(id);
     if (snapshot.pinned)
       throw new AppError({
@@ -48,7 +48,7 @@ export function createSnapshotEdits(deps: {
         userMessage: "The snapshot was pinned in the meantime or is still running. Nothing was deleted.",
       });
     }
-    await deps.deletion.removeSnapshot(id);
+    await deps.deletion.removeSnapshot(id, isManual);
     return snapshot;
   }
 
@@ -72,7 +72,7 @@ export function createSnapshotEdits(deps: {
     setNote: (id: string, note: string, tx: Tx) => store.update(id, { note }, tx),
 
     /** Of two requests at the same moment, the second finds no snapshot, so that the log has one deletion. */
-    remove: (id: string): Promise<SnapshotRecord> => inTurn(() => markAndRemove(id), id),
+    remove: (id: string, isManual = false): Promise<SnapshotRecord> => inTurn(() => markAndRemove(id, isManual), id),
 
     /**
      * Removes a local archive with a verified copy. Opening it downloads it again.

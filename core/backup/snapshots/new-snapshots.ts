@@ -3,6 +3,7 @@ import type { z } from "zod";
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
+import { toFileMarkColumns } from "./uploading/name-mark.ts";
 import { AppError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -204,6 +205,7 @@ export function createNewSnapshots(deps: {
       const created = await store
         .create({
           ...buildInitialRow(id, "uploading", "upload", clock.nowMs()),
+          ...toFileMarkColumns(context.fileName),
           clusterId: context.clusterId,
           clusterName: context.clusterName,
           datacenter: context.datacenter,

@@ -178,7 +178,7 @@ export function createSnapshotOperations(deps: {
       // The log's search reads the detail, but not the changes.
       judge: ({ fileName }) => ({ outcome: "ok", ...(fileName !== null && { detail: fileName }) }),
       run: async (context, { id }) => {
-        const deleted = await snapshots.remove(id);
+        const deleted = await snapshots.remove(id, context.caller.kind !== "system");
         context.changed(deleted, null);
         return { id, fileName: deleted.fileName };
       },

@@ -1,4 +1,3 @@
-import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { tryParseInput } from "#core/kernel/operations/parse-input.ts";
 import { evidenceInput } from "#core/monitoring/evidence/contract.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
@@ -14,7 +13,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = parseFormatFlag(values, evidenceCommand.flags);
   const { cluster: nameOrId, json: _, ...rest } = values;
   return withDatabase(async (local) => {
-    const cluster = findByIdOrName(await local.clusters.list(), nameOrId);
+    const cluster = nameOrId === undefined ? undefined : await local.clusters.findByNameOrId(nameOrId);
     if (nameOrId !== undefined && cluster === undefined)
       throw new UsageError(`No cluster named ${nameOrId}.`);
     const input = tryParseInput(evidenceInput, { ...rest, format, clusterId: cluster?.id });

@@ -1,4 +1,3 @@
-import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import type { Role } from "#core/platform/access/contract.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
@@ -13,10 +12,9 @@ export async function resolveGrantFlags(local: LocalRuntime, values: Values, rol
     if (values.datacenter !== undefined) throw new UsageError("--datacenter requires --cluster.");
     return { role, clusterId: null, datacenter: null };
   }
-  const clusters = await local.clusters.list();
-  const cluster = findByIdOrName(clusters, values.cluster);
+  const cluster = await local.clusters.findByNameOrId(values.cluster);
   if (cluster === undefined) {
-    const names = clusters.map(({ name }) => name).join(", ");
+    const names = (await local.clusters.list()).map(({ name }) => name).join(", ");
     throw new UsageError(
       `No cluster named ${values.cluster}. Clusters: ${names === "" ? "none yet" : names}.`,
     );

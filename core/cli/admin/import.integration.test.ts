@@ -442,3 +442,16 @@ it("prints usage errors on stderr, and exits with 2", async () => {
   expect(nowhere).toMatchObject({ code: 2, out: "" });
   expect(nowhere.errors).toContain("No Snapkeep data in");
 });
+
+it("a copy keeps the mark in its name", async () => {
+  const [dataFolder, folder] = [await newRecords(), newFolder()];
+  for (const [at, mark] of ["", "stale-", "safety-"].entries())
+    copyTo(folder, `2026-01-01T00-00-0${at}Z-${mark}${taken[at]?.id}.snap`, at, 0o600);
+  expect((await importFolder(dataFolder, [folder])).code).toBe(0);
+  const { details } = await rowsOf(dataFolder);
+  expect(details.reverse().map(({ state, source }) => [state, source])).toEqual([
+    ["verified", "upload"],
+    ["stale", "upload"],
+    ["verified", "safety"],
+  ]);
+});

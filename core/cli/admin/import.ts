@@ -2,7 +2,6 @@ import { stat } from "node:fs/promises";
 import path from "node:path";
 import { detectFileKind } from "#core/engine/archive/index.ts";
 import { decodeText } from "#core/kernel/files/text-file.ts";
-import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { type LocalRuntime, readAgentFile } from "#core/runtime/index.ts";
 import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
@@ -104,7 +103,7 @@ async function isSameFolder(folder: string, otherFolder: string): Promise<boolea
 /** Finds a cluster by name or ID. Otherwise uses the name alone, because the cluster may no longer exist. */
 async function resolveOptionalClusterLabel(local: LocalRuntime, nameOrId: string | undefined) {
   if (nameOrId === undefined) return null;
-  const cluster = findByIdOrName(await local.clusters.list(), nameOrId);
+  const cluster = await local.clusters.findByNameOrId(nameOrId);
   return { clusterId: cluster?.id ?? null, clusterName: cluster?.name ?? nameOrId };
 }
 
@@ -162,7 +161,7 @@ async function importSnapshotAgentConfig(file: string, options: Options, io: Com
   const writeLine = (json: object, text: string) =>
     io.out.write(`${format === "json" ? JSON.stringify(json) : escapeForTerminal(text)}\n`);
   return withDatabase(async (local) => {
-    const existingCluster = findByIdOrName(await local.clusters.list(), options.cluster);
+    const existingCluster = options.cluster === undefined ? undefined : await local.clusters.findByNameOrId(options.cluster);
     const cluster = existingCluster?.name ?? options.cluster;
     const { settings, lines, leftOut } = readAgentFile(file, cluster, existingCluster);
     for (const line of lines) await writeLine(line, `${line.key}: ${line.verdict}. ${line.text}`);

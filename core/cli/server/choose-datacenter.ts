@@ -1,4 +1,4 @@
-import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
+import { findCluster } from "#core/kernel/operations/find-by-id-or-name.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { ClusterList, DatacenterList } from "#core/platform/clusters/contract.ts";
 import type { DatacenterInput } from "#core/restore/folders/contract.ts";
@@ -8,10 +8,10 @@ import type { ServerApi } from "./connect.ts";
 
 export type DatacenterFlags = { cluster?: string | undefined; datacenter?: string | undefined };
 
-/** Also finds a cluster by a former name, so that renaming it stops no script. @throws UsageError */
+/** @throws UsageError */
 export async function readClusterId(api: ServerApi, nameOrId: string): Promise<string> {
   const { clusters, renamed } = await api<ClusterList>("/clusters");
-  const cluster = findByIdOrName(clusters, nameOrId.trim()) ?? findByIdOrName(renamed, nameOrId.trim());
+  const cluster = findCluster(clusters, renamed, nameOrId);
   if (cluster !== undefined) return cluster.id;
   const choices = clusters.map(({ name }) => name).join(", ") || "none yet";
   throw new UsageError(escapeForTerminal(`No cluster named ${nameOrId.trim()}. Clusters: ${choices}.`));

@@ -1,6 +1,7 @@
 import path from "node:path";
 import { parseCopyName, toSafeFolderName } from "#core/backup/destinations/index.ts";
 import { detectFileKind, inspectArchive } from "#core/engine/archive/index.ts";
+import { type FileMark, findFileMark } from "#core/kernel/text/file-mark.ts";
 import { UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
@@ -24,7 +25,7 @@ export type FolderArchive = {
   /** Archives that share one of these are from the same datacenter: the folder of a copy, or else the IDs of the servers. */
   origins: string[];
   /** `latest` never picks a marked archive. */
-  mark: "safety" | "stale" | null;
+  mark: FileMark | null;
 };
 
 /** Backups of the database, unfinished files, and the additions of macOS. */
@@ -140,7 +141,7 @@ async function readArchiveFacts({ file, changedMs }: FolderFile, keys: readonly 
     cluster: null,
     datacenter: inspection.datacenters.names[0] ?? null,
     origins: report.meta.servers.map(({ id }) => id),
-    mark: null,
+    mark: findFileMark(file),
   };
 }
 

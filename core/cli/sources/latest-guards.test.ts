@@ -90,6 +90,7 @@ it.each<[string, Files, string[], string]>([
   ["with half of the keys", { a: withKeys(1, 40), b: withKeys(2, 20) }, [], "b"],
   ["after an earlier cleanup", { a: withKeys(1, 40), b: withKeys(2, 12), c: withKeys(3, 12) }, [], "c"],
   ["without the key of an earlier copy", { [`${copy(1)}.age`]: secret, [copy(2)]: second }, [], copy(2)],
+  ["after a loss has ended", { [copy(1).replace("Z-", "Z-loss-")]: first, [copy(2)]: second }, [], copy(2)],
   ["without unfinished files", { a: first, "b.partial": second }, [], "a"],
   ["without backups of the database", { a: first, "snapkeep-database/1.age": secret }, [], "a"],
 ])("latest is chosen %s", async (_, files, flags, chosen) => {
@@ -126,6 +127,16 @@ it.each<[string, string, Files]>([
 
 it.each<[string, Files, string[], string]>([
   ["no archive", {}, [], "No good archive"],
+  [
+    "copies from during a loss",
+    {
+      [copy(1)]: first,
+      [copy(2).replace("Z-", "Z-loss-")]: second,
+      [copy(3).replace("Z-", "Z-loss-")]: ofDay(3),
+    },
+    [],
+    `${copy(1)} (2025-01-01 00:00 UTC, the last one before the loss)`,
+  ],
   ["most keys gone", { a: withKeys(1, 40), b: withKeys(2, 19) }, [], "after an accident"],
   ["several empty archives", { a: withKeys(1, 40), b: ofDay(2), c: ofDay(3) }, [], "40 keys and records"],
   ["two datacenters", { a: first, b: ofDc2 }, [], "several datacenters"],

@@ -44,7 +44,7 @@ export async function findLatestInFolder(
   if (folder.trim() === "" || folder.includes("://"))
     throw new UsageError("--in needs a folder on this host. Download the copies of a bucket first.");
   const listed = await listArchives(folder, search.keys, io);
-  const archives = listed.filter(({ mark }) => mark === null);
+  const archives = listed.filter(({ mark }) => mark === null || mark === "loss");
   const open = (file: string) => openInFolder(file, search.keys, io);
   // Without its key, a copy's datacenter is unknown, and the missing key is the error to report.
   if (archives[0] !== undefined && !archives.some((archive) => matchesSearch(archive, search)))
@@ -57,6 +57,7 @@ export async function findLatestInFolder(
       throw new UsageError(
         `${escapeForTerminal(file)} is from ${time}, so a clock is or was wrong. Use a file name instead of latest.`,
       );
+    assertNotFromLoss(candidate, candidates.slice(at + 1));
     const archive = await open(file);
     const { report, inspection } = await inspectArchive(archive.open());
     const problem = describeLoadProblem(inspection);
@@ -82,6 +83,17 @@ export async function findLatestInFolder(
   }
   await printMarkedArchives(listed, null, io);
   throw new UsageError(`No good archive found in ${escapeForTerminal(folder)}.`);
+}
+
+/** Only the user knows whether the loss was intended, and whether later writes matter more. @throws UsageError */
+function assertNotFromLoss(latest: FolderArchive, earlier: readonly FolderArchive[]): void {
+  if (latest.mark !== "loss") return;
+  const formatChoice = ({ file, takenMs }: FolderArchive, text: string): string =>
+    `\n  ${escapeForTerminal(file)} (${formatUtcMinuteForTerminal(takenMs)}, ${text})`;
+  const before = earlier.find(({ mark }) => mark === null);
+  throw new UsageError(
+    `The latest archive was taken during a loss, so it lacks records. Use a file name instead of latest:${formatChoice(latest, "the latest")}${before === undefined ? "" : formatChoice(before, "the last one before the loss")}`,
+  );
 }
 
 const markTexts = {

@@ -1,9 +1,9 @@
 // The safety snapshots of `snapkeep restore` have the data of an accident, so `latest --in` must recognize them.
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { safetyFilePrefix } from "#core/kernel/text/file-mark.ts";
 import { isExistingPath } from "./archive-file.ts";
 
-export const safetyFilePrefix = "before-restore-";
 const markSuffix = ".is-safety";
 
 const hasSafetyName = (file: string): boolean => path.basename(file).startsWith(safetyFilePrefix);

@@ -38,6 +38,7 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
       since: new Date(clock.nowMs()),
       endedAt: null,
       reasons: null,
+      criticalTitle: null,
       toldJson: "{}",
     };
     const stalledAlert = saved.find(({ key }) => key === words.key) ?? unsaved;

@@ -14,6 +14,10 @@ type About = { targetId?: string; clusterId?: string | null; datacenter?: string
 const endedShown = 30;
 const silencesKey = "alerts.silences";
 
+/** The evidence report counts an alert with its worst severity. */
+const withCriticalTitle = <Row extends Partial<Pick<AlertRecord, "severity" | "title">>>(row: Row): Row =>
+  row.severity === "critical" && row.title !== undefined ? { ...row, criticalTitle: row.title } : row;
+
 export function createAlertStore({ prisma, transaction }: Database) {
   const readSilences = async (tx: Tx) => storedSilences.readOr(await readSetting(tx, silencesKey), []);
 
@@ -43,9 +47,9 @@ export function createAlertStore({ prisma, transaction }: Database) {
         orderBy: { endedAt: "desc" },
         take: endedShown,
       }),
-    createAlert: (row: Prisma.AlarmUncheckedCreateInput, tx: Tx) => tx.alarm.create({ data: row }),
-    updateAlert: (id: string, data: Prisma.AlarmUncheckedUpdateInput, tx: Tx) =>
-      tx.alarm.update({ where: { id }, data }),
+    createAlert: (row: Prisma.AlarmUncheckedCreateInput, tx: Tx) => tx.alarm.create({ data: withCriticalTitle(row) }),
+    updateAlert: (id: string, data: Partial<AlertRecord>, tx: Tx) =>
+      tx.alarm.update({ where: { id }, data: withCriticalTitle(data) }),
     /** The latest alert of each condition. If several have the same time, open ones come first. */
     async listLatestAlertPerCondition() {
       const latest = await prisma.alarm.groupBy({ by: ["condition"], _max: { since: true } });

@@ -1,12 +1,10 @@
 import { permissions } from "#core/kernel/operations/permission.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { sortByName } from "#core/kernel/text/compare-names.ts";
-import type { UserView } from "#core/platform/access/contract.ts";
 import type { HeldGrant } from "./account-histories.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { toRolePeriods } from "./held-roles.ts";
 import { type Accounts, givesPermission, mapRoles, secretPermissions } from "./holders.ts";
-import type { EvidenceStore } from "./store.ts";
 
 type Row = EvidenceReport["accounts"][number];
 type RoleColumns = Pick<Row, "role" | "scope" | "couldRestore" | "couldDelete" | "couldGetSecrets">;
@@ -20,11 +18,10 @@ const noRole: RoleColumns = {
 };
 
 /** One row for each role of each user and API token, and each time that it was held since the period began. */
-export async function listAccounts(
-  store: Pick<EvidenceStore, "readReportedTwoFactor">,
+export function listAccounts(
   { histories, formatGrantScope }: Accounts,
   { from, now }: { from: Date; now: Date },
-): Promise<Row[]> {
+): Row[] {
   const toColumns = (heldGrant: HeldGrant): RoleColumns => ({
     role: heldGrant.grant.role,
     scope: formatGrantScope(heldGrant.grant),
@@ -44,7 +41,7 @@ export async function listAccounts(
       id,
       kind,
       createdBy: token?.makerName ?? null,
-      twoFactor: user && (await readTwoFactor(store, user)),
+      twoFactor: user?.twoFactor ?? null,
     };
     const periods = toRolePeriods(mapRoles(history, toRowKeys).states).filter(
       ({ untilMs }) => untilMs > from.getTime(),
@@ -66,13 +63,4 @@ export async function listAccounts(
     }
   }
   return sortByName(rows);
-}
-
-async function readTwoFactor(
-  store: Pick<EvidenceStore, "readReportedTwoFactor">,
-  { id, ways }: UserView,
-): Promise<Row["twoFactor"]> {
-  if (ways.provider === null) return ways.passkeys > 0 ? "passkey" : ways.code ? "code" : "none";
-  const wasReported = await store.readReportedTwoFactor(id);
-  return wasReported === null ? "unknown" : wasReported ? "reported" : "not-reported";
 }

@@ -45,10 +45,10 @@ export async function gatherAlerts(
           outcome: intended.length > 0 ? "intended" : "unknown",
           intended,
         });
-      } else if (alert.severity === "critical") {
+      } else if (alert.criticalTitle !== null) {
         const first = critical.get(alert.key);
         const repeat = first === undefined ? {} : { since: first.since, count: first.count + 1 };
-        critical.set(alert.key, { ...toReportAlert(alert), condition, count: 1, ...repeat });
+        critical.set(alert.key, { ...toReportAlert(alert), title: alert.criticalTitle, condition, count: 1, ...repeat });
       }
     }
   losses.sort((a, b) => a.since.localeCompare(b.since));

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { twoFactorStates } from "#core/platform/access/names.ts";
 import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
 import { type AuditOutcome, auditEdit, type ChainReport, chainBreak } from "#core/platform/audit/contract.ts";
 import type { DrillState } from "#core/restore/drills/names.ts";
@@ -298,7 +299,7 @@ export const evidenceReport = z.object({
       couldDelete: z.boolean(),
       couldGetSecrets: z.boolean(),
       /** Today. An identity provider only reports it at a sign-in. null: an API token, or a removed user. */
-      twoFactor: z.enum(["passkey", "code", "none", "reported", "not-reported", "unknown"]).nullable(),
+      twoFactor: z.enum(twoFactorStates).nullable(),
     }),
   ),
   /** Changes of rules, rights and settings. */

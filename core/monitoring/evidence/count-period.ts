@@ -46,6 +46,7 @@ export async function tallyPeriodPerDatacenter(
   const deletedOthers = await countDeletions(reading, manualDeletions);
   await collectDrillsAndRestores(reading);
   await countCopies(reading);
+  await countDamage(reading);
   return { tallies, deletedOthers, manualDeletions, objectiveHistory };
 }
 
@@ -105,11 +106,9 @@ function countStoredSnapshots(
   stored: readonly SnapshotRow[],
   span: ReportSpan,
 ): void {
-  for (const [clusterId, datacenter, clusterName, state, , checkedAt] of stored) {
+  for (const [clusterId, datacenter, clusterName, , , checkedAt] of stored) {
     const tally = tallies.findOrCreate(clusterId, datacenter, clusterName);
-    if (tally === null) continue;
-    tally.checked += Number(isWithin(checkedAt, span));
-    tally.corrupt += Number(state === "corrupt");
+    if (tally !== null) tally.checked += Number(isWithin(checkedAt, span));
   }
 }
 
@@ -167,6 +166,8 @@ async function countDeletions(
   return others;
 }
 
+const createCopyCounts = () => ({ good: 0, bad: 0, checked: 0 });
+
 async function countCopies({ store, span, scope, tallies }: PeriodQuery): Promise<void> {
   for await (const slice of splitIntoTimeSlices(span, store.ends.copies))
     for (const [clusterId, datacenter, destinationId, state, checkedAt] of await store.listCopies(
@@ -174,11 +175,24 @@ async function countCopies({ store, span, scope, tallies }: PeriodQuery): Promis
       scope,
     )) {
       const copies = tallies.findOrCreate(clusterId, datacenter)?.copies;
-      const counts = copies?.get(destinationId) ?? { good: 0, bad: 0, checked: 0 };
-      counts[state === "good" ? "good" : "bad"] += 1;
+      const counts = copies?.getOrInsertComputed(destinationId, createCopyCounts);
+      if (counts === undefined) continue;
+      counts.good += Number(state === "good");
       counts.checked += Number(isWithin(checkedAt, span));
-      copies?.set(destinationId, counts);
     }
+}
+
+/** What is damaged today, whenever it was taken. */
+async function countDamage({ store, scope, tallies }: PeriodQuery): Promise<void> {
+  const { archives, copies } = await store.countDamage(scope);
+  for (const { clusterId, datacenter, _count } of archives) {
+    const tally = tallies.findOrCreate(clusterId, datacenter);
+    if (tally !== null) tally.corrupt = _count;
+  }
+  for (const { clusterId, datacenter, destinationId, _count } of copies) {
+    const tally = tallies.findOrCreate(clusterId, datacenter);
+    if (tally !== null) tally.copies.getOrInsertComputed(destinationId, createCopyCounts).bad = _count;
+  }
 }
 
 async function collectDrillsAndRestores({ store, span, scope, tallies }: PeriodQuery): Promise<void> {

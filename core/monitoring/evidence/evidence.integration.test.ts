@@ -424,6 +424,54 @@ it("says who downloaded an archive", async () => {
   );
 });
 
+it("keeps two tokens with one name apart, and a second revocation changes nothing", async () => {
+  const labels: string[] = [];
+  for (let count = 0; count < 2; count += 1) {
+    const input = { name: "twin", grants: [{ role: "operator" as const }] };
+    const { token, text } = await snapkeep.execute("tokens.create", input, systemCaller);
+    const caller = await snapkeep.runtime.identifyCaller(
+      new Headers({ authorization: `Bearer ${text}` }),
+      "127.0.0.1",
+      "req-1",
+    );
+    const { id } = await snapkeep.take(dc);
+    await snapkeep.execute("snapshots.delete", { id }, caller ?? ada);
+    await snapkeep.execute("tokens.revoke", { id: token.id });
+    const readTokens = async () =>
+      (await snapkeep.execute("tokens.list", {})).tokens.map(({ revokedAt }) => revokedAt);
+    const revoked = await readTokens();
+    aheadMs += 1_000;
+    await snapkeep.execute("tokens.revoke", { id: token.id });
+    expect(await readTokens()).toEqual(revoked);
+    labels.push(`twin (${token.id})`);
+  }
+  const { manualDeletions, accounts } = await jsonReport();
+  expect(manualDeletions.map(({ byName }) => byName)).toEqual(
+    expect.arrayContaining(labels.map((label) => `api:${label}`)),
+  );
+  expect(accounts.map(({ name }) => name)).toEqual(expect.arrayContaining(labels));
+});
+
+it("retention rules that change with a schedule have entries of their own, unless they stay the same", async () => {
+  const { id: clusterId } = await snapkeep.execute("clusters.create", {
+    name: "lab",
+    addresses: [closed.url],
+  });
+  const save = (last: number) =>
+    snapkeep.execute("schedules.save", { clusterId, cron: "0 1 * * *", retention: { last } });
+  await save(10);
+  await save(10);
+  const { id } = await save(5);
+  await snapkeep.execute("schedules.remove", { id, retention: "remove" });
+  const { rows } = await snapkeep.execute("audit.list", { action: "retention.", clusterId });
+  expect(rows.map(({ action, changes }) => [action, changes?.before?.last, changes?.after?.last])).toEqual([
+    ["retention.remove", 5, undefined],
+    ["retention.set", 10, 5],
+    ["retention.set", undefined, 10],
+  ]);
+  await snapkeep.execute("clusters.remove", { id: clusterId });
+});
+
 it("work across two clusters is logged for the target of a restore, and the first side of a comparison", async () => {
   const cluster = { name: "other", addresses: [consul.target().httpAddress] };
   const other = { clusterId: (await snapkeep.execute("clusters.create", cluster)).id, datacenter: "dc1" };

@@ -82,7 +82,7 @@ export async function gatherEvidence(
     clusterEntries,
   };
   const { perhapsNew, manualDeletions, ...counted } = await gatherDatacenters(store, reportScope, end);
-  const accounts = await readAccounts(sources, roleEntries, removals);
+  const accounts = await readAccounts(sources, roleEntries, removals, await store.loadNameSuffixes());
   const { assumed, ...access } = summarizeAccess(accounts, { from, until: end });
   const { state, archivesElsewhere, lastEntry, head, checkedAt } = await sources.verify();
   // A break that was found after the period can be in one of its entries.
@@ -124,7 +124,7 @@ export async function gatherEvidence(
       clusterNames: names.clusters,
       now,
     }),
-    accounts: await listAccounts(store, accounts, { from, now }),
+    accounts: listAccounts(accounts, { from, now }),
     notNeeded: await gatherNotNeededSafeguards(sources, counted.datacenters),
     disclosures: await gatherDisclosures(store, span, scope, allClusters),
   };

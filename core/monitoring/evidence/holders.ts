@@ -36,13 +36,17 @@ export async function readAccounts(
   deps: HolderSources,
   changes: readonly RoleChange[],
   removals: readonly Removal[],
+  getNameSuffix: (id: string) => string,
 ): Promise<Accounts> {
   const clusters = new Map<string | null, string>([
     ...removals.map(({ targetId, target }) => [targetId, `${target} (removed)`] as const),
     ...(await deps.clusters.list()).map(({ id, name }) => [id, name] as const),
   ]);
   const users = await deps.access.users.list(null);
-  const tokens = await deps.tokens.list({ kind: "system", name: "evidence" });
+  const tokens = (await deps.tokens.list({ kind: "system", name: "evidence" })).map((token) => ({
+    ...token,
+    name: token.name + getNameSuffix(token.id),
+  }));
   return {
     users,
     tokens,

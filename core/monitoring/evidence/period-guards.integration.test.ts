@@ -3,6 +3,7 @@ import type { Prisma } from "#core/engine/db/generated/client.ts";
 import { createLossStore } from "#core/inspect/changes/index.ts";
 import { mergeMissing, toMissingJson } from "#core/inspect/changes/losses/missing.ts";
 import { createLogger } from "#core/kernel/logger.ts";
+import { createAlertStore } from "#core/monitoring/alerts/store.ts";
 import { createAuditService } from "#core/platform/audit/index.ts";
 import { testChainKey } from "#testing/data/audit-log.ts";
 import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
@@ -244,4 +245,27 @@ it("a restore proves the datacenter that its snapshot is from, and not its targe
   const originJson = JSON.stringify({ kind: "other", source });
   await fixture.db.prisma.restore.create({ data: restoreRow("r-1", { ...dc1, originJson }) });
   expect(await store.listProvingRestores()).toMatchObject([{ clusterId: "c-staging", datacenter: "dc2" }]);
+});
+
+it("today's damage includes snapshots and copies from before the period, but only those in scope", async () => {
+  const takenAt = daysAgo(50);
+  await fixture.addDestinations({ a: {} });
+  await fixture.addSnapshots({
+    s: { state: "corrupt", takenAt },
+    other: { state: "corrupt", datacenter: "dc2" },
+  });
+  await fixture.addCopies({ "s@a": { state: "gone", takenAt } });
+  const { tallies } = await tallyPeriodPerDatacenter(store, span, dc1);
+  expect(tallies.list()).toMatchObject([
+    { corrupt: 1, copies: new Map([["a", { good: 0, bad: 1, checked: 0 }]]) },
+  ]);
+});
+
+it("an alert counts as critical, with its title of that time, although it has ended as a warning", async () => {
+  const { id } = await fixture.addAlert({ title: "dc1 has no leader." });
+  const end = { severity: "warning", title: "dc1 is unreachable.", endedAt: daysAgo(25) } as const;
+  await createAlertStore(fixture.db).updateAlert(id, end, fixture.db.prisma);
+  await fixture.addAlert({ id: "b", key: "b", severity: "warning" });
+  const { criticalAlerts } = await gatherAlerts({ store, listLosses: async () => [] }, span, dc1);
+  expect(criticalAlerts).toMatchObject([{ title: "dc1 has no leader." }]);
 });

@@ -86,6 +86,12 @@ const isLoadableSql = `NOT ${buildIsUnloadableSql('"row"."id"')}`;
 const buildIsComparedSql = (id: string): string =>
   `coalesce((SELECT "c"."isTaken" FROM "SnapshotChange" AS "c" WHERE "c"."id" = ${id}), false)`;
 
+/** Tokens can have the same name. Then the report adds the ID. */
+const namesakesSql = `SELECT "id", ' (' || "id" || ')' AS "suffix" FROM "ApiToken"
+  WHERE "name" IN (SELECT "name" FROM "ApiToken" GROUP BY "name" HAVING count(*) > 1)`;
+const buildTokenSuffixSql = (id: string): string =>
+  `coalesce((SELECT "suffix" FROM (${namesakesSql}) AS "token" WHERE "token"."id" = ${id}), '')`;
+
 /** The audit log has its times as text on both databases, because they are hashed. */
 const hasTextTimes = (table: string): boolean => table === "AuditEntry";
 const toSqlBounds = (table: string, { from, until }: ReportSpan) =>
@@ -157,6 +163,12 @@ export function createEvidenceStore(db: Database) {
     restores: createSliceEndFinder("Restore", "startedAt", sliceRows.large),
   };
 
+  async function loadNameSuffixes(): Promise<(id: string | null) => string> {
+    const tokens = await prisma.$queryRawUnsafe<{ id: string; suffix: string }[]>(namesakesSql);
+    const suffixes = new Map<string | null, string>(tokens.map(({ id, suffix }) => [id, suffix]));
+    return (id) => suffixes.get(id) ?? "";
+  }
+
   /**
    * The entries of some rare actions, in the order of the log. On PostgreSQL, Prisma's times compare with the stored
    * texts by day, so the span must begin and end at midnight.
@@ -173,13 +185,17 @@ export function createEvidenceStore(db: Database) {
         omit: { hash: true, seal: true, userAgent: true },
       }),
     );
-    return auditEntries.sort((a, b) => a.entry - b.entry);
+    const getSuffix = await loadNameSuffixes();
+    return auditEntries
+      .map((entry) => ({ ...entry, actorName: entry.actorName + getSuffix(entry.actorId) }))
+      .sort((a, b) => a.entry - b.entry);
   }
 
   return {
     ...createProtectionQueries(db),
     ends,
     listAuditEntries,
+    loadNameSuffixes,
     loadApprovals: approvals.loadForEntries,
     countRuns: createSliceReader<RunGroup>(
       "ScheduleRun",
@@ -222,12 +238,24 @@ export function createEvidenceStore(db: Database) {
       ['"destinationId"', '"state"', toJsonTimeSql("checkedAt")],
       `${unindexed('"state"')} IN ('good', 'damaged', 'gone', 'unreadable')`,
     ),
+    countDamage: async (scope: ScopeFilter) => ({
+      archives: await prisma.snapshot.groupBy({
+        by: ["clusterId", "datacenter"],
+        where: { ...scope, state: "corrupt" },
+        _count: true,
+      }),
+      copies: await prisma.copy.groupBy({
+        by: ["clusterId", "datacenter", "destinationId"],
+        where: { ...scope, state: { in: ["damaged", "gone", "unreadable"] } },
+        _count: true,
+      }),
+    }),
     /** Also the changes of pins. */
     listDeletions: createSliceReader<DeletionRow>(
       "AuditEntry",
       "at",
       [
-        '"actorName"',
+        `"actorName" || CASE WHEN "actorKind" = 'token' THEN ${buildTokenSuffixSql('"row"."actorId"')} ELSE '' END`,
         '"targetId"',
         '"entry"',
         '"action"',
@@ -244,7 +272,8 @@ export function createEvidenceStore(db: Database) {
       [
         buildOwnOrIntentSql("clusterId"),
         buildOwnOrIntentSql("datacenter"),
-        `coalesce(${buildIntentColumnSql("actorName")}, "actorName")`,
+        `coalesce(${buildIntentColumnSql("actorName")}, "actorName")
+          || ${buildTokenSuffixSql(`coalesce("row"."actorId", ${buildIntentColumnSql("actorId")})`)}`,
         '"action"',
         '"outcome"',
         '"at"',

@@ -71,6 +71,7 @@ beforeAll(async () => {
     datacenter: "dc2",
     severity: "critical" as const,
     title: id,
+    criticalTitle: id,
     detail: "",
     since: at(day * 24),
     endedAt: at(day * 24 + 30),

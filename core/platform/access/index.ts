@@ -5,7 +5,6 @@ export { type AccessService, createAccessService } from "./service.ts";
 export { reencryptTwoFactorAndEndSessions } from "./sign-in/key-change.ts";
 export type { SignedIn, SignInAnswer } from "./sign-in/sign-in.ts";
 export { toClientNetwork } from "./sign-in/throttle.ts";
-export { userKeys } from "./store.ts";
 export {
   type RedeemedTicket,
   type TicketKind,

@@ -10,6 +10,13 @@ export const passwordCharsMin = 12;
 export const passwordCharsMax = 128;
 
 /** Who needs two-factor authentication. `secrets`: users with a role that can download archives or see values. */
+/**
+ * `reported`: by the identity provider, at the last sign-in. `enforced`: the provider doesn't report it, but the policy
+ * states that it enforces it.
+ */
+export const twoFactorStates = ["passkey", "code", "none", "reported", "enforced", "not-reported", "unknown"] as const;
+export type TwoFactorState = (typeof twoFactorStates)[number];
+
 export const twoFactorScopes = ["off", "secrets", "everyone"] as const;
 export type TwoFactorScope = (typeof twoFactorScopes)[number];
 

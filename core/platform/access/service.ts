@@ -77,7 +77,7 @@ export function createAccessService(deps: AccessDeps) {
     clock,
     throttle,
   });
-  const users = createUsers({ auth, store, clock, passwords, secondFactor, mode, provider });
+  const users = createUsers({ auth, store, clock, passwords, secondFactor, policy, mode, provider });
 
   const { authenticate, noteActivity, signOut } = createSignInSessions({
     auth,

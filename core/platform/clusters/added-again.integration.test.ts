@@ -1,6 +1,7 @@
 import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { runInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
@@ -91,5 +92,38 @@ it.each([
   const added = await snapkeep.execute("clusters.create", input);
   expect((await snapkeep.execute("snapshots.list", { clusterId: added.id })).total).toBe(isContinued ? 1 : 0);
   expect((await snapkeep.execute("snapshots.list", {})).total).toBe(1);
+  await snapkeep.remove();
+});
+
+it("a name that was used again in between doesn't keep the older cluster from being continued", async () => {
+  const snapkeep = await startRuntime({ consulAddress: "" });
+  async function addAndRemove({ server }: SingleServer, continuesHistory?: boolean): Promise<string> {
+    const input = { name: "prod", addresses: [server.httpAddress], continuesHistory };
+    const { id } = await snapkeep.execute("clusters.create", input);
+    await snapkeep.take({ clusterId: id });
+    await snapkeep.execute("clusters.remove", { id });
+    return id;
+  }
+  const [older, newer] = [await addAndRemove(consul), await addAndRemove(other)];
+  expect(newer).not.toBe(older);
+  expect(await addAndRemove(consul)).toBe(older);
+  expect(await addAndRemove(other, true)).toBe(newer);
+  await snapkeep.remove();
+});
+
+it("after a rename, the history and its search use the new name, and commands still find the old one", async () => {
+  const snapkeep = await startRuntime({ consulAddress: "" });
+  const { id } = await snapkeep.execute("clusters.create", {
+    name: "prod",
+    addresses: [consul.server.httpAddress],
+  });
+  await snapkeep.take({ clusterId: id });
+  await snapkeep.execute("clusters.update", { id, name: "europe" });
+  expect((await snapkeep.execute("snapshots.list", { q: "europe" })).rows).toMatchObject([
+    { clusterName: "europe" },
+  ]);
+  await snapkeep.stop();
+  const { code, out } = await runInProcess(snapkeep.dataFolder, ["evidence", "--cluster", "prod", "--json"]);
+  expect([code, JSON.parse(out).datacenters[0].clusterName]).toEqual([0, "europe"]);
   await snapkeep.remove();
 });

@@ -28,6 +28,9 @@ const allClustersTarget = { kind: "cluster", id: null, label: "clusters" };
 /** True if nothing has changed yet because another user must approve it. */
 const waiting = z.boolean().default(false);
 
+/** The removed cluster that an input continues, from before its transaction. */
+const continuedIds = new WeakMap<object, string | null>();
+
 export function createClusterOperations(deps: {
   clusters: ClusterService;
   health: Pick<
@@ -130,10 +133,10 @@ export function createClusterOperations(deps: {
         scopes: [everywhere],
       }),
       async before(input) {
-        input.continuesHistory ??= await clusters.isRemovedCluster(input, health.readSnapshotServers);
+        continuedIds.set(input, await clusters.findContinuedId(input, health.readSnapshotServers));
       },
       run: async (context, input) => {
-        const created = await clusters.create(input, context.tx);
+        const created = await clusters.create(input, context.tx, continuedIds.get(input));
         const scopes = [{ clusterId: created.id, datacenter: null }];
         context.subject.target = { ...context.subject.target, id: created.id, scopes };
         context.changed(null, toAuditedCluster(created));

@@ -8,6 +8,7 @@ import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { createChangeGuards } from "#core/kernel/operations/change-guards.ts";
 import { completeEdit } from "#core/kernel/operations/edit-input.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
+import { findCluster } from "#core/kernel/operations/find-by-id-or-name.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { createClients } from "./clients.ts";
 import { createConnectionTester } from "./connection-tester.ts";
@@ -124,6 +125,9 @@ export function createClusterService(deps: {
     return toCurrentView({ ...before, ...changes });
   }
 
+  const findRowByNameOrId = async (text: string) =>
+    findCluster(await store.list(), await store.listFormerNames(), text);
+
   return {
     async list(): Promise<ClusterView[]> {
       return (await store.list()).map(toCurrentView);
@@ -139,11 +143,11 @@ export function createClusterService(deps: {
 
     exists: async (id: string): Promise<boolean> => (await store.find(id)) !== null,
 
-    /** Finds a cluster by its ID, current name or former name, or returns null. */
-    async findIdByNameOrId(text: string): Promise<string | null> {
-      const clusterRow = (await store.find(text)) ?? (await store.findByName(text));
-      return clusterRow?.id ?? (await store.findIdByFormerName(text));
+    async findByNameOrId(text: string): Promise<ClusterView | undefined> {
+      const row = await findRowByNameOrId(text);
+      return row && toCurrentView(row);
     },
+    findIdByNameOrId: async (text: string): Promise<string | null> => (await findRowByNameOrId(text))?.id ?? null,
 
     getClient: clients.getClient,
 
@@ -158,22 +162,26 @@ export function createClusterService(deps: {
     /** Only to find out whether an edit has changed them. */
     readSecrets: async (id: string) => decryptSecrets(await requireRow(id)),
 
-    /** Whether a new cluster is the removed one of its name. It asks Consul, so call it before a transaction. */
-    async isRemovedCluster(edit: NewCluster, readSnapshotServers: SnapshotServerReader): Promise<boolean> {
+    /**
+     * The removed cluster of its name that a new cluster continues: the one with its servers, or else the latest if the
+     * user says so. It asks Consul, so call it before a transaction.
+     */
+    async findContinuedId(edit: NewCluster, readSnapshotServers: SnapshotServerReader): Promise<string | null> {
       const input = completeNewCluster(edit);
-      const removedId = await store.findRemovedClusterId(input.name);
-      if (removedId === null) return false;
-      return tester.askUnsaved(input, (client) =>
-        hasServerOfRemovedCluster(client, removedId, readSnapshotServers),
-      );
+      const removedIds = edit.continuesHistory === false ? [] : await store.listRemovedClusterIds(input.name);
+      const chosenId = (edit.continuesHistory ? removedIds[0] : null) ?? null;
+      if (chosenId !== null && removedIds.length === 1) return chosenId;
+      for (const id of removedIds)
+        if (await tester.askUnsaved(input, (client) => hasServerOfRemovedCluster(client, id, readSnapshotServers)))
+          return id;
+      return chosenId;
     },
 
-    async create(edit: NewCluster, tx: Tx): Promise<ClusterView> {
+    async create(edit: NewCluster, tx: Tx, continuedId: string | null = null): Promise<ClusterView> {
       const input = completeNewCluster(edit);
       assertValidClusterInput(input, targets);
       await assertNameFree(input.name, null);
-      const removedId = edit.continuesHistory ? await store.findRemovedClusterId(input.name) : null;
-      const id = removedId ?? newClusterId();
+      const id = continuedId ?? newClusterId();
       const now = new Date(clock.nowMs());
       const created: ClusterRow = {
         id,

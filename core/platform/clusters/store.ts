@@ -5,12 +5,26 @@ import { sortByName } from "#core/kernel/text/compare-names.ts";
 export type ClusterRow = Cluster;
 
 export function createClusterStore(db: Database) {
+  /** A name leads to at most one existing cluster. Removed ones keep it, because each of them can still be continued. */
+  async function releaseFormerName(name: string, tx: Tx): Promise<void> {
+    await tx.$executeRaw`DELETE FROM "FormerCluster" WHERE "name" = ${name} AND "id" IN (SELECT "id" FROM "Cluster")`;
+  }
+
+  async function keepFormerName(name: string, id: string, tx: Tx): Promise<void> {
+    await releaseFormerName(name, tx);
+    const turn = ((await tx.formerCluster.aggregate({ _max: { turn: true } }))._max.turn ?? 0) + 1;
+    await tx.formerCluster.create({ data: { name, id, turn } });
+  }
+
   async function removeAndKeepFormerName(id: string, tx: Tx): Promise<void> {
     const { name } = await tx.cluster.delete({ where: { id } });
     // A cluster's former name can be used by another one.
     await tx.formerCluster.deleteMany({ where: { id } });
-    await tx.formerCluster.upsert({ where: { name }, create: { name, id }, update: { id } });
+    await keepFormerName(name, id, tx);
   }
+
+  const listFormerNames = () =>
+    db.prisma.formerCluster.findMany({ orderBy: { turn: "desc" }, omit: { turn: true } });
 
   return {
     list: () => db.prisma.cluster.findMany({ orderBy: { name: "asc" } }).then(sortByName),
@@ -25,27 +39,26 @@ export function createClusterStore(db: Database) {
     find: (id: string) => db.prisma.cluster.findUnique({ where: { id } }),
     findByName: (name: string) => db.prisma.cluster.findUnique({ where: { name } }),
     async create(row: ClusterRow, tx: Tx): Promise<void> {
-      await tx.formerCluster.deleteMany({ where: { OR: [{ name: row.name }, { id: row.id }] } });
+      await releaseFormerName(row.name, tx);
+      await tx.formerCluster.deleteMany({ where: { id: row.id } });
       await tx.cluster.create({ data: row });
     },
-    /** The id of a removed cluster that had this name. */
-    async findRemovedClusterId(name: string): Promise<string | null> {
-      const former = await db.prisma.formerCluster.findUnique({ where: { name } });
-      return former === null || (await this.find(former.id)) !== null ? null : former.id;
+    /** The removed clusters that had this name, the latest first. */
+    async listRemovedClusterIds(name: string): Promise<string[]> {
+      const names = await this.readNames();
+      return (await listFormerNames()).filter((former) => former.name === name && !names.has(former.id)).map(({ id }) => id);
     },
-    /** Includes the former names of renamed clusters. A removed cluster only has its last name. */
-    listFormerNames: () => db.prisma.formerCluster.findMany(),
-    /** The ID of a cluster that was renamed from this name. */
-    async findIdByFormerName(name: string): Promise<string | null> {
-      const former = await db.prisma.formerCluster.findUnique({ where: { name } });
-      return former === null || (await this.find(former.id)) === null ? null : former.id;
-    },
+    /** The latest first. Includes the former names of renamed clusters. A removed cluster only has its last name. */
+    listFormerNames,
     async update(id: string, row: Partial<ClusterRow>, tx: Tx): Promise<void> {
       const before = await tx.cluster.findUniqueOrThrow({ where: { id }, select: { name: true } });
       await tx.cluster.update({ where: { id }, data: row });
       if (row.name === undefined || row.name === before.name) return;
-      const { name } = before;
-      await tx.formerCluster.upsert({ where: { name }, create: { name, id }, update: { id } });
+      await keepFormerName(before.name, id, tx);
+      // The history has the name, too, because it outlives the cluster.
+      const renaming = { where: { clusterId: id }, data: { clusterName: row.name } };
+      await tx.snapshot.updateMany(renaming);
+      await tx.copy.updateMany(renaming);
     },
     /** Changes nothing if the cluster was saved since. */
     setAside: ({ id, updatedAt }: { id: string; updatedAt: string }, addresses: readonly string[]) =>

@@ -62,7 +62,7 @@ export function createTokenService(deps: {
     const isRecent = at !== null && request !== null && clock.nowMs() - at.getTime() < unservedShownMs;
     const unserved = isRecent ? { at: at.toISOString(), request } : null;
     const state = determineTokenState(row, await readCreatorGrants(row));
-    return toJson(tokenView, { ...publicFields, grants: parseGrants(grantsJson), unserved, state });
+    return toJson(tokenView, { ...publicFields, grants: parseTokenGrants(grantsJson), unserved, state });
   }
 
   return {
@@ -80,7 +80,7 @@ export function createTokenService(deps: {
       const nowMs = clock.nowMs();
       const isFresh = row.lastUsedAt !== null && Math.abs(nowMs - row.lastUsedAt.getTime()) < usedEveryMs;
       if (!isFresh || row.lastUsedBy !== address) await store.recordUse(row.id, new Date(nowMs), address);
-      const grants = parseGrants(row.grantsJson);
+      const grants = parseTokenGrants(row.grantsJson);
       return {
         kind: "token",
         tokenId: row.id,
@@ -183,6 +183,6 @@ const refusalTexts: Record<TokenView["state"], string> = {
 const hashToken = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 /** A damaged row gives no permissions. */
-function parseGrants(json: string) {
+export function parseTokenGrants(json: string) {
   return storedGrants.readOr(json, []);
 }

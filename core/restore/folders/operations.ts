@@ -145,7 +145,6 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
       run: async (context, input) => {
         const dc = pickScope(await resolveDatacenter(context.caller, input));
         const job = await folders.prepareTake(dc, input.note, context);
-        // This entry is what makes the snapshot the token's own.
         context.subject.target = { ...context.subject.target, id: job.id };
         return startJobAfterCommit(context, job);
       },

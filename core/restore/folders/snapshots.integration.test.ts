@@ -1,7 +1,9 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
+import { copyFactsFromAuditLog } from "#core/runtime/database/audit-facts-store.ts";
 import { openPipelineFixture, type PipelineFixture } from "#testing/fixtures/pipeline-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
+import { openTestDatabase } from "#testing/test-records.ts";
 import { sharedSnapshotWaitMs, snapshotsPerTokenHour, unsharedSnapshotsPerHour } from "./names.ts";
 
 let fixture: PipelineFixture;
@@ -75,4 +77,30 @@ it("after a hundred snapshots from tokens in an hour, callers share the next one
     (entry) => entry.action === "snapshot.take" && entry.targetId === id,
   );
   expect(entries.map(({ outcome }) => outcome).sort()).toEqual(["intent", "intent", "ok", "ok"]);
+});
+
+it("a token reads its own note from the snapshot's request, which the upgrade takes from the audit log", async () => {
+  fixture.jumpAhead(hourMs);
+  const [token, stranger] = [await fixture.createFolderToken("a/"), await fixture.createFolderToken("a/")];
+  await fixture.write({ "a/x": "7" });
+  const { id } = await fixture.snapkeep.execute("folders.takeSnapshot", { note: "deploy 7" }, token);
+  await fixture.waitForSnapshot(id, token);
+  const readLogs = async () =>
+    Promise.all(
+      [token, stranger].map(async (caller) =>
+        JSON.stringify(await fixture.readLog({ folder: "a/" }, caller)).includes("deploy 7"),
+      ),
+    );
+  expect(await readLogs()).toEqual([true, false]);
+
+  const db = await openTestDatabase(fixture.snapkeep.dataFolder);
+  await db.prisma.snapshotRequest.deleteMany();
+  expect(await readLogs()).toEqual([false, false]);
+  await copyFactsFromAuditLog({ db });
+  await copyFactsFromAuditLog({ db });
+  expect(await db.prisma.snapshotRequest.findMany({ where: { snapshotId: id } })).toMatchObject([
+    { folder: "a/", note: "deploy 7" },
+  ]);
+  await db.close();
+  expect(await readLogs()).toEqual([true, false]);
 });

@@ -36,8 +36,13 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
   const runningWork = new Set<Promise<unknown>>();
   const stopping = new AbortController();
 
-  const listOwnRequests = async (caller: Caller, withinMs: number) =>
-    caller.kind === "token" ? store.listSnapshotRequests(caller, new Date(clock.nowMs() - withinMs)) : [];
+  /** Without those that failed. */
+  async function listOwnRequests(caller: Caller, withinMs: number) {
+    if (caller.kind !== "token") return [];
+    const requests = await store.listSnapshotRequests(caller.tokenId, new Date(clock.nowMs() - withinMs));
+    const failedIds = await store.listFailedSnapshotIds(requests.map(({ snapshotId }) => snapshotId));
+    return requests.filter(({ snapshotId }) => !failedIds.includes(snapshotId));
+  }
 
   async function assertUnderHourlyLimit(caller: Caller): Promise<void> {
     const oldest = (await listOwnRequests(caller, hourMs)).at(-snapshotsPerTokenHour);
@@ -58,6 +63,7 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
       const input = takeInput.parse({ ...dc, note: sharedNote });
       job = await db.transaction((tx) => snapshots.prepareTake(input, { ...by, source: "api", id }, tx));
     } catch (error) {
+      await store.removeSnapshotRequests(id);
       await audit.write(
         subject,
         "failed",
@@ -93,26 +99,43 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
     };
   }
 
+  async function prepareOrShare(dc: Datacenter, note: string, context: OperationRunContext): Promise<PreparedJob> {
+    const { caller, tx } = context;
+    const by = toStartedBy(context);
+    if (findFolderToken(caller) !== null) {
+      await assertUnderHourlyLimit(caller);
+      const recentCount = await store.countTokenSnapshots(dc, new Date(clock.nowMs() - hourMs));
+      if (recentCount >= unsharedSnapshotsPerHour) {
+        const open = [...sharedSnapshots].find(
+          (shared) => shared.isOpen && toScopeKey(shared.dc) === toScopeKey(dc),
+        );
+        return joinSharedSnapshot(open ?? { id: newSnapshotId(), dc, isOpen: true, isTaken: null }, by);
+      }
+    }
+    return snapshots.prepareTake(
+      takeInput.parse({ ...dc, note }),
+      { ...by, source: sourceByCaller[caller.kind] },
+      tx,
+    );
+  }
+
   return {
     /** Call `start` after the commit. @throws AppError `rate_limited` */
     async prepareTake(dc: Datacenter, note: string, context: OperationRunContext): Promise<PreparedJob> {
-      const { caller, tx } = context;
-      const by = toStartedBy(context);
-      if (findFolderToken(caller) !== null) {
-        await assertUnderHourlyLimit(caller);
-        const recentCount = await store.countTokenSnapshots(dc, new Date(clock.nowMs() - hourMs));
-        if (recentCount >= unsharedSnapshotsPerHour) {
-          const open = [...sharedSnapshots].find(
-            (shared) => shared.isOpen && toScopeKey(shared.dc) === toScopeKey(dc),
-          );
-          return joinSharedSnapshot(open ?? { id: newSnapshotId(), dc, isOpen: true, isTaken: null }, by);
-        }
-      }
-      return snapshots.prepareTake(
-        takeInput.parse({ ...dc, note }),
-        { ...by, source: sourceByCaller[caller.kind] },
-        tx,
-      );
+      const job = await prepareOrShare(dc, note, context);
+      const token = findFolderToken(context.caller);
+      if (token === null) return job;
+      const request = {
+        id: context.correlationId,
+        snapshotId: job.id,
+        folder: token.folder,
+        note,
+        callerId: token.tokenId,
+        byName: context.caller.name,
+        at: new Date(clock.nowMs()),
+      };
+      await store.addSnapshotRequest(request, new Date(clock.nowMs() - dayMs), context.tx);
+      return job;
     },
 
     /** The datacenter of a shared snapshot that hasn't started, or null. */

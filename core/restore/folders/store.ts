@@ -1,4 +1,5 @@
-import type { Database } from "#core/engine/db/index.ts";
+import type { SnapshotRequest } from "#core/engine/db/generated/client.ts";
+import type { Database, Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
 import type { TimeCursor } from "#core/kernel/operations/time-pages.ts";
 
@@ -83,22 +84,19 @@ export function createFolderStore({ prisma }: Database) {
           state: { notIn: ["failed", "cancelled"] },
         },
       }),
-    /**
-     * The snapshots that a token has asked for, oldest first, without those that failed. Only the audit log knows them:
-     * tokens can have the same name, and can share a snapshot.
-     */
-    async listSnapshotRequests(token: { tokenId: string; name: string }, since: Date) {
-      const entries = await prisma.auditEntry.findMany({
-        where: { actorName: token.name, actorId: token.tokenId, action: "snapshot.take", at: { gte: since } },
-        orderBy: { entry: "asc" },
-        select: { targetId: true, at: true, outcome: true },
-      });
-      const failedIds = new Set(
-        entries.filter(({ outcome }) => outcome === "failed").map(({ targetId }) => targetId),
-      );
-      return entries
-        .filter(({ outcome, targetId }) => outcome === "intent" && !failedIds.has(targetId))
-        .map(({ targetId: snapshotId, at }) => ({ snapshotId, at }));
+    /** Also forgets the caller's requests from before `keepSince` whose snapshots no longer exist. */
+    async addSnapshotRequest(request: SnapshotRequest, keepSince: Date, tx: Tx): Promise<void> {
+      await tx.$executeRaw`DELETE FROM "SnapshotRequest" WHERE "callerId" = ${request.callerId} AND "at" < ${keepSince}
+        AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "SnapshotRequest"."snapshotId")`;
+      await tx.snapshotRequest.create({ data: request });
+    },
+    removeSnapshotRequests: (snapshotId: string) => prisma.snapshotRequest.deleteMany({ where: { snapshotId } }),
+    /** Oldest first. */
+    listSnapshotRequests: (callerId: string, since: Date): Promise<SnapshotRequest[]> =>
+      prisma.snapshotRequest.findMany({ where: { callerId, at: { gte: since } }, orderBy: { at: "asc" } }),
+    async listFailedSnapshotIds(ids: string[]): Promise<string[]> {
+      const where = { id: { in: ids }, state: { in: ["failed", "cancelled"] } } as const;
+      return (await prisma.snapshot.findMany({ where, select: { id: true } })).map(({ id }) => id);
     },
   };
 }

@@ -11,11 +11,11 @@ const leaveToServer = (): void => undefined;
 export function createLocalSettingsOperations(services: BackupServices) {
   const { clock, clusters, destinationService, health, oldDatabase, retention, schedules, snapshots } =
     services;
-  const { copyStore, retentionStore } = services;
+  const { audit, copyStore, retentionStore } = services;
   return {
     ...createDestinationOperations({ destinationService }),
     ...createClusterOperations({ clusters, health, clock }),
-    ...createScheduleOperations({ schedules, clusters, retention, reschedule: leaveToServer }),
+    ...createScheduleOperations({ schedules, clusters, audit, retention, reschedule: leaveToServer }),
     ...createRetentionOperations({ retention, clusters, snapshots }),
     ...createKeptOperations({ retentionStore, copyStore, oldDatabase, onReleased: leaveToServer }),
   };

@@ -5,6 +5,7 @@ import { recallRecordsOfEndedLosses, upgradeLosses } from "#core/inspect/changes
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { recordEarlierProofs } from "#core/monitoring/evidence/index.ts";
+import { copyFactsFromAuditLog } from "./audit-facts-store.ts";
 import { convertOldShapes } from "./old-shapes.ts";
 
 type Deps = Parameters<typeof recallRecordsOfEndedLosses>[0] & { db: Database; box: SecretBox };
@@ -19,6 +20,7 @@ const steps: Record<string, (deps: Deps) => Promise<unknown>> = {
   "safeguard records": recordEarlierProofs,
   "no pins without an archive": ({ db }) => createSnapshotStore(db).unpinWithoutArchive(),
   "records of ended losses": recallRecordsOfEndedLosses,
+  "facts from the audit log": copyFactsFromAuditLog,
 };
 
 /** Runs the migrations that SQL can't express, each once, so that reads only know today's shapes. */

@@ -24,6 +24,7 @@ export function wireDestinations(deps: SnapshotServices & RetentionServices) {
     archives: deletion.archives,
     oldDatabase,
     loadLossHoldFinder: deps.loadLossHoldFinder,
+    wasTakenDuringLoss: deps.wasTakenDuringLoss,
     deletion,
     clusters,
     snapshots,

@@ -84,7 +84,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     lossStore,
     ownWrites: ownWrites.readWritesBetween,
   });
-  const { read: readLossHolds, findDeletionObstacle } = createLossRetentionHolds(lossDeps);
+  const { read: readLossHolds, findDeletionObstacle, wasTakenDuringLoss } = createLossRetentionHolds(lossDeps);
   snapshots.addChangeGuard(findDeletionObstacle);
   const listRestoringDatacenters = () => findRestoringDatacenters({ restoreStore, partialRestoreStore });
   return {
@@ -99,6 +99,7 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     usualCounts,
     findEarlierSnapshots,
     whyLossNeeds: findDeletionObstacle,
+    wasTakenDuringLoss,
     loadLossHoldFinder: addOutageRetentionHolds(readLossHolds, { clock, store: outageStore }),
     listRestoringDatacenters,
   };

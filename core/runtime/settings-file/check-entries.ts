@@ -1,4 +1,4 @@
-import { assertAgeRecipient, assertNoOverlap } from "#core/backup/destinations/index.ts";
+import { assertAgeRecipient, assertNoOverlap, toLocationKey } from "#core/backup/destinations/index.ts";
 import { keepRules } from "#core/backup/retention/contract.ts";
 import { assertKeepsSomething } from "#core/backup/retention/index.ts";
 import { driverConfig } from "#core/engine/storage/contract.ts";
@@ -46,6 +46,19 @@ function listChecks(kind: EntryKind, entry: FieldValues, env: Env, isNew: boolea
   return checks;
 }
 
+function findSharedLocations(rawSettings: unknown): string[] {
+  const locations = listRawEntries(rawSettings, "destinations").map(({ config }) => {
+    const { data } = driverConfig.safeParse(config);
+    return data && toLocationKey(data);
+  });
+  return locations.flatMap((location, index) => {
+    const first = locations.indexOf(location);
+    return location === undefined || first === index
+      ? []
+      : [`destinations.${index}: destinations.${first} already uses this location`];
+  });
+}
+
 /** The references to clusters that neither the file nor the installation has. */
 export async function findUnknownClusters(
   rawSettings: unknown,
@@ -78,6 +91,7 @@ export async function checkEntries(rawSettings: unknown, env: Env, isNew: boolea
         } catch (error) {
           faults.push(`${kind}.${index}: ${describeFault(error)}`);
         }
+  faults.push(...findSharedLocations(rawSettings));
   const isFromEnvironment = (name: string) => name === "default" && Boolean(env.CONSUL_HTTP_ADDR);
   return isNew ? [...faults, ...(await findUnknownClusters(rawSettings, isFromEnvironment))] : faults;
 }

@@ -38,7 +38,7 @@ const columns: readonly TableColumn<UserView>[] = [
   {
     head: "Two-factor",
     cell: (user) => <SecondFactor user={user} />,
-    sortBy: ({ ways }) => describeTwoFactor(ways) ?? "",
+    sortBy: (user) => describeTwoFactor(user) ?? "",
   },
   {
     head: "Last sign-in",
@@ -88,7 +88,7 @@ function UserName({ user }: { user: UserView }) {
 }
 
 function SecondFactor({ user }: { user: UserView }) {
-  const words = describeTwoFactor(user.ways);
+  const words = describeTwoFactor(user);
   if (words !== null) return <span className="t2">{words}</span>;
   return isAdminWithOnlyPassword(user) ? (
     <StateText state="warning" word="none" small />

@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest";
 import type { UserView } from "#core/platform/access/contract.ts";
 import {
   describeSignInMethods,
-  describeTwoFactor,
   explainBlockedUserActions,
   isAdminWithOnlyPassword,
 } from "./user-text.ts";
@@ -21,6 +20,7 @@ function user(overrides: Partial<UserView>): UserView {
     lastSignInAt: null,
     createdAt: "2026-01-01T00:00:00.000Z",
     ways: local,
+    twoFactor: "none",
     mustChangePassword: false,
     sessions: 0,
     tokens: 0,
@@ -38,18 +38,11 @@ describe("describeSignInMethods", () => {
   });
 });
 
-describe("describeTwoFactor", () => {
-  it("doesn't count a passkey as a second factor of the password", () => {
-    expect(describeTwoFactor({ ...local, passkeys: 1 })).toBeNull();
-    expect(describeTwoFactor({ ...local, code: true })).toBe("authenticator app");
-  });
-});
-
 describe("the warning about a weak sign-in", () => {
   it("warns only about administrators with nothing but a password", () => {
     expect(isAdminWithOnlyPassword(user({ role: "administrator" }))).toBe(true);
     expect(isAdminWithOnlyPassword(user({ role: "operator" }))).toBe(false);
-    expect(isAdminWithOnlyPassword(user({ role: "administrator", ways: { ...local, code: true } }))).toBe(
+    expect(isAdminWithOnlyPassword(user({ role: "administrator", twoFactor: "code" }))).toBe(
       false,
     );
   });

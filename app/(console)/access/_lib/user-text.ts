@@ -11,15 +11,22 @@ export function describeSignInMethods({ password, passkeys, provider }: UserView
 }
 
 /** What is required besides the password, or null. */
-export function describeTwoFactor({ code, passkeys, password, provider }: UserView["ways"]): string | null {
-  if (code) return "authenticator app";
-  if (provider !== null) return `handled by ${provider}`;
-  return passkeys > 0 && !password ? "passkey" : null;
+export function describeTwoFactor({ twoFactor, ways: { provider } }: UserView): string | null {
+  const texts: Record<UserView["twoFactor"], string | null> = {
+    code: "authenticator app",
+    passkey: "passkey",
+    none: null,
+    reported: `reported by ${provider}`,
+    enforced: `enforced by ${provider}`,
+    "not-reported": `not reported by ${provider}`,
+    unknown: "unknown",
+  };
+  return texts[twoFactor];
 }
 
 /** An administrator with only a password. */
 export function isAdminWithOnlyPassword(user: UserView): boolean {
-  return user.role === "administrator" && describeTwoFactor(user.ways) === null;
+  return user.role === "administrator" && user.twoFactor === "none";
 }
 
 /** Why actions on a user are disabled, or null for allowed ones. The server checks the same. */

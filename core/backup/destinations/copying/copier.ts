@@ -10,7 +10,6 @@ import { type AppError, formatFullMessage, toAppError } from "#core/kernel/error
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Drivers } from "../drivers.ts";
 import { createCopyRetention } from "../expiry/copy-retention.ts";
 import { createLocks } from "../expiry/locks.ts";
@@ -24,7 +23,7 @@ import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
 import { createCopyChecks } from "../verification/checks.ts";
 import { createArchiveRepair } from "../verification/repair.ts";
 import { createOtherCopyVerifier } from "../verification/verify-other-copy.ts";
-import { queueCopies } from "./queue-copies.ts";
+import { type QueueDeps, queueCopies } from "./queue-copies.ts";
 import { createCopyWriter } from "./write-copy.ts";
 
 const checkEveryMs = 15_000;
@@ -36,7 +35,7 @@ export type CopierDeps = ListingDeps &
     drivers: Pick<Drivers, "isEncrypted" | "usesRuleBasedLocks" | "open">;
     ownership: DestinationOwnership;
     deletion: DeletionService;
-    audit: Pick<AuditService, "findSnapshotDeletion">;
+    wasTakenDuringLoss: QueueDeps["wasTakenDuringLoss"];
     snapshots: SnapshotService;
     contents: { openForSinglePass(id: string, signal: AbortSignal | null): Promise<ContentsIndex | null> };
     retention: Pick<RetentionService, "loadKeepReasons" | "findEffectiveRules">;
@@ -46,12 +45,12 @@ export type CopierDeps = ListingDeps &
 
 /** Keeps all destinations complete. Each one runs one operation at a time, in the order of `writeVerifyAndExpireCopies`. */
 export function createCopier(deps: CopierDeps) {
-  const { audit, clock, log } = deps;
+  const { clock, log } = deps;
   const { contents, deletion, drivers, hasSeveralHosts, listingTimes } = deps;
   const { loadLossHoldFinder, oldDatabase, ownership, snapshots, store } = deps;
   const stopping = new AbortController();
   const locks = createLocks(deps);
-  const checks = createCopyChecks({ store, deletion, snapshots, audit, clock, log, locks });
+  const checks = createCopyChecks({ store, deletion, snapshots, clock, log, locks });
   const fromCopies = createCopyReader({
     store,
     drivers,

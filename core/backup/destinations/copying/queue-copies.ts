@@ -1,6 +1,7 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
 import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
+import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { Drivers } from "../drivers.ts";
 import { awaitsEncryption } from "../names.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
@@ -11,6 +12,7 @@ export type QueueDeps = {
   store: Pick<CopyStore, "create" | "listSnapshotsToCopy">;
   drivers: Pick<Drivers, "isEncrypted">;
   snapshots: Pick<SnapshotService, "get">;
+  wasTakenDuringLoss: (snapshot: Scope & { takenAt: string }) => Promise<boolean>;
 };
 
 /** Adds a waiting copy for each of the latest snapshots that a destination should have. */
@@ -39,7 +41,7 @@ export async function queueLatestCopies(deps: LatestDeps, destination: Destinati
 }
 
 async function createWaitingCopies(
-  { store, drivers, snapshots }: QueueDeps,
+  { store, drivers, snapshots, wasTakenDuringLoss }: QueueDeps,
   destination: DestinationRecord,
   snapshotsToCopy: readonly { id: string }[],
 ): Promise<void> {
@@ -47,7 +49,8 @@ async function createWaitingCopies(
   const suffix = drivers.isEncrypted(destination) ? encryptedSuffix : "";
   for (const { id } of snapshotsToCopy) {
     const snapshot = await snapshots.get(id);
-    rows.push(toWaitingCopyRow(destination.id, snapshot, `${buildCopyObjectName(snapshot)}${suffix}`));
+    const name = buildCopyObjectName({ ...snapshot, isDuringLoss: await wasTakenDuringLoss(snapshot) });
+    rows.push(toWaitingCopyRow(destination.id, snapshot, `${name}${suffix}`));
   }
   if (rows.length > 0) await store.create(rows);
 }

@@ -3,6 +3,7 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { expect, it } from "vitest";
 import { backupPrefix } from "#core/backup/deletion/index.ts";
+import type { Prisma } from "#core/engine/db/generated/client.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { whileUnreadable } from "#testing/faults/folder-faults.ts";
 import { content, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
@@ -221,4 +222,35 @@ it("a copy that was found while its snapshot was imported doesn't stop new copie
     objectName: name,
   });
   expect(await fixture.copies.find("a/newer")).toMatchObject({ state: "waiting" });
+});
+
+it.each<[string, boolean, Partial<Prisma.LossCreateManyInput>]>([
+  ["a critical loss", true, {}],
+  ["a warning", true, { level: "warning", currentLevel: "warning", alertedAt: daysAgo(1) }],
+  [
+    "a warning whose three days are over",
+    false,
+    { level: "warning", currentLevel: "warning", alertedAt: daysAgo(4) },
+  ],
+  ["a notice", false, { level: "notice", currentLevel: "notice" }],
+  ["a loss that has ended", false, { endedAt: daysAgo(0.5) }],
+  ["a loss that was intended", false, { endedAt: daysAgo(0), markedBy: "ada" }],
+  ["a loss whose records it still has", false, { snapshotAt: daysAgo(0.1) }],
+])("the copy of a snapshot from the time of %s is marked: %s", async (_, isMarked, change) => {
+  const fixture = await openFixture();
+  await fixture.addSnapshots({ newer: { takenAt: daysAgo(0.1) } });
+  await fixture.addLoss({
+    currentLevel: "critical",
+    startedAt: daysAgo(1),
+    snapshotAt: daysAgo(5),
+    ...change,
+  });
+  const deps = { ...fixture, store: fixture.copies, drivers: { isEncrypted: () => false } };
+  await queueCopies(deps, {
+    ...(await fixture.destination("a")),
+    since: new Date(0),
+    createdAt: new Date(0),
+  });
+  const [copy] = await fixture.copies.listBySnapshot("newer");
+  expect(copy?.objectName.includes("Z-loss-")).toBe(isMarked);
 });

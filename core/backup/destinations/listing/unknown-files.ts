@@ -3,6 +3,7 @@ import type { AdoptedSnapshot, SnapshotService } from "#core/backup/snapshots/in
 import { detectFileKind, inspectArchive, startBytes } from "#core/engine/archive/index.ts";
 import type { Driver, ListedObject } from "#core/engine/storage/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import { findCluster } from "#core/kernel/operations/find-by-id-or-name.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -20,7 +21,7 @@ export type UnknownFileDeps = {
   foundStore: FoundFileStore;
   deletion: Pick<DeletionService, "findDeletionTime">;
   snapshots: Pick<SnapshotService, "adopt" | "markUnavailable">;
-  clusters: Pick<ClusterService, "list">;
+  clusters: Pick<ClusterService, "list" | "listFormerNames">;
   /** Deletes a snapshot, in the name of a destination. */
   remove: (snapshotId: string) => Promise<unknown>;
   clock: Clock;
@@ -38,8 +39,12 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
   /** The cluster in one of Snapkeep's names. For other files, the destination's cluster, or the only existing one. */
   async function findClusterForFile({ clusterId }: DestinationRecord, copyName: CopyName | null) {
     const allClusters = await clusters.list();
-    const matchingClusters = allClusters.filter(({ id, name }) =>
-      copyName === null ? id === (clusterId ?? id) : toSafeFolderName(name) === copyName.cluster,
+    const formerNames = await clusters.listFormerNames();
+    // Several names can have the same folder.
+    const namesOfFolder = [...allClusters, ...formerNames].filter(({ name }) => toSafeFolderName(name) === copyName?.cluster);
+    const namedClusters = namesOfFolder.map(({ name }) => findCluster(allClusters, formerNames, name));
+    const matchingClusters = allClusters.filter((cluster) =>
+      copyName === null ? cluster.id === (clusterId ?? cluster.id) : namedClusters.includes(cluster),
     );
     const matchedCluster = matchingClusters.length === 1 ? matchingClusters[0] : undefined;
     return {

@@ -4,6 +4,7 @@ import { newSnapshotId } from "#core/kernel/ids.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
+import { copyFactsFromAuditLog } from "#core/runtime/database/audit-facts-store.ts";
 import { ago, daysAgo, inTurn, type Step } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { administrator } from "#testing/runtime.ts";
@@ -134,6 +135,10 @@ describe("after a check, the copy of a deleted snapshot", () => {
         { ...createSystemSubject({ action: "snapshot.delete", by: "", target }), caller },
         outcome,
       );
+      // As if an earlier version had deleted it.
+      const deletion = { id: target.id, at: ago(0), isManual: false };
+      await r.db.prisma.deletion.upsert({ where: { id: target.id }, create: deletion, update: deletion });
+      await copyFactsFromAuditLog(r);
     };
   const byUser = deletedBy(administrator);
   const bringBack: Step<Fixture> = async (r) => r.addSnapshots({ [await idOf(r)]: {} });
@@ -147,7 +152,7 @@ describe("after a check, the copy of a deleted snapshot", () => {
     ["gone", "retention has deleted the snapshot", [deletedBy(retention), removeFile]],
     ["gone", "retention has deleted it again", [byUser, deletedBy(retention), removeFile]],
     ["gone", "the user's deletion has failed", [deletedBy(administrator, "failed"), removeFile]],
-    ["gone", "the audit log doesn't say who deleted it", [removeFile]],
+    ["gone", "nothing says who deleted it", [removeFile]],
   ])("is %s if %s", async (state, _, steps) => {
     const fixture = await openFixture();
     // The audit log keeps the entries of earlier rows.

@@ -5,7 +5,6 @@ import { type AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
 import type { Locks } from "../expiry/locks.ts";
 import { readObjectStart } from "../listing/read-object-start.ts";
 import type { CopyRecord, CopyStore, DestinationRecord } from "../store.ts";
@@ -27,15 +26,14 @@ export type CopyChecks = ReturnType<typeof createCopyChecks>;
  * Downloads and other destinations check copies, too, so a result is dropped if the copy was deleted meanwhile.
  */
 export function createCopyChecks(deps: {
-  store: Pick<CopyStore, "listBySnapshot" | "removeIfSnapshotDeleted" | "updateIfStateUnchanged">;
-  audit: Pick<AuditService, "findSnapshotDeletion">;
+  store: Pick<CopyStore, "listBySnapshot" | "removeIfSnapshotDeletedManually" | "updateIfStateUnchanged">;
   deletion: Pick<DeletionService, "wasRecentlyVerified" | "verifyAndRememberCopy">;
   snapshots: Pick<SnapshotService, "markUnavailable">;
   locks: Pick<Locks, "readLockColumns">;
   clock: Clock;
   log: Logger;
 }) {
-  const { store, audit, deletion, snapshots, locks, clock, log } = deps;
+  const { store, deletion, snapshots, locks, clock, log } = deps;
   const getTimeFromNow = (ms: number): Date => new Date(clock.nowMs() + ms);
 
   /** Whether another copy is good or was not tried yet. */
@@ -52,9 +50,7 @@ export function createCopyChecks(deps: {
    * keep copies longer on purpose. @returns whether the missing copy is forgotten.
    */
   async function forgetIfDeletedManually(copy: CopyRecord): Promise<boolean> {
-    const actorKind = (await audit.findSnapshotDeletion(copy.snapshotId))?.actorKind;
-    if ((actorKind !== "person" && actorKind !== "token") || !(await store.removeIfSnapshotDeleted(copy)))
-      return false;
+    if (!(await store.removeIfSnapshotDeletedManually(copy))) return false;
     log.info({ copy: copy.id }, "copy of a deleted snapshot no longer exists");
     return true;
   }

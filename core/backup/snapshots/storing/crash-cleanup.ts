@@ -128,10 +128,13 @@ async function markInterrupted(deps: Deps, row: SnapshotRecord): Promise<void> {
 }
 
 async function finishDelete(deps: Deps, row: SnapshotRecord): Promise<void> {
-  await deps.deletion.removeSnapshot(row.id);
   // The row has the correlation ID of its creation. That of the deletion is in the audit log.
   const openIntents = (await deps.audit.listOpenIntents()).filter(
     (act) => act.action === "snapshot.delete" && act.target.id === row.id,
+  );
+  await deps.deletion.removeSnapshot(
+    row.id,
+    openIntents.some(({ caller }) => caller?.kind === "person" || caller?.kind === "token"),
   );
   const { takenAt, fileName } = row;
   const changes = { before: { takenAt, fileName }, after: null };

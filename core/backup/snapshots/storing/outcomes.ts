@@ -167,7 +167,7 @@ export function createSnapshotOutcomes({ store, clock }: { store: SnapshotStore;
  */
 export function classifyStaleness(row: SnapshotRecord): "verified" | "stale" {
   if (row.knownLeader === false || row.behindIndex !== null) return "stale";
-  // A file only has these facts if it is the archive of a stale snapshot.
+  // A file only has these facts if it is the archive of a stale snapshot, or its name says so.
   if (row.mode === "consistent" || (row.mode === "file" && row.maxStaleMs === null)) return "verified";
   if (row.knownLeader === null || row.lastContactMs === null || row.maxStaleMs === null) return "stale";
   return Number(row.lastContactMs) > row.maxStaleMs ? "stale" : "verified";

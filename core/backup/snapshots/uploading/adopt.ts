@@ -10,6 +10,7 @@ import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import { toLoadProblemColumn } from "../storing/load-problem.ts";
 import type { SnapshotOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
+import { toFileMarkColumns } from "./name-mark.ts";
 import { parseTimeFromFileName } from "./name-time.ts";
 import { findPreviousAccessorId } from "./previous-accessor.ts";
 import { findArchiveDatacenter } from "./upload.ts";
@@ -134,7 +135,7 @@ function toAdoptedRow(foreignArchive: ForeignArchive, id: string, clock: SeenClo
   return {
     id,
     state: "uploading",
-    source: "upload",
+    ...toFileMarkColumns(name),
     mode: "file",
     // Unless the archive contains its own creation time.
     takenAt: parseTimeFromFileName(name, nowMs) ?? changedAt,

@@ -20,6 +20,7 @@ import { createSnapshotOutcomes } from "../storing/outcomes.ts";
 import { storeArchive } from "../storing/store-archive.ts";
 import { type AssignDeps, type AssignOptions, createClusterAssigner } from "./assign.ts";
 import { assertLabelFitsFile, type LabelCheckDeps } from "./label-check.ts";
+import { toFileMarkColumns } from "./name-mark.ts";
 import { findArchiveDatacenter } from "./upload.ts";
 import { noArchive, withArchiveWriter } from "./without-archive.ts";
 
@@ -219,7 +220,7 @@ function toImportedRow(options: ImportOptions, id: string, clock: SeenClock, dat
     id,
     // Replaced in the same transaction by the final state.
     state: "uploading",
-    source: "upload",
+    ...toFileMarkColumns(name),
     mode: "file",
     takenAt: now,
     startedAt: now,

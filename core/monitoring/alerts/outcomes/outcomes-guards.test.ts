@@ -397,6 +397,7 @@ async function raise(name: ConditionName, fault: Change) {
   if (found === undefined) throw new Error(`The fault doesn't raise ${name}.`);
   return {
     reasons: null,
+    criticalTitle: null,
     ...found,
     id: "a-1",
     actionJson: JSON.stringify(found.action),

@@ -17,6 +17,7 @@ const twoFactorCells: Record<NonNullable<EvidenceReport["accounts"][number]["two
   code: "Code",
   none: html`<b>None</b>`,
   reported: renderWithDetail("Yes", "as last reported"),
+  enforced: renderWithDetail("Yes", "as the sign-in policy states"),
   "not-reported": renderWithDetail(html`<b>Not reported</b>`, "at the last sign-in"),
   unknown: "Unknown",
 };

@@ -77,15 +77,18 @@ const measureState = (
   state: "exception" | "unknown",
 ): number => sumMinutes(filterPeriods(periods, state));
 
-function splitUnknown(datacenters: readonly ReportDatacenter[], row: "offHost" | "proofs") {
-  const unrecorded = datacenters.filter(({ calendar }) => measureState(calendar[row], "unknown") > 0);
-  return { unrecorded, recentlyAdded: datacenters.filter((dc) => !unrecorded.includes(dc)) };
+/** A datacenter with a gap can have unknown time, too. */
+function splitUnknown(listWith: ReturnType<typeof groupByResult>, row: "offHost" | "proofs") {
+  const unrecorded = [...listWith("exception"), ...listWith("unknown")].filter(
+    ({ calendar }) => measureState(calendar[row], "unknown") > 0,
+  );
+  return { unrecorded, recentlyAdded: listWith("unknown").filter((dc) => !unrecorded.includes(dc)) };
 }
 
 function describeOffHostCopies(evidence: EvidenceReport): string[] {
   const listWith = groupByResult(evidence, "offHost");
   const missing = listWith("exception");
-  const { unrecorded, recentlyAdded } = splitUnknown(listWith("unknown"), "offHost");
+  const { unrecorded, recentlyAdded } = splitUnknown(listWith, "offHost");
   const formatLongest = (datacenters: readonly ReportDatacenter[], state: "exception" | "unknown"): string =>
     `${datacenters.length > 1 ? "up to " : ""}${formatLength(Math.max(...datacenters.map(({ calendar }) => measureState(calendar.offHost, state))))}`;
   return [
@@ -123,12 +126,12 @@ function describeProofs(evidence: EvidenceReport): string[] {
     return `${nameOrCount(overdue)} went ${overdue.length > 1 ? "up to" : "about"} ${formatLongestGap(overdue)} without a passed drill or a restore${limitText}.`;
   };
   const exceptions = describeExceptions(evidence, "proofs", { "proof-gap": describeGap });
-  const { unrecorded, recentlyAdded } = splitUnknown(listWith("unknown"), "proofs");
+  const { unrecorded, recentlyAdded } = splitUnknown(listWith, "proofs");
   const provenEarlier = listWith("met").filter(({ proof }) => proof.provenAt.length === 0);
   const proven = listWith("met").filter(({ proof }) => proof.provenAt.length > 0);
   const proofCount = sumCounts(proven, ({ proof }) => proof.provenAt.length);
   return [
-    ...exceptions,
+    ...exceptions.slice(0, unrecorded.length > 0 ? calendarSentencesMax - 1 : undefined),
     unrecorded.length > 0 && `For ${nameOrCount(unrecorded)}, a part of the period has no records.`,
     recentlyAdded.length > 0 &&
       `${nameOrCount(recentlyAdded)} had no proof yet, but a new datacenter gets time for that.`,

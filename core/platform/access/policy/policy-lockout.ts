@@ -4,9 +4,10 @@ import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import type { Grant } from "#core/kernel/operations/permission.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { SignInPolicy } from "../contract.ts";
-import { type AccessStore, type UserRow, userKeys } from "../store.ts";
+import type { AccessStore, UserRow } from "../store.ts";
 import { isLocalUser } from "../users/administrators.ts";
 import { parseGrants } from "../users/grants.ts";
+import { readTwoFactorState } from "../users/two-factor-state.ts";
 import { getUserDisplayName } from "../users/users.ts";
 import { needsTwoFactor } from "./policy.ts";
 
@@ -59,16 +60,8 @@ export async function readLockoutWarning({
   const names: string[] = [];
   for (const user of await store.listUsers(tx)) {
     if (!isProviderReportNewlyNeeded(user, before, after)) continue;
-    if (!(await wasTwoFactorReported(store, user.id, tx))) names.push(getUserDisplayName(user));
+    if ((await readTwoFactorState(store, user, after, tx)) !== "reported") names.push(getUserDisplayName(user));
   }
   if (names.length === 0) return null;
   return `This policy can lock out ${formatShortList(names, 20)}. ${provider} may not have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`;
-}
-
-/** For a user without the stored setting, only the latest session says so. */
-async function wasTwoFactorReported(store: AccessStore, userId: string, tx: Tx): Promise<boolean> {
-  const recorded = await store.readSetting(userKeys.reportedTwoFactor(userId), tx);
-  if (recorded !== null) return recorded === "true";
-  const [latest] = await store.listSessions(userId, new Date(0), tx);
-  return latest?.twoFactor === true;
 }

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { twoFactorStates } from "../names.ts";
 import { idSchema, newUserGrantsSchema, newUsernameSchema } from "./grant-schemas.ts";
 
 /** A stored role. It may no longer exist. */
@@ -31,6 +32,7 @@ export const userView = z.object({
   lastSignInAt: z.iso.datetime().nullable(),
   createdAt: z.iso.datetime(),
   ways: signInMethods,
+  twoFactor: z.enum(twoFactorStates),
   /** Has only used a one-time password so far, and must still choose their own. */
   mustChangePassword: z.boolean(),
   sessions: z.number().int(),

@@ -5,10 +5,12 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { findStrongestRole, type UserView } from "../contract.ts";
 import type { Passwords } from "../credentials/passwords.ts";
 import type { SecondFactor } from "../credentials/second-factor.ts";
+import type { SignInPolicyService } from "../policy/policy.ts";
 import { type Auth, providerId } from "../sign-in/auth.ts";
 import { type AccessStore, type UserRow, userKeys } from "../store.ts";
 import { describeAdministratorLockout, isLocalUser, type LocalSignIn } from "./administrators.ts";
 import { parseGrants, toGrantsJson } from "./grants.ts";
+import { readTwoFactorState } from "./two-factor-state.ts";
 
 /** The sign-in library needs an address per account; `.invalid` can never receive mail. */
 const mailDomain = "snapkeep.invalid";
@@ -24,6 +26,7 @@ export function createUsers(deps: {
   clock: Clock;
   passwords: Passwords;
   secondFactor: SecondFactor;
+  policy: Pick<SignInPolicyService, "read">;
   mode: LocalSignIn;
   provider: string | null;
 }) {
@@ -83,8 +86,10 @@ export function createUsers(deps: {
       const users = await store.listUsers();
       const counts = await store.countSessionsAndTokens(getCurrentDate());
       const oneTimeUserIds = await listOneTimePasswordUserIds();
-      return users.map((user) => ({
+      const policy = await deps.policy.read();
+      return Array.fromAsync(users, async (user) => ({
         ...toUserView(user, provider),
+        twoFactor: await readTwoFactorState(store, user, policy),
         mustChangePassword: oneTimeUserIds.has(user.id),
         sessions: counts.sessions.get(user.id) ?? 0,
         tokens: counts.tokens.get(user.id) ?? 0,

@@ -183,7 +183,8 @@ export const auditActionTexts: Readonly<Record<string, WordingSource>> = {
     detail?.startsWith("folder ")
       ? "reveal a folder's secrets in {snapshot}"
       : `reveal a secret in ${describeSnapshotOrPlan(target)}`,
-  "session.confirm": "confirm their identity",
+  "session.confirm": ({ detail }) =>
+    detail === "recovery code" ? "confirm their identity with a recovery code" : "confirm their identity",
   "session.end": ({ target, actorName }) =>
     target === actorName ? "end one or more of their sessions" : "end the sessions of {user}",
   "session.password_accepted": "enter a valid password",

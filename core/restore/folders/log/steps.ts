@@ -22,15 +22,17 @@ export type ReadSnapshot = LoggedSnapshot & { keys: number; valueBytes: number }
 export async function createStepReader(deps: StepDeps, request: LogRequest, live: FolderVersions | null) {
   const { folder, caller } = request;
   const liveBytes = [...(live?.values() ?? [])].reduce((sum, { valueBytes }) => sum + valueBytes, 0);
+  const token = findFolderToken(caller);
   const ownRequests =
-    caller.kind === "token" && findFolderToken(caller) !== null
-      ? await deps.store.listSnapshotRequests(caller, new Date(0))
-      : null;
-  const ownIds = ownRequests && new Set(ownRequests.map(({ snapshotId }) => snapshotId));
+    token && new Map((await deps.store.listSnapshotRequests(token.tokenId, new Date(0))).map((row) => [row.snapshotId, row]));
 
-  /** A shared snapshot has the name of the first token that asked for it. */
-  const mayReadNote = ({ id, byName }: LoggedSnapshot): boolean =>
-    ownIds === null || (ownIds.has(id) && byName === caller.name);
+  /** A folder's token only learns what it has said itself, also of a shared snapshot. */
+  function readOrigin({ id, note, byName, source }: LoggedSnapshot): Pick<FolderSnapshotRow, "note" | "byName" | "source"> {
+    const origin = ownRequests === null ? { note, byName } : ownRequests.get(id);
+    return origin === undefined
+      ? { note: null, byName: null, source: null }
+      : { note: origin.note, byName: origin.byName, source };
+  }
 
   async function isSameAsNow(snapshot: ReadSnapshot): Promise<boolean> {
     if (live === null || snapshot.keys !== live.size || snapshot.valueBytes !== liveBytes) return false;
@@ -43,7 +45,7 @@ export async function createStepReader(deps: StepDeps, request: LogRequest, live
   }
 
   return {
-    hasReadableNote: (snapshot: LoggedSnapshot): boolean => snapshot.note !== "" && mayReadNote(snapshot),
+    hasReadableNote: (snapshot: LoggedSnapshot): boolean => Boolean(readOrigin(snapshot).note),
 
     /** @throws AppError `conflict` if an index is gone, which could be read a moment ago. */
     async readChanges(
@@ -70,7 +72,7 @@ export async function createStepReader(deps: StepDeps, request: LogRequest, live
       before: LoggedSnapshot | undefined,
       changes = noFolderChanges,
     ): Promise<FolderSnapshotRow> {
-      const { id, takenAt, keys, note, byName, source } = snapshot;
+      const { id, takenAt, keys } = snapshot;
       return {
         type: "snapshot",
         id,
@@ -80,7 +82,7 @@ export async function createStepReader(deps: StepDeps, request: LogRequest, live
         ...changes,
         keyCount: keys,
         isSameAsNow: await isSameAsNow(snapshot),
-        ...(mayReadNote(snapshot) ? { note, byName, source } : { note: null, byName: null, source: null }),
+        ...readOrigin(snapshot),
       };
     },
   };

@@ -43,7 +43,7 @@ function ProgressCell({ row }: { row: SnapshotRow }) {
   const progress = row.progress;
   if (progress === null) return null;
   const share = computeProgressFraction(progress);
-  const words = describeSnapshotProgress(progress, row.source === "upload");
+  const words = describeSnapshotProgress(progress, row.mode === "file");
   return (
     <span className={classes.progress}>
       <span className={classes.bar}>
