@@ -61,13 +61,14 @@ export function createLateRestoreChecks(deps: Deps) {
     rounds.signal.throwIfAborted();
     if (result instanceof Error) {
       log.info({ err: result, restoreId: row.id }, "unanswered restore could not be compared");
-      return result.reason === "other_servers";
+      // The last verdict may no longer be true: a restore can remove the token.
+      return result.reason === "other_servers" || row.verdict !== null;
     }
     const at = new Date(clock.nowMs());
     const text = `Compared again: ${row.datacenter} has ${verdictDataTexts[result.verdict]}.`;
     await store.addEvent({ restoreId: row.id, at, kind: "log", text });
     const isRestored = toComparedOutcome(row, result, at).state === "succeeded";
-    return isRestored || mayServersDiffer(row, result) || !mayBeAppliedAfter(row, at);
+    return isRestored || row.verdict === null || mayServersDiffer(row, result) || !mayBeAppliedAfter(row, at);
   }
 
   async function startRepeatedComparison(row: RestoreRecord, secrets: RestoreSecrets): Promise<void> {

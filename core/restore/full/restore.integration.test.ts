@@ -382,6 +382,8 @@ describe("the rollback", () => {
       expect(await exists(leaked)).toBe(false);
       const rollback = await fixture.ended((await rollBack(id, ["deleted_tokens"])).id);
       expect(rollback).toMatchObject({ state: "succeeded", accepted: ["deleted_tokens"] });
+      const advice = rollback.nextSteps.find(({ title }) => title.includes("revoked"))?.text;
+      expect([advice?.includes("leaked"), advice?.includes("removed")]).toEqual([true, false]);
       expect(await exists(leaked)).toBe(true);
     });
 

@@ -106,10 +106,9 @@ export function describeRestoreProof(examination: RestoreComparison, attempt: Re
       };
     case "both":
       if (examination.isInconclusive)
-        return {
-          end: "unproven",
-          text: `${answered}. All records that the restore would change in ${datacenter} have changed again since, so it is unknown whether it was applied. The data would be the same either way.`,
-        };
+        return toUnprovenResult(
+          `. All records that the restore would change in ${datacenter} may have changed again since, so it is unknown whether it was applied.`,
+        );
       return {
         end: "restored",
         text: `${answered}. ${datacenter} matches the snapshot, as it did before the restore: ${describeMatchCounts(report)}`,

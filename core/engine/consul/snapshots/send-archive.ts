@@ -132,6 +132,7 @@ type Attempt = {
 
 async function* streamArchive(options: SendArchiveOptions, attempt: Attempt): AsyncGenerator<Buffer> {
   const stream = await options.archive.open();
+  let bytesLeft = options.archive.bytes;
   for await (const chunk of stream as AsyncIterable<Buffer>) {
     if (attempt.hasEnded) return;
     if (!attempt.started) {
@@ -141,10 +142,12 @@ async function* streamArchive(options: SendArchiveOptions, attempt: Attempt): As
       attempt.started = true;
     }
     options.onBytes(chunk.length);
+    bytesLeft -= chunk.length;
+    // A response can come before the next read finds the end of the file.
+    attempt.whole = bytesLeft <= 0;
     yield chunk;
   }
   if (attempt.hasEnded) return;
-  attempt.whole = true;
   options.onAllSent();
 }
 

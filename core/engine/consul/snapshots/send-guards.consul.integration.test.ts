@@ -84,7 +84,7 @@ it.each([
     onBytes: () => progress.push("bytes"),
     onAllSent: () => progress.push("all"),
   });
-  expect(outcome.state).toBe("unknown");
+  expect(outcome).toMatchObject({ state: "unknown", isAllSent: lateBytes === 0 });
   file.push(bytes.subarray(bytes.length - lateBytes));
   file.push(null);
   await new Promise((resolve) => file.once("close", resolve));

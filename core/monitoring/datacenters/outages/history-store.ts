@@ -7,6 +7,7 @@ import {
 import type { Database } from "#core/engine/db/index.ts";
 import { hasCommonServerId } from "#core/kernel/consul/consul-servers.ts";
 import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
+import { lateRestoreMs } from "#core/restore/verdict/index.ts";
 import type { OutageSnapshots, RaftSnapshot } from "./survivors.ts";
 
 export type OutageKey = Datacenter & { since: Date };
@@ -97,23 +98,38 @@ export function createOutageHistoryStore({ prisma }: Database) {
       const started = await listTakenSnapshots(dc, { seenAt: { lt: new Date(untilMs) } });
       return started.find(({ seenMs, durationMs }) => seenMs + durationMs <= untilMs);
     },
-    /** Whether a restore or a rollback that hasn't failed ran at any time from the start of a snapshot on. */
+    /** Whether a restore or a rollback that hasn't failed may have been applied at any time from the start of a snapshot on. */
     async hasRestoreBetween(dc: Datacenter, { id, takenAt }: TakenSnapshot, until: Date): Promise<boolean> {
       const restores = await prisma.restore.findMany({
         where: {
           ...pickScope(dc),
           state: { in: ["running", "interrupted", "succeeded", "unknown"] },
           firstByteSentAt: { not: null },
-          OR: [{ safetySnapshotId: id }, { finishedAt: null }, { finishedAt: { gte: takenAt } }],
+          OR: [
+            { safetySnapshotId: id },
+            { finishedAt: null },
+            { finishedAt: { gte: new Date(takenAt.getTime() - lateRestoreMs) } },
+          ],
         },
-        select: { safetySnapshotId: true, firstByteSentAt: true, answeredAt: true, consulStatus: true },
+        select: {
+          state: true,
+          safetySnapshotId: true,
+          firstByteSentAt: true,
+          answeredAt: true,
+          consulStatus: true,
+          checkedAt: true,
+        },
       });
-      return restores.some(({ safetySnapshotId, firstByteSentAt, answeredAt, consulStatus }) => {
-        // A safety snapshot comes right before its restore, whatever the clock says.
-        if (safetySnapshotId === id) return true;
-        const wasAppliedBefore = consulStatus === 200 && answeredAt !== null && answeredAt <= takenAt;
-        return !wasAppliedBefore && firstByteSentAt !== null && firstByteSentAt <= until;
-      });
+      return restores.some(
+        ({ state, safetySnapshotId, firstByteSentAt, answeredAt, consulStatus, checkedAt }) => {
+          // A safety snapshot comes right before its restore, whatever the clock says.
+          if (safetySnapshotId === id) return true;
+          // Without Consul's response, the archive can arrive after the restore has ended.
+          const appliedBy = consulStatus === 200 ? answeredAt : state === "succeeded" ? checkedAt : null;
+          const wasAppliedBefore = appliedBy !== null && appliedBy <= takenAt;
+          return !wasAppliedBefore && firstByteSentAt !== null && firstByteSentAt <= until;
+        },
+      );
     },
     findRestorableSnapshot,
     findGoodSnapshotAfter: (outage: OutageKey) => findLatestGoodSnapshot(outage, ">"),

@@ -67,6 +67,9 @@ it.each<[string, RestoreChange, string[]]>([
   ["was in another datacenter", { ...ran(5, 5), datacenter: "dc2" }, ["a"]],
   ["had ended before", ran(7, 7), ["a"]],
   ["was only being compared any more", { ...ran(7, 7), finishedAt: daysAgo(5) }, ["a"]],
+  ["could still arrive", { ...ran(6.001, 6.001), consulStatus: 504, state: "unknown" }, []],
+  ["arrived late", { ...ran(6.001, 6.001), consulStatus: 504, checkedAt: daysAgo(5.999) }, []],
+  ["had just been proven", { ...ran(6.001, 6.001), consulStatus: 504, checkedAt: daysAgo(6.001) }, ["a"]],
   ["came later", ran(3, 3), ["a"]],
 ])("judges a pair beside a restore that %s", async (_, restore, offered) => {
   const { db, prove, offeredIds } = await openScene();

@@ -23,6 +23,7 @@ import { createMonitoring } from "./monitoring.ts";
 import {
   createNotComparedOutcome,
   createStillUnchangedOutcome,
+  isUnanswered,
   mayServersDiffer,
   toComparedOutcome,
   wasAlreadyProvenUnchanged,
@@ -150,9 +151,9 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
   ): Promise<SendArchiveOutcome> {
     if ("problem" in result) {
       const resultText = `could not be compared: ${result.problem}`;
-      return wasAlreadyProvenUnchanged(row)
-        ? createStillUnchangedOutcome(row, resultText)
-        : createNotComparedOutcome(row, result);
+      if (wasAlreadyProvenUnchanged(row)) return createStillUnchangedOutcome(row, resultText);
+      if (isUnanswered(row)) await job.saveWithRetries(() => store.update(row.id, { verdict: null }));
+      return createNotComparedOutcome(row, result);
     }
     const { verdict, snapshot, safety } = result;
     const isProof = verdict === "snapshot" || isProvenUnchanged(verdict, row.consulStatus);

@@ -2,27 +2,41 @@ import { z } from "zod";
 import { type ArchiveOutline, loadIndexOutline } from "#core/engine/archive/changes/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type PreflightCheckResult, preflightCheckResult } from "../preflight/check-result.ts";
-import type { PreflightDeps } from "../preflight/deps.ts";
+import { listTokenIds } from "../preflight/deleted-tokens-check.ts";
 import { findWorkloadAndTokenImpact, type LateImpact } from "../preflight/late-impact.ts";
 import { workloadImpact } from "../preflight/workloads.ts";
 import { findWorkloadImpactInChecks } from "../preflight/workloads-check.ts";
+import { findRevokedTokenWarnings } from "../rollback-tokens.ts";
 import type { RestoreRecord } from "../store.ts";
+import type { RestoreRunDeps } from "./deps.ts";
 
 /**
  * Compares the safety snapshot with the restored one, to find the affected workloads and tokens. undefined: the
  * snapshots can't be read.
  */
 export async function readWorkloadAndTokenImpact(
-  { snapshots, contents, clock, log }: Pick<PreflightDeps, "snapshots" | "contents" | "clock" | "log">,
-  { snapshotId, safetySnapshotId }: RestoreRecord,
+  deps: Pick<RestoreRunDeps, "snapshots" | "contents" | "store" | "clock" | "log">,
+  { snapshotId, safetySnapshotId, returnOf }: RestoreRecord,
   /** After a restart, it is read from the index. */
   safetyOutline: ArchiveOutline | undefined,
 ): Promise<LateImpact | undefined> {
+  const { snapshots, contents, clock, log } = deps;
   if (safetySnapshotId === null) return undefined;
   const loadSnapshotIndex = async (id: string) => contents.loadIndex(await snapshots.findStoredArchive(id));
   try {
     const safety = safetyOutline ?? (await loadIndexOutline(await loadSnapshotIndex(safetySnapshotId)));
-    return await findWorkloadAndTokenImpact(safety, await loadSnapshotIndex(snapshotId), clock.nowMs());
+    const impact = await findWorkloadAndTokenImpact(
+      safety,
+      await loadSnapshotIndex(snapshotId),
+      clock.nowMs(),
+    );
+    const undone = returnOf === null ? null : await deps.store.find(returnOf);
+    if (undone === null) return impact;
+    // A rollback is meant to bring back the tokens that its restore has removed.
+    return {
+      ...impact,
+      deletedTokens: await findRevokedTokenWarnings(deps, undone, async () => listTokenIds(safety)),
+    };
   } catch (error) {
     log.warn({ err: error, snapshotId }, "workloads and tokens of a restore could not be compared");
     return undefined;
