@@ -104,7 +104,15 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     oldDatabase,
   });
   await clusters.syncEnvironment(env);
-  if (base.mayBeNew) await recordExistingCopies({ drivers, snapshots, log, clock, store: copyStore, wasTakenDuringLoss: services.wasTakenDuringLoss });
+  if (base.mayBeNew)
+    await recordExistingCopies({
+      drivers,
+      snapshots,
+      log,
+      clock,
+      store: copyStore,
+      wasTakenDuringLoss: services.wasTakenDuringLoss,
+    });
   await cleanUpOrResumeInterruptedWork(services, openIntents);
   if (options.lease !== undefined) await cleanUpArchivesDeletedElsewhere({ deletion, env, log });
   const scheduler = createScheduler(services, execute, options);

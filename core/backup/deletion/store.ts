@@ -28,7 +28,8 @@ export function createDeletionStore({ prisma, transaction }: Database) {
     removeSnapshot: (id: string, at: Date, isManual: boolean): Promise<void> =>
       transaction(async (tx) => {
         const { count } = await tx.snapshot.deleteMany({ where: { id, state: "deleting" } });
-        if (count > 0) await tx.deletion.upsert({ where: { id }, create: { id, at, isManual }, update: { at, isManual } });
+        if (count > 0)
+          await tx.deletion.upsert({ where: { id }, create: { id, at, isManual }, update: { at, isManual } });
       }),
     /** When a snapshot was deleted. Null: it wasn't, or it is in the history again. */
     async findDeletionTime(id: string): Promise<Date | null> {

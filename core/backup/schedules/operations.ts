@@ -1,12 +1,12 @@
+import { isDeepStrictEqual } from "node:util";
 import { ruleNames } from "#core/backup/retention/contract.ts";
 import type { RetentionService } from "#core/backup/retention/index.ts";
 import { loadDatacenterAuditTarget } from "#core/backup/snapshots/index.ts";
-import { isDeepStrictEqual } from "node:util";
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { toAuditChanges } from "#core/kernel/operations/audit-changes.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
 import { pickScope } from "#core/kernel/operations/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
+import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
   recentRuns,
@@ -52,11 +52,16 @@ export function createScheduleOperations(deps: {
   const { schedules, clusters, retention, reschedule } = deps;
 
   /** Rules that change with a schedule get their own entry, too. */
-  async function writeRetentionEntry({ subject, tx }: OperationRunContext, before: Rules, after: Rules): Promise<void> {
+  async function writeRetentionEntry(
+    { subject, tx }: OperationRunContext,
+    before: Rules,
+    after: Rules,
+  ): Promise<void> {
     const changes = toAuditChanges(ruleFields, before, after);
     if (isDeepStrictEqual(changes.before, changes.after)) return;
     const action = after === null ? "retention.remove" : "retention.set";
-    const target = after === null ? { ...subject.target, kind: "retention", id: before?.id ?? null } : subject.target;
+    const target =
+      after === null ? { ...subject.target, kind: "retention", id: before?.id ?? null } : subject.target;
     await deps.audit.write({ ...subject, action, target, changes }, "ok", undefined, tx);
   }
 
@@ -117,7 +122,8 @@ export function createScheduleOperations(deps: {
         const { before, after } = await schedules.save(schedule, context.caller.name, context.tx);
         const savedRetention =
           rules === null ? null : await retention.save(rules, context.caller.name, context.tx);
-        if (savedRetention !== null) await writeRetentionEntry(context, savedRetention.before, savedRetention.after);
+        if (savedRetention !== null)
+          await writeRetentionEntry(context, savedRetention.before, savedRetention.after);
         context.changed(
           toAuditedSchedule(before, savedRetention?.before ?? null),
           toAuditedSchedule(after, savedRetention?.after ?? null),

@@ -72,7 +72,8 @@ export function createSnapshotEdits(deps: {
     setNote: (id: string, note: string, tx: Tx) => store.update(id, { note }, tx),
 
     /** Of two requests at the same moment, the second finds no snapshot, so that the log has one deletion. */
-    remove: (id: string, isManual = false): Promise<SnapshotRecord> => inTurn(() => markAndRemove(id, isManual), id),
+    remove: (id: string, isManual = false): Promise<SnapshotRecord> =>
+      inTurn(() => markAndRemove(id, isManual), id),
 
     /**
      * Removes a local archive with a verified copy. Opening it downloads it again.

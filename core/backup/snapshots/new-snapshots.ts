@@ -3,7 +3,6 @@ import type { z } from "zod";
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import { toFileMarkColumns } from "./uploading/name-mark.ts";
 import { AppError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -33,6 +32,7 @@ import type { EarlyCounts } from "./taking/early-counts.ts";
 import { runSnapshotJob, type TakeDeps } from "./taking/take.ts";
 import { type TemporaryOptions, type TemporaryToKeep, takeTemporary } from "./taking/temporary.ts";
 import type { LabelCheckDeps } from "./uploading/label-check.ts";
+import { toFileMarkColumns } from "./uploading/name-mark.ts";
 import { runUpload, type UploadContext } from "./uploading/upload.ts";
 
 type TakeRequest = z.output<typeof takeInput>;

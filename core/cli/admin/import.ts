@@ -161,7 +161,8 @@ async function importSnapshotAgentConfig(file: string, options: Options, io: Com
   const writeLine = (json: object, text: string) =>
     io.out.write(`${format === "json" ? JSON.stringify(json) : escapeForTerminal(text)}\n`);
   return withDatabase(async (local) => {
-    const existingCluster = options.cluster === undefined ? undefined : await local.clusters.findByNameOrId(options.cluster);
+    const existingCluster =
+      options.cluster === undefined ? undefined : await local.clusters.findByNameOrId(options.cluster);
     const cluster = existingCluster?.name ?? options.cluster;
     const { settings, lines, leftOut } = readAgentFile(file, cluster, existingCluster);
     for (const line of lines) await writeLine(line, `${line.key}: ${line.verdict}. ${line.text}`);

@@ -1,8 +1,8 @@
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { extractServerIds, type RaftServerIds } from "#core/kernel/consul/consul-servers.ts";
-import { renameWithoutOverwrite } from "../sources/new-file.ts";
 import { safetyFilePrefix } from "#core/kernel/text/file-mark.ts";
+import { renameWithoutOverwrite } from "../sources/new-file.ts";
 import { markAsSafetyFile } from "../sources/safety-mark.ts";
 import { fetchSnapshotToFile } from "./fetch-snapshot.ts";
 import type { RestoreTarget } from "./target.ts";

@@ -47,7 +47,8 @@ export function createAlertStore({ prisma, transaction }: Database) {
         orderBy: { endedAt: "desc" },
         take: endedShown,
       }),
-    createAlert: (row: Prisma.AlarmUncheckedCreateInput, tx: Tx) => tx.alarm.create({ data: withCriticalTitle(row) }),
+    createAlert: (row: Prisma.AlarmUncheckedCreateInput, tx: Tx) =>
+      tx.alarm.create({ data: withCriticalTitle(row) }),
     updateAlert: (id: string, data: Partial<AlertRecord>, tx: Tx) =>
       tx.alarm.update({ where: { id }, data: withCriticalTitle(data) }),
     /** The latest alert of each condition. If several have the same time, open ones come first. */

@@ -48,7 +48,13 @@ export async function gatherAlerts(
       } else if (alert.criticalTitle !== null) {
         const first = critical.get(alert.key);
         const repeat = first === undefined ? {} : { since: first.since, count: first.count + 1 };
-        critical.set(alert.key, { ...toReportAlert(alert), title: alert.criticalTitle, condition, count: 1, ...repeat });
+        critical.set(alert.key, {
+          ...toReportAlert(alert),
+          title: alert.criticalTitle,
+          condition,
+          count: 1,
+          ...repeat,
+        });
       }
     }
   losses.sort((a, b) => a.since.localeCompare(b.since));

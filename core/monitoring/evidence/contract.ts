@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { twoFactorStates } from "#core/platform/access/names.ts";
 import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
+import { twoFactorStates } from "#core/platform/access/names.ts";
 import { type AuditOutcome, auditEdit, type ChainReport, chainBreak } from "#core/platform/audit/contract.ts";
 import type { DrillState } from "#core/restore/drills/names.ts";
 import type { RestoreState } from "#core/restore/full/names.ts";

@@ -33,7 +33,9 @@ async function report(changes: RoleChange[] = []) {
     readUserGrants: access.readUserGrants,
   });
   const sources = { access, tokens, clusters: { list: async () => [] } };
-  const { now, histories } = listPermissionHolders(await readAccounts(sources, changes, [], () => ""), ["restore.run"]);
+  const { now, histories } = listPermissionHolders(await readAccounts(sources, changes, [], () => ""), [
+    "restore.run",
+  ]);
   return {
     now: now.map(({ roles }) => roles.join()),
     ends: listHeldRoles(histories, period).map(({ until }) => until),

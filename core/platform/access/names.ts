@@ -14,7 +14,15 @@ export const passwordCharsMax = 128;
  * `reported`: by the identity provider, at the last sign-in. `enforced`: the provider doesn't report it, but the policy
  * states that it enforces it.
  */
-export const twoFactorStates = ["passkey", "code", "none", "reported", "enforced", "not-reported", "unknown"] as const;
+export const twoFactorStates = [
+  "passkey",
+  "code",
+  "none",
+  "reported",
+  "enforced",
+  "not-reported",
+  "unknown",
+] as const;
 export type TwoFactorState = (typeof twoFactorStates)[number];
 
 export const twoFactorScopes = ["off", "secrets", "everyone"] as const;

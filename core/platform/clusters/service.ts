@@ -7,8 +7,8 @@ import type { Proxies } from "#core/kernel/network/proxies.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { createChangeGuards } from "#core/kernel/operations/change-guards.ts";
 import { completeEdit } from "#core/kernel/operations/edit-input.ts";
-import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import { findCluster } from "#core/kernel/operations/find-by-id-or-name.ts";
+import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { createClients } from "./clients.ts";
 import { createConnectionTester } from "./connection-tester.ts";
@@ -147,7 +147,8 @@ export function createClusterService(deps: {
       const row = await findRowByNameOrId(text);
       return row && toCurrentView(row);
     },
-    findIdByNameOrId: async (text: string): Promise<string | null> => (await findRowByNameOrId(text))?.id ?? null,
+    findIdByNameOrId: async (text: string): Promise<string | null> =>
+      (await findRowByNameOrId(text))?.id ?? null,
 
     getClient: clients.getClient,
 
@@ -166,13 +167,20 @@ export function createClusterService(deps: {
      * The removed cluster of its name that a new cluster continues: the one with its servers, or else the latest if the
      * user says so. It asks Consul, so call it before a transaction.
      */
-    async findContinuedId(edit: NewCluster, readSnapshotServers: SnapshotServerReader): Promise<string | null> {
+    async findContinuedId(
+      edit: NewCluster,
+      readSnapshotServers: SnapshotServerReader,
+    ): Promise<string | null> {
       const input = completeNewCluster(edit);
       const removedIds = edit.continuesHistory === false ? [] : await store.listRemovedClusterIds(input.name);
       const chosenId = (edit.continuesHistory ? removedIds[0] : null) ?? null;
       if (chosenId !== null && removedIds.length === 1) return chosenId;
       for (const id of removedIds)
-        if (await tester.askUnsaved(input, (client) => hasServerOfRemovedCluster(client, id, readSnapshotServers)))
+        if (
+          await tester.askUnsaved(input, (client) =>
+            hasServerOfRemovedCluster(client, id, readSnapshotServers),
+          )
+        )
           return id;
       return chosenId;
     },

@@ -46,7 +46,9 @@ export function createClusterStore(db: Database) {
     /** The removed clusters that had this name, the latest first. */
     async listRemovedClusterIds(name: string): Promise<string[]> {
       const names = await this.readNames();
-      return (await listFormerNames()).filter((former) => former.name === name && !names.has(former.id)).map(({ id }) => id);
+      return (await listFormerNames())
+        .filter((former) => former.name === name && !names.has(former.id))
+        .map(({ id }) => id);
     },
     /** The latest first. Includes the former names of renamed clusters. A removed cluster only has its last name. */
     listFormerNames,

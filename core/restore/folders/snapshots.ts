@@ -99,7 +99,11 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
     };
   }
 
-  async function prepareOrShare(dc: Datacenter, note: string, context: OperationRunContext): Promise<PreparedJob> {
+  async function prepareOrShare(
+    dc: Datacenter,
+    note: string,
+    context: OperationRunContext,
+  ): Promise<PreparedJob> {
     const { caller, tx } = context;
     const by = toStartedBy(context);
     if (findFolderToken(caller) !== null) {

@@ -90,7 +90,8 @@ export function createFolderStore({ prisma }: Database) {
         AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "SnapshotRequest"."snapshotId")`;
       await tx.snapshotRequest.create({ data: request });
     },
-    removeSnapshotRequests: (snapshotId: string) => prisma.snapshotRequest.deleteMany({ where: { snapshotId } }),
+    removeSnapshotRequests: (snapshotId: string) =>
+      prisma.snapshotRequest.deleteMany({ where: { snapshotId } }),
     /** Oldest first. */
     listSnapshotRequests: (callerId: string, since: Date): Promise<SnapshotRequest[]> =>
       prisma.snapshotRequest.findMany({ where: { callerId, at: { gte: since } }, orderBy: { at: "asc" } }),

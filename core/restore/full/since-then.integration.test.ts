@@ -160,10 +160,17 @@ describe("a restore whose whole archive was sent, and that only a gateway has an
 
   it("no longer says that the previous data is there while Consul rejects the token", async () => {
     const { id } = await restoreUnanswered();
-    await proxy.use({ kind: "answer-at-once", status: 403, text: "ACL not found" }, { path: /^\/v1\/snapshot/ });
+    await proxy.use(
+      { kind: "answer-at-once", status: 403, text: "ACL not found" },
+      { path: /^\/v1\/snapshot/ },
+    );
     const row = await compareAfter(1, id);
     await proxy.clear();
-    expect(row).toMatchObject({ state: "unknown", verdict: null, outcomeText: expect.stringContaining("use a token from the snapshot") });
+    expect(row).toMatchObject({
+      state: "unknown",
+      verdict: null,
+      outcomeText: expect.stringContaining("use a token from the snapshot"),
+    });
     expect(row.nextSteps).not.toEqual([]);
     expect(await compareAfter(2, id)).toMatchObject({ state: "unknown", verdict: "safety" });
   });

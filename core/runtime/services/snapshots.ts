@@ -84,7 +84,11 @@ export function wireSnapshots(deps: CommonBase, options: TestIntervals) {
     lossStore,
     ownWrites: ownWrites.readWritesBetween,
   });
-  const { read: readLossHolds, findDeletionObstacle, wasTakenDuringLoss } = createLossRetentionHolds(lossDeps);
+  const {
+    read: readLossHolds,
+    findDeletionObstacle,
+    wasTakenDuringLoss,
+  } = createLossRetentionHolds(lossDeps);
   snapshots.addChangeGuard(findDeletionObstacle);
   const listRestoringDatacenters = () => findRestoringDatacenters({ restoreStore, partialRestoreStore });
   return {

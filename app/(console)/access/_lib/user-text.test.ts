@@ -1,10 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { UserView } from "#core/platform/access/contract.ts";
-import {
-  describeSignInMethods,
-  explainBlockedUserActions,
-  isAdminWithOnlyPassword,
-} from "./user-text.ts";
+import { describeSignInMethods, explainBlockedUserActions, isAdminWithOnlyPassword } from "./user-text.ts";
 
 const local = { password: true, code: false, passkeys: 0, provider: null };
 
@@ -42,9 +38,7 @@ describe("the warning about a weak sign-in", () => {
   it("warns only about administrators with nothing but a password", () => {
     expect(isAdminWithOnlyPassword(user({ role: "administrator" }))).toBe(true);
     expect(isAdminWithOnlyPassword(user({ role: "operator" }))).toBe(false);
-    expect(isAdminWithOnlyPassword(user({ role: "administrator", twoFactor: "code" }))).toBe(
-      false,
-    );
+    expect(isAdminWithOnlyPassword(user({ role: "administrator", twoFactor: "code" }))).toBe(false);
   });
 });
 

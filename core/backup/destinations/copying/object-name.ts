@@ -17,7 +17,11 @@ export function buildCopyObjectName(snapshot: {
   source?: string;
   isDuringLoss?: boolean;
 }): string {
-  const hasMark = { safety: snapshot.source === "safety", stale: snapshot.state === "stale", loss: snapshot.isDuringLoss };
+  const hasMark = {
+    safety: snapshot.source === "safety",
+    stale: snapshot.state === "stale",
+    loss: snapshot.isDuringLoss,
+  };
   const mark = fileMarks.find((name) => hasMark[name]);
   const time = snapshot.takenAt.slice(0, 19).replaceAll(":", "-");
   return `${toSafeFolderName(snapshot.clusterName)}/${toSafeFolderName(snapshot.datacenter ?? "archive")}/${time}Z-${mark === undefined ? "" : `${mark}-`}${snapshot.id}.snap`;
@@ -37,8 +41,7 @@ export type CopyName = {
 
 /** Reads the name of a Snapkeep copy, also of another installation. @returns null for other names. */
 export function parseCopyName(name: string): CopyName | null {
-  const [, cluster = "", datacenter = "", day, hour, minute, second, snapshotId] =
-    copyName.exec(name) ?? [];
+  const [, cluster = "", datacenter = "", day, hour, minute, second, snapshotId] = copyName.exec(name) ?? [];
   const takenAt = new Date(`${day}T${hour}:${minute}:${second}Z`);
   if (snapshotId === undefined || Number.isNaN(takenAt.getTime())) return null;
   return {

@@ -43,10 +43,14 @@ it("is good only while the latest snapshot of each datacenter has a copy elsewhe
   expect(answer({ datacenters: [dc("dc1", { ...late, copies: inBucket("copying") })] }).tone).toBe("good");
 });
 
-it("names the recovery kits that would be needed", () => {
-  const destinations = [{ ...bucket, isSealed: true }];
-  expect(answer({ destinations, datacenters: [dc("dc1")] }).detail).toContain(
-    "Keep the recovery kit for s3-backups off-host, too.",
+it("only names the destinations that have the latest copies, and their recovery kits", () => {
+  const destinations = [
+    { ...bucket, isSealed: true },
+    { ...bucket, id: "e-new", name: "empty", isSealed: true },
+  ];
+  const copies = [{ destinationId: "e-s3", state: "good" as const, latestAt, behind: 0 }];
+  expect(answer({ destinations, datacenters: [dc("dc1", { copies })] }).detail).toBe(
+    "The latest copies are in s3-backups. Keep the recovery kit for s3-backups off-host, too.",
   );
 });
 

@@ -41,7 +41,9 @@ export function createUnknownFiles(deps: UnknownFileDeps) {
     const allClusters = await clusters.list();
     const formerNames = await clusters.listFormerNames();
     // Several names can have the same folder.
-    const namesOfFolder = [...allClusters, ...formerNames].filter(({ name }) => toSafeFolderName(name) === copyName?.cluster);
+    const namesOfFolder = [...allClusters, ...formerNames].filter(
+      ({ name }) => toSafeFolderName(name) === copyName?.cluster,
+    );
     const namedClusters = namesOfFolder.map(({ name }) => findCluster(allClusters, formerNames, name));
     const matchingClusters = allClusters.filter((cluster) =>
       copyName === null ? cluster.id === (clusterId ?? cluster.id) : namedClusters.includes(cluster),

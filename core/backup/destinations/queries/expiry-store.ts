@@ -33,7 +33,8 @@ export function createExpiryStore({ prisma, dialect }: Pick<Database, "prisma" |
     removeIfSnapshotDeletedManually: async ({ id }: { id: string }): Promise<boolean> =>
       (await prisma.$executeRaw`DELETE FROM "Copy" WHERE "id" = ${id}
         AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "Copy"."snapshotId")
-        AND EXISTS (SELECT 1 FROM "Deletion" WHERE "Deletion"."id" = "Copy"."snapshotId" AND "isManual")`) > 0,
+        AND EXISTS (SELECT 1 FROM "Deletion" WHERE "Deletion"."id" = "Copy"."snapshotId" AND "isManual")`) >
+      0,
     listRetainedCopies,
     /** The same for all datacenters. Each has its own history, so one is read at a time. */
     async *readRetainedCopiesByDatacenter(destinationId: string, clock: SeenClock) {

@@ -63,6 +63,17 @@ it.each([
   ]);
 });
 
+it("keeps a few keys of another team in the status if the large folder is marked before the second look", async () => {
+  await Promise.all([fill(billing, 8), fill(orders, 12), fill("config/prod/search/", 12)]);
+  await take(8 * dayMs);
+  await take(8 * dayMs);
+  await remove(billing);
+  await remove(orders);
+  await mark((await check()).losses[0]?.id, { paths: [orders] });
+  await checkTwice();
+  expect([(await readStatus()).headline, await alerts()]).toEqual([`dc1 lost ${billing}`, []]);
+});
+
 it("marks a record type apart from the keys, and refuses a plan from before the mark", async () => {
   await call("PUT", "config", { Kind: "service-defaults", Name: "cart", Protocol: "http" });
   const { plan, apply } = partialRestoreWords(() => snapkeep, await loseTwoTeams());

@@ -8,7 +8,7 @@ import type { LossKind } from "../names.ts";
 import { isLargeFallWithoutPeers } from "../rule/counts.ts";
 import { judgeLossLevels, updateLossLevels } from "../rule/level.ts";
 import { buildMissingParts } from "./build-parts.ts";
-import { isLargeLoss, type TrackedLoss } from "./loss.ts";
+import { isLargeLoss, isNoticeOrSmaller, type TrackedLoss } from "./loss.ts";
 import { selectPartsByCountName, sumPartCounts } from "./lost-counts.ts";
 import {
   countMissingItems,
@@ -20,7 +20,7 @@ import {
   toNameSet,
 } from "./missing.ts";
 import { toFolderKeyPath } from "./missing-parts.ts";
-import type { LossMoment } from "./state.ts";
+import { applyLossEvent, type LossMoment } from "./state.ts";
 
 /** `paths`: a folder ends with a slash, and any other path is one key. */
 export type LossChoice = { paths: readonly string[]; kinds: readonly LossKind[] };
@@ -76,7 +76,13 @@ export async function splitLoss(
       : loss.lostCounts,
     partlyMarkedAt: moment.at,
   };
-  return { chosen, rest: updateLossLevels(rest, moment) };
+  const judged = updateLossLevels(rest, moment);
+  // The status has shown the other folders, too, so they stay there, however few their keys are.
+  const isEased = !isNoticeOrSmaller(loss.currentLevel) && isNoticeOrSmaller(judged.currentLevel);
+  return {
+    chosen,
+    rest: isEased ? applyLossEvent({ ...judged, level: loss.level }, "partlyMarked", moment) : judged,
+  };
 }
 
 const countUnderName = (name: string, parts: readonly MissingPart[]): number =>

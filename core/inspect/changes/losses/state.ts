@@ -20,6 +20,7 @@ export type LossState =
 /**
  * - `seenAsNotice`, `seenWithAllNames` and `seenAsWarning` are the results of a second look.
  * - `restored`: Snapkeep has restored a part of a warning, which proves the accident, and the rest needs no alert.
+ * - `partlyMarked`: a user has marked a part of a warning as intended, and the rest needs no alert.
  * - `worsened`: its level has risen, or the names of a quiet loss are gone again.
  * - `eased`: it is no longer critical, so its three days begin.
  * - `allBack` and `lostAgain`: its last record is back, and one that was back is gone again.
@@ -29,6 +30,7 @@ export type LossEvent =
   | "seenWithAllNames"
   | "seenAsWarning"
   | "restored"
+  | "partlyMarked"
   | "worsened"
   | "eased"
   | "allBack"
@@ -42,6 +44,7 @@ export const lossTransitions: Record<LossState, Partial<Record<LossEvent, LossSt
     seenWithAllNames: "quiet",
     seenAsWarning: "alerted",
     restored: "quiet",
+    partlyMarked: "quiet",
     worsened: "waiting",
     allBack: "passed",
     marked: "intended",

@@ -1,5 +1,12 @@
 import { hashBytes } from "#core/engine/archive/changes/index.ts";
-import { isLargeLoss, needsAlert, rankLossLevel, type TrackedLoss } from "../losses/loss.ts";
+import {
+  isLargeLoss,
+  isNoticeOrSmaller,
+  needsAlert,
+  rankLossLevel,
+  type TrackedLoss,
+} from "../losses/loss.ts";
+import { sumPartCounts } from "../losses/lost-counts.ts";
 import {
   countMissingItems,
   type MissingRecordSet,
@@ -8,7 +15,7 @@ import {
   toNameSet,
 } from "../losses/missing.ts";
 import { applyLossEvent, getLossState, isLossWaiting, type LossMoment } from "../losses/state.ts";
-import type { LossLevel } from "../names.ts";
+import { type LossLevel, selectAbsentParts } from "../names.ts";
 import { lostRecordsMin } from "./counts.ts";
 
 /** It is normal to delete one or two big keys with each retired host, certificate or application. */
@@ -47,9 +54,24 @@ export function judgeLossLevels(
   };
 }
 
+/** Until its second look, a warning stays one while most of its records are absent: some defaults equal the old values. */
+function judgeCurrentLevels(
+  missing: MissingRecordSet,
+  loss: TrackedLoss,
+): ReturnType<typeof judgeLossLevels> {
+  const levels = judgeLossLevels(missing, isLargeLoss(loss));
+  if (!isLossWaiting(loss) || !isNoticeOrSmaller(levels.currentLevel) || missing.back === undefined)
+    return levels;
+  const whole = mergeMissing([missing, missing.back]);
+  const isMostlyAbsent = 2 * sumPartCounts(selectAbsentParts(loss.parts)) > countMissingItems(whole);
+  return isMostlyAbsent && !isNoticeOrSmaller(judgeLossLevels(whole, false).currentLevel)
+    ? { currentLevel: "warning", level: "warning" }
+    : levels;
+}
+
 /** Sets the levels of a loss again, and the state that follows from them. */
 export function updateLossLevels(loss: TrackedLoss, moment: LossMoment): TrackedLoss {
-  const { currentLevel, level } = judgeLossLevels(loss.missing ?? mergeMissing([]), isLargeLoss(loss));
+  const { currentLevel, level } = judgeCurrentLevels(loss.missing ?? mergeMissing([]), loss);
   const next = {
     ...loss,
     currentLevel,

@@ -59,7 +59,10 @@ export async function addRecreatedKeys(
   const updatedLosses: TrackedLoss[] = [];
   for (const loss of losses) {
     const keyPaths = (loss.snapshotId === base.id ? getLargestLossParts(loss) : [])
-      .map(({ place }) => place && widenToDeletedFolder(place, survivingFolders))
+      // A mark says nothing about the folders around its own.
+      .map(({ place }) =>
+        isLossIntended(loss) ? place : place && widenToDeletedFolder(place, survivingFolders),
+      )
       .filter((keyPath) => keyPath !== null);
     const joiningKeys = intersectMissing(unclaimed, toKeySet(await keys.readNameHashes(keyPaths)));
     unclaimed = subtractMissing(unclaimed, joiningKeys);

@@ -211,6 +211,40 @@ it("ends when it is marked as intended", async () => {
   expect(await counts()).toEqual([]);
 });
 
+it.each([
+  [3, "warning"],
+  [9, "notice"],
+])(
+  "if %i of 12 keys are written with their old values before the second look, the rest is a %s",
+  async (count, severity) => {
+    await fill("billing/", 12);
+    await take(8 * dayMs);
+    await take(8 * dayMs);
+    await remove("billing/");
+    await check();
+    await fill("billing/", count);
+    await take();
+    await compare();
+    await secondLook();
+    expect((await readPage()).verdict.kind === "loss" ? "warning" : "notice").toBe(severity);
+  },
+);
+
+it("reports defaults in the folder around one whose deletion was marked as intended", async () => {
+  await Promise.all([fill("pay/old/", 12), fill("pay/", 20)]);
+  await take(8 * dayMs);
+  await take(8 * dayMs);
+  await remove("pay/old/");
+  await snapkeep.execute("losses.markIntended", {
+    id: (await check()).losses[0]?.id ?? "",
+    reason: "retired",
+  });
+  await remove("pay/");
+  await write("default", 20, "pay/");
+  await take();
+  expect(await counts()).toEqual([20]);
+});
+
 it("reports the deletion of the other values as a loss of its own", async () => {
   const loss = await loseToDefaults();
   const latestId = await take();

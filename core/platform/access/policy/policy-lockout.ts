@@ -60,7 +60,8 @@ export async function readLockoutWarning({
   const names: string[] = [];
   for (const user of await store.listUsers(tx)) {
     if (!isProviderReportNewlyNeeded(user, before, after)) continue;
-    if ((await readTwoFactorState(store, user, after, tx)) !== "reported") names.push(getUserDisplayName(user));
+    if ((await readTwoFactorState(store, user, after, tx)) !== "reported")
+      names.push(getUserDisplayName(user));
   }
   if (names.length === 0) return null;
   return `This policy can lock out ${formatShortList(names, 20)}. ${provider} may not have reported two-factor authentication for their last sign-in. If the provider enforces it, state that in the policy.`;

@@ -15,12 +15,16 @@ export async function readTwoFactorState(
 ): Promise<TwoFactorState> {
   if (isLocalUser(user)) {
     if (user.twoFactorEnabled) return "code";
-    return user._count.passkeys > 0 && needsTwoFactor(policy, parseGrants(user.grantsJson)) ? "passkey" : "none";
+    return user._count.passkeys > 0 && needsTwoFactor(policy, parseGrants(user.grantsJson))
+      ? "passkey"
+      : "none";
   }
   const setting = await store.readSetting(userKeys.reportedTwoFactor(user.id), tx);
   // For a user without the setting, only the latest session says so.
   const wasReported =
-    setting === null ? (await store.listSessions(user.id, new Date(0), tx))[0]?.twoFactor : setting === "true";
+    setting === null
+      ? (await store.listSessions(user.id, new Date(0), tx))[0]?.twoFactor
+      : setting === "true";
   if (wasReported === true) return "reported";
   if (policy.providerEnforcesTwoFactor) return "enforced";
   return setting === null ? "unknown" : "not-reported";

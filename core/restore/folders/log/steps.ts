@@ -24,10 +24,18 @@ export async function createStepReader(deps: StepDeps, request: LogRequest, live
   const liveBytes = [...(live?.values() ?? [])].reduce((sum, { valueBytes }) => sum + valueBytes, 0);
   const token = findFolderToken(caller);
   const ownRequests =
-    token && new Map((await deps.store.listSnapshotRequests(token.tokenId, new Date(0))).map((row) => [row.snapshotId, row]));
+    token &&
+    new Map(
+      (await deps.store.listSnapshotRequests(token.tokenId, new Date(0))).map((row) => [row.snapshotId, row]),
+    );
 
   /** A folder's token only learns what it has said itself, also of a shared snapshot. */
-  function readOrigin({ id, note, byName, source }: LoggedSnapshot): Pick<FolderSnapshotRow, "note" | "byName" | "source"> {
+  function readOrigin({
+    id,
+    note,
+    byName,
+    source,
+  }: LoggedSnapshot): Pick<FolderSnapshotRow, "note" | "byName" | "source"> {
     const origin = ownRequests === null ? { note, byName } : ownRequests.get(id);
     return origin === undefined
       ? { note: null, byName: null, source: null }

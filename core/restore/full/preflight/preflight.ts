@@ -48,7 +48,8 @@ export function createPreflightChecks(deps: PreflightDeps) {
   ): Promise<string | null> {
     const { source, mode, takenAt, consulVersion: label } = await snapshots.get(snapshotId);
     // The console runs a preflight before a rollback, too, so this goes by the snapshot.
-    const isRollback = source === "safety" && mode !== "file" && clock.nowMs() - Date.parse(takenAt) <= rollbackForMs;
+    const isRollback =
+      source === "safety" && mode !== "file" && clock.nowMs() - Date.parse(takenAt) <= rollbackForMs;
     return readServersVersion(
       { client: await clusters.getClient(clusterId), datacenter, token },
       {

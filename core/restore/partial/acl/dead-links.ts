@@ -1,9 +1,10 @@
 // A snapshot from between two deletions has a token or role, but no longer the policy or role that it links to.
+import { isDeepStrictEqual } from "node:util";
 import { isAclKind, type RestorableKind } from "../contract.ts";
 import type { SelectedSnapshotData, WantedRecord } from "../planning/plan-archive.ts";
-import { getAclLinkIds, linkedKinds, linkFields } from "../records/acl.ts";
+import { getAclLinkIds, linkedKinds, linkFields, toPermissions } from "../records/acl.ts";
 import { getKindEndpoint } from "../records/index.ts";
-import { getPlainList, getPlainText } from "../records/kind.ts";
+import { getPlainList, getPlainText, type PlainFields, pickSetFields } from "../records/kind.ts";
 import { type AclSet, toAclSet } from "./acl-set.ts";
 import { findAclDependencies } from "./dependencies.ts";
 import type { LiveAcls } from "./live-acls.ts";
@@ -31,10 +32,17 @@ export const listDeadLinks = ({ fields }: WantedRecord, acls: AclSet): AclLink[]
     )
     .filter(({ id }) => !acls.names.has(id));
 
+/** What a policy or role allows. */
+const toRights = (fields: PlainFields, names?: ReadonlyMap<string, string>): PlainFields => ({
+  ...pickSetFields(fields, ["Datacenters"]),
+  Rules: getPlainText(fields, "Rules").replace(/\s+/g, " ").trim(),
+  ...toPermissions(fields, names),
+});
+
 /**
  * Finds the targets of the dead links that the selected records depend on, so that the plan can treat them as records of
- * its snapshot. A target is the live record that has replaced it, or else is read from the snapshot of its loss. The name
- * in a link proves nothing, because an unrelated policy can have it today.
+ * its snapshot. A target is the live record that has replaced it, or else is read from the snapshot of its loss. A live
+ * record with its name only counts if it allows the same, because an unrelated policy can have that name today.
  * @returns the targets, each with the ID of its link
  */
 export async function followDeadLinks(
@@ -47,9 +55,13 @@ export async function followDeadLinks(
     if (successor !== undefined) return successor;
     const lostAcl = await findLostAcl(id);
     if (lostAcl === null) return undefined;
+    const lostAcls = lostAcl.snapshotId === null ? null : await readSnapshotAcls(lostAcl.snapshotId);
+    const lost = lostAcls?.get(kind, id);
     const namesake = live?.findByName(kind, lostAcl.name);
-    if (namesake !== undefined || lostAcl.snapshotId === null) return namesake;
-    return (await readSnapshotAcls(lostAcl.snapshotId))?.get(kind, id);
+    if (namesake === undefined || lost === undefined) return lost;
+    return isDeepStrictEqual(toRights(namesake.fields), toRights(lost.fields, lostAcls?.names))
+      ? namesake
+      : undefined;
   }
 
   const snapshot = toAclSet(acls);

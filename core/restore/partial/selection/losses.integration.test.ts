@@ -279,6 +279,20 @@ describe("a token that was deleted after its policy", () => {
     expect(await acl.reads("manual", token)).toEqual([200]);
   });
 
+  it("doesn't get an unrelated policy with that name, and its plan warns about the link", async () => {
+    const acl = aclWords(consul.target());
+    const policy = await acl.policy("reused");
+    const token = await acl.token(["reused"]);
+    const [, lossId] = await deleteInTurn(`policy/${policy}`, `token/${token.AccessorID}`);
+    await acl.policy("reused", 'key_prefix "other" { policy = "write" }');
+    const loss = await findLoss(lossId);
+    const restores = restoresOf(loss?.snapshot?.snapshotId ?? "");
+    const plan = await restores.plan(loss?.selections ?? []);
+    expect(plan.warnings.map(({ name }) => name)).toContain("links");
+    await restores.apply(plan.id);
+    expect(await acl.reads("other", token)).toEqual([403]);
+  });
+
   it("stays revoked if that policy made it a management token", async () => {
     const acl = aclWords(consul.target());
     const policy = await acl.policy("operators", 'acl = "write"');
