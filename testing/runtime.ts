@@ -15,7 +15,7 @@ import { keepLog, noteSecret } from "./evidence.ts";
 import { layFreshRecords, migrationsFolder } from "./fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 import { runPeriodically } from "./periodic-rounds.ts";
-import { createTestDatabase, databaseUrlOf, isOnPostgresql } from "./test-records.ts";
+import { askRecords, createTestDatabase, databaseUrlOf, isOnPostgresql } from "./test-records.ts";
 import { waitFor } from "./wait-for.ts";
 
 /** The file that identifies an archive folder. */
@@ -162,6 +162,22 @@ export async function startRuntime(options: TestRuntimeOptions) {
     dataFolder,
     logLines,
     ...createAsk((name, caller, input) => runtime.execute(name, caller, input, testRequest())),
+    /** Gives callers their accounts, without which their requests for approval are outdated. */
+    async storeUsers(...callers: UserCaller[]): Promise<void> {
+      const now = new Date().toISOString();
+      const sql = `INSERT INTO "User" ("id", "name", "email", "grantsJson", "createdAt", "updatedAt") VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
+      for (const { userId, name, grants } of callers)
+        await askRecords(
+          dataFolder,
+          sql,
+          userId,
+          name,
+          `${userId}@example.com`,
+          JSON.stringify(grants),
+          now,
+          now,
+        );
+    },
     archiveFiles: () => listArchiveFiles(dataFolder),
     archivePath: (id: string) => path.join(dataFolder, "archives", `${id}.snap`),
     /** Ends the runtime and keeps its data folder for the next one. */

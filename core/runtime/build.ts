@@ -1,6 +1,7 @@
 import { recordExistingCopies } from "#core/backup/destinations/index.ts";
 import { toDamageErrorIfCorrupt } from "#core/engine/db/index.ts";
 import { createConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
+import type { Permission } from "#core/kernel/operations/permission.ts";
 import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
 import { createApprovalService } from "#core/platform/approvals/index.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
@@ -27,7 +28,6 @@ import { resolveSqlitePath } from "./database/open-server-database.ts";
 import { executeAllOrNone } from "./execution/all-or-none.ts";
 import { createExecute, prependStep } from "./execution/execute.ts";
 import { createFailureLog } from "./execution/failure-log.ts";
-import { createOutdatedRequestEnder } from "./execution/outdated-request-ender.ts";
 import { createRefusalSummarizer } from "./execution/refusal-summarizer.ts";
 import { restrictForRehearsal } from "./execution/rehearsal.ts";
 import { cleanUpArchivesDeletedElsewhere } from "./instances/deleted-elsewhere.ts";
@@ -58,28 +58,29 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
   const { audit, box, clock, dataFolder, db, env, events, log } = base;
   const { access, baseUrl, clusters, deletion, images, isRestored, managed, tokens, version } = base;
   const limits = createConcurrencyLimiter();
-  const services = createServices(base, limits, options);
-  const { comparisons, contents, drivers, health, oldDatabase, proxy } = services;
-  const { readSettings, snapshots, supervisor, tickets } = services;
-  const { alertStore, approvalStore, copyStore, lossStore } = services;
-  await migrateStoredData({ db, box, clusters, contents, clock, store: lossStore });
   const approvals = createApprovalService({
+    db,
+    audit,
     clusters,
     box,
     clock,
-    store: approvalStore,
-    findPlan: services.partialRestores.findRequestedPlan,
+    log,
     listUsers: () => access.users.list(null),
-    getRequiredPermission: (name) => operations[name as keyof Operations]?.permission ?? "cluster.manage",
+    readUserGrants: access.readUserGrants,
+    isTokenActive: tokens.isActive,
+    getRequiredPermission: (name): Permission =>
+      operations[name as keyof Operations]?.permission ?? "cluster.manage",
     perform: (name, caller, input, request, claim): Promise<unknown> =>
       run(prependStep(operations[name as keyof Operations], claim), caller, input, request),
   });
-  const { endUnusableRequests, setOtherRequestCheck } = services.restores;
-  setOtherRequestCheck(createOutdatedRequestEnder({ db, approvals, audit, readSettings }));
-  const guard = createApprovalGuard({ readSettings, clusters, clock, approvals, endUnusableRequests });
+  const services = createServices({ ...base, approvals }, limits, options);
+  const { comparisons, contents, drivers, health, oldDatabase, proxy } = services;
+  const { readSettings, snapshots, supervisor, tickets } = services;
+  const { alertStore, copyStore, lossStore } = services;
+  await migrateStoredData({ db, box, clusters, contents, clock, readSettings, store: lossStore });
+  const guard = createApprovalGuard({ readSettings, clusters, clock, approvals });
   const unguarded = createOperations({
     ...services,
-    approvals,
     reschedule: () => scheduler.scheduleClock.reschedule(),
   });
   const operations = guard.guardOperations(env.isRehearsal ? restrictForRehearsal(unguarded) : unguarded);

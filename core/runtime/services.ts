@@ -1,4 +1,5 @@
 import type { ConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
+import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { createDifferenceService } from "#core/restore/differences/index.ts";
 import type { Base, CommonBase, TestIntervals } from "./base.ts";
 import { wireDatabaseBackups } from "./services/database-backups.ts";
@@ -13,7 +14,11 @@ import { wireSnapshots } from "./services/snapshots.ts";
 export type Services = ReturnType<typeof createServices>;
 
 /** Creates the services of all features, lower layers first. This starts no background work. */
-export function createServices(base: Base, limits: ConcurrencyLimiter, options: TestIntervals) {
+export function createServices(
+  base: Base & { approvals: ApprovalService },
+  limits: ConcurrencyLimiter,
+  options: TestIntervals,
+) {
   const withBackup = { ...base, ...createBackupServices(base, options) };
   const databaseBackups = wireDatabaseBackups(withBackup, options);
   const notifications = wireNotifications(withBackup);

@@ -9,7 +9,7 @@ export const nobodyAsked: ConditionContext["ask"] = {
   },
   copyStore: { listDestinations: async () => [] },
   listingTimes: { hasSucceeded: () => true },
-  approvalStore: { list: async () => [] },
+  approvals: { listOpenChanges: async () => [] },
   audit: { listChainBreaks: async () => [], feeds: { listFailures: () => [], has: () => true } },
   clusters: { list: async () => [] },
   drillStore: {

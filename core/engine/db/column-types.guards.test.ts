@@ -101,8 +101,7 @@ it("every column that is named like a state has a list of values", () => {
       .filter(([, column = ""]) => !lists[table]?.[column])
       .map(([, column]) => `${table}.${column}`),
   );
-  // It describes the settings that a change was based on.
-  expect(untyped).toEqual(["Approval.state"]);
+  expect(untyped).toEqual([]);
 });
 
 /** The texts that SQL compares with a typed column or writes to it, and that no table named in the file has there. */

@@ -1,5 +1,14 @@
 import { createHash } from "node:crypto";
-import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -119,6 +128,36 @@ describe("a database that is up to date", () => {
     expect(hashOf(file)).toBe(before);
     expect(files()).toEqual(["snapkeep.db"]);
   });
+});
+
+it("the requests for full restores of 2.0 become rows with their states", async () => {
+  for (const name of namesOf().slice(namesOf().findIndex((name) => name.endsWith("_requests_in_rows"))))
+    rmSync(path.join(ownMigrations, name), { recursive: true });
+  await runOnce();
+  const restores = [
+    ["approved", "cancelled", "12:10", "12:20"],
+    ["declined", "declined", null, "12:20"],
+    ["expired", "expired", null, "13:00"],
+    ["outdated", "expired", null, "12:20"],
+    ["waiting", "waiting", null, null],
+    ["withdrawn", "cancelled", null, "12:20"],
+  ];
+  const db = new Sqlite(file);
+  const insert =
+    db.prepare(`INSERT INTO "Restore" ("id", "state", "approvedAt", "finishedAt", "startedAt", "approvalExpiresAt",
+    "phase", "snapshotId", "clusterName", "datacenter", "reason", "byName", "bytesTotal", "correlationId")
+    VALUES (?, ?, ?, ?, '12:00', '13:00', 'done', 's-1', 'prod', 'dc1', '', 'ada', 1, '')`);
+  for (const restore of restores) insert.run(...restore);
+  db.close();
+  ownMigrations = migrationsFolder;
+  await runOnce();
+  expect(query(`SELECT "basis", "state", "endedAt" FROM "Approval" ORDER BY "basis"`)).toEqual(
+    restores.map(([basis, , approvedAt, finishedAt]) => ({
+      basis,
+      state: basis,
+      endedAt: approvedAt ?? finishedAt,
+    })),
+  );
 });
 
 describe("a database that this Snapkeep doesn't know", () => {

@@ -30,7 +30,7 @@ it("a rotation knows everything that encrypts, whatever its column is called", (
   });
   expect(Object.fromEntries(calls)).toEqual({
     // In `encryptedColumns`.
-    "core/platform/approvals/service.ts": 1,
+    "core/platform/approvals/request-input.ts": 1,
     "core/platform/clusters/credentials.ts": 1,
     "core/backup/destinations/drivers.ts": 2,
     "core/monitoring/alerts/service.ts": 2,

@@ -87,10 +87,10 @@ export function findFolderToken(caller: Caller): FolderToken | null {
 
 /**
  * Why Snapkeep runs an operation itself. `slot`: a scheduled drill is due. `approval`: a change was approved;
- * `state` is the state at the time of the request.
+ * `basis` is what its request was for.
  */
 export type OperationCause =
-  { kind: "slot"; scheduleId: string; due: Date } | { kind: "approval"; state: string };
+  { kind: "slot"; scheduleId: string; due: Date } | { kind: "approval"; basis: string };
 
 /** The user or token whose rate limits apply to a call, or null for Snapkeep itself. A folder's token has its own. */
 export function getRateLimitKey(caller: Caller): string | null {

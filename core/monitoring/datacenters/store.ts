@@ -1,6 +1,6 @@
 import type { Database } from "#core/engine/db/index.ts";
 import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
-import { createApprovalReader } from "#core/platform/audit/index.ts";
+import { createApprovalStore } from "#core/platform/approvals/index.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
 import { listUndos } from "#core/restore/partial/index.ts";
 import { createWeekStore } from "./overview/week-store.ts";
@@ -48,7 +48,7 @@ const toTimeFilter = ({ from, until }: TimelinePeriod) => ({
 /** Reads what other features have stored about datacenters, and keeps the verdicts on background writes. Lists are newest first. */
 export function createDatacenterStore(db: Database) {
   const { prisma } = db;
-  const approvals = createApprovalReader(db);
+  const approvalStore = createApprovalStore(db);
   const restoreStore = createRestoreStore(db);
   return {
     ...createWeekStore(db),
@@ -161,12 +161,16 @@ export function createDatacenterStore(db: Database) {
           returnOf: true,
           originJson: true,
           byName: true,
-          approvedByName: true,
           reason: true,
         },
       });
       const rolledBack = await restoreStore.filterRolledBackIds(restores.map(({ id }) => id));
-      return restores.map((restore) => ({ ...restore, isRolledBack: rolledBack.has(restore.id) }));
+      const findApproval = await approvalStore.loadApprovals(restores.map(({ id }) => id));
+      return restores.map((restore) => ({
+        ...restore,
+        approval: findApproval(restore.id),
+        isRolledBack: rolledBack.has(restore.id),
+      }));
     },
     /** Without plans that were never applied. */
     async listPartialRestores(dc: Datacenter, period: TimelinePeriod, take: number) {
@@ -184,7 +188,7 @@ export function createDatacenterStore(db: Database) {
           reason: true,
         },
       });
-      const findApproval = await approvals.loadForPartialRestores(rows.map(({ id }) => id));
+      const findApproval = await approvalStore.loadApprovals(rows.map(({ id }) => id));
       return rows.map((row) => ({ ...row, approval: findApproval(row.id) }));
     },
     /** When full restores, partial ones and undos began to write, from a time on. */
@@ -202,7 +206,7 @@ export function createDatacenterStore(db: Database) {
         ...restores.map(({ firstByteSentAt }) => firstByteSentAt),
       ].filter((time) => time !== null);
     },
-    /** The undos of partial restores. A row only has the time of its last one. */
+    /** The undos of partial restores. */
     async listUndos(dc: Datacenter, period: TimelinePeriod, take: number) {
       const rows = await prisma.recovery.findMany({
         where: {
@@ -211,12 +215,18 @@ export function createDatacenterStore(db: Database) {
           ...(period.until !== null && { appliedAt: { lt: period.until } }),
         },
         orderBy: { undoneAt: "desc" },
-        select: { id: true, state: true, undoneAt: true, selectionJson: true, countsJson: true },
+        select: {
+          id: true,
+          state: true,
+          undoneAt: true,
+          undosJson: true,
+          selectionJson: true,
+          countsJson: true,
+        },
       });
-      const findUndos = await approvals.readUndos(rows.map(({ id }) => id));
       return rows
         .flatMap((row) =>
-          listUndos(row.undoneAt, findUndos(row.id)).map((undo, position, undos) => ({
+          listUndos(row).map((undo, position, undos) => ({
             ...row,
             ...undo,
             position,

@@ -214,11 +214,11 @@ async function collectDrillsAndRestores({ store, span, scope, tallies }: PeriodQ
         at: row.startedAt.toISOString(),
         state: row.state,
         byName: row.byName,
-        durationMs: computeRestoreDurationMs(row),
+        durationMs: computeRestoreDurationMs(row, row.request),
         records: toRecordCounts(storedVerdict.readOr(row.verdictJson, {}).snapshot),
         text: row.outcomeText,
         reason: row.reason,
-        approvedBy: row.approvedByName,
+        approvedBy: row.request?.state === "approved" ? row.request.endedByName : null,
         rollbackOf: row.returnOf,
       });
   for (const partialRestore of listPartialRestores(await store.readPartialRestores(span, scope), span))

@@ -10,7 +10,15 @@ import { toAnotherFile } from "#testing/data/another-file.ts";
 import { startClosedServer } from "#testing/faults/closed-server.ts";
 import { partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { endedPreflight, quickRestores } from "#testing/fixtures/restore-fixture.ts";
-import { startRuntime, systemCaller, type TestRuntime, testRequest, userWith } from "#testing/runtime.ts";
+import {
+  administrator,
+  startRuntime,
+  systemCaller,
+  type TestRuntime,
+  testRequest,
+  userWith,
+} from "#testing/runtime.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { preflightNames } from "../../restore/full/contract.ts";
@@ -74,7 +82,9 @@ beforeAll(async () => {
   dc = { clusterId: id, datacenter: "dc1" };
   const { id: snapshotId } = await snapkeep.take(dc);
   await snapkeep.runtime.summarize();
+  await snapkeep.storeUsers(administrator);
   await restoreWithApproval(snapshotId);
+  await askRecords(snapkeep.dataFolder, `DELETE FROM "User"`);
   const { id: drillId } = await snapkeep.execute("drills.start", { snapshotId });
   await waitFor("the drill", async () => {
     const { state } = await snapkeep.execute("drills.get", { id: drillId });
@@ -305,6 +315,7 @@ describe("a report over a quarter", () => {
 });
 
 it("lists a partial restore and its undoing, each with its reason and who approved it", async () => {
+  await snapkeep.storeUsers(administrator);
   await writeKey(consul.target(), "payments/route", "old");
   const words = partialRestoreWords(() => snapkeep, "");
   const { id: snapshotId } = await snapkeep.take(dc);

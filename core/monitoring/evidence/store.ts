@@ -3,6 +3,7 @@ import { buildIsUnloadableSql } from "#core/backup/snapshots/index.ts";
 import type { ColumnTypes, Database } from "#core/engine/db/index.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { createApprovalStore } from "#core/platform/approvals/index.ts";
 import type { AuditOutcome } from "#core/platform/audit/contract.ts";
 import {
   buildIntentColumnSql,
@@ -309,11 +310,14 @@ export function createEvidenceStore(db: Database) {
         where: { ...scope, startedAt: toTimeFilter(slice) },
         orderBy: { startedAt: "asc" },
       }),
-    listRestores: (slice: ReportSpan, scope: ScopeFilter) =>
-      prisma.restore.findMany({
+    async listRestores(slice: ReportSpan, scope: ScopeFilter) {
+      const restores = await prisma.restore.findMany({
         where: { ...scope, startedAt: toTimeFilter(slice) },
         orderBy: { startedAt: "asc" },
-      }),
+      });
+      const findRequest = await createApprovalStore(db).loadRequests(restores.map(({ id }) => id));
+      return restores.map((restore) => ({ ...restore, request: findRequest(restore.id) }));
+    },
     /** The alerts that began in a slice, oldest first. */
     listAlerts: (slice: ReportSpan) =>
       prisma.alarm.findMany({

@@ -15,7 +15,10 @@ export function mapSettingsByKey(settings: ProtectionSettings): Map<string, Sett
   ]);
 }
 
-/** What a request is based on, and the rules by which it would delete snapshots or copies. */
+/** What a request weakens, in any order. Waiting requests store it, so rewording a weakening needs a migration. */
+export const toWeakeningBasis = (text: string): string => text.split(" and ").sort().join(" and ");
+
+/** The versions of the settings that a request changes, and the rules by which it would delete snapshots or copies. */
 export function summarizeChangedSettings(
   before: ProtectionSettings,
   after: ProtectionSettings,

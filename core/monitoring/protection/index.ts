@@ -1,5 +1,5 @@
 export { createApprovalGuard } from "./approval-guard.ts";
-export { mapSettingsByKey } from "./changed-settings.ts";
+export { mapSettingsByKey, toWeakeningBasis } from "./changed-settings.ts";
 export { createProtectionOperations } from "./operations.ts";
 export type { ProtectionSettings } from "./protection.ts";
 export { createSafeguardRecordStore } from "./record-store.ts";

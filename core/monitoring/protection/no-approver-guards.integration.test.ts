@@ -38,14 +38,9 @@ it.each<[string, Change, Change, boolean]>([
   let current = settings({}, {});
   const guard = createApprovalGuard({
     readSettings: async () => current,
-    endUnusableRequests: async () => undefined,
     clusters: fixture.services.clusters,
     clock: { nowMs: Date.now, monotonicMs: () => 0 },
-    approvals: fixture.createApprovals({
-      listUsers: async () => [],
-      getRequiredPermission: () => "cluster.manage",
-      perform: async () => null,
-    }),
+    approvals: fixture.services.approvals,
   });
   const declared = defineOperation({
     input: z.object({}),

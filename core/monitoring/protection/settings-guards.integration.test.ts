@@ -1,7 +1,13 @@
 // A stored value that the reader of the settings leaves out could be weakened without approval.
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { startClosedServer } from "#testing/faults/closed-server.ts";
-import { type OperationName, startRuntime, systemCaller, type TestRuntime } from "#testing/runtime.ts";
+import {
+  administrator,
+  type OperationName,
+  startRuntime,
+  systemCaller,
+  type TestRuntime,
+} from "#testing/runtime.ts";
 
 let snapkeep: TestRuntime;
 let clusterId: string;
@@ -26,6 +32,7 @@ const check = { kind: "consul", address: url, service: "one" };
 
 beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: "" });
+  await snapkeep.storeUsers(administrator);
   clusterId = (await run("clusters.create", cluster, systemCaller)).id;
 });
 afterAll(async () => {

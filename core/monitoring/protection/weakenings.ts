@@ -15,7 +15,6 @@ import {
   resolveProtection,
   type ScheduleSettings,
 } from "./protection.ts";
-import { rewordedTexts } from "./request-state.ts";
 
 /** `text`: a part of a sentence, "disable the schedule". The datacenter "" stands for all without their own settings. */
 export type Weakening = Datacenter & { topic: keyof Protection; text: string };
@@ -111,7 +110,7 @@ function findClusterWeakenings(before: ClusterSettings, after: ClusterSettings):
       (removalPercent === 0
         ? "turn off the alert for removed records"
         : `alert only when less than ${removalPercent}% of the records are left, instead of ${before.removalPercent}%`),
-    before.liveCheck && !after.liveCheck && rewordedTexts.stopDeletionCheck,
+    before.liveCheck && !after.liveCheck && "stop checking for deletions between snapshots",
     // Without its name, because the text is sent to notification channels.
     before.watchedFolders.some((folder) => !after.watchedFolders.includes(folder)) &&
       "stop watching a folder",
@@ -121,7 +120,7 @@ function findClusterWeakenings(before: ClusterSettings, after: ClusterSettings):
 function findRpoWeakenings(before: Protection, after: Protection, now: Date): Texts {
   const old = computeRpoMinutes(before.cluster, before.schedule, now);
   const next = computeRpoMinutes(after.cluster, after.schedule, now);
-  return [next > old && `${rewordedTexts.raiseRpo} ${formatMinutes(old)} to ${formatMinutes(next)}`];
+  return [next > old && `raise the RPO from ${formatMinutes(old)} to ${formatMinutes(next)}`];
 }
 
 function formatMinutes(minutes: number): string {

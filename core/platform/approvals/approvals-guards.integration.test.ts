@@ -27,7 +27,7 @@ const asked: ApprovalChangeRequest = {
   input: { on: false },
   ...dc1,
   text: "disable it",
-  state: "1",
+  basis: "1",
 };
 const copies = { operation: "copies.save" };
 type Account = Pick<UserView, "id" | "grants" | "disabledAt">;
@@ -39,10 +39,11 @@ const account = (id = "bob", role: Role = "administrator", scope: Scope = everyw
 
 let fixture: ApprovalFixture;
 let approvals: ApprovalService;
+let isTokenActive: boolean;
 let accounts: Account[];
 /** The version of the settings, and the changes that were made to them. */
 let state: string;
-let made: { by: string; operation: string; input: object }[];
+let made: { by: string; operation: string; input: object | null }[];
 
 /** An operation that asks for approval before it changes anything. @returns the ID of its request. */
 function change(
@@ -51,7 +52,7 @@ function change(
   cause?: RequestContext["cause"],
   claim?: (tx: Tx) => Promise<void>,
 ) {
-  const wanted = { ...asked, state, ...more };
+  const wanted = { ...asked, basis: state, ...more };
   return fixture.act(
     caller,
     async (context) => {
@@ -64,12 +65,15 @@ function change(
     cause,
   );
 }
-const waiting = async () => (await fixture.prisma.approval.findMany()).map(({ id }) => id);
+const waiting = async () =>
+  (await fixture.prisma.approval.findMany({ where: { state: "waiting" } })).map(({ id }) => id);
 const approve = (id: string, caller: Caller) => refusal(approvals.approveAndExecute(id, { caller, request }));
 
 beforeAll(async () => {
-  fixture = await openApprovalFixture();
-  approvals = fixture.createApprovals({
+  fixture = await openApprovalFixture({
+    readUserGrants: async (userId) =>
+      [...accounts, account("bob")].find(({ id }) => id === userId)?.grants ?? null,
+    isTokenActive: async () => isTokenActive,
     listUsers: async () => accounts,
     getRequiredPermission: (operation) =>
       operation === "snapshots.get" ? "snapshot.read" : "cluster.manage",
@@ -77,9 +81,11 @@ beforeAll(async () => {
       change(caller, { operation, input }, cause, claim),
   });
 });
-beforeEach(() => {
+beforeEach(async () => {
   [accounts, state, made] = [[account("ada")], "1", []];
-  return fixture.reset();
+  isTokenActive = true;
+  await fixture.reset();
+  ({ approvals } = fixture.services);
 });
 afterAll(() => fixture.close());
 
@@ -121,16 +127,6 @@ describe("a change", () => {
     await change(caller, { ...more, skipWithoutApprover: true });
     expect([(await waiting()).length, made.length]).toEqual(isHeld ? [1, 0] : [0, 1]);
   });
-
-  it.each([
-    ["keeps requests of the last week", weekMs, true],
-    ["deletes older requests", weekMs + 1, false],
-  ])("that waits %s", async (_, ageMs, isKept) => {
-    const old = await change(ada);
-    fixture.setTime(ageMs);
-    await change(bob);
-    expect((await waiting()).includes(old)).toBe(isKept);
-  });
 });
 
 describe("a request", () => {
@@ -139,7 +135,7 @@ describe("a request", () => {
   it.each([
     ["is approved by another user", ada, bob, "ok"],
     ["of a token without a creator is approved by a user", tokenOf(null), bob, "ok"],
-    ["of a token without a creator is approved by Snapkeep itself", tokenOf(null), system, "ok"],
+    ["isn't approved by Snapkeep itself", tokenOf(null), system, onlyUsers],
     ["isn't approved by its user", ada, ada, own],
     ["isn't approved by the creator of its token", tokenOf("ada"), ada, own],
     ["isn't approved by another user's API token", ada, tokenOf("bob"), onlyUsers],
@@ -155,8 +151,8 @@ describe("a request", () => {
   });
 
   it.each<[string, (id: string) => unknown, RegExp, number]>([
-    ["is still approved after a week", () => fixture.setTime(weekMs), /^ok/, 0],
-    ["expires after that", () => fixture.setTime(weekMs + 1), /^conflict: This request is no longer/, 1],
+    ["is still approved within a week", () => fixture.setTime(weekMs - 1), /^ok/, 0],
+    ["expires after that", () => fixture.setTime(weekMs), /^not_found/, 1],
     [
       "isn't approved after it was declined",
       (id) => approvals.decline(id, bob),
@@ -169,13 +165,7 @@ describe("a request", () => {
       /^conflict: This request is no longer/,
       0,
     ],
-    ["stays if the settings have changed", () => (state = "2"), /^conflict: The settings/, 1],
-    [
-      "of an old version, without a state, stays",
-      () => fixture.prisma.approval.updateMany({ data: { state: "" } }),
-      /^conflict/,
-      1,
-    ],
+    ["stays if its effect has changed", () => (state = "2"), /^conflict: .*another effect/, 1],
   ])("%s", async (_, meanwhile, outcome, left) => {
     const id = await change(ada);
     await meanwhile(id);
@@ -210,7 +200,7 @@ describe("a request", () => {
       1,
     ],
     ["isn't returned for another input", () => change(ada, { input: { on: true } }), 2],
-    ["isn't returned for other settings", () => change(ada, { state: "2" }), 2],
+    ["isn't returned for other settings", () => change(ada, { basis: "2" }), 2],
     ["isn't returned for another operation", () => change(ada, copies), 2],
     ["isn't returned to another user", () => change(bob), 2],
     ["isn't returned to its user's token", () => change(tokenOf("ada")), 2],
@@ -219,19 +209,75 @@ describe("a request", () => {
     expect([ids.size, (await waiting()).length]).toEqual([count, count]);
   });
 
-  it("for a plan is the only one, and its decline ends the twins that an earlier version has stored", async () => {
-    const plan = { operation: "recoveries.apply", state: "v-1" };
-    const [id, other] = [await change(ada, plan), await change(ada, { ...plan, state: "v-2" })];
+  it.each<[string, string | null, (id: string) => unknown]>([
+    ["approved", "bob", (id) => approve(id, bob)],
+    ["declined", "bob", (id) => approvals.decline(id, bob)],
+    ["withdrawn", "ada", (id) => approvals.decline(id, ada)],
+    ["outdated", null, () => fixture.changeCluster({ restoreApproval: "none" })],
+    ["expired", null, () => fixture.setTime(weekMs)],
+  ])("that is %s keeps its row, without its input", async (state, endedByName, end) => {
+    const id = await change(tokenOf("ada"));
+    await end(id);
+    await approvals.endUnusableRequests();
+    const requester = { byUserId: "ada", byTokenId: "t-1", byName: "script", at: at(0) };
+    const endedAt = at(state === "expired" ? weekMs : 0);
+    expect(await fixture.prisma.approval.findMany()).toMatchObject([
+      { id, state, ...requester, endedByName, endedAt, sealedInput: null },
+    ]);
+  });
+
+  const demoteAda = (role: Role, scope?: Scope) => () => (accounts = [account("ada", role, scope)]);
+  const everywhereAccess = { access: { permission: "alert.manage" as const, scopes: [everywhere] } };
+  it.each<[string, Caller, () => unknown, string | null, Partial<ApprovalChangeRequest>?]>([
+    ["is approved if its user keeps the role there", ada, demoteAda("administrator", dc1), null],
+    ["is outdated if its user is gone", ada, () => (accounts = []), "ada was removed or disabled"],
+    ["is outdated if its user has lost the role", ada, demoteAda("restorer"), "ada no longer has the role"],
+    [
+      "is outdated if its user's role has moved",
+      ada,
+      demoteAda("administrator", dc2),
+      "no longer has the role",
+    ],
+    [
+      "is outdated without the wider role that it needed",
+      ada,
+      demoteAda("administrator", dc1),
+      "no longer has",
+      everywhereAccess,
+    ],
+    [
+      "is outdated if its token has ended",
+      tokenOf(null),
+      () => (isTokenActive = false),
+      "revoked or has expired",
+    ],
+    [
+      "is outdated if its token's creator has lost the role",
+      tokenOf("ada"),
+      demoteAda("viewer"),
+      "The creator of script",
+    ],
+  ])("%s", async (_, requester, meanwhile, cause, more) => {
+    const id = await change(requester, more);
+    meanwhile();
+    expect((await approvals.list(null, bob)).waiting).toHaveLength(cause === null ? 1 : 0);
+    expect(await approve(id, bob)).toMatch(cause ?? /^ok$/);
+    await approvals.endUnusableRequests();
+    const { state } = await fixture.prisma.approval.findUniqueOrThrow({ where: { id } });
+    expect([state, made.length]).toEqual(cause === null ? ["approved", 1] : ["outdated", 0]);
+  });
+
+  it("for a plan is the only one", async () => {
+    const plan = { operation: "recoveries.apply", basis: "v-1" };
+    const [id, other] = [await change(ada, plan), await change(ada, { ...plan, basis: "v-2" })];
     expect(await refusal(change(bob, plan))).toMatch(/^conflict: This plan already waits .* by ada/);
-    const record = await fixture.prisma.approval.findUniqueOrThrow({ where: { id } });
-    await fixture.prisma.approval.create({ data: { ...record, id: "twin" } });
     await approvals.decline(id, bob);
     expect(await waiting()).toEqual([other]);
   });
 
   it("is refused for changed settings even if it would no longer need approval", async () => {
     await fixture.changeCluster({ restoreApproval: "none" });
-    const approved = change(bob, { text: null }, { kind: "approval", state: "0" });
+    const approved = change(bob, { text: null }, { kind: "approval", basis: "0" });
     expect([await refusal(approved), made]).toEqual([expect.stringMatching(/^conflict/), []]);
   });
 
@@ -258,8 +304,8 @@ describe("a request", () => {
 
 describe("the list", () => {
   it.each<[string, Reach, number, number]>([
-    ["has a request for a week", [dc1], weekMs, 1],
-    ["has no expired request", [dc1], weekMs + 1, 0],
+    ["has a request for a week", [dc1], weekMs - 1, 1],
+    ["has no expired request", [dc1], weekMs, 0],
     ["has no request of another datacenter", [dc2], 0, 0],
   ])("%s", async (_, reach, ageMs, length) => {
     await change(ada);

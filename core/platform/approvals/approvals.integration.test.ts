@@ -25,6 +25,7 @@ beforeAll(async () => {
     env: { SNAPKEEP_RESTORE_APPROVAL: "second-person" },
     clock: { nowMs: () => nowMs, monotonicMs: () => performance.now() },
   });
+  await snapkeep.storeUsers(ada);
   await snapkeep.execute("clusters.update", { id: clusterId, objectiveFollows: false }, systemCaller);
 });
 afterAll(async () => {
@@ -129,19 +130,8 @@ describe("approvals themselves", () => {
     expect(JSON.stringify(stored)).not.toContain("a-new-token");
   });
 
-  it("from before an update, without data to compare with, can't be approved", async () => {
-    const save = { clusterId, cron: "0 5 * * *" };
-    await snapkeep.execute("schedules.save", { ...save, cron: "*/5 * * * *", enabled: true }, systemCaller);
-    const { id } = await snapkeep.execute("schedules.save", save, ada);
-    await askRecords(snapkeep.dataFolder, `UPDATE "Approval" SET "state" = '' WHERE "id" = ?`, id);
-    expect(await refusal(snapkeep.execute("approvals.agree", { id }, bob))).toMatch(
-      /^conflict: .*changed since/,
-    );
-    expect(await schedules()).toMatchObject([{ cron: "*/5 * * * *" }]);
-    await snapkeep.execute("approvals.decline", { id }, bob);
-  });
-
   it("need the same permission as the change", async () => {
+    await snapkeep.execute("schedules.save", { clusterId, cron: "*/5 * * * *", enabled: true }, systemCaller);
     const { id } = await snapkeep.execute("schedules.save", { clusterId, cron: "0 5 * * *" }, ada);
     const restorer: UserCaller = {
       ...bob,
@@ -228,20 +218,9 @@ describe("every change that reduces backups waits for an approval, through any i
     expect(await schedules()).toMatchObject([{ cron: "0 * * * *" }]);
   });
 
-  it("and is made if it was requested before an upgrade", async () => {
-    const { id } = await snapkeep.execute("schedules.save", { clusterId, cron: "0 */2 * * *" }, ada);
-    // The input of an older request isn't encrypted.
-    const older = JSON.stringify({ clusterId, cron: "0 */2 * * *" });
-    const sql = `UPDATE "Approval" SET "sealedInput" = NULL, "inputJson" = ? WHERE "id" = ?`;
-    await askRecords(snapkeep.dataFolder, sql, older, id);
-    await snapkeep.execute("approvals.agree", { id }, bob);
-    expect(await schedules()).toMatchObject([{ cron: "0 */2 * * *", enabled: true }]);
-    expect((await waiting(bob)).map((one) => one.id)).not.toContain(id);
-  });
-
   it("and expires after a week", async () => {
     const { id } = await snapkeep.execute("schedules.save", { clusterId, cron: "0 0 * * *" }, ada);
-    nowMs += 7 * 24 * 3_600_000;
+    nowMs += 7 * 24 * 3_600_000 - 1;
     expect((await waiting(bob)).map((one) => one.id)).toContain(id);
     nowMs += 1_000;
     expect(await waiting(bob)).toEqual([]);

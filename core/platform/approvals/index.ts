@@ -1,11 +1,19 @@
 export { describeRequestPublicly } from "./audience.ts";
+export { getRequestKindName, requestedOperations, requestValidMs } from "./kinds.ts";
 export { createApprovalOperations } from "./operations.ts";
-export { findPlanId, type PlanApprovalRequest, type RequestedPlan } from "./plan-requests.ts";
 export { listFieldChanges, type RequestDetails } from "./request-details.ts";
+export { createRequestInputs } from "./request-input.ts";
+export { explainWrongApprover, isOwnRequest } from "./requester.ts";
 export {
+  type ApprovalDeps,
   type ApprovalService,
+  assertMatchesApproval,
   type ChangeEffect,
   createApprovalService,
-  createSettingsChangedError,
 } from "./service.ts";
-export { type ApprovalStore, createApprovalStore } from "./store.ts";
+export {
+  type ApprovalRecord,
+  createApprovalStore,
+  isRequestWaiting,
+  type RequestEnd,
+} from "./store.ts";

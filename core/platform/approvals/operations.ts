@@ -1,17 +1,9 @@
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
-import { createNotFoundError } from "#core/kernel/errors.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
 import { toRequestTarget } from "./audience.ts";
 import { approvalList, approvalRef, decisionInput } from "./contract.ts";
-import { type ApprovalService, createDecidedError } from "./service.ts";
+import type { ApprovalService } from "./service.ts";
 
-export function createApprovalOperations({
-  approvals,
-  audit,
-}: {
-  approvals: ApprovalService;
-  audit: Pick<AuditService, "approvals">;
-}) {
+export function createApprovalOperations({ approvals }: { approvals: ApprovalService }) {
   const decisionDefaults = {
     input: decisionInput,
     reason: (input: { reason?: string | undefined }) => input.reason || null,
@@ -20,11 +12,8 @@ export function createApprovalOperations({
     permission: "alert.silence",
     audit: "act",
     seenWith: "snapshot.read",
-    target: async (_: OperationRunContext, { id }: { id: string }) => {
-      const record = await approvals.findPendingRequest(id);
-      if (record !== null) return toRequestTarget(record);
-      throw (await audit.approvals.hasDecision(id)) ? createDecidedError() : createNotFoundError("request");
-    },
+    target: async (_: OperationRunContext, { id }: { id: string }) =>
+      toRequestTarget(await approvals.requireListedRequest(id)),
   } as const;
   return {
     "approvals.list": defineOperation({
@@ -51,7 +40,7 @@ export function createApprovalOperations({
       ...decisionDefaults,
       auditAction: "approval.decline",
       run: async (context, { id }) => {
-        await approvals.decline(id, context.caller);
+        await approvals.decline(id, context.caller, context.subject.reason);
         return { id };
       },
     }),

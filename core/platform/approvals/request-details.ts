@@ -1,20 +1,14 @@
 import { z } from "zod";
 import { isRecord } from "#core/kernel/collections/is-record.ts";
 import type { AuditChanges } from "#core/kernel/operations/audit-changes.ts";
-import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { type FieldChange, shownChange } from "./contract.ts";
 
-const requestDetails = shownChange.extend({
+export const requestDetails = shownChange.partial().extend({
   /** The versions of the settings that the request changes, by their keys. null: the setting doesn't exist yet. */
   versions: z.record(z.string(), z.string().nullable()),
 });
-/** What is known about a change of settings besides its input. It is encrypted with the input, under `requestDetails`. */
+/** What is known about a change of settings besides its input, with which it is encrypted. At least its versions. */
 export type RequestDetails = z.infer<typeof requestDetails>;
-
-export const storedDetails = defineStoredJson(
-  "a change that waits for approval",
-  z.object({ requestDetails: requestDetails.optional() }),
-);
 
 /** Each field that differs, also inside of other fields: `retention.last`. A removal has no fields to name. */
 export function listFieldChanges(changes: AuditChanges | null | undefined): FieldChange[] {

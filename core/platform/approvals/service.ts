@@ -1,19 +1,12 @@
-import { isDeepStrictEqual } from "node:util";
-import { z } from "zod";
-import type { OperationRunContext, Tx } from "#core/engine/db/index.ts";
-import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
+import type { Database, OperationRunContext, Tx } from "#core/engine/db/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
-import { AppError, createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, createNotFoundError, nullIfNotFound } from "#core/kernel/errors.ts";
 import { newApprovalId } from "#core/kernel/ids.ts";
-import {
-  type Caller,
-  findCallerUserId,
-  type OperationTarget,
-  type RequestContext,
-} from "#core/kernel/operations/operation.ts";
+import type { Logger } from "#core/kernel/logger.ts";
+import { type Caller, findCallerUserId, type RequestContext } from "#core/kernel/operations/operation.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
-import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { createDatacenterLabeler, insertDatacenterLabel } from "#core/kernel/text/datacenter-label.ts";
+import { pickScope, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { createRounds } from "#core/kernel/rounds.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import {
   evaluateAccess,
@@ -21,26 +14,49 @@ import {
   type Reach,
   type UserView,
 } from "#core/platform/access/contract.ts";
+import { type AuditService, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { describeRequestPublicly, getApprovalScopes, toRequestTarget } from "./audience.ts";
-import type { ApprovalList } from "./contract.ts";
-import { findPlanId, type PlanApprovalRequest, type RequestedPlan, shownInput } from "./plan-requests.ts";
-import { type RequestDetails, storedDetails } from "./request-details.ts";
-import type { ApprovalRecord, ApprovalStore } from "./store.ts";
-
-const storedInput = defineStoredJson("a change that waits for approval", z.looseObject({}));
+import { getApprovalScopes, toRequestTarget } from "./audience.ts";
+import { type ApprovalList, shownChange } from "./contract.ts";
+import {
+  getRequestKindName,
+  isRequestExpired,
+  isRequestOver,
+  type RequestKind,
+  type RequestKindName,
+  requestValidMs,
+} from "./kinds.ts";
+import { toListedRequest } from "./list.ts";
+import type { RequestDetails } from "./request-details.ts";
+import { createRequestInputs } from "./request-input.ts";
+import {
+  explainLostAccess,
+  explainWrongApprover,
+  isOwnRequest,
+  isRequestedBy,
+  type RequesterDeps,
+  toRequester,
+} from "./requester.ts";
+import {
+  type ApprovalRecord,
+  createApprovalStore,
+  isRequestWaiting,
+  type RequestEnd,
+  type WaitingRequest,
+} from "./store.ts";
 
 /** What a change does. `text`: as a part of a sentence, "disable the schedule"; null: it needs no approval. */
 export type ChangeEffect = {
   text: string | null;
-  /** The state at the time of the request. */
-  state: string;
+  /** An approval only applies while this is the same. */
+  basis: string;
 };
 
 /** The requested operation. */
-export type ApprovalChangeRequest = {
+export type ApprovalChangeRequest = ChangeEffect & {
   operation: string;
-  input: object;
+  /** null: its feature stores it. */
+  input: object | null;
   clusterId: string;
   datacenter: string | null;
   /** Other scopes that it affects: "2 more clusters". */
@@ -50,31 +66,25 @@ export type ApprovalChangeRequest = {
    */
   skipWithoutApprover?: boolean;
   details?: RequestDetails;
-} & ChangeEffect;
-/** Older requests are probably no longer wanted. */
-const validMs = 7 * 24 * 3_600_000;
-const inputContext = encryptedColumns.Approval.sealedInput;
-const settingsChangedText = "The settings have changed since this was requested.";
-export const createSettingsChangedError = (): AppError =>
-  createConflictError(`${settingsChangedText} Decline it and make the change again.`);
-export const createDecidedError = (): AppError =>
-  createConflictError("This request is no longer waiting for approval.");
-/** The current settings, by the keys in the `versions` of a request. */
-type SettingVersionReader = () => Promise<ReadonlyMap<string, { updatedAt: string }>>;
+  reason?: string;
+  /** It replaces its caller's other request for that folder. */
+  revertedFolder?: string | null;
+  /** Default: after a week. */
+  expiresAt?: Date;
+  /** What the requester needs, if that is more than the operation's permission for its target. */
+  access?: { permission: Permission; scopes: Scope[] } | undefined;
+};
 type RequestTarget = Pick<ApprovalChangeRequest, "operation" | "clusterId" | "datacenter">;
-export type ApprovalService = ReturnType<typeof createApprovalService>;
+type Requesting = Pick<OperationRunContext, "caller" | "subject" | "tx">;
 
-/** Holds changes until another user approves them. */
-export function createApprovalService(deps: {
-  store: ApprovalStore;
+export type ApprovalDeps = RequesterDeps & {
+  db: Database;
+  audit: Pick<AuditService, "write">;
   clusters: Pick<ClusterService, "readNames" | "get">;
   box: SecretBox;
   clock: Clock;
+  log: Logger;
   listUsers: () => Promise<Pick<UserView, "id" | "grants" | "disabledAt">[]>;
-  /** The permission that an operation requires. */
-  getRequiredPermission: (operation: string) => Permission;
-  /** @returns null if the plan of a partial restore is gone or was used. */
-  findPlan: (id: string) => Promise<RequestedPlan | null>;
   /** Runs an operation as the given caller, with `claim` as the first step of its transaction. */
   perform: (
     operation: string,
@@ -83,36 +93,101 @@ export function createApprovalService(deps: {
     request: RequestContext,
     claim: (tx: Tx) => Promise<void>,
   ) => Promise<unknown>;
-}) {
-  const { store, clusters, box, clock } = deps;
-  const getExpiryCutoff = () => new Date(clock.nowMs() - validMs);
+};
+export type ApprovalService = ReturnType<typeof createApprovalService>;
 
-  async function findPendingRequest(id: string): Promise<ApprovalRecord | null> {
+const checkEveryMs = 30_000;
+const describeOutdated = (cause: string): string => `The request is outdated. ${cause}`;
+const createDecidedError = (): AppError =>
+  createConflictError("This request is no longer waiting for approval.");
+
+/** @throws AppError `conflict` if an approved operation would do something else than its request says. */
+export function assertMatchesApproval({ cause }: RequestContext, basis: string): void {
+  if (cause?.kind === "approval" && cause.basis !== basis)
+    throw createConflictError(
+      "This change would now have another effect than was requested. Decline it and make the change again.",
+    );
+}
+
+/** Stores, repeats, ends and lists the requests of all kinds. */
+export function createApprovalService(deps: ApprovalDeps) {
+  const { db, clusters, clock } = deps;
+  const store = createApprovalStore(db);
+  const inputs = createRequestInputs(deps.box);
+  const kinds: Partial<Record<RequestKindName, RequestKind>> = {};
+  const checks = createRounds(() => endUnusableRequests(), {
+    name: "restore requests",
+    everyMs: checkEveryMs,
+    firstAfterMs: 0,
+    log: deps.log,
+    failure: "requests for approval could not be checked",
+  });
+
+  const listOpenRequests = async (): Promise<WaitingRequest[]> =>
+    (await store.listWaiting()).filter((request) => !isRequestExpired(request, clock.nowMs()));
+
+  /** Full restores have operations of their own. @throws AppError `not_found`, or `conflict` if it was decided. */
+  async function requireListedRequest(id: string): Promise<WaitingRequest> {
     const record = await store.find(id);
-    return record === null || record.at < getExpiryCutoff() ? null : record;
-  }
-
-  async function requirePendingRequest(id: string): Promise<ApprovalRecord> {
-    const record = await findPendingRequest(id);
-    if (record === null) throw createDecidedError();
+    if (record === null || record.state === "expired" || getRequestKindName(record) === "restore")
+      throw createNotFoundError("request");
+    if (!isRequestWaiting(record)) throw createDecidedError();
+    if (isRequestOver(record, clock.nowMs())) throw createNotFoundError("request");
     return record;
   }
 
-  /** Of two decisions, only one can remove the request. An approval whose change fails puts it back with its rollback. */
-  async function claimRequest(record: ApprovalRecord, tx?: Tx): Promise<void> {
-    if (!(await store.remove(record, tx))) throw createDecidedError();
+  /** @returns null if it can still be approved, as far as that is known without making its change, or has expired. */
+  async function explainOutdated(request: WaitingRequest): Promise<string | null> {
+    if (isRequestExpired(request, clock.nowMs())) return null;
+    const cluster = await clusters.get(request.clusterId).catch(nullIfNotFound);
+    if (cluster === null) return "The cluster was removed.";
+    if (cluster.restoreApproval !== "second-person") return "The cluster no longer requires approval.";
+    const cause = await kinds[getRequestKindName(request)]?.explainOutdated(request);
+    return cause ?? explainLostAccess(deps, request);
   }
 
-  const getRequiredAccess = (change: RequestTarget) => ({
-    permission: deps.getRequiredPermission(change.operation),
-    places: getApprovalScopes(change),
-  });
+  /** Of two ends, only one can change the row. @param by null: no user ended it. @returns whether this one did. */
+  async function endRequest(
+    request: WaitingRequest,
+    { state, by, reason }: { state: RequestEnd["state"]; by: Caller | null; reason: string | null },
+    tx: Tx,
+  ): Promise<boolean> {
+    const ender = { endedByUserId: by && findCallerUserId(by), endedByName: by?.name ?? null };
+    const end = { state, ...ender, endedAt: new Date(clock.nowMs()), endReason: reason };
+    if (!(await store.end(request.id, end, tx))) return false;
+    const endWithRequest = kinds[getRequestKindName(request)]?.endWithRequest;
+    if (endWithRequest !== undefined && state !== "approved") await endWithRequest(request, end, tx);
+    else if (state === "outdated") {
+      const decline = {
+        action: "approval.decline",
+        by: "Snapkeep",
+        target: toRequestTarget(request),
+        reason,
+      };
+      await deps.audit.write(createSystemSubject(decline), "ok", null, tx);
+    }
+    return true;
+  }
 
-  /** @returns why the caller can't make the requested change; null: they can. */
-  function findRefusalReason(caller: Caller, change: RequestTarget): string | null {
-    const { permission, places: scopes } = getRequiredAccess(change);
-    const verdict = caller.kind === "system" ? null : evaluateAccess(caller, permission, scopes);
-    return verdict?.allowed === false ? verdict.reason : null;
+  async function endUnusableRequests(openTx?: Tx): Promise<void> {
+    for (const request of await store.listWaiting()) {
+      const cause = await explainOutdated(request);
+      if (cause === null && !isRequestOver(request, clock.nowMs())) continue;
+      const reason = cause && describeOutdated(cause);
+      const end = (tx: Tx) =>
+        endRequest(request, { state: cause ? "outdated" : "expired", by: null, reason }, tx);
+      await (openTx === undefined ? db.transaction(end) : end(openTx));
+    }
+  }
+
+  /** Call it in the transaction of the change, so that a change that fails leaves the request. */
+  async function markApproved(record: ApprovalRecord | null, by: Caller, tx: Tx): Promise<void> {
+    if (record === null || !isRequestWaiting(record)) throw createDecidedError();
+    if (isRequestExpired(record, clock.nowMs()))
+      throw createConflictError("The request has expired. Submit a new one.");
+    const cause = await explainOutdated(record);
+    if (cause !== null) throw createConflictError(describeOutdated(cause));
+    if (!(await endRequest(record, { state: "approved", by, reason: null }, tx))) throw createDecidedError();
   }
 
   /**
@@ -124,251 +199,164 @@ export function createApprovalService(deps: {
     caller: Caller,
   ): Promise<boolean> {
     if (change.skipWithoutApprover !== true) return true;
-    const { permission, places: scopes } = getRequiredAccess(change);
+    const permission = deps.getRequiredPermission(change.operation);
     return (await deps.listUsers()).some(
       ({ id, grants, disabledAt }) =>
         id !== findCallerUserId(caller) &&
         disabledAt === null &&
-        evaluateAccess({ grants }, permission, scopes).allowed,
+        evaluateAccess({ grants }, permission, getApprovalScopes(change)).allowed,
     );
   }
 
-  /** A second attempt can have another reason, such as the address of another CI job. */
-  function hasSameInput(record: ApprovalRecord, input: object): boolean {
-    const [stored, repeated] = [decryptInput(record), JSON.stringify(input)].map((json) => ({
-      ...storedInput.read(json),
-      reason: null,
-      requestDetails: null,
-    }));
-    return isDeepStrictEqual(stored, repeated);
-  }
-
-  /**
-   * @returns the waiting request that this one repeats.
-   * @throws AppError `conflict` if its plan has another request, which would outlive the decline of this one.
-   */
-  async function findRepeatedRequest(change: ApprovalChangeRequest, caller: Caller) {
-    const similarRequests = (await store.list(getExpiryCutoff())).filter(
-      ({ operation, state }) => operation === change.operation && state === change.state,
-    );
-    const repeatedRequest = similarRequests.find(
-      (record) =>
-        record.byUserId === findCallerUserId(caller) &&
-        record.byName === caller.name &&
-        hasSameInput(record, change.input),
-    );
-    const [otherRequest] = similarRequests;
-    if (repeatedRequest === undefined && otherRequest !== undefined && findPlanId(change) !== null)
-      throw createConflictError(
-        `This plan already waits for approval, with a request by ${otherRequest.byName}. To change the request, withdraw or decline it first.`,
-      );
-    return repeatedRequest ?? null;
-  }
-
-  /**
-   * Stores a request, unless the same one waits. Its input is encrypted, because it can contain a token or a key.
-   * @returns its ID.
-   */
-  async function createApprovalRequest(
-    { caller, subject, tx }: OperationRunContext,
-    change: ApprovalChangeRequest,
-  ): Promise<string> {
-    const { operation, clusterId, datacenter, state, alsoIn } = change;
-    const { name } = await clusters.get(clusterId);
-    // The log must not say that the change was made.
-    subject.action = `${subject.action}.request`;
-    const repeatedRequest = await findRepeatedRequest(change, caller);
-    const id = repeatedRequest?.id ?? newApprovalId();
-    // The approval's entry has this ID as its target, which links the two in the audit log.
-    subject.correlationId = id;
-    if (repeatedRequest !== null) return id;
-    const by = { byUserId: findCallerUserId(caller), byName: caller.name, at: new Date(clock.nowMs()) };
-    const text = `${change.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`;
-    const input = {
-      inputJson: "null",
-      sealedInput: box.encrypt(
-        JSON.stringify({ ...change.input, requestDetails: change.details }),
-        inputContext(id),
-      ),
-    };
-    await store.removeBefore(getExpiryCutoff(), tx);
-    await store.create({ id, operation, clusterId, datacenter, state, text, ...by, ...input }, tx);
-    return id;
-  }
-
-  const decryptInput = ({ id, inputJson, sealedInput }: ApprovalRecord): string =>
-    sealedInput === null ? inputJson : box.decrypt(sealedInput, inputContext(id));
-
-  /** A request with an unreadable input is still listed, so that users can decline it. */
-  function readShownInput(record: ApprovalRecord): Pick<PlanApprovalRequest, "reason" | "accepted"> {
-    try {
-      return shownInput.read(decryptInput(record));
-    } catch {
-      return { reason: "", accepted: [] };
-    }
-  }
-
-  /** @returns undefined if the request has none, or its input is unreadable. */
-  function readDetails(record: ApprovalRecord): RequestDetails | undefined {
-    try {
-      return storedDetails.read(decryptInput(record)).requestDetails;
-    } catch {
-      return undefined;
-    }
-  }
-
-  /** @returns what a list adds for the request of a partial restore. null: its plan was used, so nothing waits. */
-  async function describePlanRequest(record: ApprovalRecord, planId: string, caller: Caller) {
-    const plan = await deps.findPlan(planId);
-    if (plan === null) return null;
-    const canRead = caller.kind === "system" || evaluateAccess(caller, "restore.read", plan.scopes).allowed;
-    return {
-      recoveryId: planId,
-      expiresAt: new Date(Math.min(plan.expiresAt.getTime(), record.at.getTime() + validMs)).toISOString(),
-      ...(canRead && { reason: readShownInput(record).reason }),
-    };
-  }
-
-  /** @returns null if the request can still be approved, as far as that is known without making its change. */
-  async function explainOutdated(
-    record: ApprovalRecord,
-    readVersions: SettingVersionReader,
-  ): Promise<string | null> {
-    const planId = findPlanId(record);
-    const plan = planId === null ? null : await deps.findPlan(planId);
-    // It has already ended as expired.
-    if (plan !== null && plan.expiresAt.getTime() <= clock.nowMs()) return null;
-    const cluster = await clusters.get(record.clusterId).catch(nullIfNotFound);
-    if (cluster === null) return "The cluster was removed.";
-    if (cluster.restoreApproval !== "second-person") return "The cluster no longer requires approval.";
-    if (planId !== null) return plan?.outdatedText ?? null;
-    for (const [key, version] of Object.entries(readDetails(record)?.versions ?? {}))
-      if (((await readVersions()).get(key)?.updatedAt ?? null) !== version) return settingsChangedText;
+  /** @returns the caller's waiting request that a new one repeats. */
+  async function findRepeatedRequest(
+    caller: Caller,
+    operation: string,
+    isSame: (request: WaitingRequest) => boolean | Promise<boolean>,
+  ): Promise<WaitingRequest | null> {
+    for (const request of await listOpenRequests())
+      if (request.operation === operation && isRequestedBy(request, caller) && (await isSame(request)))
+        return request;
     return null;
   }
 
+  /** @throws AppError `conflict` if its plan has another request, which would outlive the decline of this one. */
+  async function addRequest(
+    { caller, subject, tx }: Requesting,
+    change: ApprovalChangeRequest,
+  ): Promise<string> {
+    const {
+      operation,
+      clusterId,
+      datacenter,
+      basis,
+      alsoIn,
+      input,
+      reason = "",
+      revertedFolder = null,
+    } = change;
+    for (const other of await listOpenRequests()) {
+      if (getRequestKindName(change) === "plan" && other.basis === basis)
+        throw createConflictError(
+          `This plan already waits for approval, with a request by ${other.byName}. To change the request, withdraw or decline it first.`,
+        );
+      const isSameFolder =
+        revertedFolder !== null &&
+        other.revertedFolder === revertedFolder &&
+        toScopeKey(other) === toScopeKey(change);
+      if (isSameFolder && isRequestedBy(other, caller)) {
+        const reason = describeOutdated("A newer request for this folder has replaced it.");
+        await endRequest(other, { state: "outdated", by: null, reason }, tx);
+      }
+    }
+    const id = newApprovalId();
+    const { name } = await clusters.get(clusterId);
+    await store.create(
+      {
+        ...{ id, state: "waiting", operation, basis, clusterId, datacenter, revertedFolder, reason },
+        sealedInput: input && inputs.encrypt(id, input, change.details),
+        text: `${change.text} (${datacenter ?? "all datacenters"} in ${name}${alsoIn ? ` and ${alsoIn}` : ""})`,
+        ...toRequester(caller),
+        byName: caller.name,
+        accessJson: JSON.stringify(change.access ?? { scopes: subject.target.scopes?.map(pickScope) }),
+        at: new Date(clock.nowMs()),
+        expiresAt: change.expiresAt ?? new Date(clock.nowMs() + requestValidMs),
+      },
+      tx,
+    );
+    return id;
+  }
+
+  /** Turns the running operation into a request, unless the same one waits. @returns its ID. */
+  async function createApprovalRequest(context: Requesting, change: ApprovalChangeRequest): Promise<string> {
+    const { caller, subject } = context;
+    // The log must not say that the change was made.
+    subject.action = `${subject.action}.request`;
+    const repeatedRequest = await findRepeatedRequest(
+      caller,
+      change.operation,
+      (request) => request.basis === change.basis && inputs.isSame(request, change.input ?? {}),
+    );
+    // The approval's entry has this ID as its target, which links the two in the audit log.
+    subject.correlationId = repeatedRequest?.id ?? (await addRequest(context, change));
+    return subject.correlationId;
+  }
+
   return {
-    findPendingRequest,
+    requireListedRequest,
     mustWaitForApprover,
+    findRepeatedRequest,
+    addRequest,
     createApprovalRequest,
+    markApproved,
+    endRequest,
+    endUnusableRequests,
+    loadRequests: store.loadRequests,
+    readShownInput: inputs.readShown,
+    start: checks.start,
+    stop: checks.stop,
+
+    addKind(name: RequestKindName, kind: RequestKind): void {
+      kinds[name] = kind;
+    },
+
+    /** The requests that can be approved, without those for full restores. */
+    listOpenChanges: async (): Promise<WaitingRequest[]> =>
+      (await listOpenRequests()).filter((request) => getRequestKindName(request) !== "restore"),
 
     /**
      * For an action that knows its own effect. Changes of settings are judged by `core/monitoring/protection`.
      * @returns the ID of the waiting request; null: the change can be made now.
-     * @throws AppError `conflict` if the state has changed since the request.
+     * @throws AppError `conflict` if the effect has changed since the request.
      */
     async requestApprovalIfRequired(
       context: OperationRunContext,
       change: ApprovalChangeRequest,
     ): Promise<string | null> {
-      const { caller } = context;
-      const approved = context.request.cause?.kind === "approval" ? context.request.cause : null;
-      if (approved !== null && approved.state !== change.state) throw createSettingsChangedError();
-      if (caller.kind === "system" || change.text === null || approved !== null) return null;
+      const { caller, request } = context;
+      assertMatchesApproval(request, change.basis);
+      if (caller.kind === "system" || change.text === null || request.cause?.kind === "approval") return null;
       if ((await clusters.get(change.clusterId)).restoreApproval !== "second-person") return null;
       return (await mustWaitForApprover(change, caller)) ? createApprovalRequest(context, change) : null;
     },
 
     async list(reach: Reach, caller: Caller): Promise<ApprovalList> {
-      const waitingRequests = (await store.list(getExpiryCutoff())).filter((pendingRequest) =>
-        isPartlyInReach(reach, pendingRequest),
-      );
-      const names = await clusters.readNames();
-      const formatDatacenter = createDatacenterLabeler([...names.keys()].map((clusterId) => ({ clusterId })));
-      const addDatacenterLabel = (text: string, clusterId: string, datacenter: string | null): string => {
-        if (datacenter === null) return text;
-        const dc = { clusterId, clusterName: names.get(clusterId) ?? clusterId, datacenter };
-        return insertDatacenterLabel(text, dc, formatDatacenter(dc));
-      };
-      const rows: ApprovalList["waiting"] = [];
-      for (const record of waitingRequests) {
-        const { id, operation, clusterId, datacenter, text, byUserId, byName, at } = record;
-        const planId = findPlanId(record);
-        const planFields = planId === null ? {} : await describePlanRequest(record, planId, caller);
-        if (planFields === null) continue;
-        const mayDecide = findRefusalReason(caller, record) === null;
-        rows.push({
-          id,
-          clusterId,
-          clusterName: names.get(clusterId) ?? clusterId,
-          datacenter,
-          ...getRequiredAccess(record),
-          text: mayDecide
-            ? addDatacenterLabel(text, clusterId, datacenter)
-            : describeRequestPublicly({ operation, text }),
-          byName,
-          at: at.toISOString(),
-          expiresAt: new Date(at.getTime() + validMs).toISOString(),
-          isOwn: byUserId !== null && byUserId === findCallerUserId(caller),
-          change: mayDecide ? readDetails(record) : undefined,
-          ...planFields,
-        });
+      const clusterNames = await clusters.readNames();
+      const waiting: ApprovalList["waiting"] = [];
+      for (const request of await store.listWaiting()) {
+        if (getRequestKindName(request) === "restore" || !isPartlyInReach(reach, request)) continue;
+        if (isRequestOver(request, clock.nowMs()) || (await explainOutdated(request)) !== null) continue;
+        const permission = deps.getRequiredPermission(request.operation);
+        const change = shownChange.safeParse(inputs.readShown(request).requestDetails).data;
+        waiting.push(toListedRequest({ ...request, permission, change }, caller, clusterNames));
       }
-      return { waiting: rows };
-    },
-
-    /** The stored requests for these plans, newest first. The caller checks who can read the plans. */
-    async listPlanRequests(planIds: readonly string[]): Promise<PlanApprovalRequest[]> {
-      const records = planIds.length === 0 ? [] : await store.list(getExpiryCutoff());
-      return records
-        .filter((record) => planIds.includes(findPlanId(record) ?? ""))
-        .map((record) => {
-          const { id, state: planId, byUserId, byName, at } = record;
-          return { id, planId, byUserId, byName, at, ...readShownInput(record) };
-        });
+      return { waiting };
     },
 
     /** Makes the requested change. @throws AppError `forbidden` for the user who requested it. */
     async approveAndExecute(
       id: string,
-      context: Pick<OperationRunContext, "caller" | "request">,
+      { caller, request }: Pick<OperationRunContext, "caller" | "request">,
     ): Promise<void> {
-      const { caller } = context;
-      const record = await requirePendingRequest(id);
-      const { operation, byUserId, state } = record;
-      if (caller.kind === "token")
-        throw new AppError({
-          code: "forbidden",
-          userMessage: "Only a user can approve this, not an API token.",
-        });
-      if (byUserId !== null && byUserId === findCallerUserId(caller))
-        throw new AppError({
-          code: "forbidden",
-          userMessage: "You can't approve your own request.",
-        });
-      const { requestDetails: _, ...input } = storedInput.read(decryptInput(record));
-      const request: RequestContext = { ...context.request, cause: { kind: "approval", state } };
-      await deps.perform(operation, caller, input, request, (tx) => claimRequest(record, tx));
+      const record = await requireListedRequest(id);
+      const refusal = explainWrongApprover(record, caller);
+      if (refusal !== null) throw new AppError({ code: "forbidden", userMessage: refusal });
+      const cause = { kind: "approval", basis: record.basis } as const;
+      await deps.perform(record.operation, caller, inputs.decrypt(record), { ...request, cause }, (tx) =>
+        markApproved(record, caller, tx),
+      );
     },
 
     /** @throws AppError `forbidden` for users who don't have the permission for the change either. */
-    async decline(id: string, caller: Caller): Promise<void> {
-      const record = await requirePendingRequest(id);
-      const reason = findRefusalReason(caller, record);
-      if (reason !== null) throw new AppError({ code: "forbidden", userMessage: `${reason}.` });
-      await claimRequest(record);
-    },
-
-    /** @returns the requests that nobody can approve any more, each with a function that removes it. */
-    async listOutdatedRequests(readVersions: SettingVersionReader) {
-      const outdatedRequests = [];
-      for (const record of await store.list(getExpiryCutoff())) {
-        const reason = await explainOutdated(record, readVersions);
-        if (reason !== null)
-          outdatedRequests.push({
-            target: toRequestTarget(record),
-            reason,
-            remove: (tx: Tx) => store.remove(record, tx),
-          });
-      }
-      return outdatedRequests;
-    },
-
-    /** Includes the requests of the user's API tokens. @returns their targets for the audit log. */
-    async declineRequestsOfUser(userId: string, tx: Tx): Promise<OperationTarget[]> {
-      const records = (await store.list(getExpiryCutoff())).filter(({ byUserId }) => byUserId === userId);
-      for (const record of records) await store.remove(record, tx);
-      return records.map(toRequestTarget);
+    async decline(id: string, by: Caller, reason: string | null = null): Promise<void> {
+      const request = await requireListedRequest(id);
+      const permission = deps.getRequiredPermission(request.operation);
+      const access = by.kind === "system" ? null : evaluateAccess(by, permission, getApprovalScopes(request));
+      if (access?.allowed === false)
+        throw new AppError({ code: "forbidden", userMessage: `${access.reason}.` });
+      const state = isOwnRequest(request, by) || isRequestedBy(request, by) ? "withdrawn" : "declined";
+      if (!(await db.transaction((tx) => endRequest(request, { state, by, reason }, tx))))
+        throw createDecidedError();
     },
   };
 }

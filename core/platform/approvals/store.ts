@@ -1,26 +1,48 @@
-import type { Approval } from "#core/engine/db/generated/client.ts";
+import type { Approval, Prisma } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { findPlanId } from "./plan-requests.ts";
 
 export type ApprovalRecord = Approval;
-export type ApprovalStore = ReturnType<typeof createApprovalStore>;
+export type WaitingRequest = Approval & { at: Date };
+export type RequestEnd = Pick<Approval, "endedByUserId" | "endedByName" | "endReason"> & {
+  state: Exclude<Approval["state"], "waiting">;
+  endedAt: Date;
+};
+
+export const isRequestWaiting = (record: Approval): record is WaitingRequest =>
+  record.state === "waiting" && record.at !== null;
+
+/** A wrong clock must not let an earlier request hide the one that waits or was approved. */
+const rankRequest = ({ state, endedAt }: Approval): number =>
+  state === "approved" || endedAt === null ? Number.MAX_SAFE_INTEGER : endedAt.getTime();
 
 export function createApprovalStore({ prisma }: Database) {
+  async function loadLatest(where: Prisma.ApprovalWhereInput, ids: readonly string[]) {
+    const records =
+      ids.length === 0
+        ? []
+        : await prisma.approval.findMany({ where: { ...where, basis: { in: [...ids] } } });
+    const recordsById = new Map(
+      records.sort((a, b) => rankRequest(a) - rankRequest(b)).map((record) => [record.basis, record]),
+    );
+    return (id: string): Approval | null => recordsById.get(id) ?? null;
+  }
+
   return {
-    list: async (since: Date) =>
-      prisma.approval.findMany({ where: { at: { gte: since } }, orderBy: { at: "desc" } }),
+    /** Newest first. */
+    listWaiting: async (): Promise<WaitingRequest[]> =>
+      (await prisma.approval.findMany({ where: { state: "waiting" }, orderBy: { at: "desc" } })).filter(
+        isRequestWaiting,
+      ),
     find: (id: string) => prisma.approval.findUnique({ where: { id } }),
-    create: (data: ApprovalRecord, tx: Tx) => tx.approval.create({ data }),
-    removeBefore: (time: Date, tx: Tx) => tx.approval.deleteMany({ where: { at: { lt: time } } }),
-    /**
-     * A plan from 1.10 or earlier can have several requests, which one decision ends together.
-     * @returns false if it was already gone.
-     */
-    async remove({ id, operation, state }: ApprovalRecord, tx: Tx = prisma): Promise<boolean> {
-      const { count } = await tx.approval.deleteMany({ where: { id } });
-      if (count > 0 && findPlanId({ operation, state }) !== null)
-        await tx.approval.deleteMany({ where: { operation, state } });
-      return count > 0;
+    /** The latest request for each of these plans or restores. */
+    loadRequests: (ids: readonly string[]) => loadLatest({}, ids),
+    /** The same, if it was approved. */
+    loadApprovals: (ids: readonly string[]) => loadLatest({ state: "approved" }, ids),
+    create: (data: Prisma.ApprovalCreateInput, tx: Tx) => tx.approval.create({ data }),
+    /** Erases its input. @returns false if it had already ended. */
+    async end(id: string, end: RequestEnd, tx: Tx): Promise<boolean> {
+      const data = { ...end, sealedInput: null };
+      return (await tx.approval.updateMany({ where: { id, state: "waiting" }, data })).count > 0;
     },
   };
 }

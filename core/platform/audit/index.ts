@@ -1,6 +1,5 @@
 export { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
 export { type ApprovalLookup, createApprovalReader } from "./approvals/approvals.ts";
-export type { LoggedRequest, PlanEvent } from "./approvals/plan-history-store.ts";
 export { createAuditOperations } from "./operations.ts";
 export { readAnchors } from "./outside/anchors.ts";
 export { verifyAuditArchiveFile } from "./outside/archive-file.ts";

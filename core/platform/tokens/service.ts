@@ -92,6 +92,11 @@ export function createTokenService(deps: {
       };
     },
 
+    async isActive(id: string): Promise<boolean> {
+      const row = await store.find(id);
+      return row !== null && determineTokenState(row, await readCreatorGrants(row)) === "active";
+    },
+
     /** Records a request for Consul's API that Snapkeep doesn't serve. */
     async recordUnsupportedRequest(id: string, request: string): Promise<void> {
       await store.recordUnservedRequest(id, new Date(clock.nowMs()), request);

@@ -242,6 +242,7 @@ describe("with approvals", () => {
         : situation.startsWith("its")
           ? token
           : administrator;
+      await fixture.snapkeep.storeUsers(administrator);
       const plan = await fixture.plan(folder, id, caller);
       expect(plan.approvalText).toContain("deletes keys");
       expect(await fixture.apply(plan.id, caller)).toMatchObject({
@@ -263,18 +264,29 @@ describe("with approvals", () => {
     },
   );
 
-  it("approving one of two requests for a revert ends the other, and the token's log names it", async () => {
+  it("a token's new request replaces its earlier one, its approval ends those of others, and the token's log names it", async () => {
     const { id } = await deploy("twice/");
     const token = await fixture.createFolderToken("twice/");
-    const first = await fixture.plan("twice/", id, token);
-    await fixture.apply(first.id, token);
+    const requestRevert = async (caller: typeof token) => {
+      const plan = await fixture.plan("twice/", id, caller);
+      await fixture.apply(plan.id, caller);
+      return plan.id;
+    };
+    const replacedId = await requestRevert(token);
+    const planId = await requestRevert(token);
     const [request] = await listRequests();
-    await fixture.apply((await fixture.plan("twice/", id, token)).id, token);
+    await requestRevert(await fixture.createFolderToken("twice/"));
     expect(await listRequests()).toHaveLength(2);
+    expect(
+      (await fixture.snapkeep.execute("recoveries.get", { id: replacedId })).request?.decision,
+    ).toMatchObject({
+      byName: "Snapkeep",
+      reason: "The request is outdated. A newer request for this folder has replaced it.",
+    });
 
     const approver = { ...administrator, userId: "u-bob", name: "bob" };
     await fixture.snapkeep.execute("approvals.agree", { id: request?.id ?? "" }, approver);
-    await fixture.waitForRevert(first.id, token);
+    await fixture.waitForRevert(planId, token);
     await expect.poll(listRequests).toEqual([]);
     const { rows } = await fixture.snapkeep.execute("folders.log", { folder: "twice/" }, token);
     expect(rows.filter(({ type }) => type === "restore")).toMatchObject([{ byName: token.name }]);

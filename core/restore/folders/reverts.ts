@@ -8,7 +8,6 @@ import { type Caller, findCallerUserId, findFolderToken } from "#core/kernel/ope
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
 import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import type { PartialRestoreState } from "#core/restore/partial/contract.ts";
 import {
@@ -27,8 +26,7 @@ export type RevertDeps = {
   folders: FolderService;
   snapshots: SnapshotService;
   partialRestores: PartialRestoreService;
-  approvals: Pick<ApprovalService, "requestApprovalIfRequired" | "listPlanRequests">;
-  audit: AuditService;
+  approvals: Pick<ApprovalService, "requestApprovalIfRequired" | "loadRequests" | "readShownInput">;
   clock: Clock;
 };
 
@@ -110,7 +108,7 @@ export function createReverts(deps: RevertDeps) {
           state === "planned"
             ? await partialRestores.explainApprovalNeed(record, await readApplier(caller, plan.snapshotId))
             : null,
-        requestState: (await readApprovalRequests(deps, [plan], caller))(plan)?.state,
+        requestState: (await readApprovalRequests(approvals, [plan], caller))(plan)?.state,
         outcomeText: findFolderToken(caller) === null ? plan.outcomeText : textForTokens,
         rows: page.rows.flatMap(({ name, action, result }) =>
           name === null ? [] : { ...name, action, result },

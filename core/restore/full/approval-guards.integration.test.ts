@@ -48,14 +48,21 @@ async function begin(how: "request" | "prepare", caller: Caller = ada, more = {}
     preflightId: "p-1",
     ...more,
   });
-  return (await fixture.act(caller, (act) => fixture.services.restores[how](input, toStartedBy(act), act.tx)))
-    .id;
+  return (
+    await fixture.act(caller, (act) =>
+      fixture.services.restores[how](input, { ...toStartedBy(act), caller, subject: act.subject }, act.tx),
+    )
+  ).id;
 }
 const approve = (id: string, caller: Caller = bob) =>
   refusal(fixture.act(caller, ({ tx }) => fixture.services.restores.approve(id, caller, tx)));
 const decline = (id: string) =>
   fixture.act(bob, ({ tx }) => fixture.services.restores.decline(id, bob, "no", tx));
-const cancel = (id: string) => fixture.services.restores.cancel(id, "ada");
+const cancel = (id: string) => fixture.services.restores.cancel(id, ada);
+const expireAfter = (ageMs: number) => {
+  fixture.setTime(ageMs);
+  return fixture.services.approvals.endUnusableRequests();
+};
 const stored = (id: string) => fixture.services.restores.loadRecord(id);
 const changeRow = (data: object) => (id: string) => fixture.prisma.restore.update({ where: { id }, data });
 const addRestore = (more: Parameters<typeof restoreRow>[1]) =>
@@ -101,10 +108,12 @@ describe("a requested restore", () => {
   async function expectApproval(id: string, approver: Caller, refused: string | null): Promise<void> {
     const before = await stored(id);
     expect(await approve(id, approver)).toMatch(new RegExp(refused ?? "^ok$"));
-    const approved = { state: "running", phase: "checking", approvedByUserId: "bob", approvedByName: "bob" };
+    const approved = { state: "running", phase: "checking" };
     expect(await stored(id)).toMatchObject(
       refused === null ? { ...approved, runner: fixture.services.runner } : before,
     );
+    const request = await fixture.prisma.approval.findFirstOrThrow({ where: { basis: id } });
+    expect(request.state === "approved" ? request.endedByUserId : null).toBe(refused === null ? "bob" : null);
     const steps = await fixture.prisma.restoreEvent.count({ where: { restoreId: id, step: "approval" } });
     expect(steps).toBe(refused === null ? 1 : 0);
   }
@@ -172,7 +181,6 @@ describe("a requested restore", () => {
     ["expires after an hour", () => fixture.setTime(hourMs), "expired"],
     ["starts if the clock was set back a minute", () => fixture.setTime(-minuteMs), null],
     ["expires if the clock was set back further", () => fixture.setTime(-minuteMs - 1), "expired"],
-    ["without an expiry has expired", changeRow({ approvalExpiresAt: null }), "expired"],
     ["doesn't start after it was declined", decline, "no longer waiting"],
     ["doesn't start after it was cancelled", cancel, "no longer waiting"],
     ["doesn't start again after it has run", changeRow({ state: "succeeded" }), "no longer waiting"],
@@ -252,8 +260,8 @@ describe("a requested restore", () => {
 
 describe("a request that was read earlier", () => {
   /** The approvals of the service, whose methods get rows that were read earlier. */
-  function createApprovals(listWaiting = fixture.services.store.listWaiting) {
-    const deps = { ...fixture.services, store: { ...fixture.services.store, listWaiting } };
+  function createApprovals() {
+    const deps = fixture.services;
     const jobs = createRestoreJobs({
       ...deps,
       repairs: createRestoreRepairs(deps),
@@ -275,22 +283,26 @@ describe("a request that was read earlier", () => {
   it("isn't cancelled once it runs", async () => {
     const id = await begin("request");
     await approve(id);
-    expect(await refusal(createApprovals().cancel(id, "ada"))).toContain("no longer waiting");
+    expect(
+      await refusal(
+        fixture.act(ada, ({ tx }) =>
+          createApprovals().endRestoreRequest(id, { state: "withdrawn", by: ada, reason: null }, tx),
+        ),
+      ),
+    ).toContain("no longer waiting");
     expect((await stored(id)).state).toBe("running");
   });
 
   it.each([
     ["doesn't expire within its hour", hourMs - 1, false, "waiting"],
     ["expires after it, with an audit entry, and its typed token is forgotten", hourMs, false, "expired"],
-    ["doesn't expire if it was approved at the last moment", hourMs, true, "running"],
+    ["doesn't expire once it was approved", hourMs, true, "running"],
   ])("%s", async (_, ageMs, isApproved, state) => {
     const id = await begin("request");
-    const read = await fixture.services.store.listWaiting();
     if (isApproved) await approve(id);
-    fixture.setTime(ageMs);
-    const { jobs, endUnusableRequests } = createApprovals(async () => read);
+    const { jobs } = createApprovals();
     jobs.typedSecrets.set(id, { token: "typed", tokenAfter: undefined });
-    await endUnusableRequests();
+    await expireAfter(ageMs);
     expect((await stored(id)).state).toBe(state);
     expect([await expiryEntries(id), jobs.typedSecrets.size]).toEqual(state === "expired" ? [1, 0] : [0, 1]);
   });
@@ -306,20 +318,20 @@ describe("the page of a request", () => {
     ],
     ["doesn't let its user approve it", () => undefined, ada, { mayApprove: false, isOwn: true }],
     ["shows that it was approved", approve, bob, { state: "approved", mayApprove: false }],
-    ["shows a cancelled one as withdrawn", cancel, bob, { state: "withdrawn", mayApprove: false }],
+    [
+      "shows a cancelled one as withdrawn",
+      cancel,
+      bob,
+      { state: "withdrawn", byName: "ada", mayApprove: false },
+    ],
     [
       "shows the approval of a restore that was cancelled later",
-      changeRow({ state: "cancelled", approvedAt: at(0) }),
+      (id) => approve(id).then(() => changeRow({ state: "cancelled" })(id)),
       bob,
       { state: "approved" },
     ],
-    [
-      "shows that it has expired",
-      changeRow({ state: "expired" }),
-      bob,
-      { state: "expired", mayApprove: false },
-    ],
-    ["shows that it was declined", decline, bob, { state: "declined", mayApprove: false }],
+    ["shows that it has expired", () => expireAfter(hourMs), bob, { state: "expired", mayApprove: false }],
+    ["shows that it was declined", decline, bob, { state: "declined", byName: "bob", mayApprove: false }],
   ])("%s", async (_, meanwhile, viewer, approval) => {
     const id = await begin("request");
     await meanwhile(id);

@@ -34,6 +34,7 @@ beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
   await writeKey(consul.target(), "kept", "from the snapshot");
   snapkeep = await startRuntime(options());
+  await snapkeep.storeUsers(ada, bob);
   const cluster = { name: "prod", addresses: [consul.target().httpAddress] };
   clusterId = (await snapkeep.execute("clusters.create", { ...cluster, restoreApproval: "second-person" }))
     .id;
@@ -89,33 +90,38 @@ describe("if a cluster's restores need an approval", () => {
     );
   });
 
-  it.each(["disable", "remove"] as const)(
-    "people.%s declines the requests of the user and their tokens",
-    async (act) => {
-      const grants = [{ role: "administrator", clusterId: null, datacenter: null } as const];
-      await snapkeep.execute("people.create", { name: `stays-${act}`, grants });
-      const { id: userId, name } = await snapkeep.execute("people.create", { name: `leaves-${act}`, grants });
+  it.each([
+    ["people.disable", true],
+    ["people.remove", true],
+    ["people.setGrants", true],
+    ["tokens.revoke", false],
+  ] as const)(
+    "%s makes the requests outdated that their requesters can no longer make",
+    async (operation, isUserAffected) => {
+      const grants = [{ role: "restorer", clusterId: null, datacenter: null } as const];
+      const { id: userId, name } = await snapkeep.execute("people.create", {
+        name: operation.toLowerCase(),
+        grants,
+      });
+      const leaver = { ...ada, userId, name };
+      const { token: created } = await snapkeep.execute(
+        "tokens.create",
+        { name: "ci", grants, lifeDays: 1 },
+        leaver,
+      );
+      const tokenCaller = { ...token(userId), tokenId: created.id };
+      const restoreIds = [await request(leaver), await request(tokenCaller), await request(bob)];
       const silence = { clusterId, datacenter: null, minutes: 60, reason: "maintenance" };
-      const restoreIds = [
-        await request({ ...ada, userId, name }),
-        await request(token(userId)),
-        await request(bob),
-      ];
-      const silenceIds: string[] = [];
-      for (const caller of [{ ...administrator, userId, name }, administrator])
-        silenceIds.push((await snapkeep.execute("silences.create", silence, caller)).id);
-      await snapkeep.execute(`people.${act}`, { id: userId });
-      const states = await Promise.all(restoreIds.map(async (id) => (await read(id)).state));
-      expect(states).toEqual(["declined", "declined", "waiting"]);
-      expect((await snapkeep.execute("approvals.list", {})).waiting).toMatchObject([{ id: silenceIds[1] }]);
-      expect(await refusal(snapkeep.execute("approvals.agree", { id: String(silenceIds[0]) }))).toBe(
+      const { id: silenceId } = await snapkeep.execute("silences.create", silence, tokenCaller);
+      const demotion = { id: isUserAffected ? userId : created.id, grants: [{ role: "viewer" as const }] };
+      await snapkeep.execute(operation, demotion);
+      const states = await Promise.all(restoreIds.map(async (id) => (await read(id)).approval?.state));
+      expect(states).toEqual([isUserAffected ? "outdated" : "waiting", "outdated", "waiting"]);
+      expect(await refusal(snapkeep.execute("approvals.agree", { id: silenceId }, bob))).toBe(
         "conflict: This request is no longer waiting for approval.",
       );
-      const entries = (await snapkeep.auditRows()).filter(({ reason }) => reason === `${name} was ${act}d`);
-      expect(entries.map(({ targetId }) => targetId).sort()).toEqual(
-        [silenceIds[0], ...restoreIds.slice(0, 2)].sort(),
-      );
-      await snapkeep.execute("restores.cancel", { id: String(restoreIds[2]) }, bob);
+      for (const id of restoreIds.filter((_, at) => states[at] === "waiting"))
+        await snapkeep.execute("restores.cancel", { id }, bob);
     },
   );
 

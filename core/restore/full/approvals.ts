@@ -1,8 +1,14 @@
 import { isDeepStrictEqual } from "node:util";
-import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
-import type { Caller } from "#core/kernel/operations/operation.ts";
+import type { AuditedAction, Caller } from "#core/kernel/operations/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
+import {
+  type ApprovalService,
+  isRequestWaiting,
+  type RequestEnd,
+  requestedOperations,
+} from "#core/platform/approvals/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
 import { findApprovalRefusal } from "./approver.ts";
@@ -12,18 +18,20 @@ import type { RestoreState } from "./names.ts";
 import type { createRestoreRowWriter, NewRestoreRow, NewRestoreRowDeps } from "./new-row.ts";
 import type { RestoreSecrets } from "./run/deps.ts";
 import type { RestoreRecord, RestoreStore } from "./store.ts";
-import { createRestoreSubject, toRestoreAuditTarget } from "./system-subject.ts";
+import { createRestoreSubject } from "./system-subject.ts";
 
-/** If the clock was set back further than this, the age of a request is unknown. */
-const clockSlackMs = 60_000;
+export type RestoreRequester = StartedBy & { caller: Caller; subject: AuditedAction };
 
 type Deps = Pick<NewRestoreRowDeps, "snapshots" | "preflights" | "clock" | "runner"> & {
-  db: Database;
+  approvals: ApprovalService;
   audit: AuditService;
   store: RestoreStore;
   jobs: RestoreJobs;
   newRows: ReturnType<typeof createRestoreRowWriter>;
 };
+
+const createNotWaitingError = (): AppError =>
+  createConflictError("This restore is no longer waiting for approval.");
 
 /** What a requester has entered besides the row. */
 const toChoices = ({ token, tokenAfter, repairFor, saveTokenFor }: RestoreSecrets) => ({
@@ -33,149 +41,128 @@ const toChoices = ({ token, tokenAfter, repairFor, saveTokenFor }: RestoreSecret
   savesToken: saveTokenFor !== undefined,
 });
 
-/** Restores that wait for approval. Each is bound to its exact request and expires. */
-export function createRestoreApprovals(deps: Deps) {
-  const { db, store, snapshots, preflights, audit, clock, jobs, newRows } = deps;
+function toRestoreEnd({ state, endedByName, endReason }: RequestEnd): { state: RestoreState; cause: string } {
+  if (state === "declined") return { state, cause: `${endedByName} declined the request: ${endReason}.` };
+  if (state === "withdrawn") return { state: "cancelled", cause: `Cancelled by ${endedByName}.` };
+  return { state: "expired", cause: endReason ?? "Nobody approved the request in time." };
+}
 
-  /** The scope of a waiting request's snapshot. If the snapshot is gone, it may have been from anywhere. */
+/** Restores that wait for approval. The restore's row is the input of its request, and typed tokens stay in memory. */
+export function createRestoreApprovals(deps: Deps) {
+  const { approvals, store, snapshots, preflights, audit, clock, jobs, newRows } = deps;
+
+  approvals.addKind("restore", {
+    async explainOutdated({ basis: id }) {
+      const preflight = await store.findPreflight((await store.find(id))?.preflightId ?? "");
+      return preflight && preflights.findChangeSincePreflight(preflight);
+    },
+    async endWithRequest({ basis: id }, end, tx) {
+      const { state, cause } = toRestoreEnd(end);
+      const outcomeText = `${cause} Nothing was sent to Consul.`;
+      const data = { state, phase: "done", outcomeText, finishedAt: end.endedAt, runner: null } as const;
+      const restore = await store.update(id, data, tx);
+      jobs.typedSecrets.delete(id);
+      if (state !== "expired") return;
+      const subject = createRestoreSubject(restore, { action: "restore.request", by: "expiry" });
+      await audit.write(subject, "failed", outcomeText, tx);
+    },
+  });
+
+  const findRequest = async (id: string) => (await approvals.loadRequests([id]))(id);
+
+  /** The scope of a waiting restore's snapshot. If the snapshot is gone, it may have been from anywhere. */
   async function readRequestSource({ state, snapshotId }: RestoreRecord): Promise<Scope | null> {
     if (state !== "waiting") return null;
     return (await snapshots.readScope(snapshotId).catch(nullIfNotFound)) ?? everywhere;
   }
 
-  async function assertApprovable(request: RestoreRecord, approver: Caller): Promise<void> {
-    if (request.state !== "waiting")
-      throw createConflictError("This restore is no longer waiting for approval.");
-    const source = await snapshots.readScope(request.snapshotId);
-    const refusal = findApprovalRefusal({ ...request, source }, approver);
-    if (refusal !== null)
-      throw new AppError({ code: refusal.lacksRole ? "forbidden" : "conflict", userMessage: refusal.text });
-    if (isExpired(request)) throw createConflictError("The request has expired. Submit a new one.");
-    if (request.runner !== null && !jobs.typedSecrets.has(request.id))
-      throw createConflictError(
-        "Snapkeep was restarted, so the ACL token entered for this restore is gone. Submit a new request.",
-      );
-    if (request.preflightId !== null)
-      await preflights.assertPreflightNotOutdated(await preflights.loadRecord(request.preflightId));
-    const archive = await snapshots.openArchive(request.snapshotId);
-    if (archive.sha256 !== request.archiveSha256)
-      throw createConflictError("The archive has changed since the request.");
+  /** A restart makes a request with a typed token a new one. */
+  function isSameRestore(
+    restore: RestoreRecord | null,
+    newRow: NewRestoreRow,
+    secrets: RestoreSecrets,
+  ): boolean {
+    if (restore === null) return false;
+    const typedSecrets = jobs.typedSecrets.get(restore.id);
+    return (
+      restore.preflightId === newRow.preflightId &&
+      restore.withoutSafetyReason === (newRow.withoutSafetyReason ?? null) &&
+      isDeepStrictEqual(toChoices(typedSecrets ?? secrets), toChoices(secrets)) &&
+      (restore.runner === null ? !newRow.hasTypedToken : typedSecrets !== undefined)
+    );
   }
 
-  /** If a request expires later than possible, the clock was set back, and its age is unknown. */
-  function isExpired({ approvalExpiresAt }: RestoreRecord): boolean {
-    const remainingMs = (approvalExpiresAt?.getTime() ?? 0) - clock.nowMs();
-    return remainingMs <= 0 || remainingMs > approvalValidMs + clockSlackMs;
-  }
-
-  /** @returns null if the request can still be approved. */
-  async function explainUnusable(request: RestoreRecord): Promise<string | null> {
-    if (isExpired(request)) return "Nobody approved the request in time.";
-    const preflight = await store.findPreflight(request.preflightId ?? "");
-    const change = preflight && (await preflights.findChangeSincePreflight(preflight));
-    return change === null ? null : `The request is outdated. ${change}`;
-  }
-
-  /** No user did this, so the log names Snapkeep itself. */
-  async function expireRequest(request: RestoreRecord, reason: string, tx: Tx): Promise<void> {
-    const text = `${reason} Nothing was sent to Consul.`;
-    if (await endWaitingRequest(request.id, "expired", text, tx))
-      await audit.write(
-        createRestoreSubject(request, { action: "restore.request", by: "expiry" }),
-        "failed",
-        text,
-        tx,
-      );
-  }
-
-  /** Ends a request without anything having been sent. */
-  async function endWaitingRequest(id: string, state: RestoreState, text: string, tx?: Tx): Promise<boolean> {
-    const finishedAt = new Date(clock.nowMs());
-    const data = { state, phase: "done", outcomeText: text, finishedAt, runner: null } as const;
-    if (!(await store.updateIfInState(id, "waiting", data, tx))) return false;
-    jobs.typedSecrets.delete(id);
-    return true;
-  }
-
-  async function decline(id: string, approver: Caller, reason: string, tx: Tx): Promise<void> {
-    const text = `${approver.name} declined the request: ${reason}. Nothing was sent to Consul.`;
-    if (!(await endWaitingRequest(id, "declined", text, tx)))
-      throw createConflictError("This restore is no longer waiting for approval.");
+  async function addWaitingRestore(newRow: NewRestoreRow, by: RestoreRequester, tx: Tx): Promise<string> {
+    const { id } = await newRows.create(newRow, by, tx);
+    const { clusterId, datacenter, snapshotId } = newRow;
+    const request = { operation: requestedOperations.restore, basis: id, input: null, clusterId, datacenter };
+    const expiresAt = new Date(clock.nowMs() + approvalValidMs);
+    await approvals.addRequest({ ...by, tx }, { ...request, text: `restore ${snapshotId}`, expiresAt });
+    return id;
   }
 
   return {
+    findRequest,
     readRequestSource,
 
-    /** The row only names an approver. @returns null if nobody has declined or withdrawn the request. */
-    async readEnderName({ id, state, approvalExpiresAt, approvedAt }: RestoreRecord): Promise<string | null> {
-      if (approvalExpiresAt === null || approvedAt !== null) return null;
-      if (state === "declined") return audit.approvals.findEnderName(id, "restore.decline");
-      return state === "cancelled" ? audit.approvals.findEnderName(id, "restore.cancel") : null;
+    /** @returns the ID of the waiting restore, which can be one that this request repeats. */
+    async requestRestore(newRow: NewRestoreRow, by: RestoreRequester, secrets: RestoreSecrets, tx: Tx) {
+      const repeatedRequest = await approvals.findRepeatedRequest(
+        by.caller,
+        requestedOperations.restore,
+        async ({ basis }) => isSameRestore(await store.find(basis), newRow, secrets),
+      );
+      const id = repeatedRequest?.basis ?? (await addWaitingRestore(newRow, by, tx));
+      jobs.typedSecrets.set(id, secrets);
+      return id;
     },
 
     /** @returns undefined if the restore doesn't wait for approval. */
-    async checkMayApprove(request: RestoreRecord, viewer: Caller): Promise<boolean | undefined> {
-      const source = await readRequestSource(request);
-      return source === null ? undefined : findApprovalRefusal({ ...request, source }, viewer) === null;
+    async checkMayApprove(restore: RestoreRecord, viewer: Caller): Promise<boolean | undefined> {
+      const source = await readRequestSource(restore);
+      return source === null ? undefined : findApprovalRefusal({ ...restore, source }, viewer) === null;
     },
 
     /** Starts exactly the requested restore. */
-    async approveAndPrepareRestore(request: RestoreRecord, approver: Caller, tx: Tx): Promise<PreparedJob> {
-      await assertApprovable(request, approver);
-      await newRows.assertNoOtherWriter(request.clusterId ?? "", request.datacenter, tx);
-      const now = new Date(clock.nowMs());
-      const data = {
-        state: "running",
-        phase: "checking",
-        approvedByUserId: approver.kind === "person" ? approver.userId : null,
-        approvedByName: approver.name,
-        approvedAt: now,
-        runner: deps.runner,
-      } as const;
-      if (!(await store.updateIfInState(request.id, "waiting", data, tx)))
-        throw createConflictError("This restore is no longer waiting for approval.");
-      const text = `${approver.name} approved the request by ${request.byName}`;
-      await store.addEvent({ restoreId: request.id, at: now, kind: "step", step: "approval", text }, tx);
-      const secrets = jobs.typedSecrets.get(request.id) ?? { token: undefined, tokenAfter: undefined };
-      return { id: request.id, start: jobs.createStarter({ ...request, ...data }, secrets) };
+    async approveAndPrepareRestore(restore: RestoreRecord, approver: Caller, tx: Tx): Promise<PreparedJob> {
+      const { id, snapshotId } = restore;
+      if (restore.state !== "waiting") throw createNotWaitingError();
+      const refusal = findApprovalRefusal(
+        { ...restore, source: await snapshots.readScope(snapshotId) },
+        approver,
+      );
+      if (refusal !== null)
+        throw new AppError({ code: refusal.lacksRole ? "forbidden" : "conflict", userMessage: refusal.text });
+      await approvals.markApproved(await findRequest(id), approver, tx);
+      if (restore.runner !== null && !jobs.typedSecrets.has(id))
+        throw createConflictError(
+          "Snapkeep was restarted, so the ACL token entered for this restore is gone. Submit a new request.",
+        );
+      if ((await snapshots.openArchive(snapshotId)).sha256 !== restore.archiveSha256)
+        throw createConflictError("The archive has changed since the request.");
+      await newRows.assertNoOtherWriter(restore.clusterId ?? "", restore.datacenter, tx);
+      const started = await store.update(
+        id,
+        { state: "running", phase: "checking", runner: deps.runner },
+        tx,
+      );
+      const text = `${approver.name} approved the request by ${restore.byName}`;
+      const at = new Date(clock.nowMs());
+      await store.addEvent({ restoreId: id, at, kind: "step", step: "approval", text }, tx);
+      const secrets = jobs.typedSecrets.get(id) ?? { token: undefined, tokenAfter: undefined };
+      return { id, start: jobs.createStarter(started, secrets) };
     },
 
-    decline,
-
-    /** Includes the requests of the user's API tokens. @returns their targets for the audit log. */
-    async declineRequestsOfUser(userId: string, decliner: Caller, reason: string, tx: Tx) {
-      const requests = (await store.listWaiting()).filter(({ byUserId }) => byUserId === userId);
-      for (const { id } of requests) await decline(id, decliner, reason, tx);
-      return requests.map(toRestoreAuditTarget);
-    },
-
-    /** @returns the waiting request that this one repeats. A restart makes a request with a typed token a new one. */
-    async findRepeatedRequest(newRow: NewRestoreRow, by: StartedBy, secrets: RestoreSecrets) {
-      const isRepeated = (request: RestoreRecord): boolean =>
-        request.preflightId === newRow.preflightId &&
-        request.byUserId === by.userId &&
-        request.byName === by.name &&
-        request.withoutSafetyReason === (newRow.withoutSafetyReason ?? null) &&
-        !isExpired(request) &&
-        isDeepStrictEqual(toChoices(jobs.typedSecrets.get(request.id) ?? secrets), toChoices(secrets)) &&
-        (request.runner === null ? !newRow.hasTypedToken : jobs.typedSecrets.has(request.id));
-      return (await store.listWaiting()).find(isRepeated) ?? null;
-    },
-
-    async cancel(id: string, byName: string): Promise<void> {
-      const text = `Cancelled by ${byName}. Nothing was sent to Consul.`;
-      if (!(await endWaitingRequest(id, "cancelled", text)))
-        throw createConflictError("This restore is no longer waiting for approval.");
-    },
-
-    /** Ends the requests that nobody can approve any more. */
-    async endUnusableRequests(openTx?: Tx): Promise<void> {
-      for (const request of await store.listWaiting()) {
-        const reason = await explainUnusable(request);
-        if (reason === null) continue;
-        const expire = (tx: Tx) => expireRequest(request, reason, tx);
-        await (openTx === undefined ? db.transaction(expire) : expire(openTx));
-      }
+    /** Declines or withdraws the request for a restore. */
+    async endRestoreRequest(
+      id: string,
+      end: Parameters<ApprovalService["endRequest"]>[1],
+      tx: Tx,
+    ): Promise<void> {
+      const request = await findRequest(id);
+      const isEnded =
+        request !== null && isRequestWaiting(request) && (await approvals.endRequest(request, end, tx));
+      if (!isEnded) throw createNotWaitingError();
     },
   };
 }

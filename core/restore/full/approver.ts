@@ -1,13 +1,11 @@
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import { pickScope, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
+import { explainWrongApprover } from "#core/platform/approvals/index.ts";
 import type { RestoreRecord } from "./store.ts";
 
 /** A request with the scope of its snapshot. Its approver needs the same roles as its requester: one for each. */
 export type RestoreRequest = Pick<RestoreRecord, "byUserId" | "clusterId" | "datacenter"> & { source: Scope };
-
-export const isOwnRequest = ({ byUserId }: Pick<RestoreRecord, "byUserId">, viewer: Caller): boolean =>
-  viewer.kind === "person" && byUserId === viewer.userId;
 
 /** What an approver needs besides the role for the target, or null. It names nothing that a reader may not see. */
 export function describeSourceRole({ source, ...target }: RestoreRequest): string | null {
@@ -22,12 +20,12 @@ export function findApprovalRefusal(
   request: RestoreRequest,
   viewer: Caller,
 ): { text: string; lacksRole: boolean } | null {
-  if (viewer.kind !== "person")
-    return { text: "Only a user can approve this, not an API token.", lacksRole: false };
-  if (isOwnRequest(request, viewer)) return { text: "You can't approve your own request.", lacksRole: false };
-  const targetAccess = evaluateAccess(viewer, "restore.approve", [pickScope(request)]);
+  const text = explainWrongApprover(request, viewer);
+  if (text !== null) return { text, lacksRole: false };
+  const roles = viewer.kind === "system" ? { grants: [] } : viewer;
+  const targetAccess = evaluateAccess(roles, "restore.approve", [pickScope(request)]);
   if (!targetAccess.allowed) return { text: `${targetAccess.reason}.`, lacksRole: true };
-  const sourceAccess = evaluateAccess(viewer, "restore.approve", [request.source]);
+  const sourceAccess = evaluateAccess(roles, "restore.approve", [request.source]);
   return sourceAccess.allowed
     ? null
     : { text: `You can't approve this restore. ${describeSourceRole(request)}`, lacksRole: true };

@@ -7,6 +7,6 @@ export { parseOpenRepairs } from "./repairs/service.ts";
 export { computeRestoreDurationMs } from "./rows.ts";
 export type { RestoreAnnouncement } from "./run/deps.ts";
 export { describeFullRestore } from "./sentence.ts";
-export { createRestoreService, type RestoreService } from "./service.ts";
+export { createRestoreService } from "./service.ts";
 export { createRestoreStore, type RestoreRecord, type RestoreStore } from "./store.ts";
 export { parseRestoreOrigin } from "./stored-origin.ts";

@@ -37,8 +37,8 @@ export type NewRestoreRow = {
   liveIndex: bigint | null;
   origin: Origin | null;
   returnOf: string | null;
-  /** Set if the restore waits for approval. */
-  approvalExpiresAt: Date | null;
+  /** Whether the restore waits for approval. */
+  isWaiting: boolean;
   hasTypedToken: boolean;
 };
 
@@ -86,8 +86,7 @@ export function createRestoreRowWriter(deps: NewRestoreRowDeps) {
       const cluster = await clusters.get(request.clusterId);
       const archive = await snapshots.openIntact(request.snapshotId, "restored");
       const now = new Date(clock.nowMs());
-      const isWaiting = request.approvalExpiresAt !== null;
-      const { snapshotId, datacenter, reason, preflightId, liveIndex, returnOf, approvalExpiresAt } = request;
+      const { snapshotId, datacenter, reason, preflightId, liveIndex, returnOf, isWaiting } = request;
       return store.create(
         {
           id: newRestoreId(),
@@ -110,7 +109,6 @@ export function createRestoreRowWriter(deps: NewRestoreRowDeps) {
           withoutSafetyReason: request.withoutSafetyReason ?? null,
           liveIndex,
           returnOf,
-          approvalExpiresAt,
           startedAt: now,
           heartbeatAt: now,
           bytesTotal: BigInt(archive.bytes),

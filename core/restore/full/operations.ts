@@ -28,7 +28,11 @@ import { createRepairOperations } from "./repairs/operations.ts";
 import type { RestoreService } from "./service.ts";
 
 const allRestores = { kind: "restore", id: null, label: "restores" };
-const toRequester = (context: OperationRunContext) => ({ ...toStartedBy(context), subject: context.subject });
+const toRequester = (context: OperationRunContext) => ({
+  ...toStartedBy(context),
+  caller: context.caller,
+  subject: context.subject,
+});
 
 export function createRestoreOperations(
   deps: OriginDeps & {
@@ -256,7 +260,7 @@ export function createRestoreOperations(
       auditAction: "restore.cancel",
       target: (_, input) => loadRestoreTarget(input.id),
       run: async (context, input) => {
-        await restores.cancel(input.id, context.caller.name);
+        await restores.cancel(input.id, context.caller);
         return { id: input.id };
       },
     }),

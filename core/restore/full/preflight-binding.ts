@@ -49,12 +49,6 @@ export function createPreflightBinding(deps: {
     return isRestored ? `${preflight.datacenter} has been restored since the preflight.` : null;
   }
 
-  /** @throws AppError `conflict`. */
-  async function assertPreflightNotOutdated(preflight: PreflightRecord): Promise<void> {
-    const change = await findChangeSincePreflight(preflight);
-    if (change !== null) throw createConflictError(`${change} Run the checks again.`);
-  }
-
   /**
    * @param preflightId the preflight with the accepted warnings; null: only blockers count, for a rollback.
    * @returns new problems since then. A warning with another reason or a larger extent counts as new.
@@ -106,7 +100,8 @@ export function createPreflightBinding(deps: {
         throw createConflictError(
           `${started.byName} has already started this restore. See ${started.id} for its result.`,
         );
-      await assertPreflightNotOutdated(preflight);
+      const change = await findChangeSincePreflight(preflight);
+      if (change !== null) throw createConflictError(`${change} Run the checks again.`);
       const ageMs = clock.nowMs() - preflight.finishedAt.getTime();
       // If the clock was set back, a preflight would look recent forever. So one from the future counts as outdated,
       // too.
@@ -132,7 +127,6 @@ export function createPreflightBinding(deps: {
     },
 
     findChangeSincePreflight,
-    assertPreflightNotOutdated,
 
     /** Checks the target again before the safety snapshot. */
     recheckForNewProblems: async (

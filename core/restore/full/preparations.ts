@@ -4,8 +4,8 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
-import type { createRestoreApprovals } from "./approvals.ts";
-import { approvalValidMs, type rollbackInput, type startRestoreInput } from "./contract.ts";
+import type { createRestoreApprovals, RestoreRequester } from "./approvals.ts";
+import type { rollbackInput, startRestoreInput } from "./contract.ts";
 import type { RestoreJobs } from "./jobs.ts";
 import { type createRestoreRowWriter, toRestoreSecrets } from "./new-row.ts";
 import { wereClusterAddressesReplaced } from "./other-consul.ts";
@@ -20,7 +20,7 @@ type Deps = Pick<RestoreRunDeps, "store" | "snapshots" | "clusters" | "clock" | 
   newRows: ReturnType<typeof createRestoreRowWriter>;
   loadRecord: (id: string) => Promise<RestoreRecord>;
   findSafetySnapshot: (restore: RestoreRecord) => Promise<SnapshotDetail | null>;
-  findRepeatedRequest: ReturnType<typeof createRestoreApprovals>["findRepeatedRequest"];
+  requestRestore: ReturnType<typeof createRestoreApprovals>["requestRestore"];
 };
 
 type Requester = StartedBy & { subject?: AuditSubject };
@@ -55,12 +55,12 @@ export function createRestoreJobPreparer(deps: Deps) {
   }
 
   /** @param isRequest whether it waits for approval. */
-  async function prepareRestoreOrRequest(
+  async function checkNewRestore(
     input: z.output<typeof startRestoreInput>,
     by: Requester,
     isRequest: boolean,
     tx: Tx,
-  ): Promise<PreparedJob> {
+  ) {
     jobs.assertNotStopping();
     await assertTypedDatacenterMatches(input.confirmDatacenter, input);
     const isApprovalNeeded = await needsApproval(input.clusterId);
@@ -74,12 +74,7 @@ export function createRestoreJobPreparer(deps: Deps) {
     await newRows.assertNoOtherWriter(input.clusterId, input.datacenter, tx);
     const secrets = toRequestedSecrets(input, by);
     const hasTypedToken = secrets.token !== undefined || secrets.tokenAfter !== undefined;
-    const approvalExpiresAt = isRequest ? new Date(clock.nowMs() + approvalValidMs) : null;
-    const newRow = { ...input, ...binding, returnOf: null, approvalExpiresAt, hasTypedToken };
-    const repeatedRequest = isRequest ? await deps.findRepeatedRequest(newRow, by, secrets) : null;
-    const created = repeatedRequest ?? (await newRows.create(newRow, by, tx));
-    if (isRequest) jobs.typedSecrets.set(created.id, secrets);
-    return { id: created.id, start: jobs.createStarter(created, secrets) };
+    return { newRow: { ...input, ...binding, returnOf: null, isWaiting: isRequest, hasTypedToken }, secrets };
   }
 
   /** What decides whether a restore can still be rolled back. */
@@ -96,10 +91,19 @@ export function createRestoreJobPreparer(deps: Deps) {
 
   return {
     /** Writes the row. Call `start` after the commit. */
-    prepare: (input: z.output<typeof startRestoreInput>, by: Requester, tx: Tx) =>
-      prepareRestoreOrRequest(input, by, false, tx),
-    request: (input: z.output<typeof startRestoreInput>, by: Requester, tx: Tx) =>
-      prepareRestoreOrRequest(input, by, true, tx),
+    async prepare(input: z.output<typeof startRestoreInput>, by: Requester, tx: Tx): Promise<PreparedJob> {
+      const { newRow, secrets } = await checkNewRestore(input, by, false, tx);
+      const created = await newRows.create(newRow, by, tx);
+      return { id: created.id, start: jobs.createStarter(created, secrets) };
+    },
+    async request(
+      input: z.output<typeof startRestoreInput>,
+      by: RestoreRequester,
+      tx: Tx,
+    ): Promise<{ id: string }> {
+      const { newRow, secrets } = await checkNewRestore(input, by, true, tx);
+      return { id: await deps.requestRestore(newRow, by, secrets, tx) };
+    },
 
     readRollbackLimits,
 
@@ -138,7 +142,7 @@ export function createRestoreJobPreparer(deps: Deps) {
           liveIndex: null,
           origin: { kind: "same", source: null },
           returnOf: restore.id,
-          approvalExpiresAt: null,
+          isWaiting: false,
           hasTypedToken: false,
         },
         by,

@@ -198,6 +198,7 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
   it("is repaired with the permissions of the requester, not those of the approver", async () => {
     await save(await createLookingToken(consul.target(), "newer"), { restoreApproval: "second-person" });
     const input = await words.input({ ...dc, repair: true });
+    await snapkeep.storeUsers(userWith("restorer"));
     const { id } = await snapkeep.execute("restores.request", input, userWith("restorer"));
     await snapkeep.execute(
       "restores.approve",

@@ -7,8 +7,9 @@ import type { Caller } from "#core/kernel/operations/operation.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
+import { type ApprovalRecord, isOwnRequest } from "#core/platform/approvals/index.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
-import { describeSourceRole, findApprovalRefusal, isOwnRequest } from "./approver.ts";
+import { describeSourceRole, findApprovalRefusal } from "./approver.ts";
 import {
   type IdentityView,
   type RestoreDetail,
@@ -42,25 +43,22 @@ const storedFindings = defineStoredJson(
 
 const toIsoOrNull = (date: Date | null): string | null => date?.toISOString() ?? null;
 
-type RowParts = { isRolledBack: boolean; reach: Reach };
+type RowParts = { isRolledBack: boolean; reach: Reach; request: ApprovalRecord | null };
 
 /** Without the wait for approval. */
-export function computeRestoreDurationMs({
-  state,
-  approvalExpiresAt,
-  approvedAt,
-  startedAt,
-  finishedAt,
-}: RestoreRecord): number | null {
-  const runSince = approvalExpiresAt === null ? startedAt : approvedAt;
-  if (runSince === null || finishedAt === null || state === "declined" || state === "expired") return null;
-  return finishedAt.getTime() - runSince.getTime();
+export function computeRestoreDurationMs(
+  { startedAt, finishedAt }: RestoreRecord,
+  request: ApprovalRecord | null,
+): number | null {
+  if (request !== null && request.state !== "approved") return null;
+  const runSince = request?.endedAt ?? startedAt;
+  return finishedAt === null ? null : finishedAt.getTime() - runSince.getTime();
 }
 
 export function toRestoreRow(
   row: RestoreRecord,
   live: RestoreProgress | null,
-  { isRolledBack, reach }: RowParts,
+  { isRolledBack, reach, request }: RowParts,
 ): RestoreRow {
   const origin = parseRestoreOrigin(row);
   return toJson(restoreRow, {
@@ -68,8 +66,9 @@ export function toRestoreRow(
     snapshotDatacenter: redactHiddenDatacenter(row, origin, reach),
     origin: redactHiddenOrigin(origin, reach),
     isRolledBack,
-    requestState: row.approvalExpiresAt === null ? undefined : toApprovalState(row, row.approvalExpiresAt),
-    durationMs: computeRestoreDurationMs(row),
+    requestState: request?.state,
+    approvedByName: request?.state === "approved" ? request.endedByName : null,
+    durationMs: computeRestoreDurationMs(row, request),
     phase: live?.phase ?? row.phase,
     bytesSent: live !== null && live.bytesSent > 0 ? live.bytesSent : row.bytesSent,
     watchUntil: row.phase === "watching" ? row.watchUntil : null,
@@ -106,8 +105,6 @@ export type RestoreDetailParts = RowParts &
     copyRole: CopyRole;
     /** The scope of the snapshot while the restore waits for approval, and otherwise null. */
     requestSource: Scope | null;
-    /** Who has declined or withdrawn its request. */
-    enderName: string | null;
     tokenPlan: RestoreDetail["tokenPlan"];
     openRepairs: RestoreDetail["openRepairs"];
   };
@@ -286,33 +283,25 @@ function computeRollbackDeadline(
   return new Date(Math.min(dayEndMs, approvalEndMs)).toISOString();
 }
 
-function toApprovalState({ state, approvedAt, startedAt, finishedAt }: RestoreRecord, expiresAt: Date) {
-  if (state === "waiting" || state === "declined") return state;
-  if (state === "cancelled" && approvedAt === null) return "withdrawn";
-  if (state !== "expired") return "approved";
-  // A request also expires early if the clock is set back to before its start.
-  return finishedAt !== null && finishedAt >= startedAt && finishedAt < expiresAt ? "outdated" : "expired";
-}
-
 function toApproval(
   row: RestoreRecord,
-  { requestSource: source, enderName }: RestoreDetailParts,
+  { requestSource: source, request }: RestoreDetailParts,
   viewer: Caller,
 ): RestoreDetail["approval"] {
-  if (row.approvalExpiresAt === null) return null;
-  const state = toApprovalState(row, row.approvalExpiresAt);
+  if (request === null) return null;
+  const { state, expiresAt, endedAt } = request;
   const obstacle =
     source === null
       ? "This request is no longer waiting for approval."
       : (findApprovalRefusal({ ...row, source }, viewer)?.text ?? null);
   return {
     state,
-    expiresAt: toIsoOrNull(row.approvalExpiresAt),
-    byName: row.approvedByName ?? enderName,
-    at: toIsoOrNull(row.approvedAt ?? (state === "expired" ? row.approvalExpiresAt : row.finishedAt)),
+    expiresAt: expiresAt.toISOString(),
+    byName: request.endedByName,
+    at: toIsoOrNull(state === "expired" ? expiresAt : endedAt),
     mayApprove: obstacle === null,
     whyNot: obstacle,
-    isOwn: isOwnRequest(row, viewer),
+    isOwn: viewer.kind === "person" && isOwnRequest(row, viewer),
     sourceRoleText: source && describeSourceRole({ ...row, source }),
   };
 }

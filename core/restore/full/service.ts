@@ -11,8 +11,8 @@ import {
 } from "#core/kernel/errors.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
-import { createRounds } from "#core/kernel/rounds.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
+import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { createCancelledByError, type PreparedJob } from "#core/platform/jobs/index.ts";
 import { createRestoreApprovals } from "./approvals.ts";
 import { createAuthMethodBackupService } from "./auth-methods/saved-auth-methods.ts";
@@ -43,24 +43,27 @@ import type { RestoreRecord } from "./store.ts";
 import { checkMaySkipSafety } from "./without-safety.ts";
 
 export type RestoreServiceDeps = Omit<RestoreRunDeps, "saveAuthMethods" | "repairs"> &
-  Pick<NewRestoreRowDeps, "runner" | "countWritingPartialRestores"> & { box: SecretBox };
+  Pick<NewRestoreRowDeps, "runner" | "countWritingPartialRestores"> & {
+    box: SecretBox;
+    approvals: ApprovalService;
+  };
 export type RestoreService = ReturnType<typeof createRestoreService>;
 
 const logLinesMax = 200;
-const expiryCheckEveryMs = 30_000;
 
 /**
  * Manages restores: one at a time per datacenter, with a row before the first byte and a comparison before any outcome.
  */
 export function createRestoreService(deps: RestoreServiceDeps) {
-  const { store, snapshots, clusters, preflights, clock, log, runner, db, audit, watchMs, checks } = deps;
+  const { store, snapshots, clusters, preflights, clock, runner, db, audit, watchMs, checks } = deps;
   const authMethods = createAuthMethodBackupService(deps);
   const repairs = createRestoreRepairs(deps);
   const runDeps: RestoreRunDeps = {
     ...deps,
     saveAuthMethods: authMethods.saveLiveAuthMethodsIfAtRisk,
     repairs,
-    announceRestore: (restore) => endUnusableRequests().finally(() => deps.announceRestore(restore)),
+    announceRestore: (restore) =>
+      deps.approvals.endUnusableRequests().finally(() => deps.announceRestore(restore)),
   };
   const jobs = createRestoreJobs(runDeps);
   const newRows = createRestoreRowWriter(deps);
@@ -70,18 +73,10 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     store,
     audit,
     clock,
-    db,
+    approvals: deps.approvals,
     runner,
     jobs,
     newRows,
-  });
-  let endOtherRequests = async (_openTx?: Tx): Promise<void> => undefined;
-  const expiry = createRounds(endUnusableRequests, {
-    name: "restore requests",
-    everyMs: expiryCheckEveryMs,
-    firstAfterMs: 0,
-    log,
-    failure: "restore requests could not be checked",
   });
 
   clusters.addChangeGuard(async (clusterId) =>
@@ -98,11 +93,6 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     const roleText = dependentRestore.snapshotId === snapshotId ? "the source" : "the safety snapshot";
     return `This snapshot is ${roleText} of restore ${dependentRestore.id}, which hasn't finished yet.`;
   });
-
-  async function endUnusableRequests(openTx?: Tx): Promise<void> {
-    await approvals.endUnusableRequests(openTx);
-    await endOtherRequests(openTx);
-  }
 
   async function loadRecord(id: string): Promise<RestoreRecord> {
     const restore = await store.find(id);
@@ -126,7 +116,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     newRows,
     loadRecord,
     findSafetySnapshot,
-    findRepeatedRequest: approvals.findRepeatedRequest,
+    requestRestore: approvals.requestRestore,
   });
   const { prepareRepeatedComparison } = preparer;
   const lateChecks = createLateRestoreChecks({ ...runDeps, jobs, prepareRepeatedComparison });
@@ -149,12 +139,14 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       );
       const { rows, nextCursor } = toTimePage(restores, input.limit, ({ startedAt }) => startedAt);
       const rolledBack = await store.filterRolledBackIds(rows.map(({ id }) => id));
+      const findRequest = await deps.approvals.loadRequests(rows.map(({ id }) => id));
       return {
         rows: await Promise.all(
           rows.map(async (restore) => ({
             ...toRestoreRow(restore, jobs.get(restore.id)?.progress ?? null, {
               isRolledBack: rolledBack.has(restore.id),
               reach,
+              request: findRequest(restore.id),
             }),
             mayApprove: await approvals.checkMayApprove(restore, viewer),
           })),
@@ -190,7 +182,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         hasVault: await hasRestoredVault(deps, restore),
         copyRole,
         requestSource: await approvals.readRequestSource(restore),
-        enderName: await approvals.readEnderName(restore),
+        request: await approvals.findRequest(id),
         tokenPlan: cluster && decideTokenPlan({ cluster, lines, secrets: jobs.typedSecrets.get(id) }),
         openRepairs: await repairs.readOpenRepairs(restore),
       };
@@ -223,24 +215,22 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       jobs.assertNotStopping();
       return approvals.approveAndPrepareRestore(await loadRecord(id), approver, tx);
     },
-    endUnusableRequests,
-    /** A restore also outdates the requests of `core/platform/approvals`, so both kinds are checked together. */
-    setOtherRequestCheck(check: typeof endOtherRequests): void {
-      endOtherRequests = check;
-    },
-    decline: approvals.decline,
-    declineRequestsOfUser: approvals.declineRequestsOfUser,
+    decline: (id: string, by: Caller, reason: string, tx: Tx): Promise<void> =>
+      approvals.endRestoreRequest(id, { state: "declined", by, reason }, tx),
 
     /** @throws AppError `conflict` after the first byte was sent to Consul. */
-    async cancel(id: string, byName: string): Promise<void> {
-      if ((await loadRecord(id)).state === "waiting") return approvals.cancel(id, byName);
+    async cancel(id: string, by: Caller): Promise<void> {
+      if ((await loadRecord(id)).state === "waiting")
+        return db.transaction((tx) =>
+          approvals.endRestoreRequest(id, { state: "withdrawn", by, reason: null }, tx),
+        );
       const job = jobs.get(id);
       if (job === null) throw createConflictError("This restore has already finished.");
       const { firstByteSent, safetyId } = job.progress;
       if (firstByteSent)
         throw createConflictError("Data has already been sent to Consul, so the restore can't be cancelled.");
-      job.abort(createCancelledByError(byName));
-      if (safetyId !== null) await snapshots.cancel(safetyId, byName).catch(nullIfExpected);
+      job.abort(createCancelledByError(by.name));
+      if (safetyId !== null) await snapshots.cancel(safetyId, by.name).catch(nullIfExpected);
       await job.done;
     },
 
@@ -266,14 +256,13 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     },
 
     start(): void {
-      expiry.start();
       repairs.start();
       lateChecks.start();
     },
 
     async stop(graceMs: number): Promise<void> {
       // First, so that a restore without sent data doesn't start sending while others end.
-      await Promise.all([jobs.stop(graceMs), preflights.stop(), expiry.stop(), lateChecks.stop()]);
+      await Promise.all([jobs.stop(graceMs), preflights.stop(), lateChecks.stop()]);
       await repairs.stop();
     },
   };

@@ -7,7 +7,7 @@ import { askConsul, readKey, writeKey } from "#testing/consul-http.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { quickRestores, restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { startRuntime, type TestRuntime } from "#testing/runtime.ts";
+import { administrator, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { approvalValidMs } from "./contract.ts";
 
@@ -94,6 +94,7 @@ describe("a clock that was set back", () => {
       id: clusterId,
       restoreApproval: "second-person",
     });
+    await snapkeep.storeUsers(administrator);
     const { id } = await snapkeep.execute("restores.request", await fixture.input({ clusterId }));
     aheadMs = -2 * approvalValidMs;
     expect(await refusal(snapkeep.execute("restores.approve", { id }))).toMatch(/^conflict: /);

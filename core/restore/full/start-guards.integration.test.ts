@@ -176,7 +176,7 @@ it.each<[string, string | RegExp, () => unknown]>([
 
 it.each<[string, boolean, RestoreChange]>([
   ["has ended", true, {}],
-  ["waits for approval", false, { state: "waiting", approvalExpiresAt: at(hourMs) }],
+  ["waits for approval", false, { state: "waiting" }],
   ["is running", false, { state: "running" }],
   ["was interrupted", false, { state: "interrupted" }],
   ["is monitored", false, { phase: "watching", watchUntil: at(hourMs) }],

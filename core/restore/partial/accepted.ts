@@ -6,8 +6,7 @@ const formatWarnings = (warnings: readonly PlanWarning[]): string =>
   warnings.map(({ name, title }) => `"${name}" (${title})`).join("; ");
 
 /**
- * @param isApproved the request was checked when it was made, and its approver has seen all warnings. One that has waited
- * since before version 2.0 accepts none.
+ * @param isApproved the request was checked when it was made, and its approver has seen all warnings.
  * @returns a sentence about the warnings that weren't accepted. Empty if there are none.
  * @throws AppError `conflict` if one of them isn't routine, or if the caller is strict.
  */

@@ -21,16 +21,13 @@ const input = { id: "v-1", reason: "a test of approvals" };
 const needsApproval = "someone else must approve";
 
 let fixture: ApprovalFixture;
-prepareApprovalFixture((opened) => {
-  fixture = opened;
-});
+prepareApprovalFixture(
+  (opened) => {
+    fixture = opened;
+  },
+  { perform: (_name, caller, _input, { cause }, claim) => run("recoveries.apply", caller, cause, claim) },
+);
 
-const approvals = () =>
-  fixture.createApprovals({
-    listUsers: async () => [],
-    getRequiredPermission: () => "restore.run",
-    perform: (_name, caller, _input, { cause }, claim) => run("recoveries.apply", caller, cause, claim),
-  });
 function run(
   name: "recoveries.apply" | "recoveries.request",
   caller: Caller,
@@ -39,7 +36,6 @@ function run(
 ): Promise<unknown> {
   const operation = createPartialRestoreOperations({
     ...fixture.services,
-    approvals: approvals(),
     findLoss: () => expect.unreachable(),
   })[name];
   return fixture.act(
@@ -138,8 +134,8 @@ describe("a partial restore without approval", () => {
 
 describe("a partial restore that needs approval", () => {
   it.each<[string, RequestContext["cause"], string | null]>([
-    ["is applied with the approval of its plan", { kind: "approval", state: input.id }, null],
-    ["isn't applied with the approval of another plan", { kind: "approval", state: "v-2" }, needsApproval],
+    ["is applied with the approval of its plan", { kind: "approval", basis: input.id }, null],
+    ["isn't applied with the approval of another plan", { kind: "approval", basis: "v-2" }, needsApproval],
     ["isn't applied with another cause", { kind: "slot", scheduleId: input.id, due: at(0) }, needsApproval],
   ])("%s", async (_, cause, refused) => {
     await plan(writes(100));
@@ -183,7 +179,7 @@ describe("a partial restore that needs approval", () => {
     await run("recoveries.request", ada);
     await meanwhile();
     const { id } = await fixture.prisma.approval.findFirstOrThrow();
-    await expectOutcome(approvals().approveAndExecute(id, { caller: bob, request }), refused);
+    await expectOutcome(fixture.services.approvals.approveAndExecute(id, { caller: bob, request }), refused);
   });
 
   it("tells the approver about ACL records and warnings", async () => {

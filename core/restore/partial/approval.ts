@@ -2,7 +2,6 @@ import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { shareWithoutApproval } from "./contract.ts";
 import { assertPlanReadable, parseSelections, parseStoredPlanFacts, type StoredPlanFacts } from "./rows.ts";
@@ -17,10 +16,9 @@ export function createApprovalCheck(deps: {
   store: PartialRestoreStore;
   clusters: ClusterService;
   snapshots: SnapshotService;
-  audit: AuditService;
   clock: Clock;
 }) {
-  const { store, clusters, snapshots, audit, clock } = deps;
+  const { store, clusters, snapshots, clock } = deps;
 
   /** The number of keys in the datacenter's latest snapshot. */
   async function readLatestKeyCount(clusterId: string, datacenter: string): Promise<number | null> {
@@ -52,7 +50,7 @@ export function createApprovalCheck(deps: {
     if (keys.written === 0) return null;
     const since = new Date(clock.nowMs() - dayMs);
     const applied = await store.listAppliedByUser({ clusterId, datacenter, userId, since });
-    const findApproval = await audit.approvals.loadForPartialRestores(applied.map(({ id }) => id));
+    const findApproval = await store.loadApprovals(applied.map(({ id }) => id));
     const unapprovedRestores = applied.filter(({ id }) => findApproval(id) === null);
     for (const other of unapprovedRestores) assertPlanReadable(other);
     const earlierKeyCount = unapprovedRestores

@@ -159,8 +159,12 @@ const missing = z.object({
   todos: z.array(z.string()),
 });
 export type UnrestoredItems = z.infer<typeof missing>;
-/** The user and the reason are null if the audit log no longer has the entry. */
-const planEvent = z.object({ byName: z.string().nullable(), at: z.string(), reason: z.string().nullable() });
+/** The user and the reason are null if an earlier version has kept no record of them. */
+export const planEvent = z.object({
+  byName: z.string().nullable(),
+  at: z.string(),
+  reason: z.string().nullable(),
+});
 export type PartialRestoreEvent = z.infer<typeof planEvent>;
 const requestState = z.enum(["waiting", "approved", "declined", "expired"]);
 const approvalRequest = z.object({
@@ -168,7 +172,7 @@ const approvalRequest = z.object({
   /** For POST /approvals/{id}/agree and /decline. null once the request was decided or removed. */
   id: z.string().nullable(),
   byName: z.string(),
-  /** null if the audit log no longer has the request. */
+  /** null if an earlier version has kept no record of it. */
   at: z.string().nullable(),
   reason: z.string(),
   /** The names of the warnings that the requester accepted. null once the request was decided or removed. */

@@ -15,7 +15,7 @@ export { compareStoredRecords, type LinkNames } from "./records/compare-stored.t
 export { hasSameName } from "./records/find-same.ts";
 export { requestPlanApproval } from "./request-approval.ts";
 export { readApprovalRequests } from "./requests.ts";
-export { parseSelections, parseStoredPlanFacts } from "./rows.ts";
+export { computeValuesExpiryMs, parseSelections, parseStoredPlanFacts } from "./rows.ts";
 export {
   keyToLatin1,
   latin1ToKey,

@@ -22,7 +22,7 @@ import {
   undoInput,
 } from "./contract.ts";
 import { requestPlanApproval } from "./request-approval.ts";
-import { type PlanRequest, type PlanRequestDeps, readApprovalRequests } from "./requests.ts";
+import { type PlanRequest, type PlanRequestReader, readApprovalRequests } from "./requests.ts";
 import { assertLossNotMarkedIntended, type FindLoss, readSelectedLosses } from "./selection/loss-records.ts";
 import { toPlanChoice } from "./selection/selection.ts";
 import { formatPartialRestoreLabel } from "./selection/selection-names.ts";
@@ -36,8 +36,7 @@ export function createPartialRestoreOperations(deps: {
   partialRestores: PartialRestoreService;
   clusters: ClusterService;
   snapshots: SnapshotService;
-  approvals: Pick<ApprovalService, "requestApprovalIfRequired" | "listPlanRequests">;
-  audit: PlanRequestDeps["audit"];
+  approvals: Pick<ApprovalService, "requestApprovalIfRequired"> & PlanRequestReader;
   findLoss: FindLoss;
 }) {
   const { partialRestores, clusters, snapshots, approvals } = deps;
@@ -79,7 +78,7 @@ export function createPartialRestoreOperations(deps: {
       target: () => allPartialRestores,
       run: async (context, input) => {
         const page = await partialRestores.listPage(input, context.reach);
-        const findRequest = await readApprovalRequests(deps, page.rows, context.caller);
+        const findRequest = await readApprovalRequests(approvals, page.rows, context.caller);
         const rows: PartialRestoreRow[] = [];
         for (const row of page.rows) {
           const request = findRequest(row);
@@ -99,7 +98,7 @@ export function createPartialRestoreOperations(deps: {
       auditAction: "recovery.get",
       run: async (context, { id }) => {
         const plan = await partialRestores.get(id, context.reach);
-        const request = (await readApprovalRequests(deps, [plan], context.caller))(plan);
+        const request = (await readApprovalRequests(approvals, [plan], context.caller))(plan);
         const whyText =
           request?.state === "waiting"
             ? await partialRestores.explainRequest(await partialRestores.loadRecord(id), request)
@@ -186,7 +185,7 @@ export function createPartialRestoreOperations(deps: {
           partialRestores.readCreatedAcls(plan.id),
         );
         const { cause } = context.request;
-        const isApproved = cause?.kind === "approval" && cause.state === input.id;
+        const isApproved = cause?.kind === "approval" && cause.basis === input.id;
         const by = { ...toStartedBy(context), isApproved };
         return startJobAfterCommit(context, await partialRestores.prepareApply(input, by, context.tx));
       },

@@ -3,7 +3,7 @@ import type { OperationRunContext } from "#core/engine/db/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { formatUtcTimeOfDay, toUtcDayKey } from "#core/kernel/text/time-text.ts";
-import type { ApprovalService } from "#core/platform/approvals/index.ts";
+import { type ApprovalService, requestedOperations } from "#core/platform/approvals/index.ts";
 import { checkWarningsAccepted } from "./accepted.ts";
 import {
   countWrites,
@@ -45,11 +45,14 @@ export async function requestPlanApproval(
     throw createConflictError("This plan can no longer be applied. Create a new one.");
   checkWarningsAccepted(plan.warnings, input);
   return approvals.requestApprovalIfRequired(context, {
-    operation: "recoveries.apply",
+    operation: requestedOperations.plan,
     input,
     clusterId,
     datacenter,
     text: plan.approvalText === null ? null : describeRequestedPlan(plan),
-    state: input.id,
+    basis: input.id,
+    reason: input.reason,
+    revertedFolder: findRevertedFolder(plan.selections),
+    expiresAt: new Date(plan.valuesKeptUntil),
   });
 }

@@ -6,9 +6,8 @@ import type { Caller, RequestContext } from "#core/kernel/operations/operation.t
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { ApprovalList } from "#core/platform/approvals/contract.ts";
-import { createApprovalOperations, createApprovalStore } from "#core/platform/approvals/index.ts";
+import { createApprovalOperations } from "#core/platform/approvals/index.ts";
 import { createExecute, prependStep } from "#core/runtime/execution/execute.ts";
-import { createOpenApprovalLister } from "#core/runtime/services/open-approvals.ts";
 import {
   type ApprovalFixture,
   at,
@@ -34,9 +33,15 @@ let fixture: ApprovalFixture;
 let planCount = 0;
 let requestCount = 0;
 let id: string;
-prepareApprovalFixture((opened) => {
-  fixture = opened;
-});
+prepareApprovalFixture(
+  (opened) => {
+    fixture = opened;
+  },
+  {
+    perform: (_name, caller, input, context, claim): Promise<unknown> =>
+      run("recoveries.apply", caller, input, context, claim),
+  },
+);
 
 /** The audit log outlives a test, so each plan has its own ID. */
 async function addPlan(more: Parameters<typeof partialRestoreRow>[1]): Promise<string> {
@@ -52,23 +57,10 @@ beforeEach(async () => {
   });
 });
 
-function createServices() {
-  const approvals = fixture.createApprovals({
-    listUsers: async () => [],
-    getRequiredPermission: () => "restore.run",
-    perform: (_name, caller, input, context, claim): Promise<unknown> =>
-      run("recoveries.apply", caller, input, context, claim),
-  });
-  const operations = {
-    ...createApprovalOperations({ approvals, audit: fixture.services.audit }),
-    ...createPartialRestoreOperations({
-      ...fixture.services,
-      approvals,
-      findLoss: () => expect.unreachable(),
-    }),
-  };
-  return { approvals, operations };
-}
+const createOperations = () => ({
+  ...createApprovalOperations(fixture.services),
+  ...createPartialRestoreOperations({ ...fixture.services, findLoss: () => expect.unreachable() }),
+});
 type Operations = ReturnType<typeof createApprovalOperations> &
   ReturnType<typeof createPartialRestoreOperations>;
 
@@ -87,7 +79,7 @@ function run<Name extends keyof Operations>(
     logFailure: toAppError,
     later: () => undefined,
   });
-  const operations: Operations = createServices().operations;
+  const operations: Operations = createOperations();
   return execute(
     prependStep({ ...operations[name], name }, claim),
     caller,
@@ -149,14 +141,10 @@ describe("the reason and the accepted warnings of a request", () => {
 
   it("are shown without an ACL token that is stored with them", async () => {
     const input = { id, reason, accepted: ["sessions"], token: "secret-acl-token" };
-    const change = { ...dc1, operation: "recoveries.apply", input, text: "restore", state: id };
-    const { approvals } = createServices();
+    const change = { ...dc1, operation: "recoveries.apply", input, text: "restore", basis: id, reason };
+    const { approvals } = fixture.services;
     await fixture.act(ada, (context) => approvals.requestApprovalIfRequired(context, change));
-    for (const text of [
-      await readEverything(ada),
-      await readEverything(bob),
-      JSON.stringify(await approvals.listPlanRequests([id])),
-    ]) {
+    for (const text of [await readEverything(ada), await readEverything(bob)]) {
       expect(text).toContain(reason);
       expect(text).not.toContain("secret-acl-token");
     }
@@ -171,13 +159,8 @@ describe("the reason and the accepted warnings of a request", () => {
 
 describe("a request", () => {
   const countAlerting = async (nowMs: number) => {
-    const deps = {
-      store: createApprovalStore(fixture.db),
-      findPlan: fixture.services.partialRestores.findRequestedPlan,
-    };
-    return (
-      await createOpenApprovalLister({ ...deps, clock: { nowMs: () => at(nowMs).getTime() } }).list(at(0))
-    ).length;
+    fixture.setTime(nowMs);
+    return (await fixture.services.approvals.listOpenChanges()).length;
   };
 
   const viewerOfSource = {
@@ -235,6 +218,7 @@ describe("a request", () => {
       /^forbidden/,
     );
     fixture.setTime(8 * dayMs);
+    await fixture.services.approvals.endUnusableRequests();
     expect((await readPlan()).request).toMatchObject({ state: "expired", decision: null });
   });
 
@@ -242,19 +226,34 @@ describe("a request", () => {
     ["its user", ada],
     ["the creator of its API token", tokenOf("ada")],
   ])("is gone when %s withdraws it", async (_, requester) => {
-    const token = {
-      id: "t-1",
-      name: "script",
-      prefix: "",
-      hash: "",
-      grantsJson: "[]",
-      makerId: "ada",
-      makerName: "ada",
-      createdAt: at(0),
-    };
-    await fixture.prisma.apiToken.upsert({ where: { id: token.id }, create: token, update: {} });
     await run("approvals.decline", ada, { id: await requestApproval(requester) });
     expect((await readPlan()).request).toBeNull();
+  });
+
+  it.each<[string, Caller, string, string, string]>([
+    ["is replaced by its caller's next one for that folder", tokenOf("ada"), "shop/", "dc1", "outdated"],
+    ["stays beside one for another folder", tokenOf("ada"), "shop/db/", "dc1", "waiting"],
+    ["stays beside one for another datacenter", tokenOf("ada"), "shop/", "dc3", "waiting"],
+    ["stays beside one of its token's creator", ada, "shop/", "dc1", "waiting"],
+    [
+      "stays beside one of another token",
+      { ...tokenOf("ada"), tokenId: "t-2" } as Caller,
+      "shop/",
+      "dc1",
+      "waiting",
+    ],
+  ])("for a revert %s", async (_, caller, folder, datacenter, state) => {
+    const addRevert = (folder: string, datacenter: string) =>
+      addPlan({ ...writes(50), datacenter, selectionJson: JSON.stringify([{ folder }]) });
+    id = await addRevert("shop/", "dc1");
+    const requestIds = [await requestApproval(tokenOf("ada"))];
+    id = await addRevert(folder, datacenter);
+    requestIds.push(await requestApproval(caller));
+    const records = await fixture.prisma.approval.findMany();
+    expect(requestIds.map((id) => records.find((record) => record.id === id)?.state)).toEqual([
+      state,
+      "waiting",
+    ]);
   });
 
   it("no longer waits once another request has applied its plan", async () => {
@@ -297,7 +296,7 @@ describe("an approved restore", () => {
     expect(await readPlan()).toMatchObject({ byName: "bob", requestedBy: "ada", reason, undos });
   });
 
-  it("only has the time of an undo whose audit entry is gone", async () => {
+  it("only has the time of an undo that an earlier version has kept no record of", async () => {
     await fixture.prisma.recovery.update({ where: { id }, data: { state: "undone", undoneAt: at(1) } });
     expect((await readPlan()).undos).toEqual([{ byName: null, at: at(1).toISOString(), reason: null }]);
   });

@@ -2,14 +2,14 @@ import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { OriginDeps } from "#core/inspect/origin/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
-import { AppError, createNotFoundError, nullIfNotFound } from "#core/kernel/errors.ts";
+import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { pickScope } from "#core/kernel/operations/scope.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
-import type { RequestedPlan } from "#core/platform/approvals/index.ts";
+import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
@@ -43,7 +43,6 @@ import { readCreatedAcls, readPlanItemsPage } from "./plan-files/items.ts";
 import { createPlanCleanup } from "./plan-files/plan-cleanup.ts";
 import {
   assertPlanReadable,
-  computeValuesExpiryMs,
   parseStoredPlanFacts,
   type StoredPlanFacts,
   toFactsJson,
@@ -52,7 +51,6 @@ import {
 } from "./rows.ts";
 import { buildAddFoldersRequest, type ResolvePlanChoice } from "./selection/add-folders.ts";
 import type { PlanChoice } from "./selection/selection.ts";
-import { readPlanSourceScope } from "./source-scope.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 import { listUndos } from "./undos.ts";
 import { createPlanValues } from "./values/service.ts";
@@ -63,6 +61,7 @@ export type PartialRestoreServiceDeps = OriginDeps & {
   store: PartialRestoreStore;
   clusters: ClusterService;
   audit: AuditService;
+  approvals: Pick<ApprovalService, "addKind">;
   clock: Clock;
   log: Logger;
   box: SecretBox;
@@ -96,6 +95,14 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       : null,
   );
 
+  deps.approvals.addKind("plan", {
+    async explainOutdated({ basis: planId }) {
+      const plan = await store.find(planId);
+      if (plan?.state !== "planned") return "The plan was applied without it.";
+      return (await guard.findChangeSincePlan(plan)) ?? guard.findRevertSincePlan(plan);
+    },
+  });
+
   async function loadRecord(id: string, tx?: Tx): Promise<PartialRestoreRecord> {
     const stored = await store.find(id, tx);
     if (stored === null) throw createNotFoundError("recovery");
@@ -104,24 +111,6 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
 
   const toCurrentView = (stored: PartialRestoreRecord, reach: Reach = null): PartialRestore =>
     toPartialRestore(stored, jobs.get(stored.id)?.progress ?? null, clock.nowMs(), reach);
-
-  /** Adds the users whom only the audit log names. */
-  async function loadRequesterAndUndoAdder(rows: readonly PartialRestoreRecord[]) {
-    const { approvals } = deps.audit;
-    const appliedRows = rows.filter(({ appliedAt }) => appliedAt !== null);
-    const findApproval = await approvals.loadForPartialRestores(appliedRows.map(({ id }) => id));
-    const findUndos = await approvals.readUndos(
-      rows.filter(({ undoneAt }) => undoneAt !== null).map(({ id }) => id),
-    );
-    return (partialRestore: PartialRestore): PartialRestore => ({
-      ...partialRestore,
-      requestedBy: findApproval(partialRestore.id)?.requestedBy,
-      undos: listUndos(
-        partialRestore.undoneAt === null ? null : new Date(partialRestore.undoneAt),
-        findUndos(partialRestore.id),
-      ),
-    });
-  }
 
   /** Changes the row's state if it currently has one of the given states and nothing else writes to the datacenter. */
   async function claimForWriting(
@@ -154,10 +143,11 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         reach,
       );
       const { rows, nextCursor } = toTimePage(storedRows, limit, ({ plannedAt }) => plannedAt);
-      const withUsers = await loadRequesterAndUndoAdder(rows);
+      const findApproval = await store.loadApprovals(rows.map(({ id }) => id));
       return {
         rows: rows.map((stored) => ({
-          ...withUsers(toCurrentView(stored, reach)),
+          ...toCurrentView(stored, reach),
+          requestedBy: findApproval(stored.id)?.byName,
           changes: parseStoredPlanFacts(stored).changes,
         })),
         nextCursor,
@@ -167,32 +157,20 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     async get(id: string, reach: Reach = null): Promise<PartialRestoreWithApproval> {
       const stored = await loadRecord(id);
       const isPlanned = stored.state === "planned";
-      const partialRestore = toCurrentView(stored, reach);
-      const withUsers = await loadRequesterAndUndoAdder([stored]);
       return {
-        ...withUsers(partialRestore),
+        ...toCurrentView(stored, reach),
+        requestedBy: (await store.loadApprovals([id]))(id)?.byName,
         approvalText: isPlanned ? await approval.explainApprovalNeed(stored) : null,
       };
     },
     listItems: (input: z.output<typeof partialRestoreItemsInput>): Promise<PartialRestoreItemsPage> =>
       readPlanItemsPage(files, input),
     loadRecord,
+    loadApprovals: store.loadApprovals,
     explainApprovalNeed: approval.explainApprovalNeed,
     explainRequest: approval.explainRequest,
     countWritesInFolder: (plan: PartialRestoreRecord, folder: string) =>
       countWritesInFolder(files, plan, folder),
-    /** @returns null if the plan is gone or was used. */
-    async findRequestedPlan(id: string): Promise<RequestedPlan | null> {
-      const plan = await store.find(id);
-      if (plan?.state !== "planned") return null;
-      return {
-        scopes: [pickScope(plan), await readPlanSourceScope(snapshots, plan)],
-        expiresAt: new Date(computeValuesExpiryMs(plan)),
-        outdatedText:
-          (await guard.findChangeSincePlan(plan).catch(nullIfNotFound)) ??
-          (await guard.findRevertSincePlan(plan)),
-      };
-    },
     values: createPlanValues({ snapshots, clusters, health, fingerprintKey, clock, db, files, guard }),
     buildAddFoldersRequest: async (id: string, choose: ResolvePlanChoice) =>
       buildAddFoldersRequest(files, await loadRecord(id), choose),
@@ -282,9 +260,11 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
 
     /** @throws AppError `conflict` if there is nothing to undo or another partial restore is writing there. */
     async prepareUndo(input: z.output<typeof undoInput>, by: StartedBy, tx: Tx): Promise<PreparedJob> {
-      const { id, token } = input;
+      const { id, reason, token } = input;
       const undoneAt = new Date(clock.nowMs());
-      const to = { state: "undoing" as const, correlationId: by.correlationId, undoneAt };
+      const undo = { byName: by.name, at: undoneAt.toISOString(), reason };
+      const undosJson = JSON.stringify([...listUndos(await loadRecord(id, tx)), undo]);
+      const to = { state: "undoing" as const, correlationId: by.correlationId, undoneAt, undosJson };
       const row = await claimForWriting(id, undoableStates, to, tx);
       return { id, start: (subject) => jobs.undo({ row, token, subject }) };
     },

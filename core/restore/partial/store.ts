@@ -3,6 +3,7 @@ import type { Database, Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
+import { createApprovalStore } from "#core/platform/approvals/index.ts";
 import type { PartialRestoreState } from "./contract.ts";
 
 export type PartialRestoreRecord = Row;
@@ -12,6 +13,7 @@ type PageQuery = { snapshotId?: string | undefined; before: TimeCursor | null; l
 
 export function createPartialRestoreStore(db: Database) {
   const { prisma } = db;
+  const approvalStore = createApprovalStore(db);
 
   const listRows = (query: PageQuery, reach: Reach) =>
     prisma.recovery.findMany({
@@ -26,19 +28,15 @@ export function createPartialRestoreStore(db: Database) {
       take: query.limit + 1,
     });
 
-  /** Keeps those that were applied or requested. Only the audit log still has a request that has ended. */
+  /** Keeps those that were applied or requested. */
   async function dropUnusedPlans(rows: readonly Row[]): Promise<Row[]> {
     const unappliedIds = rows.filter(({ appliedAt }) => appliedAt === null).map(({ id }) => id);
-    const requests = await prisma.auditEntry.findMany({
-      where: { targetId: { in: unappliedIds }, action: "recovery.apply.request", outcome: "ok" },
-      select: { targetId: true },
-    });
-    return rows.filter(
-      ({ id, appliedAt }) => appliedAt !== null || requests.some(({ targetId }) => targetId === id),
-    );
+    const findRequest = await approvalStore.loadRequests(unappliedIds);
+    return rows.filter(({ id, appliedAt }) => appliedAt !== null || findRequest(id) !== null);
   }
 
   return {
+    loadApprovals: approvalStore.loadApprovals,
     create: (row: Prisma.RecoveryUncheckedCreateInput, tx: Tx = prisma) => tx.recovery.create({ data: row }),
     find: (id: string, tx: Tx = prisma) => tx.recovery.findUnique({ where: { id } }),
     findAll: (ids: string[]) => prisma.recovery.findMany({ where: { id: { in: ids } } }),

@@ -90,7 +90,7 @@ it("refuses a field that belongs to another kind, which parsing would drop", asy
 });
 
 it("runs a waiting request whose input has a field that is gone", async () => {
-  const request = { ...testRequest("route"), cause: { kind: "approval", state: "silence" } as const };
+  const request = { ...testRequest("route"), cause: { kind: "approval", basis: "silence" } as const };
   const input = { clusterId, minutes: 5, reason: "maintenance", formerField: 1 };
   expect(await refusal(runtime.execute("silences.create", administrator, input, request))).toBe("ok");
 });

@@ -12,7 +12,6 @@ import type { RuntimeOptions } from "../base.ts";
 import { checkDatabaseWasOnlyMoved } from "../database/moved-database.ts";
 import type { ChangeTopic } from "../events.ts";
 import type { ExecuteByName } from "../operations.ts";
-import { createOpenApprovalLister } from "../services/open-approvals.ts";
 import type { Services } from "../services.ts";
 
 const createSystemCaller = (name: string): Caller => ({ kind: "system", name });
@@ -38,7 +37,6 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
   const { ownership, listRestoringDatacenters, retention, schedules, snapshots, summarizer } = services;
   const {
     alertStore,
-    approvalStore,
     copyStore,
     drillStore,
     foundStore,
@@ -158,11 +156,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
       supervisor: services.supervisor,
       isChecked: services.isChecked,
       unreadableValues: services.unreadableValues,
-      approvalStore: createOpenApprovalLister({
-        store: approvalStore,
-        findPlan: services.partialRestores.findRequestedPlan,
-        clock,
-      }),
+      approvals: services.approvals,
       backups: backups.listBackupStates,
       databaseUses: backups.listDatabaseUses,
       proxyFault: services.proxy.readProblem,

@@ -49,6 +49,7 @@ export function createWorkers(deps: Deps) {
       deps.openIntents,
       deps.chainWatch,
       deps.snapshots,
+      deps.approvals,
       deps.partialRestores,
       deps.folders,
       { start: restores.start, stop: () => restoresEnded },

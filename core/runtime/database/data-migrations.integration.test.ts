@@ -5,6 +5,7 @@ import { createLossStore } from "#core/inspect/changes/index.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
 import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { createSavedDatacenters } from "#core/platform/clusters/index.ts";
+import { settingsWith } from "#testing/data/protection-settings.ts";
 import {
   ago,
   type DeletionFixture,
@@ -23,6 +24,7 @@ const migrate = ({ db, clock }: DeletionFixture) =>
     box,
     clock,
     store: createLossStore(db),
+    readSettings: async () => settingsWith({}),
     clusters: { list: async () => [] },
     contents: { openWithoutCreating: async () => null },
   });

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { createSnapshotStore } from "#core/backup/snapshots/index.ts";
-import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { readSetting, writeSetting } from "#core/engine/db/index.ts";
 import { recallRecordsOfEndedLosses, upgradeLosses } from "#core/inspect/changes/index.ts";
-import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { recordEarlierProofs } from "#core/monitoring/evidence/index.ts";
 import { copyFactsFromAuditLog } from "./audit-facts-store.ts";
+import { convertOldRequests, type OldRequestDeps } from "./old-requests.ts";
 import { convertOldShapes } from "./old-shapes.ts";
 
-type Deps = Parameters<typeof recallRecordsOfEndedLosses>[0] & { db: Database; box: SecretBox };
+type Deps = Parameters<typeof recallRecordsOfEndedLosses>[0] & OldRequestDeps;
 
 export const dataMigrationsSettingKey = "migrations.data";
 const storedNames = defineStoredJson("the finished migrations of stored data", z.array(z.string()));
@@ -21,6 +21,7 @@ const steps: Record<string, (deps: Deps) => Promise<unknown>> = {
   "no pins without an archive": ({ db }) => createSnapshotStore(db).unpinWithoutArchive(),
   "records of ended losses": recallRecordsOfEndedLosses,
   "facts from the audit log": copyFactsFromAuditLog,
+  "requests in rows": convertOldRequests,
 };
 
 /** Runs the migrations that SQL can't express, each once, so that reads only know today's shapes. */

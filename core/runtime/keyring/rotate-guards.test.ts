@@ -32,7 +32,9 @@ async function install(keyOfSecret = oldKey) {
   const sealedInput = createSecretBox(keyOfSecret).encrypt("{}", encryptedColumns.Approval.sealedInput("a"));
   const request = {
     operation: "clusters.update",
-    inputJson: "null",
+    state: "waiting" as const,
+    basis: "",
+    expiresAt: new Date(),
     clusterId: "c",
     text: "",
     byName: "ada",

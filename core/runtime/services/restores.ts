@@ -1,4 +1,5 @@
 import path from "node:path";
+import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { createDrillService } from "#core/restore/drills/index.ts";
 import { createFolderService } from "#core/restore/folders/index.ts";
 import {
@@ -13,9 +14,11 @@ import type { SnapshotServices } from "./snapshots.ts";
 import { createFolderStore, getPlansFolder } from "./stores.ts";
 
 /** Restores, partial restores and drills. */
-export function wireRestores(deps: SnapshotServices & InspectionServices & NotificationServices) {
+export function wireRestores(
+  deps: SnapshotServices & InspectionServices & NotificationServices & { approvals: ApprovalService },
+) {
   const { audit, box, clock, dataFolder, db, env, events, log, runner } = deps;
-  const { announceRestore, clusters, comparisons, contents, findToRestore } = deps;
+  const { announceRestore, approvals, clusters, comparisons, contents, findToRestore } = deps;
   const { fingerprintKey, health, snapshots } = deps;
   const { drillStore, lossStore, partialRestoreStore, restoreStore } = deps;
   const preflights = createPreflightService({
@@ -52,6 +55,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     health,
     contents,
     announceRestore,
+    approvals,
     audit,
     box,
     clock,
@@ -68,6 +72,7 @@ export function wireRestores(deps: SnapshotServices & InspectionServices & Notif
     settleMs: env.SNAPKEEP_RESTORE_SETTLE_MS,
   });
   const partialRestores = createPartialRestoreService({
+    approvals,
     snapshots,
     contents,
     health,

@@ -7,7 +7,6 @@ import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { createChangeStore, createLossStore } from "#core/inspect/changes/index.ts";
 import { createAlertStore } from "#core/monitoring/alerts/index.ts";
 import { createOutageStore } from "#core/monitoring/datacenters/index.ts";
-import { createApprovalStore } from "#core/platform/approvals/index.ts";
 import { createDrillStore } from "#core/restore/drills/index.ts";
 import { createRestoreStore } from "#core/restore/full/index.ts";
 import { createPartialRestoreStore } from "#core/restore/partial/index.ts";
@@ -15,7 +14,6 @@ import { createPartialRestoreStore } from "#core/restore/partial/index.ts";
 /** The database queries that several groups of services use. */
 export function createStores(db: Database) {
   return {
-    approvalStore: createApprovalStore(db),
     changeStore: createChangeStore(db),
     copyStore: createCopyStore(db),
     drillStore: createDrillStore(db),

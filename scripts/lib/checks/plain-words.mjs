@@ -155,8 +155,8 @@ export function findOldNames(file, source) {
 /** Tests contain old texts, but their comments are checked, too. */
 const isTest = (file) => /\.(?:test|spec)\.\w+$/.test(file);
 const hasCheckedNames = (file) => /^(?:app|core|server|scripts)\b/.test(file) && !isTest(file);
-/** Has the released wording of texts whose hash is stored. */
-const releasedTexts = path.join("core", "monitoring", "protection", "request-state.ts");
+/** Has the released wording of texts that it converts. */
+const releasedTexts = path.join("core", "runtime", "database", "old-requests.ts");
 const isRead = (file) =>
   /\.(?:tsx?|mjs)$/.test(file) &&
   !file.includes(path.join("db", "generated")) &&

@@ -141,6 +141,7 @@ describe("copies with their own retention rules", () => {
       dataFolder: snapkeep.dataFolder,
       env: { SNAPKEEP_RESTORE_APPROVAL: "second-person" },
     });
+    await snapkeep.storeUsers(administrator);
     const fewer = { id, name: "second", rules: { daily: 3, leastDays: 0 } };
     const asked = await save(fewer);
     expect(asked.waiting).toBe(true);

@@ -49,7 +49,7 @@ export function describeMarkForApproval(loss: StoredLoss, marked: StoredLoss): C
   const where = folders.length === 0 ? "" : ` in ${formatShortList(folders)}`;
   return {
     text: `mark the loss of ${describeMissingRecords(marked)}${where} as intended`,
-    state: isLargeLoss(marked)
+    basis: isLargeLoss(marked)
       ? types.join(" ")
       : `${loss.formerId ?? loss.id} ${sumPartCounts(marked.parts)}`,
   };

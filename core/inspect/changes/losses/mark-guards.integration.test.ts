@@ -52,15 +52,8 @@ it.each<[string, string | null, LossChange, "none" | "second-person"]>([
 ])("a loss that %s is marked as intended by %s", async (_, markedBy, change, restoreApproval) => {
   await fixture.changeCluster({ restoreApproval });
   await addLoss(change);
-  const bob = { id: "bob", grants: [...user("bob").grants], disabledAt: null, mustChangePassword: false };
-  const approvals = fixture.createApprovals({
-    listUsers: async () => [bob],
-    getRequiredPermission: () => "schedule.manage",
-    perform: async () => null,
-  });
   const operations = createMarkOperations({
     ...fixture.services,
-    approvals,
     contents: { openForSinglePass: async () => null },
     store: createLossStore(fixture.db),
   });

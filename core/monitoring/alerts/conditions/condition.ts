@@ -8,7 +8,7 @@ import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { Supervisor } from "#core/kernel/workers/supervisor.ts";
 import type { Severity } from "#core/monitoring/channels/names.ts";
-import type { ApprovalStore } from "#core/platform/approvals/index.ts";
+import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { DrillStore } from "#core/restore/drills/index.ts";
@@ -56,7 +56,7 @@ export type ConditionContext = SystemStatus & {
     };
     copyStore: { listDestinations: () => Promise<readonly DestinationRecord[]> };
     listingTimes: Pick<ReturnType<typeof createListingTimes>, "hasSucceeded">;
-    approvalStore: Pick<ApprovalStore, "list">;
+    approvals: Pick<ApprovalService, "listOpenChanges">;
     audit: Pick<AuditService, "listChainBreaks"> & {
       feeds: Pick<AuditService["feeds"], "listFailures" | "has">;
     };

@@ -256,9 +256,9 @@ export const alertConditions = {
   approval: {
     label: "Waiting for approval",
     worst: "notice",
-    find: async ({ ask, nowMs }) => {
+    find: async ({ ask }) => {
       const names = new Map((await ask.clusters.list()).map(({ id, name }) => [id, name]));
-      const changes = await ask.approvalStore.list(new Date(nowMs - restoreDays * dayMs));
+      const changes = await ask.approvals.listOpenChanges();
       return [
         ...(await ask.restoreStore.listWaiting()).map(
           ({ id, clusterId, clusterName, datacenter, byName }): AlertFinding => {

@@ -19,7 +19,7 @@ const taskTexts: Record<WorkerName, string> = {
   drills: "start scheduled restore drills",
   "late restores": "find out whether Consul has applied a restore",
   "open repairs": "check whether restores still need a repair",
-  "restore requests": "close expired requests for a restore",
+  "restore requests": "close expired requests for approval",
   "audit feed": "send audit entries to your SIEM",
   safeguards: "record its safeguards for evidence reports",
   "audit chain": "verify and archive the audit log",

@@ -444,6 +444,7 @@ describe("a silence", () => {
       addresses: [consul.server.httpAddress],
       restoreApproval: "second-person" as const,
     };
+    await snapkeep.storeUsers(administrator);
     const prod = await snapkeep.execute("clusters.create", guarded);
     expect(await silence({ alerts: [(await openAlert())?.id] })).toMatchObject({ waiting: false });
     expect(await silence({ clusterId: null })).toMatchObject({ waiting: true });

@@ -64,7 +64,8 @@ async function holdForApproval(
     datacenter: input.datacenter,
     alsoIn: covered.length > 1 ? formatCountWithNoun(covered.length - 1, "more cluster") : null,
     text: `silence all alerts for ${formatDurationInUnits(input.minutes * minuteMs, 3)}${from}`,
-    state: "silence",
+    basis: "silence",
+    access: input.clusterId === null ? { permission: "alert.manage", scopes: [everywhere] } : undefined,
   });
 }
 

@@ -273,7 +273,7 @@ const restoreStateTexts: Record<RestoreEntry["state"], string> = {
 };
 
 export function buildRestoreRow(restore: RestoreEntry, nowMs: number): TimelineRow {
-  const { snapshotTakenAt, approvedByName } = restore;
+  const { snapshotTakenAt, approval } = restore;
   const time = snapshotTakenAt === null ? "" : formatUtcShort(snapshotTakenAt.getTime(), nowMs);
   const origin = parseRestoreOrigin(restore);
   // A user who can see this timeline can't always see the other datacenter.
@@ -289,7 +289,7 @@ export function buildRestoreRow(restore: RestoreEntry, nowMs: number): TimelineR
     ),
     detail: joinWithCommas(
       restoreStateTexts[restore.state],
-      approvedByName !== null && restore.state !== "declined" && `approved by ${approvedByName}`,
+      approval !== null && `approved by ${approval.endedByName}`,
       restore.reason,
     ),
   });
@@ -327,7 +327,7 @@ const listSelectionPhrases = (selections: readonly PlannedSelection[]): Phrase[]
 function buildPartialRestoreTitle(partialRestore: PartialRestoreEntry): Phrase {
   const { state } = partialRestore;
   const facts = parseStoredPlanFacts(partialRestore);
-  const byName = partialRestore.approval?.requestedBy ?? partialRestore.byName;
+  const byName = partialRestore.approval?.byName ?? partialRestore.byName;
   const undoText = undoStateTexts[state] ?? "";
   const sentence = describePlanWrites(facts, chooseAppliedTense(state, facts.counts));
   if (sentence !== null) {
@@ -362,7 +362,7 @@ export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): Tim
     title: buildPartialRestoreTitle(partialRestore),
     detail: joinWithCommas(
       partialRestoreStateTexts[partialRestore.state] ?? "",
-      partialRestore.approval !== null && `approved by ${partialRestore.approval.approvedBy}`,
+      partialRestore.approval !== null && `approved by ${partialRestore.approval.endedByName}`,
       partialRestore.reason,
     ),
   });

@@ -127,10 +127,7 @@ export function createUserOperations(deps: { access: AccessService }) {
 }
 
 /** Disables, enables and removes users. */
-export function createUserStateOperations(deps: {
-  access: AccessService;
-  declineRequests: (userId: string, reason: string, context: OperationRunContext) => Promise<void>;
-}) {
+export function createUserStateOperations(deps: { access: AccessService }) {
   const defineStateOperation = (act: "disable" | "enable" | "remove") =>
     defineOperation({
       input: userRef,
@@ -141,7 +138,6 @@ export function createUserStateOperations(deps: {
       run: async (context, { id }) => {
         const { before, after } = await deps.access.users[act](id, context.tx);
         context.changed(before, after);
-        if (act !== "enable") await deps.declineRequests(id, `${before.name} was ${act}d`, context);
         return { id };
       },
     });

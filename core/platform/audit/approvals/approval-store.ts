@@ -45,27 +45,6 @@ export function createApprovalEntryStore({ prisma }: Database) {
         where: { requestId, entry: { gt: entry, ...(outcomeEntry !== undefined && { lt: outcomeEntry }) } },
         ...oldestFirst,
       }),
-    /** Whether someone has begun to approve or decline this request. */
-    hasDecision: async (targetId: string): Promise<boolean> =>
-      (await prisma.auditEntry.count({
-        where: {
-          targetId,
-          action: { in: ["approval.agree", "approval.decline"] },
-          outcome: { in: ["intent", "ok"] },
-        },
-      })) > 0,
-    /** Who first declined or cancelled a restore. The outcome of a cancellation is only written after its row. */
-    findEnderName: async (
-      targetId: string,
-      action: "restore.decline" | "restore.cancel",
-    ): Promise<string | null> =>
-      (
-        await prisma.auditEntry.findFirst({
-          where: { targetId, action, outcome: { in: ["intent", "ok"] } },
-          orderBy: { entry: "asc" },
-          select: { actorName: true },
-        })
-      )?.actorName ?? null,
     listRequests: (correlationId: string) =>
       prisma.auditEntry.findMany({
         where: { correlationId, action: { endsWith: ".request" } },

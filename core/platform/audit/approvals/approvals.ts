@@ -2,7 +2,6 @@
 import type { Database } from "#core/engine/db/index.ts";
 import type { AuditApproval, AuditEntry } from "../contract.ts";
 import { type ApprovalEntryStore, createApprovalEntryStore, type LinkedEntry } from "./approval-store.ts";
-import { createPlanHistory } from "./plan-history-store.ts";
 
 type EntryIds = Pick<AuditEntry, "targetId" | "requestId" | "correlationId">;
 /** `correlationIds`: those of the request, the approval and the action. `targetId`: that of the action. */
@@ -13,7 +12,7 @@ const entriesAtOnce = 200;
 
 const isRestoreId = (id: string | null): id is string => /^[rv]-/.test(id ?? "");
 
-/** Finds out from the log who requested and who approved an action. */
+/** Finds out who requested and who approved the action of an entry. Only for the log's pages and evidence reports. */
 export function createApprovalReader(db: Database) {
   const store = createApprovalEntryStore(db);
 
@@ -35,10 +34,6 @@ export function createApprovalReader(db: Database) {
   }
 
   return {
-    ...createPlanHistory(db),
-    hasDecision: store.hasDecision,
-    findEnderName: store.findEnderName,
-
     async loadForEntries(entries: readonly EntryIds[]): Promise<ApprovalLookup> {
       const byCorrelation = new Map<string, ApprovedAction>();
       for (let from = 0; from < entries.length; from += entriesAtOnce) {
@@ -50,12 +45,6 @@ export function createApprovalReader(db: Database) {
           for (const id of action.correlationIds) byCorrelation.set(id, action);
       }
       return ({ correlationId }) => byCorrelation.get(correlationId) ?? null;
-    },
-
-    /** For one page of partial restores, whose rows only name the user who applied them. */
-    async loadForPartialRestores(ids: string[]): Promise<(id: string) => ApprovedAction | null> {
-      const actions = await findApprovedActions(ids, []);
-      return (id) => actions.find(({ targetId }) => targetId === id) ?? null;
     },
   };
 }

@@ -1,7 +1,7 @@
 import { findFolderToken } from "#core/kernel/operations/operation.ts";
-import type { AuditService } from "#core/platform/audit/index.ts";
 import {
   findRevertedFolder,
+  listUndos,
   type PartialRestoreRecord,
   type PartialRestoreService,
   parseSelections,
@@ -13,8 +13,7 @@ import type { LogRequest } from "./request.ts";
 
 export type RestoreRowDeps = {
   store: FolderStore;
-  partialRestores: Pick<PartialRestoreService, "countWritesInFolder">;
-  audit: AuditService;
+  partialRestores: Pick<PartialRestoreService, "countWritesInFolder" | "loadApprovals">;
 };
 
 const anonymous = { byName: null, reason: null };
@@ -51,8 +50,8 @@ async function readPartialRestoreRows(deps: RestoreRowDeps, request: LogRequest,
     const { written: keyCount } = await deps.partialRestores.countWritesInFolder(plan, folder);
     if (keyCount === 0) continue;
     const { folderToken, missing } = parseStoredPlanFacts(plan);
-    const approval = (await deps.audit.approvals.loadForPartialRestores([plan.id]))(plan.id);
-    const byName = approval?.requestedBy ?? plan.byName;
+    const approval = (await deps.partialRestores.loadApprovals([plan.id]))(plan.id);
+    const byName = approval?.byName ?? plan.byName;
     // Someone else can request approval for a token's plan.
     const isNamed = token === null || (folderToken?.id === token.tokenId && byName === caller.name);
     const revertedFolder = findRevertedFolder(parseSelections(plan));
@@ -74,10 +73,7 @@ async function readUndoRows(deps: RestoreRowDeps, request: LogRequest, period: L
   for (const plan of await deps.store.listPartialRestores(request.dc, "undoneAt", period)) {
     const { undone: keyCount } = await deps.partialRestores.countWritesInFolder(plan, request.folder);
     if (keyCount === 0) continue;
-    const undos =
-      findFolderToken(request.caller) === null
-        ? (await deps.audit.approvals.readUndos([plan.id]))(plan.id)
-        : [];
+    const undos = findFolderToken(request.caller) === null ? listUndos(plan) : [];
     const { byName, reason } = undos.at(-1) ?? anonymous;
     const at = plan.undoneAt?.toISOString() ?? "";
     rows.push({

@@ -68,7 +68,11 @@ export function createPostRestoreSteps(deps: RestoreRunDeps) {
     if (endedRow?.state === "succeeded")
       await deps
         .announceRestore({
-          ...toRestoreRow(endedRow, null, { isRolledBack: false, reach: null }),
+          ...toRestoreRow(endedRow, null, {
+            isRolledBack: false,
+            reach: null,
+            request: (await store.loadApprovals([row.id]))(row.id),
+          }),
           removed: summarizeRemovedRecords(endedRow),
         })
         .catch((error: unknown) =>

@@ -51,10 +51,8 @@ export async function buildPartialRestoreEnd(
   const names = hasWritten ? await readAuditNames(files, ended, isUndo) : [];
   // The outcome has to be recorded even if the plan's files are gone.
   const keyNames = hasWritten ? await readItemNamesText(files, { row, facts, isUndo }).catch(() => "") : "";
-  const findApproval = await audit.approvals.loadForPartialRestores(
-    hasSentData && facts.origin?.source ? [row.id] : [],
-  );
-  const requested = { ...row, byName: findApproval(row.id)?.requestedBy ?? row.byName };
+  const findApproval = await store.loadApprovals(hasSentData && facts.origin?.source ? [row.id] : []);
+  const requested = { ...row, byName: findApproval(row.id)?.byName ?? row.byName };
   const action = isUndo ? "recovery.undo.names" : "recovery.apply.names";
   const namesSubject = { ...subject, action, target: { ...subject.target, snapshotId: null } };
   const sentence =

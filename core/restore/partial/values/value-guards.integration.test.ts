@@ -76,7 +76,11 @@ function run(name: "get" | "value" | "reveal", item = plain) {
   const unused = () => expect.unreachable();
   const operations = createPartialRestoreOperations({
     ...services,
-    approvals: { requestApprovalIfRequired: unused, listPlanRequests: async () => [] },
+    approvals: {
+      requestApprovalIfRequired: unused,
+      loadRequests: async () => () => null,
+      readShownInput: () => ({}),
+    },
     findLoss: unused,
   });
   const execute = createExecute({

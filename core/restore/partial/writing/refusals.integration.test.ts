@@ -150,6 +150,7 @@ describe("a cluster", () => {
       const accepted = (await fixture.get(planId)).warnings.map(({ name }) => name);
       return execute("recoveries.request", { id: planId, reason: "a test", accepted });
     };
+    await fixture.snapkeep().storeUsers(administrator);
     const asked = await request(id);
     expect(asked.waiting).toBe(true);
     expect(await wordsOf(execute("approvals.agree", { id: asked.id }))).toMatch(
