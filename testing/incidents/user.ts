@@ -1,6 +1,8 @@
+import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
-import { nameIn } from "./records.ts";
+import type { PartialRestoreSelection } from "#core/restore/partial/contract.ts";
+import { accessorOf, nameIn, tokens } from "./records.ts";
 import { openDifferences, restoreEverything, restoreLoss } from "./restores.ts";
 import { dc1, type Scene } from "./scene.ts";
 import { pass, passToRun } from "./time.ts";
@@ -56,10 +58,17 @@ function snapshotOf(action: DatacenterAction | undefined): string | undefined {
   return action && "snapshotId" in action ? action.snapshotId : undefined;
 }
 
+const hasOnlyRevokedTokens = ({ model }: Scene, selections: PartialRestoreSelection[]): boolean =>
+  withoutTokens(selections, tokens.filter(model.isDeleted).map(accessorOf)).length === 0;
+
 function pressMainButton(scene: Scene, [main, ...others]: DatacenterAction[]): Promise<unknown> {
   const snapshotId = snapshotOf(main);
   const intended = others.find((action) => action.kind === "intended");
   if (main?.kind === "take") return scene.snapkeep.take();
+  if (main?.kind === "restorePart" && intended && hasOnlyRevokedTokens(scene, main.selections)) {
+    const mark = { id: intended.id, kinds: ["acl-token" as const], reason: "We revoked these." };
+    return scene.snapkeep.execute("losses.markIntended", mark);
+  }
   if (main?.kind === "restorePart" && intended && scene.damage().every(({ kind }) => kind !== "missing"))
     return scene.snapkeep.execute("losses.markIntended", { id: intended.id, reason: "We deleted these." });
   if (main?.kind === "restorePart") return restoreLoss(scene, main.snapshotId, main.selections);
