@@ -99,7 +99,7 @@ const auditLogReaders = [
   "core/monitoring/alerts/store.ts",
 ];
 const readsAuditLog =
-  /\.auditEntry\.|"AuditEntry" |\baudit\.(find|listOpenIntents|listCorrelated|list\(|get\()/;
+  /\.auditEntry\.|"AuditEntry" |\baudit\.(approvals|find|listOpenIntents|listCorrelated|list\(|get\()/;
 
 const listAuditLogReads = () =>
   output.modules

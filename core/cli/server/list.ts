@@ -1,7 +1,7 @@
 import type { SnapshotPage, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import { isArchiveMissing, snapshotStates } from "#core/backup/snapshots/names.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
-import type { DatacenterList } from "#core/platform/clusters/contract.ts";
+import type { ClusterList, DatacenterList } from "#core/platform/clusters/contract.ts";
 import {
   parseArguments,
   parseChoiceFlag,
@@ -43,7 +43,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (rows.length === 0) await assertKnownDatacenter(api, query);
   if (format === "json") await io.out.write(`${JSON.stringify(rows)}\n`);
   else if (rows.length === 0) await io.errors.write("No snapshots found.\n");
-  else await writeTable(io.out.write, headings, rows.map(toCells));
+  else await writeTable(io.out.write, headings, (await withCurrentClusterNames(api, rows)).map(toCells));
   if (page.nextCursor !== null && values.limit === undefined)
     await io.errors.write(`These are the latest ${rows.length} of ${page.total}. For more, use --limit.\n`);
   return exitCodes.fine;
@@ -63,6 +63,13 @@ async function assertKnownDatacenter(api: ServerApi, query: URLSearchParams): Pr
   if (datacenterNames.includes(name)) return;
   const choices = [...new Set(datacenterNames)].join(", ") || "none yet";
   throw new UsageError(escapeForTerminal(`No datacenter named ${name}. Datacenters: ${choices}.`));
+}
+
+/** A row has the name that its cluster had then. */
+async function withCurrentClusterNames(api: ServerApi, rows: readonly SnapshotRow[]): Promise<SnapshotRow[]> {
+  const { clusters } = await api<ClusterList>("/clusters");
+  const names = new Map<string | null, string>(clusters.map(({ id, name }) => [id, name]));
+  return rows.map((row) => ({ ...row, clusterName: names.get(row.clusterId) ?? row.clusterName }));
 }
 
 function toCells(row: SnapshotRow): TerminalRow {

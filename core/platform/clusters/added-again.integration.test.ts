@@ -119,9 +119,7 @@ it("after a rename, the history and its search use the new name, and commands st
   });
   await snapkeep.take({ clusterId: id });
   await snapkeep.execute("clusters.update", { id, name: "europe" });
-  expect((await snapkeep.execute("snapshots.list", { q: "europe" })).rows).toMatchObject([
-    { clusterName: "europe" },
-  ]);
+  expect((await snapkeep.execute("snapshots.list", { q: "EUROPE" })).total).toBe(1);
   await snapkeep.stop();
   const { code, out } = await runInProcess(snapkeep.dataFolder, ["evidence", "--cluster", "prod", "--json"]);
   expect([code, JSON.parse(out).datacenters[0].clusterName]).toEqual([0, "europe"]);

@@ -57,10 +57,6 @@ export function createClusterStore(db: Database) {
       await tx.cluster.update({ where: { id }, data: row });
       if (row.name === undefined || row.name === before.name) return;
       await keepFormerName(before.name, id, tx);
-      // The history has the name, too, because it outlives the cluster.
-      const renaming = { where: { clusterId: id }, data: { clusterName: row.name } };
-      await tx.snapshot.updateMany(renaming);
-      await tx.copy.updateMany(renaming);
     },
     /** Changes nothing if the cluster was saved since. */
     setAside: ({ id, updatedAt }: { id: string; updatedAt: string }, addresses: readonly string[]) =>

@@ -40,9 +40,3 @@ PRAGMA defer_foreign_keys=OFF;
 CREATE INDEX "SnapshotRequest_callerId_at_idx" ON "SnapshotRequest"("callerId", "at");
 
 UPDATE "Alarm" SET "criticalTitle" = "title" WHERE "severity" = 'critical';
-
--- The history of a cluster that was renamed gets its current name.
-UPDATE "Snapshot" SET "clusterName" = "Cluster"."name" FROM "Cluster"
-  WHERE "Cluster"."id" = "Snapshot"."clusterId" AND "Cluster"."name" <> "Snapshot"."clusterName";
-UPDATE "Copy" SET "clusterName" = "Cluster"."name" FROM "Cluster"
-  WHERE "Cluster"."id" = "Copy"."clusterId" AND "Cluster"."name" <> "Copy"."clusterName";

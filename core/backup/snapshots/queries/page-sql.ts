@@ -87,7 +87,8 @@ function buildTextSearchSql(dialect: SqlDialect, q: string): SnapshotSql {
       ? []
       : [snapshotSql(`"takenAt" >= ? AND "takenAt" < ? AND "fileName" = ?`, ...file.takenIn, file.fileName)]),
     snapshotSql(`${dialect.joined(...searchedColumns)} ${like}`, `%${literalText}%`),
-    // Users search for the name that the list shows.
+    // Users search for the names that the list shows. A row has the name that its cluster had then.
+    snapshotSql(`"clusterId" IN (SELECT "id" FROM "Cluster" WHERE "name" ${like})`, `%${literalText}%`),
     ...(q.toLowerCase() === lossCheckLabel.toLowerCase() ? [snapshotSql(`"byName" = ?`, lossCheckName)] : []),
     snapshotSql(`"id" ${like}`, `${literalText}%`),
     ...(/^[0-9a-f]+$/i.test(checksum) ? [snapshotSql(`"archiveSha256" ${like}`, `${checksum}%`)] : []),
