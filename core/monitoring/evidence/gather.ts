@@ -87,7 +87,9 @@ export async function gatherEvidence(
   const { state, archivesElsewhere, lastEntry, head, checkedAt } = await sources.verify();
   // A break that was found after the period can be in one of its entries.
   const breaks = (await sources.listChainBreaks()).filter(({ foundAt }) => new Date(foundAt) >= from);
-  const changes = (await store.listAuditEntries(rulesActions, span)).filter((row) => isInScope(row, scope));
+  const changes = (await store.listAuditEntries(rulesActions, span)).filter(
+    (row) => isInScope(row, scope) && !isRepeatedRevocation(row),
+  );
   const findApproval = await store.loadApprovals(changes);
   const figures = {
     ...counted,
@@ -186,6 +188,9 @@ function summarizeAccess(accounts: Accounts, span: ReportSpan) {
     ],
   };
 }
+
+const isRepeatedRevocation = ({ action, changesJson }: AuditRow): boolean =>
+  action === "token.revoke" && parseChanges(changesJson)?.before?.revokedAt != null;
 
 function toChange(row: AuditRow, findApproval: ApprovalLookup): EvidenceReport["changes"][number] {
   const { entry, at, actorName: byName, action, target } = row;

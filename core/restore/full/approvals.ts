@@ -3,6 +3,7 @@ import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { AuditedAction, Caller } from "#core/kernel/operations/operation.ts";
 import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import {
   type ApprovalService,
   isRequestWaiting,
@@ -42,7 +43,8 @@ const toChoices = ({ token, tokenAfter, repairFor, saveTokenFor }: RestoreSecret
 });
 
 function toRestoreEnd({ state, endedByName, endReason }: RequestEnd): { state: RestoreState; cause: string } {
-  if (state === "declined") return { state, cause: `${endedByName} declined the request: ${endReason}.` };
+  if (state === "declined")
+    return { state, cause: ensureFullStop(`${endedByName} declined the request: ${endReason}`) };
   if (state === "withdrawn") return { state: "cancelled", cause: `Cancelled by ${endedByName}.` };
   return { state: "expired", cause: endReason ?? "Nobody approved the request in time." };
 }

@@ -1,9 +1,11 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { createCopier } from "#core/backup/destinations/index.ts";
 import { createSweep } from "#core/backup/retention/index.ts";
 import { createScheduleRunner } from "#core/backup/schedules/index.ts";
 import { createLossFollowUpWorker } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 import { createAlertChecker } from "#core/monitoring/alerts/index.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { createDrillSchedule } from "#core/restore/drills/index.ts";
@@ -13,6 +15,9 @@ import { checkDatabaseWasOnlyMoved } from "../database/moved-database.ts";
 import type { ChangeTopic } from "../events.ts";
 import type { ExecuteByName } from "../operations.ts";
 import type { Services } from "../services.ts";
+
+/** A copy matters more than the mark in its name. */
+const copyWaitsForSearchMs = 30_000;
 
 const createSystemCaller = (name: string): Caller => ({ kind: "system", name });
 
@@ -120,7 +125,16 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     clusters,
     listingTimes,
     loadLossHoldFinder,
-    wasTakenDuringLoss: services.wasTakenDuringLoss,
+    async wasTakenDuringLoss(snapshot) {
+      const { clusterId, datacenter, takenAt } = snapshot;
+      // A new snapshot can be the first one that shows a loss, or its end.
+      if (clusterId !== null && datacenter !== null && clock.nowMs() - Date.parse(takenAt) < hourMs)
+        await Promise.race([
+          losses.search.summarizeAndSearchSnapshots({ clusterId, datacenter }).catch(() => false),
+          sleep(copyWaitsForSearchMs, null, { ref: false }),
+        ]);
+      return services.wasTakenDuringLoss(snapshot);
+    },
     contents,
     retention,
     clock,

@@ -103,7 +103,7 @@ function renderProblemLines(destination: Destination, onAsk: (dialogName: Destin
   if (lines.length === 0) return null;
   return lines.map(({ text, act: dialogName, href, label }) => (
     <div key={text} className={css.more}>
-      <span className="t2">{text}</span>
+      <span className={text === problem ? "c-late" : "t2"}>{text}</span>
       {href !== undefined && (
         <Button size="xs" component={Link} href={href}>
           {label}

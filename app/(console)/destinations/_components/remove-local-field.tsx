@@ -22,20 +22,18 @@ export function RemoveLocalField({ destinationId, days, onChange }: Props) {
     .map(({ name }) => name);
   const [lastDays, setLastDays] = useState(usualDays);
   if (days !== null && days !== lastDays) setLastDays(days);
+  const downloadText =
+    days === null && removers.length > 0
+      ? ` Snapkeep removes local archives for ${formatAndList(removers)}. While this is off, it downloads such an archive again from this destination once its other copies have expired.`
+      : "";
   return (
     <div className="stack" style={{ gap: 8 }}>
       <Switch
         label="Remove older local archives"
-        description="Frees up disk space on the Snapkeep host. Older archives are stored only at this destination and downloaded when needed. Pinned snapshots and each datacenter's latest snapshot stay on the host."
+        description={`Frees up disk space on the Snapkeep host. Older archives are stored only at this destination and downloaded when needed. Pinned snapshots and each datacenter's latest snapshot stay on the host.${downloadText}`}
         checked={days !== null}
         onChange={(event) => onChange(event.currentTarget.checked ? lastDays : null)}
       />
-      {days === null && removers.length > 0 && (
-        <small className="t2">
-          Snapkeep removes local archives for {formatAndList(removers)}. While this is off, it downloads such
-          an archive again from this destination once its other copies have expired.
-        </small>
-      )}
       {days !== null && (
         <WholeNumberInput
           label="Archives older than"

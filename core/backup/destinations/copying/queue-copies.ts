@@ -1,7 +1,9 @@
+import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { encryptedSuffix } from "#core/engine/storage/index.ts";
 import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
+import { findFileMark } from "#core/kernel/text/file-mark.ts";
 import type { Drivers } from "../drivers.ts";
 import { awaitsEncryption } from "../names.ts";
 import type { CopyStore, DestinationRecord } from "../store.ts";
@@ -45,12 +47,18 @@ async function createWaitingCopies(
   destination: DestinationRecord,
   snapshotsToCopy: readonly { id: string }[],
 ): Promise<void> {
-  const rows: Parameters<CopyStore["create"]>[0] = [];
   const suffix = drivers.isEncrypted(destination) ? encryptedSuffix : "";
-  for (const { id } of snapshotsToCopy) {
-    const snapshot = await snapshots.get(id);
-    const name = buildCopyObjectName({ ...snapshot, isDuringLoss: await wasTakenDuringLoss(snapshot) });
-    rows.push(toWaitingCopyRow(destination.id, snapshot, `${name}${suffix}`));
+  async function toRow(snapshot: SnapshotDetail) {
+    // The request of an uploaded or imported file has its name.
+    const isDuringLoss =
+      findFileMark(snapshot.requestLine ?? "") === "loss" || (await wasTakenDuringLoss(snapshot));
+    return toWaitingCopyRow(
+      destination.id,
+      snapshot,
+      `${buildCopyObjectName({ ...snapshot, isDuringLoss })}${suffix}`,
+    );
   }
+  const details = await Array.fromAsync(snapshotsToCopy, ({ id }) => snapshots.get(id));
+  const rows = await Promise.all(details.map(toRow));
   if (rows.length > 0) await store.create(rows);
 }

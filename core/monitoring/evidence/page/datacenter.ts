@@ -238,6 +238,9 @@ function renderTables({ objectives, runs, drills, restores, partialRestores }: R
     .map(([title, heads, rows]) => html`<h4>${title}</h4>${renderHtmlTable(heads, rows)}`);
 }
 
+/** A request ends in these without an approval. */
+const unapprovedStates: readonly string[] = ["waiting", "declined", "expired", "cancelled"];
+
 const toRestoreRow = (restore: ReportDatacenter["restores"][number]): ReportCell[] => [
   renderTimeCell(restore.at),
   restore.rollbackOf === null ? restore.id : `${restore.id}, rolls back ${restore.rollbackOf}`,
@@ -245,7 +248,7 @@ const toRestoreRow = (restore: ReportDatacenter["restores"][number]): ReportCell
   describeRecords(restore),
   formatSeconds(restore.durationMs),
   restore.byName,
-  restore.approvedBy ?? "not required",
+  restore.approvedBy ?? (unapprovedStates.includes(restore.state) ? "nobody" : "not required"),
   restore.reason,
 ];
 

@@ -5,6 +5,8 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 /** Says in one sentence which data may be missing. */
 export function describeSnapshotStaleness(row: SnapshotDetail, times: Times): string {
   const time = times.exact(row.takenAt);
+  if (row.mode === "file")
+    return "This file is from a stale snapshot, so writes from shortly before it may be missing.";
   if (row.mode === "consistent")
     return `Taken from the leader. Includes everything committed before ${time}.`;
   if (row.behindIndex != null)
