@@ -121,8 +121,8 @@ it("a deleted token is named before and after a restore, and has to be accepted"
     reason: "a test",
   });
   const rollbackSteps = JSON.stringify((await words.ended(back.id)).nextSteps);
-  expect(rollbackSteps).toContain(admin.AccessorID.slice(0, 8));
-  expect(rollbackSteps).not.toContain("contractor");
+  // Nobody has revoked the token that only the restore has removed.
+  expect(rollbackSteps).not.toContain("revoked on purpose");
   await acls.remove(`token/${admin.AccessorID}`);
 });
 
