@@ -69,7 +69,7 @@ since. Without --yes, it prints the plan, and asks if there is a terminal. You c
       "a snapshot, or the latest one up to an age such as 2h or a time with its zone",
     ),
     reason: defineValueFlag("TEXT", "why, for the audit log"),
-    yes: defineToggleFlag("don't ask; needs --reason"),
+    yes: defineToggleFlag("don't ask"),
     all: defineToggleFlag("list every key of the plan, and not only the first 100"),
     ...datacenterFlags,
     ...serverFlags,

@@ -1,10 +1,11 @@
 import path from "node:path";
-import { readEnv } from "#core/kernel/env.ts";
+import { type Env, readEnv } from "#core/kernel/env.ts";
 import { readProcessUserName } from "#core/kernel/files/owner.ts";
 import { isBareToken, readSecretFile } from "#core/kernel/files/secret-file.ts";
 import { prepareGlobalFetch } from "#core/kernel/network/global-fetch.ts";
 import { describeNetworkFault, explainConnectionFault } from "#core/kernel/network/network-faults.ts";
 import { formatProxyHint, readNonConsulProxies } from "#core/kernel/network/proxies.ts";
+import { readEnvAndHideProxyVariables } from "#core/kernel/network/proxy-variables.ts";
 import { appendUserToToken, readCommandAccess } from "#core/kernel/settings/command-access.ts";
 import { stripQuotes } from "#core/kernel/text/pasted-text.ts";
 import { folderTokenPrefix } from "#core/platform/tokens/names.ts";
@@ -55,8 +56,16 @@ export async function* downloadFromServer(flags: ServerFlags, path: string): Asy
   }
 }
 
+/** A pipeline has Consul's variables for its deploy. Whatever they contain, they don't concern a call to Snapkeep. */
+const readClientEnv = (): Env =>
+  readEnv(
+    Object.fromEntries(
+      Object.entries(readEnvAndHideProxyVariables()).filter(([name]) => !name.startsWith("CONSUL_")),
+    ),
+  );
+
 function createServerResolver(flags: ServerFlags): () => Server {
-  const env = readEnv();
+  const env = readClientEnv();
   const address = flags.address ?? env.SNAPKEEP_ADDR;
   const file = flags["token-file"];
   const token =
@@ -112,7 +121,7 @@ async function requestJson<Answer>(server: Server, path: string, body?: object):
 }
 
 async function send({ address, token, isLocal }: Server, path: string, init: RequestInit): Promise<Response> {
-  const env = readEnv();
+  const env = readClientEnv();
   const proxies = readNonConsulProxies(env);
   if (!isLocal) await prepareGlobalFetch(env, address);
   return fetch(`${address}/api/v1${path}`, {

@@ -17,6 +17,7 @@ import {
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { isSoaking } from "#testing/seed.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
+import { waitFor } from "#testing/wait-for.ts";
 
 let consul: SingleServer;
 let proxy: FaultProxy;
@@ -99,7 +100,7 @@ it.each([1, 1_000])(
         ...env,
         NODE_ENV: "test" as const,
         PATH: `${fixture.folder}:/usr/bin:/bin`,
-        CI_JOB_URL: "https://ci.example/43",
+        CONSUL_HTTP_TOKEN_FILE: "/only/for/the/deploy",
       };
       execFile("sh", ["-c", lines], { cwd: fixture.folder, env: variables }, (error, out, errors) => {
         isRunning = false;
@@ -207,7 +208,6 @@ describe("snapkeep log and revert", () => {
       [["log", "shop/"], "This token can only"],
       [["log", "codes/", "--cluster", "staging"], "This cluster doesn't exist"],
       [["revert", "codes/", "--to", ""], "--to is required"],
-      [["revert", "codes/", "--to", id, "--yes"], "--yes needs --reason"],
       [["revert", "codes/", "--to", "14:30"], "a time with its zone"],
       [["revert", "codes/none/", "--to", id], "no keys in this folder"],
       [["take", "--pin"], "can't use --pin"],
@@ -226,8 +226,51 @@ describe("snapkeep log and revert", () => {
     planned.release();
     expect(await reverting).toMatchObject({
       code: 3,
-      errors: expect.stringContaining("unknown whether the folder matches"),
+      errors: expect.stringMatching(`unknown whether the folder matches.* --to ${id}`),
     });
+  });
+
+  it("show every changed line, and take a commit message as a note and as a reason", async () => {
+    const toYaml = (max: number, ttl: number) => `pool:\n  max: ${max}\n${"a: b\n".repeat(30)}ttl: ${ttl}\n`;
+    await write({ "yaml/app.yml": toYaml(40, 60), "yaml/db/pass": "hunter2" });
+    const { run } = await openPipeline("yaml/");
+    const message = "Tune orders\n* one change\n".repeat(100);
+    await run("take", "--note", message);
+    const time = new Date(Date.now() + 1_000 + 2 * 3_600_000).toISOString().replace(/\.\d+Z/, "+0200");
+    await write({ "yaml/app.yml": toYaml(41, 7777), "yaml/db/pass": "hunter3" });
+    const { out } = await run("log", "yaml/", "--values");
+    expect(
+      out
+        .split("\n")
+        .slice(0, 6)
+        .map((line) => line.slice(7)),
+    ).toEqual([
+      "~ app.yml",
+      "    -   max: 40",
+      "    +   max: 41",
+      "    - ttl: 60",
+      "    + ttl: 7777",
+      "~ db/pass  (redacted) → (redacted)",
+    ]);
+    await waitFor("that time", async () => Date.parse(time) < Date.now() || null);
+    expect(await run("revert", "yaml/", "--to", time, "--reason", message, "--yes")).toMatchObject({
+      code: 0,
+    });
+  });
+
+  it("wait out an outage of Consul before the first write", async () => {
+    await write({ "outage/a": "1" });
+    const { env, take } = await openPipeline("outage/");
+    const id = await take();
+    await write({ "outage/a": "2" });
+    await proxy.use(
+      { kind: "answer-at-once", status: 500, text: "No cluster leader" },
+      { path: /^\/v1\/kv\// },
+    );
+    const reverting = fixture.start(["revert", "outage/", "--to", id, "--yes"], { env });
+    reverting.child.stderr.on("data", (text: Buffer) => text.includes("keeps trying") && void proxy.clear());
+    expect(await reverting.ended).toMatchObject({ code: 0, errors: expect.stringContaining("no leader") });
+    expect(await readContents("outage/")).toEqual([["outage/a", "1", "0"]]);
   });
 
   it("wait for another restore", async () => {

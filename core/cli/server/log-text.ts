@@ -1,3 +1,4 @@
+import { diffTexts } from "#core/engine/archive/contract.ts";
 import { formatByteSize, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcMinute, formatUtcShort, toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import type {
@@ -11,7 +12,8 @@ import type {
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { describeUnprintedKeys, formatFolderDatacenter, formatKeyInFolder } from "./folder-text.ts";
 
-type ShownValue = NonNullable<NonNullable<ChangedFolderKey["values"]>["after"]>;
+type ValuePair = NonNullable<ChangedFolderKey["values"]>;
+type ShownValue = NonNullable<ValuePair["after"]>;
 
 const signs = { added: "+", changed: "~", written: "~", removed: "-" };
 const timeColumnChars = 7;
@@ -30,7 +32,7 @@ function decodeValue({ entry, value }: ShownValue): string {
 }
 
 /** A long value starts shortly before its first difference. */
-function formatValues({ before, after }: NonNullable<ChangedFolderKey["values"]>): string {
+function formatValues({ before, after }: ValuePair): string {
   const texts = [before, after].filter((side) => side !== null).map(decodeValue);
   const [first = "", second = ""] = texts;
   let sharedChars = 0;
@@ -39,14 +41,41 @@ function formatValues({ before, after }: NonNullable<ChangedFolderKey["values"]>
   const start = isLong ? Math.max(0, sharedChars - contextChars) : 0;
   const cutValue = (text: string): string =>
     `${start > 0 ? "…" : ""}${escapeForTerminal(text.slice(start, start + valueCharsMax))}${text.length > start + valueCharsMax ? "…" : ""}`;
-  const hasNewFlags = before !== null && after !== null && before.entry.flags !== after.entry.flags;
-  return `${texts.map(cutValue).join(" → ")}${hasNewFlags ? `  (flags ${before.entry.flags} → ${after.entry.flags})` : ""}`;
+  return texts.map(cutValue).join(" → ");
+}
+
+const formatFlags = ({ before, after }: ValuePair): string =>
+  before === null || after === null || before.entry.flags === after.entry.flags
+    ? ""
+    : `  (flags ${before.entry.flags} → ${after.entry.flags})`;
+
+/** Each changed line of a value that doesn't fit on one line. Empty if there are none to compare. */
+function formatChangedLines({ before, after }: ValuePair): string[] {
+  if (before === null || after === null) return [];
+  const [earlier, later] = [decodeValue(before), decodeValue(after)];
+  const hasLines = [earlier, later].some((text) => text.trimEnd().includes("\n"));
+  if (!hasLines && Math.max(earlier.length, later.length) <= valueCharsMax) return [];
+  const diff = diffTexts(earlier, later, { contextLines: 0, pretty: !hasLines });
+  if (diff.kind !== "lines")
+    return ["    The values are too large or too different to list their changed lines."];
+  const lines = diff.hunks
+    .flatMap((hunk) => hunk.lines)
+    .map(
+      ({ kind, parts }) =>
+        `    ${kind === "added" ? "+" : "-"} ${escapeForTerminal(parts.map(({ text }) => text).join(""))}`,
+    );
+  const isCut = [before, after].some(({ value }) => value.state !== "closed" && value.isCut);
+  return isCut ? [...lines, "    Only the start of the values was compared."] : lines;
 }
 
 function formatChanges({ counts, keys, valuesProblem }: FolderChanges, folder: string): string[] {
-  const lines = keys.map(({ change, text, values }) => {
+  const lines = keys.flatMap(({ change, text, values }) => {
     const name = `${signs[change]} ${formatKeyInFolder(text, folder)}${change === "written" ? " (written)" : ""}`;
-    return values === null ? name : `${name}  ${formatValues(values)}`;
+    if (values === null) return name;
+    const changedLines = formatChangedLines(values);
+    return changedLines.length === 0
+      ? `${name}  ${formatValues(values)}${formatFlags(values)}`
+      : [`${name}${formatFlags(values)}`, ...changedLines];
   });
   const unprinted = counts.added + counts.changed + counts.written + counts.removed - keys.length;
   if (unprinted > 0) lines.push(describeUnprintedKeys(unprinted));

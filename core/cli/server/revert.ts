@@ -1,5 +1,6 @@
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
+import { parseAgeMs } from "#core/kernel/time/age.ts";
 import type { FolderRevert } from "#core/restore/folders/contract.ts";
 import { countWrites, transactionOpsMax } from "#core/restore/partial/names.ts";
 import { parseArguments, parseFormatFlag } from "../arguments.ts";
@@ -8,7 +9,7 @@ import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts"
 import { type CommandIo, printToStderr } from "../io.ts";
 import { askOnTerminal, hasTerminal } from "../terminal/ask.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
-import { chooseFolderDatacenter } from "./choose-datacenter.ts";
+import { chooseFolderDatacenter, type DatacenterFlags } from "./choose-datacenter.ts";
 import { connectToServer, type ServerApi } from "./connect.ts";
 import {
   describeUnprintedKeys,
@@ -17,7 +18,7 @@ import {
   printedKeysMax,
   requireFolderArgument,
 } from "./folder-text.ts";
-import { pollUntilEnded, retryWhileBusy } from "./waiting.ts";
+import { pollUntilEnded, retryDuringOutage, retryWhileBusy } from "./waiting.ts";
 
 type Session = { api: ServerApi; io: CommandIo };
 type RevertEnd = { revert: FolderRevert; code: ExitCode; text: string };
@@ -34,13 +35,12 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { to = "", reason = "", yes = false } = values;
   if (to.trim() === "")
     throw new UsageError("--to is required: a snapshot's ID, an age such as 2h, or a time.");
-  if (yes && reason.trim() === "") throw new UsageError("--yes needs --reason, which the audit log records.");
-  const api = connectToServer(values);
-  const session = { api, io };
-  const input = { ...(await chooseFolderDatacenter(api, values)), folder, to };
-  const { id } = await retryWhileBusy(io, () => api<{ id: string }>("/folders/reverts", input));
-  const plan = await waitWhileRunning(session, id, values.all === true);
-  if (plan instanceof RequestFailed) throw plan;
+  const session = { api: connectToServer(values), io };
+  const plan = await createPlan(session, values, {
+    folder,
+    to: to.trim(),
+    needsAllKeys: values.all === true,
+  });
   if (!isJson && plan.state === "planned") await printPlan(plan, io);
   const { revert, code, text } =
     findEndWithoutWrites(plan) ?? (await confirmAndApply(session, plan, { reason, yes }));
@@ -50,6 +50,39 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (code !== exitCodes.fine) await printToStderr(io, escapeForTerminal(text));
   return code;
 }
+
+/** All attempts mean the same snapshot, however long they wait: a later one may have the bad values. */
+function createPlan(
+  session: Session,
+  flags: DatacenterFlags,
+  { folder, to, needsAllKeys }: { folder: string; to: string; needsAllKeys: boolean },
+): Promise<FolderRevert> {
+  const { api, io } = session;
+  const ageMs = parseAgeMs(to);
+  const startedMs = performance.now();
+  let snapshotId: string | undefined;
+  function getTarget(): string {
+    const waitedS = Math.floor((performance.now() - startedMs) / 1_000);
+    return snapshotId ?? (ageMs === null || waitedS === 0 ? to : `${ageMs / 1_000 + waitedS}s`);
+  }
+  async function attempt(): Promise<FolderRevert> {
+    const dc = await chooseFolderDatacenter(api, flags);
+    const { id } = await retryWhileBusy(io, () =>
+      api<{ id: string }>("/folders/reverts", { ...dc, folder, to: getTarget() }),
+    );
+    const plan = await waitWhileRunning(session, id, needsAllKeys);
+    if (plan instanceof RequestFailed) throw new RequestFailed(plan.message, false);
+    snapshotId = plan.snapshotId;
+    return plan;
+  }
+  return retryDuringOutage(io, attempt, ({ isOutage, outcomeText }) =>
+    isOutage ? escapeForTerminal(outcomeText ?? "") : null,
+  );
+}
+
+/** An age would mean another snapshot by then. */
+const describeRetry = ({ snapshotId }: FolderRevert): string =>
+  `Run the command again with --to ${snapshotId}.`;
 
 /** @param needsAllKeys otherwise it only has the first ones. */
 function waitWhileRunning(
@@ -77,8 +110,8 @@ async function printPlan({ rows, counts, folder, locks }: FolderRevert, io: Comm
   if (writeCount > rows.length) await io.out.write(`${describeUnprintedKeys(writeCount - rows.length)}\n`);
   await io.out.flush();
   const sentences = [
-    writeCount > transactionOpsMax &&
-      `${formatCount(counts.create)} to create, ${formatCount(counts.update)} to update, ${formatCount(counts.delete)} to delete. More than ${transactionOpsMax} writes aren't atomic.`,
+    writeCount + counts.delete > transactionOpsMax &&
+      `${formatCount(counts.create)} to create, ${formatCount(counts.update)} to update, ${formatCount(counts.delete)} to delete. That many writes aren't atomic.`,
     locks > 0 && `${formatCountWithNoun(locks, "lock is", "locks are")} left alone, and not compared.`,
   ];
   for (const sentence of sentences) if (sentence) await io.errors.write(`${sentence}\n`);
@@ -119,7 +152,7 @@ function judgeRevert(revert: FolderRevert, failedCode: ExitCode): RevertEnd {
   return {
     revert,
     code: exitCodes.unproven,
-    text: `${`The revert ${id} is ${state}. ${outcomeText ?? ""}`.trim()} Run the command again.`,
+    text: `${`The revert ${id} is ${state}. ${outcomeText ?? ""}`.trim()} ${describeRetry(revert)}`,
   };
 }
 
@@ -132,35 +165,61 @@ async function askForConfirmation(io: CommandIo, plan: FolderRevert, reason: str
   return reason.trim() === "" ? askOnTerminal(io, "Reason, for the audit log: ") : reason;
 }
 
-async function confirmAndApply(
+type ApplyResult = { answer: object | RequestFailed; revert: FolderRevert | RequestFailed };
+
+async function applyAndWait(
   session: Session,
-  plan: FolderRevert,
-  flags: { reason: string; yes: boolean },
-): Promise<RevertEnd> {
-  const { api, io } = session;
-  const { id } = plan;
-  const reason = flags.yes ? flags.reason : await askForConfirmation(io, plan, flags.reason);
-  if (reason === null) {
-    const text = `${describeMatch(plan, "differs from")}. Nothing was written. To revert it, add --reason and --yes.`;
-    return { revert: plan, code: exitCodes.found, text };
-  }
-  const answer = await retryWhileBusy(io, () =>
-    api<{ waiting: boolean }>(`${toRevertPath(id)}/apply`, { reason }),
+  { id, rows }: FolderRevert,
+  reason: string,
+): Promise<ApplyResult> {
+  const answer = await retryWhileBusy(session.io, () =>
+    session.api<object>(`${toRevertPath(id)}/apply`, { reason }),
   ).catch((error: unknown) => {
     // Without an answer, the server may have started it.
     if (error instanceof RequestFailed && error.isTransient && !error.isBusy) return error;
     throw error;
   });
-  const revert = await waitWhileRunning(session, id, plan.rows.length > printedKeysMax);
+  return { answer, revert: await waitWhileRunning(session, id, rows.length > printedKeysMax) };
+}
+
+/** Why the request to apply hasn't arrived. null: it has, or that is unknown. */
+function findUnstartedCause({ answer, revert }: ApplyResult): RequestFailed | null {
+  const isUnstarted =
+    !(revert instanceof RequestFailed) && revert.state === "planned" && revert.requestState !== "waiting";
+  return isUnstarted && answer instanceof RequestFailed ? answer : null;
+}
+
+async function confirmAndApply(
+  session: Session,
+  plan: FolderRevert,
+  flags: { reason: string; yes: boolean },
+): Promise<RevertEnd> {
+  const { io } = session;
+  const { id } = plan;
+  const reason = flags.yes ? flags.reason : await askForConfirmation(io, plan, flags.reason);
+  if (reason === null) {
+    const text = `${describeMatch(plan, "differs from")}. Nothing was written. To revert it, add --yes.`;
+    return { revert: plan, code: exitCodes.found, text };
+  }
+  const { answer, revert } = await retryDuringOutage(
+    io,
+    () => applyAndWait(session, plan, reason),
+    (result) => findUnstartedCause(result)?.message ?? null,
+  );
   if (revert instanceof RequestFailed)
     return {
       revert: plan,
       code: exitCodes.unproven,
-      text: `The result of the revert ${id} is unknown. ${revert.message}`,
+      text: `The result of the revert ${id} is unknown. ${revert.message} ${describeRetry(plan)}`,
     };
   if (revert.state !== "planned") return judgeRevert(revert, exitCodes.found);
-  if (answer instanceof RequestFailed && revert.requestState !== "waiting")
-    return { revert, code: exitCodes.unproven, text: `The revert ${id} hasn't started. ${answer.message}` };
+  const cause = findUnstartedCause({ answer, revert });
+  if (cause !== null)
+    return {
+      revert,
+      code: exitCodes.unproven,
+      text: `The revert ${id} hasn't started. ${cause.message} ${describeRetry(plan)}`,
+    };
   const text = `Nothing was written yet. ${revert.approvalText ?? ""} The request for ${id} is on the page Restores, and approving it reverts the folder.`;
   return { revert, code: exitCodes.found, text };
 }

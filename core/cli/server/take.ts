@@ -1,4 +1,6 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
+import { noteCharsMax } from "#core/backup/snapshots/names.ts";
+import { shortenText } from "#core/kernel/text/clean-text.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
@@ -55,7 +57,8 @@ async function takeAndWait(api: ServerApi, flags: TakeFlags, io: CommandIo): Pro
   const { list, chosen } = await readDatacenterChoice(api, flags);
   if (!("datacenter" in chosen)) return { isGood: false, text: describeUnreachedCluster(chosen) };
   const { clusterId, datacenter } = chosen;
-  const { note, pin } = flags;
+  const { pin } = flags;
+  const note = shortenText(flags.note?.trim() ?? "", noteCharsMax);
   const mode = flags.stale === true ? "stale" : "consistent";
   const { id } = await api<{ id: string }>("/snapshots", { clusterId, datacenter, mode, note, pin });
   const snapshot = await waitForEnd(api, id, io);

@@ -5,6 +5,8 @@ import { type CommandIo, printToStderr } from "../io.ts";
 const pauseMsMax = 1_000;
 /** Long enough for a restart of the server, which then knows the result. */
 const unreachedMsMax = 120_000;
+/** Each attempt can be a plan, with its audit entries. */
+const outagePauseMs = 3_000;
 const busyMsMax = 600_000;
 
 /** Asks until `read` returns something. @returns the last error if the server refuses, or stays unreachable. */
@@ -37,5 +39,31 @@ export async function retryWhileBusy<Answer>(io: CommandIo, request: () => Promi
       await io.errors.flush();
       await sleep(pauseMsMax);
     }
+  }
+}
+
+/** Repeats work that has written nothing yet, until Snapkeep and Consul have been unavailable for two minutes. */
+export async function retryDuringOutage<Result>(
+  io: CommandIo,
+  work: () => Promise<Result>,
+  describeOutage: (result: Result) => string | null = () => null,
+): Promise<Result> {
+  let endMs: number | undefined;
+  for (;;) {
+    const isOver = (): boolean => endMs !== undefined && performance.now() > endMs;
+    let outageText: string | null;
+    try {
+      const result = await work();
+      outageText = describeOutage(result);
+      if (outageText === null || isOver()) return result;
+    } catch (error) {
+      if (!(error instanceof RequestFailed && error.isTransient) || error.isBusy || isOver()) throw error;
+      outageText = error.message;
+    }
+    if (endMs === undefined)
+      await printToStderr(io, `${outageText} The command keeps trying for two minutes.`);
+    await io.errors.flush();
+    endMs ??= performance.now() + unreachedMsMax;
+    await sleep(outagePauseMs);
   }
 }

@@ -1,6 +1,7 @@
 import type { z } from "zod";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
+import { parseAgeMs } from "#core/kernel/time/age.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { isPartlyInReach, type Reach } from "#core/platform/access/contract.ts";
 import { createEmptyOrVaultFolderFinder } from "./check-folders.ts";
@@ -13,8 +14,6 @@ import type { ChangeRecord, ChangeStore } from "./store.ts";
 import { createFolderSuggestions } from "./suggest-folders.ts";
 
 export type ChangeService = ReturnType<typeof createChangeService>;
-
-const unitMs = { m: 60_000, h: 3_600_000, d: 24 * 3_600_000, w: 7 * 24 * 3_600_000 } as const;
 
 /** Returns the changes between snapshots that `summaries.ts` found. */
 export function createChangeService(
@@ -66,7 +65,6 @@ export function findDatacenterOnFirstPage(
 
 /** `24h` ago, or a time. */
 export function parseSince(text: string, nowMs: number): Date {
-  const span = /^(\d+)([mhdw])$/.exec(text);
-  if (span === null) return new Date(text);
-  return new Date(nowMs - Number(span[1]) * unitMs[span[2] as keyof typeof unitMs]);
+  const ageMs = parseAgeMs(text);
+  return new Date(ageMs === null ? text : nowMs - ageMs);
 }

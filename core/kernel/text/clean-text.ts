@@ -12,3 +12,7 @@ export function toShortPrintableLine(text: string, charsMax = textCharsMax): str
   // The cut can fall between the two halves of a surrogate pair.
   return `${line.slice(0, charsMax).replace(/\p{Cs}$/u, "")}…`;
 }
+
+/** At most `charsMax` characters, including the ellipsis. The cut can fall between the two halves of a surrogate pair. */
+export const shortenText = (text: string, charsMax: number): string =>
+  text.length <= charsMax ? text : `${text.slice(0, charsMax - 1).replace(/\p{Cs}$/u, "")}…`;

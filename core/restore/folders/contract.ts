@@ -1,15 +1,18 @@
 import { z } from "zod";
-import { snapshotSources, snapshotStates, takeInput } from "#core/backup/snapshots/contract.ts";
+import { snapshotSources, snapshotStates } from "#core/backup/snapshots/contract.ts";
+import { noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { ageOrTime } from "#core/inspect/changes/contract.ts";
 import { keyNameSchema, maskedInput } from "#core/inspect/contents/contract.ts";
 import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
 import { folderInput } from "#core/kernel/operations/folder-input.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import { shortenText } from "#core/kernel/text/clean-text.ts";
 import {
   partialRestore,
   partialRestoreItem,
   partialRestoreItemsInput,
   plannedValues,
+  reasonCharsMax,
   requestInput,
 } from "#core/restore/partial/contract.ts";
 import { folderKeyChanges } from "./names.ts";
@@ -160,7 +163,16 @@ export const revertInput = datacenterInput.extend({
     .describe("A snapshot's ID. An age or a time means the latest verified snapshot at or before then."),
 });
 export const revertPageInput = partialRestoreItemsInput.omit({ show: true });
-export const applyRevertInput = requestInput.omit({ strict: true });
+/** A pipeline's label can be empty, or a whole commit message. Neither may stop its rollback. */
+const toLabelInput = (charsMax: number, fallback: string) =>
+  z
+    .string()
+    .overwrite((text) => shortenText(text.trim(), charsMax) || fallback)
+    .default(fallback)
+    .describe(`Shortened to ${charsMax} characters.`);
+export const applyRevertInput = requestInput
+  .omit({ strict: true })
+  .extend({ reason: toLabelInput(reasonCharsMax, "No reason was given") });
 export const appliedRevert = folderObjectRef.extend({
   /** Nothing was written, because someone else must approve it. Their approval applies it. */
   waiting: z.boolean(),
@@ -183,13 +195,15 @@ export const folderRevert = z.object({
   approvalText: z.string().nullable(),
   requestState: partialRestore.shape.requestState,
   outcomeText: z.string().nullable(),
+  /** The plan has failed because Consul or Snapkeep was unavailable, so a new one may succeed. */
+  isOutage: z.boolean(),
   /** The keys that it writes or deletes. Empty while it is running. */
   rows: z.array(keyNameSchema.extend(partialRestoreItem.pick({ action: true, result: true }).shape)),
   nextCursor: z.string().nullable(),
 });
 export type FolderRevert = z.infer<typeof folderRevert>;
 
-export const folderSnapshotInput = datacenterInput.extend({ note: takeInput.shape.note });
+export const folderSnapshotInput = datacenterInput.extend({ note: toLabelInput(noteCharsMax, "") });
 export const folderSnapshot = z.object({
   id: z.string(),
   /** `waiting`: it hasn't started, because other callers can still share it. */

@@ -69,6 +69,18 @@ describe("a revert", () => {
     expect(await fixture.readValues("shop/")).toEqual(deployed);
   });
 
+  it("leaves a key to the user who has deleted it first, so that its undo doesn't bring that key back", async () => {
+    const { token, id, before, deployed } = await deploy("leak/");
+    await fixture.write(Object.fromEntries(Array.from({ length: 40 }, (_, at) => [`leak/secret/${at}`, "x"])));
+    const plan = await fixture.plan("leak/", id, token);
+    await deleteTree(fixture.target, "leak/secret/");
+    expect((await fixture.apply(plan.id, token)).state).toBe("applied");
+    expect(await fixture.readValues("leak/")).toEqual(before);
+    await fixture.snapkeep.execute("recoveries.undo", { id: plan.id, reason: "it was fine" });
+    expect((await fixture.waitForRevert(plan.id)).state).toBe("undone");
+    expect(await fixture.readValues("leak/")).toEqual(deployed);
+  });
+
   it.each<[string, (folder: string) => Promise<unknown>]>([
     ["level", (folder) => fixture.write({ [`${folder}level`]: "hotfix" })],
     ["url", (folder) => fixture.write({ [`${folder}url`]: "DB" })],

@@ -94,7 +94,7 @@ export function createReverts(deps: RevertDeps) {
     ): Promise<FolderRevert> {
       const plan = await partialRestores.get(input.id);
       const record = await partialRestores.loadRecord(input.id);
-      const { revert, fixedFailureText } = parseStoredPlanFacts(record);
+      const { revert, fixedFailureText, isOutage } = parseStoredPlanFacts(record);
       const { state } = plan;
       const page = runningStates.includes(state)
         ? { rows: [], nextCursor: null }
@@ -110,6 +110,7 @@ export function createReverts(deps: RevertDeps) {
             : null,
         requestState: (await readApprovalRequests(approvals, [plan], caller))(plan)?.state,
         outcomeText: findFolderToken(caller) === null ? plan.outcomeText : textForTokens,
+        isOutage,
         rows: page.rows.flatMap(({ name, action, result }) =>
           name === null ? [] : { ...name, action, result },
         ),

@@ -320,7 +320,8 @@ export type PlanItemValues = z.infer<typeof itemValues>;
 
 export const addFoldersInput = partialRestoreRef.extend({ token });
 
-const reason = z.string().trim().min(1, "Enter a reason").max(500);
+export const reasonCharsMax = 500;
+const reason = z.string().trim().min(1, "Enter a reason").max(reasonCharsMax);
 /** Without a token, because waiting requests are stored. */
 export const requestInput = partialRestoreRef.extend({
   reason,

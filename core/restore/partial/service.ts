@@ -197,6 +197,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         revert: null,
         folderToken: by.folderToken ?? null,
         fixedFailureText: "",
+        isOutage: false,
         snapshotTakenAt: archive.takenAt.toISOString(),
         snapshotDatacenter: archive.datacenter,
         snapshotScope: pickScope(await snapshots.readScope(input.snapshotId)),

@@ -53,6 +53,7 @@ function findFolderRule(segments: readonly string[]): string | null {
   if (folder !== undefined) return `${folder}/*`;
   const [parent = "", name = ""] = segments.slice(-2);
   if (name === "key" && keyFolders.includes(parent)) return `${parent}/key`;
+  if (name === "pass" || name === "auth") return `*/${name}`;
   if (parent === "core" && vaultNames.includes(name)) return `core/${name}`;
   return null;
 }

@@ -5,30 +5,38 @@ import { isKeyUsableInTransaction, transactionValueBytesMax } from "./keys.ts";
 /** Consul's `txn_max_req_len` is 512 KiB unless set, and counts the body. */
 const transactionBytesMax = 480 * 1024;
 
+/** A deletion needs a check before it. */
+export const countOperations = ({ to }: KeyChange): number => (to === null ? 2 : 1);
+
 /** Groups changes within Consul's limits: at most 64 operations, and a maximum body size. */
 export function createKeyChunker() {
   let pendingChanges: KeyChange[] = [];
   let bytes = 0;
+  let operations = 0;
   return {
     /** Returns the previous chunk if this change doesn't fit into it. */
     addAndTakeFullChunk(change: KeyChange): KeyChange[] {
       const needsOwnChunk = needsOwnRequest(change);
       // Base64 turns three bytes into four, and JSON can need six bytes for one byte of a key.
-      const changeBytes = Math.ceil((change.to?.value.length ?? 0) / 3) * 4 + change.key.length * 6 + 120;
+      const changeBytes =
+        Math.ceil((change.to?.value.length ?? 0) / 3) * 4 +
+        countOperations(change) * (change.key.length * 6 + 120);
       const isFull =
         pendingChanges.length > 0 &&
         (needsOwnChunk ||
-          pendingChanges.length === transactionOpsMax ||
+          operations + countOperations(change) > transactionOpsMax ||
           bytes + changeBytes > transactionBytesMax);
       const fullChunk = isFull || pendingChanges.some(needsOwnRequest) ? this.takeRest() : [];
       pendingChanges.push(change);
       bytes += changeBytes;
+      operations += countOperations(change);
       return fullChunk;
     },
     takeRest(): KeyChange[] {
       const fullChunk = pendingChanges;
       pendingChanges = [];
       bytes = 0;
+      operations = 0;
       return fullChunk;
     },
   };

@@ -58,12 +58,20 @@ export function parseTransaction(text: string): TransactionAnswer | null {
   };
 }
 
-/** An operation of a transaction. Not built with JSON.stringify, because a JavaScript number can't hold all flags. */
-export function formatCasOperation(key: Buffer, index: number, to: KeyState | null): string {
+/**
+ * The operations of a transaction for one key. Not built with JSON.stringify, because a JavaScript number can't hold all
+ * flags. `delete-cas` also succeeds for an absent key, and an undo would then bring back what someone else has deleted.
+ */
+export function formatCasOperations(key: Buffer, index: number, to: KeyState | null): string[] {
   const name = JSON.stringify(key.toString("utf8"));
-  if (to === null) return `{"KV":{"Verb":"delete-cas","Key":${name},"Index":${index}}}`;
+  if (to === null)
+    return ["check-index", "delete-cas"].map(
+      (verb) => `{"KV":{"Verb":"${verb}","Key":${name},"Index":${index}}}`,
+    );
   const value = to.value.toString("base64");
-  return `{"KV":{"Verb":"cas","Key":${name},"Value":"${value}","Flags":${BigInt(to.flags)},"Index":${index}}}`;
+  return [
+    `{"KV":{"Verb":"cas","Key":${name},"Value":"${value}","Flags":${BigInt(to.flags)},"Index":${index}}}`,
+  ];
 }
 
 export function formatGetOperation(key: Buffer): string {

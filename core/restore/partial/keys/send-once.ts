@@ -7,10 +7,10 @@ import {
   toErrorStatusAnswer,
   toKeyChangeOutcome,
 } from "./answers.ts";
-import { needsOwnRequest } from "./chunks.ts";
+import { countOperations, needsOwnRequest } from "./chunks.ts";
 import { inferKeyChangeResult, type KeyChange } from "./key-changes.ts";
 import { isKeyUsableInUrlPath, toKeyPath } from "./keys.ts";
-import { formatCasOperation, parseTransaction } from "./kv-json.ts";
+import { formatCasOperations, parseTransaction } from "./kv-json.ts";
 import { type PlanConnection, readLiveKeys } from "./read-keys.ts";
 
 /** Sends changes once, as a single transaction, and interprets the response. */
@@ -21,7 +21,7 @@ export async function sendKeysOnce(
   const [first] = chunk;
   if (first !== undefined && chunk.length === 1 && needsOwnRequest(first)) return sendByPath(reading, first);
   const { client, datacenter, token } = reading;
-  const body = `[${chunk.map(({ key, index, to }) => formatCasOperation(key, index, to)).join(",")}]`;
+  const body = `[${chunk.flatMap(({ key, index, to }) => formatCasOperations(key, index, to)).join(",")}]`;
   try {
     // A sent request isn't aborted, so that its response arrives.
     const path = `/v1/txn?dc=${encodeURIComponent(datacenter)}`;
@@ -38,24 +38,24 @@ function toAnswer(chunk: readonly KeyChange[], response: { status: number; text:
   const answer = response.status === 200 || response.status === 409 ? parseTransaction(response.text) : null;
   if (answer === null) return toErrorStatusAnswer(response);
   if (response.status === 409) {
-    const outcomes = answer.errors
-      .map(({ at, what }) => {
-        const change = chunk[at];
-        if (change === undefined) return null;
-        const isStale = hasConsulErrorText("indexStale", what);
-        return toKeyChangeOutcome(
-          change,
-          isStale ? "stale" : "refused",
-          isStale ? "" : toShortPrintableLine(what),
-        );
-      })
-      .filter((outcome) => outcome !== null);
+    const errors = new Map(answer.errors.map(({ at, what }) => [at, what]));
+    let end = 0;
+    const outcomes = chunk.flatMap((change) => {
+      const start = end;
+      end += countOperations(change);
+      const what = errors.get(end - 1);
+      // If only the check before a deletion fails, the key is absent.
+      const isStale = what === undefined ? errors.has(start) : hasConsulErrorText("indexStale", what);
+      if (isStale) return toKeyChangeOutcome(change, "stale", "");
+      return what === undefined ? [] : toKeyChangeOutcome(change, "refused", toShortPrintableLine(what));
+    });
     return outcomes.length > 0
       ? { kind: "answered", outcomes }
       : { kind: "refused", text: "Consul responded with 409 and no reason" };
   }
-  // All writes of a transaction have the same index. Tokens without the permission to read don't get it.
-  const index = answer.results[0]?.live.index ?? 0;
+  // All writes of a transaction have the same index, above those of its checks. Tokens without the permission to read
+  // don't get it.
+  const index = Math.max(0, ...answer.results.map(({ live }) => live.index));
   return {
     kind: "answered",
     outcomes: chunk.map((change) => toKeyChangeOutcome(change, "done", "", change.to === null ? 0 : index)),
@@ -72,6 +72,9 @@ async function sendByPath(reading: PlanConnection, change: KeyChange): Promise<K
   const { key, index, to } = change;
   const query = `dc=${encodeURIComponent(datacenter)}&cas=${index}`;
   try {
+    // Consul would respond with true.
+    if (to === null && (await readLiveKeys(reading, [key]))[0] === "absent")
+      return { kind: "answered", outcomes: [{ change, kind: "stale", index: 0, text: "" }] };
     const response =
       to === null
         ? await client.change(`${toKeyPath(key)}?${query}`, { method: "DELETE", token })

@@ -57,7 +57,7 @@ export async function resolveInterruptedPartialRestore(
     return buildPartialRestoreEnd(deps, {
       row,
       outcome: { state: "failed", text, audit: "failed" },
-      facts,
+      facts: { ...facts, isOutage: isStop },
       subject,
     });
   }
