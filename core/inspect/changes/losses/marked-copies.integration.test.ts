@@ -21,6 +21,7 @@ it("marks the copy of the first snapshot that shows a loss, and not that of the 
     const names = readdirSync(path, { recursive: true, encoding: "utf8" });
     return names.find((name) => name.includes(id))?.includes("Z-loss-");
   }
+  await check();
   await remove("payments/limits/");
   await snapkeep.take();
   expect(await isLatestMarked()).toBe(true);
