@@ -60,7 +60,7 @@ const quick = [
 const needBuild = [
   "core/cli/admin/commands",
   "core/cli/server/{folders,server}",
-  "server/{actions,api,entry-points,manual-examples,permissions,service-unit,start,take-over}",
+  "server/{actions,api,entry-points,manual-examples,manual-pipelines,permissions,service-unit,start,take-over}",
 ].map((name) => `${name}.integration.test.ts`);
 /** These test what only PostgreSQL has, on the server of its project. */
 const onlyOnPostgresql = [

@@ -1,5 +1,5 @@
-// npm run release: builds what a release publishes into release/: the package, its SBOM and their checksums. It
-// publishes nothing.
+// npm run release: builds what a release publishes into release/: the package, its SBOM, the standalone command and
+// their checksums. It publishes nothing.
 import { createHash } from "node:crypto";
 import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -13,6 +13,7 @@ import { sbomName } from "./package/sbom.mjs";
 const { name, version } = JSON.parse(readFileSync(toRepoPath("package.json"), "utf8"));
 const packageName = `${name}-${version}.tgz`;
 const ownSbomName = `${name}-${version}.cdx.json`;
+const commandName = `${name}-${version}.mjs`;
 
 function requireCleanCommit() {
   const commit = readCurrentCommit();
@@ -57,8 +58,11 @@ await runMain(async () => {
   if (requireCleanCommit() !== commit)
     throw new ScriptError("The commit has changed during the build. Run it again.");
   copyFileSync(toRepoPath("dist", "app", sbomName), path.join(partial, ownSbomName));
-  writeChecksums(partial, [packageName, ownSbomName]);
+  copyFileSync(toRepoPath("dist", "app", "snapkeep.mjs"), path.join(partial, commandName));
+  writeChecksums(partial, [packageName, ownSbomName, commandName]);
   renameSync(partial, folder);
-  say(`\nSnapkeep ${version}+${commit} is in release/: ${packageName}, ${ownSbomName} and SHA256SUMS.`);
+  say(
+    `\nSnapkeep ${version}+${commit} is in release/: ${packageName}, ${ownSbomName}, ${commandName} and SHA256SUMS.`,
+  );
   say(`To publish it: npm publish ./release/${packageName}`);
 });

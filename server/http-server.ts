@@ -10,17 +10,17 @@ import {
 } from "node:http";
 import type { Duplex } from "node:stream";
 import compression from "compression";
-import { RateLimiterMemory, RateLimiterRes } from "rate-limiter-flexible";
 import { AppError, errorTable, toAppError } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
 import { buildHttpProblem } from "#core/kernel/operations/http-problem.ts";
-import { type Runtime, toClientNetwork } from "#core/runtime/index.ts";
+import type { Runtime } from "#core/runtime/index.ts";
 import { answerConsulClient, isConsulApiRequest } from "./consul-api.ts";
 import { answerIfHealthRequest } from "./health.ts";
 import { countResponseStatus, metricsPath, sendMetrics } from "./metrics.ts";
 import { assertSameOrigin } from "./origin.ts";
 import { isServerAction, lingerMs, sendProblem } from "./problem.ts";
 import { hostHeader, type IdentifiedRequest, identifyRequestAndSetHeaders } from "./request-context.ts";
+import { createRequestLimit } from "./request-limit.ts";
 import { normalizeRequestTarget } from "./request-target.ts";
 import { handleStream, isStreamRequest } from "./streams.ts";
 import { renameStyleAttributes } from "./style-attributes.ts";
@@ -60,10 +60,10 @@ export function createConfiguredServer(listener: RequestListener): Server {
 
 /** Answers all requests, including streams. */
 export function createListener(runtime: Runtime, pages: PageHandler, options: Options): RequestListener {
-  const { ownOrigin, hsts, signForwarded, requestsPerMinute } = runtime.web;
+  const { ownOrigin, hsts, signForwarded } = runtime.web;
   const countProxyHops = createTrustedHopCounter(runtime.web);
   const https = runtime.baseUrl.startsWith("https:");
-  const rateLimit = createRateLimit(requestsPerMinute);
+  const rateLimit = createRequestLimit(runtime.web);
   // Not Next's own, which would run before the style attributes are renamed.
   const compress = compression();
 
@@ -127,35 +127,6 @@ function limitBodyTime(req: IncomingMessage, res: ServerResponse, bodyMs: number
     if (!req.complete) req.destroy();
   }, bodyMs);
   onResponseClosed(res, () => clearTimeout(timer));
-}
-
-const windowS = 60;
-
-/**
- * Limits expensive requests per address (for IPv6, per customer network). Not per token, because made-up tokens would
- * each get their own limit. Static files don't count: a browser requests many at once, and they are cheap.
- */
-function createRateLimit(requestsPerMinute: number) {
-  const limiter = new RateLimiterMemory({ points: requestsPerMinute, duration: windowS });
-
-  return {
-    /** @throws AppError `rate_limited` with the time of the next attempt. */
-    async countRequestOrThrow(req: IncomingMessage, address: string): Promise<void> {
-      if (req.url?.startsWith("/_next/static/")) return;
-      try {
-        await limiter.consume(toClientNetwork(address));
-      } catch (refused) {
-        if (!(refused instanceof RateLimiterRes)) throw refused;
-        const waitS = Math.max(1, Math.ceil(refused.msBeforeNext / 1_000));
-        throw new AppError({
-          code: "rate_limited",
-          userMessage: `Too many requests. Try again in ${waitS} s.`,
-          retryable: true,
-          retryAfterS: waitS,
-        });
-      }
-    },
-  };
 }
 
 /**

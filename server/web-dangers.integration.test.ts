@@ -1,6 +1,6 @@
 import { request } from "node:http";
 import { afterAll, describe, expect, it } from "vitest";
-import { administrator, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
+import { administrator, startRuntime, systemCaller, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { openTestServer, type TestServer } from "#testing/test-server.ts";
 
 type Opened = { snapkeep: TestRuntime; server: TestServer };
@@ -210,6 +210,24 @@ describe("too many requests", () => {
     expect(withToken.status).toBe(429);
     expect((await ask("GET", "/healthz", { "X-Forwarded-For": "10.0.0.1" })).status).toBe(200);
   });
+});
+
+it("a valid token and a session have their own request limits, which leave that of their address alone", async () => {
+  const { snapkeep, server } = await openNew({ SNAPKEEP_REQUESTS_PER_MINUTE: "10" });
+  const input = { name: "ci", grants: [{ role: "viewer" as const }] };
+  const createToken = async () => (await snapkeep.execute("tokens.create", input, systemCaller)).text;
+  const countAllowed = async (headers: Record<string, string>) => {
+    const answers = await Array.fromAsync({ length: 11 }, () => ask("GET", "/stream/x", headers));
+    return answers.filter(({ status }) => status !== 429).length;
+  };
+  expect([
+    await countAllowed({ Authorization: `Bearer ${await createToken()}` }),
+    await countAllowed({}),
+    await countAllowed({ "X-Consul-Token": await createToken() }),
+    await countAllowed({ Cookie: server.cookie }),
+    await countAllowed({ Cookie: `${server.cookie}; other=1` }),
+    await countAllowed({ Cookie: "made=up" }),
+  ]).toEqual([10, 10, 10, 10, 0, 0]);
 });
 
 describe("the request limit can't be bypassed", () => {

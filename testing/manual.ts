@@ -7,7 +7,7 @@ export const readPage = (page: string): string =>
 export type Block = { readonly section: string; readonly code: string };
 
 /** The commands of a page in docs/: every block for a shell, with the nearest heading above it. */
-export function readCommands(page: string): Block[] {
+export function readCommands(page: string, language = "sh"): Block[] {
   const blocks: Block[] = [];
   let section = "";
   let code: string[] | null = null;
@@ -16,7 +16,7 @@ export function readCommands(page: string): Block[] {
       blocks.push({ section, code: code.join("\n") });
       code = null;
     } else if (code !== null) code.push(line);
-    else if (line === "```sh") code = [];
+    else if (line === `\`\`\`${language}`) code = [];
     else if (/^#{2,3} /.test(line)) section = line.replace(/^#+ /, "");
   }
   return blocks;

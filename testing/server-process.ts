@@ -22,6 +22,8 @@ export interface ServerProcess {
   stop(): Promise<void>;
   /** Ends it like stop, but keeps its data folder. */
   stopKeepingData(): Promise<void>;
+  /** `kill -9`, and a new start at the same address. It doesn't wait for that start. */
+  killAndStartAgain(): Promise<void>;
 }
 
 /**
@@ -32,26 +34,30 @@ export async function startServerProcess(env: Record<string, string> = {}): Prom
   const main = builtProgram("main");
   const block = await reservePorts(1);
   const dataFolder = makeTempFolder("snapkeep-server-");
-  const child = spawn(process.execPath, [...nodeFlags, main], {
-    cwd: projectFolder,
-    stdio: ["ignore", "pipe", "pipe"],
-    env: {
-      NODE_ENV: "production",
-      SNAPKEEP_DATA: dataFolder,
-      SNAPKEEP_PORT: String(block.ports[0]),
-      // Tests send more requests than users. The limit has its own test.
-      SNAPKEEP_REQUESTS_PER_MINUTE: "1000000",
-      ...env,
-    },
-  });
-  registerChild(child);
   let output = "";
-  for (const stream of [child.stdout, child.stderr]) {
-    stream.setEncoding("utf8").on("data", (text: string) => {
-      output += text;
-      keepLog(text);
+  function startChild(): ChildProcess {
+    const started = spawn(process.execPath, [...nodeFlags, main], {
+      cwd: projectFolder,
+      stdio: ["ignore", "pipe", "pipe"],
+      env: {
+        NODE_ENV: "production",
+        SNAPKEEP_DATA: dataFolder,
+        SNAPKEEP_PORT: String(block.ports[0]),
+        // Tests send more requests than users. The limit has its own test.
+        SNAPKEEP_REQUESTS_PER_MINUTE: "1000000",
+        ...env,
+      },
     });
+    registerChild(started);
+    for (const stream of [started.stdout, started.stderr]) {
+      stream.setEncoding("utf8").on("data", (text: string) => {
+        output += text;
+        keepLog(text);
+      });
+    }
+    return started;
   }
+  let child = startChild();
   const stopKeepingData = async () => {
     await end(child);
     block.release();
@@ -70,6 +76,10 @@ export async function startServerProcess(env: Record<string, string> = {}): Prom
       cookie: await setUp(origin, token),
       stop,
       stopKeepingData,
+      async killAndStartAgain(): Promise<void> {
+        await end(child, "SIGKILL");
+        child = startChild();
+      },
     };
   } catch (error) {
     await stop();
@@ -99,9 +109,9 @@ async function setUp(origin: string, setupToken: string): Promise<string> {
   return pairs.join("; ");
 }
 
-async function end(child: ChildProcess): Promise<void> {
+async function end(child: ChildProcess, signal: NodeJS.Signals = "SIGTERM"): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return;
   const gone = once(child, "exit");
-  child.kill("SIGTERM");
+  child.kill(signal);
   await gone;
 }

@@ -74,6 +74,8 @@ jobs:
           mkdir files
           cp "release/$name.tgz" "files/$name-linux-$ARCH.tgz"
           cp "release/$name.cdx.json" "files/$name-linux-$ARCH.cdx.json"
+          # The standalone command is the same on every platform.
+          if [ "$ARCH" = x64 ]; then cp "release/$name.mjs" files/; fi
       - uses: actions/upload-artifact@v7
         with:
           name: release-${{ matrix.arch }}

@@ -37,9 +37,15 @@ export function serveEndpoint(request: Request): Promise<Response> {
       Object.keys(hasBody ? query : body),
       `The fields of a ${endpoint.method} request belong in its ${hasBody ? "JSON body" : "query"}.`,
     );
-    const input = hasBody ? body : query;
-    const output = await runtime.execute(endpoint.operation, caller, { ...input, ...match.params }, context);
-    return createJsonResponse(output, endpoint.status, context);
+    const input = { ...(hasBody ? body : query), ...match.params };
+    const prefer = request.headers.get("prefer");
+    const { output, status } = await runtime.callEndpoint(endpoint, {
+      caller,
+      input,
+      prefer,
+      request: context,
+    });
+    return createJsonResponse(output, status, context);
   });
 }
 

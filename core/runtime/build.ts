@@ -5,6 +5,7 @@ import type { Permission } from "#core/kernel/operations/permission.ts";
 import { createApprovalGuard } from "#core/monitoring/protection/index.ts";
 import { createApprovalService } from "#core/platform/approvals/index.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
+import { createEndpointCaller } from "./api/call-endpoint.ts";
 import { createConsulApi } from "./api/consul-api.ts";
 import { buildApiEndpoints } from "./api/endpoints.ts";
 import { createEndpointMatcher } from "./api/match-endpoint.ts";
@@ -19,6 +20,7 @@ import { createScheduler } from "./background/scheduler.ts";
 import { createWorkers } from "./background/workers.ts";
 import { openDatabaseAndBaseServices, type RuntimeOptions } from "./base.ts";
 import { createCommandCaller } from "./callers/command-caller.ts";
+import { createCredentialFinder } from "./callers/find-credential.ts";
 import { createCallerIdentifier } from "./callers/identify-caller.ts";
 import { createSessions } from "./callers/sessions.ts";
 import { migrateStoredData } from "./database/data-migrations.ts";
@@ -168,6 +170,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       /** Verifies the requests forwarded by waiting instances. null: there are none. */
       signForwarded: options.lease === undefined ? null : createInstanceSigner(box),
       requestsPerMinute: env.SNAPKEEP_REQUESTS_PER_MINUTE,
+      findCredentialOwner: createCredentialFinder({ sessions, tokens, commands }),
       /** A request came through a proxy. */
       noteProxy: proxy.recordUntrustedProxy,
     },
@@ -183,6 +186,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     limits,
     endpoints,
     matchEndpoint: createEndpointMatcher(endpoints),
+    callEndpoint: createEndpointCaller({ execute, isStopping: () => isStopping }),
     openApi: createOpenApi({ version, baseUrl, operations, endpoints }),
     streams: createStreams({ tickets, snapshots, comparisons, audit, contents, clock }),
     consulApi: createConsulApi({ clusters, health, snapshots, tokens, audit, baseUrl, execute }),

@@ -220,7 +220,7 @@ describe.each(["2. Restore", "With Consul alone"])("docs/rebuild.md, %s", (way) 
       "3. Join the clients",
       "Snapkeep from archives",
     ];
-    const all = ["rebuild.md", "own-backups.md"].flatMap(readCommands);
+    const all = ["rebuild.md", "own-backups.md"].flatMap((page) => readCommands(page));
     const blocks = sections.flatMap((name) => all.filter(({ section }) => section === name));
     expect(blocks.map(({ section }) => section)).toEqual([sections[0], ...sections]);
     for (const block of blocks) {

@@ -13,6 +13,8 @@ import { RequestFailed, UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 
 const answerMs = 60_000;
+/** Some load balancers end a request after 30 seconds. */
+const waitSeconds = 20;
 /** A limit that lasts longer is one for the hour. */
 const busySecondsMax = 60;
 
@@ -113,6 +115,8 @@ async function requestJson<Answer>(server: Server, path: string, body?: object):
   const response = await send(server, path, {
     method: body === undefined ? "GET" : "POST",
     body: body === undefined ? null : JSON.stringify(body),
+    // Only a read waits, so that a job's ID is known from its start.
+    headers: body === undefined ? { prefer: `wait=${waitSeconds}` } : {},
     signal: AbortSignal.timeout(answerMs),
   });
   const json: unknown = await response.json().catch(() => null);
@@ -120,13 +124,17 @@ async function requestJson<Answer>(server: Server, path: string, body?: object):
   throw createRequestError(server, response, json);
 }
 
-async function send({ address, token, isLocal }: Server, path: string, init: RequestInit): Promise<Response> {
+async function send(
+  { address, token, isLocal }: Server,
+  path: string,
+  init: RequestInit & { headers?: Record<string, string> },
+): Promise<Response> {
   const env = readClientEnv();
   const proxies = readNonConsulProxies(env);
   if (!isLocal) await prepareGlobalFetch(env, address);
   return fetch(`${address}/api/v1${path}`, {
     ...init,
-    headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
+    headers: { authorization: `Bearer ${token}`, "content-type": "application/json", ...init.headers },
     redirect: "manual",
   }).catch((error: unknown) => {
     const reason = escapeForTerminal(explainConnectionFault(error) ?? describeNetworkFault(error));

@@ -9,13 +9,12 @@ const unreachedMsMax = 120_000;
 const outagePauseMs = 3_000;
 const busyMsMax = 600_000;
 
-/** Asks until `read` returns something. @returns the last error if the server refuses, or stays unreachable. */
+/** Asks until `read` returns something. The reads below /folders wait on the server. @returns the last error if the server refuses, or stays unreachable. */
 export async function pollUntilEnded<Ended>(
   read: () => Promise<Ended | null>,
 ): Promise<Ended | RequestFailed> {
   let answeredMs = performance.now();
   for (let pauseMs = 25; ; pauseMs = Math.min(pauseMs * 1.25, pauseMsMax)) {
-    await sleep(pauseMs);
     try {
       const ended = await read();
       if (ended !== null) return ended;
@@ -24,6 +23,7 @@ export async function pollUntilEnded<Ended>(
       if (!(error instanceof RequestFailed)) throw error;
       if (!error.isTransient || performance.now() - answeredMs > unreachedMsMax) return error;
     }
+    await sleep(pauseMs);
   }
 }
 

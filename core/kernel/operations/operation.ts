@@ -189,6 +189,8 @@ export type OperationEndpoint = readonly [
   more?: {
     /** Default: 200. 202: the job continues after the response, which contains its ID. */
     status?: 201 | 202;
+    /** With `Prefer: wait`, the response is that of this operation, once the job with the same ID has ended. */
+    waitsWith?: "folders.getSnapshot" | "folders.getRevert";
     /** A GET whose input can be too long for a URL is also served as POST. */
     alsoPost?: true;
     /** Bytes instead of JSON: served by `server/`, and only for API tokens. Browsers use tickets. */

@@ -97,6 +97,14 @@ export function createTokenService(deps: {
       return row !== null && determineTokenState(row, await readCreatorGrants(row)) === "active";
     },
 
+    /** The ID of a valid token, without recording its use. */
+    async findActiveId(text: string): Promise<string | null> {
+      const row = await store.findByHash(hashToken(text));
+      return row !== null && determineTokenState(row, await readCreatorGrants(row)) === "active"
+        ? row.id
+        : null;
+    },
+
     /** Records a request for Consul's API that Snapkeep doesn't serve. */
     async recordUnsupportedRequest(id: string, request: string): Promise<void> {
       await store.recordUnservedRequest(id, new Date(clock.nowMs()), request);

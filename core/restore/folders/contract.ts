@@ -167,12 +167,22 @@ export const revertPageInput = partialRestoreItemsInput.omit({ show: true });
 const toLabelInput = (charsMax: number, fallback: string) =>
   z
     .string()
+    // As much as a request can have.
+    .max(256 * 1024)
     .overwrite((text) => shortenText(text.trim(), charsMax) || fallback)
     .default(fallback)
     .describe(`Shortened to ${charsMax} characters.`);
 export const applyRevertInput = requestInput
   .omit({ strict: true })
   .extend({ reason: toLabelInput(reasonCharsMax, "No reason was given") });
+export const planRevertInput = revertInput.extend({
+  apply: applyRevertInput
+    .omit({ id: true })
+    .optional()
+    .describe(
+      "Also applies the plan, if it can start while the request waits. Without Prefer: wait, that is for 50 seconds.",
+    ),
+});
 export const appliedRevert = folderObjectRef.extend({
   /** Nothing was written, because someone else must approve it. Their approval applies it. */
   waiting: z.boolean(),

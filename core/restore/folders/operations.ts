@@ -19,7 +19,7 @@ import {
   folderSnapshot,
   folderSnapshotInput,
   type NamedDatacenter,
-  revertInput,
+  planRevertInput,
   revertPageInput,
 } from "./contract.ts";
 import { createReverts, type RevertDeps } from "./reverts.ts";
@@ -86,12 +86,12 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
     "folders.planRevert": defineOperation({
       api: [
         "POST /folders/reverts",
-        "Plan to put a folder back to a snapshot; nothing is written",
-        { status: 202 },
+        "Plan to put a folder back to a snapshot; nothing is written without `apply`",
+        { status: 202, waitsWith: "folders.getRevert" },
       ],
       ...restoring,
       uses: "restore",
-      input: revertInput,
+      input: planRevertInput,
       output: folderObjectRef,
       audit: "long-act",
       auditAction: "recovery.plan",
@@ -106,7 +106,11 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
       },
     }),
     "folders.getRevert": defineOperation({
-      api: ["GET /folders/reverts/{id}", "Get a revert, with a page of its keys"],
+      api: [
+        "GET /folders/reverts/{id}",
+        "Get a revert, with a page of its keys",
+        { waitsWith: "folders.getRevert" },
+      ],
       ...restoring,
       input: revertPageInput,
       output: folderRevert,
@@ -119,7 +123,7 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
       api: [
         "POST /folders/reverts/{id}/apply",
         "Apply a revert, or ask for approval if it needs that",
-        { status: 202 },
+        { status: 202, waitsWith: "folders.getRevert" },
       ],
       ...restoring,
       uses: "restore",
@@ -134,7 +138,11 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
       run: reverts.applyOrRequest,
     }),
     "folders.takeSnapshot": defineOperation({
-      api: ["POST /folders/snapshots", "Take a snapshot to revert a folder to", { status: 202 }],
+      api: [
+        "POST /folders/snapshots",
+        "Take a snapshot to revert a folder to",
+        { status: 202, waitsWith: "folders.getSnapshot" },
+      ],
       ...restoring,
       uses: "snapshot",
       input: folderSnapshotInput,
@@ -150,7 +158,11 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
       },
     }),
     "folders.getSnapshot": defineOperation({
-      api: ["GET /folders/snapshots/{id}", "Get the state and the time of a snapshot"],
+      api: [
+        "GET /folders/snapshots/{id}",
+        "Get the state and the time of a snapshot",
+        { waitsWith: "folders.getSnapshot" },
+      ],
       ...restoring,
       input: folderObjectRef,
       output: folderSnapshot,

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { errorTable } from "#core/kernel/errors.ts";
 import type { Operations } from "../operations.ts";
+import { waitSecondsMax } from "./call-endpoint.ts";
 import type { ApiEndpoint } from "./endpoints.ts";
 import { webhookHeaders, webhooks } from "./webhooks.ts";
 
@@ -31,7 +32,7 @@ function buildDocument({ operations, endpoints, version, baseUrl }: OpenApiSourc
   for (const endpoint of endpoints) {
     paths[endpoint.path] ??= {};
     Object.assign(paths[endpoint.path] ?? {}, {
-      [endpoint.method.toLowerCase()]: toOperation(endpoint, operations[endpoint.operation]),
+      [endpoint.method.toLowerCase()]: toOperation(endpoint, operations),
     });
   }
   const schemas: Record<string, unknown> = { Problem: problemSchema };
@@ -80,7 +81,17 @@ function toWebhook({ summary, body }: { summary: string; body: z.ZodType }): Jso
 
 type AnyOperation = Operations[keyof Operations];
 
-function toOperation(endpoint: ApiEndpoint, operation: AnyOperation): Json {
+const preferParameter = {
+  name: "Prefer",
+  in: "header",
+  required: false,
+  description: `With wait=${waitSecondsMax}, the response waits for the result for up to that many seconds.`,
+  schema: { type: "string" },
+};
+
+function toOperation(endpoint: ApiEndpoint, operations: Operations): Json {
+  const operation = operations[endpoint.operation];
+  const result = endpoint.waitsWith && operations[endpoint.waitsWith];
   const input = toSchema(operation.input, "input", { isClosed: true });
   const pathParameterNames = [...endpoint.path.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? "");
   const hasJsonBody =
@@ -100,9 +111,11 @@ function toOperation(endpoint: ApiEndpoint, operation: AnyOperation): Json {
       ...(hasJsonBody
         ? []
         : Object.keys(rest.properties ?? {}).map((name) => buildParameter("query", name, rest))),
+      ...(result ? [preferParameter] : []),
     ],
     ...buildRequestBody(endpoint, hasJsonBody ? rest : null),
     responses: {
+      ...(result && { 200: buildSuccessResponse({ ...endpoint, status: 200 }, result) }),
       [endpoint.status]: buildSuccessResponse(endpoint, operation),
       default: { $ref: "#/components/responses/Problem" },
     },
