@@ -68,6 +68,10 @@ since. Without --yes, it prints the plan, and asks if there is a terminal. You c
       "ID|AGE|TIME",
       "a snapshot, or the latest one up to an age such as 2h or a time with its zone",
     ),
+    only: {
+      ...defineValueFlag("KEY…", "only these keys, as the plan prints them or by their full names"),
+      multiple: true,
+    },
     reason: defineValueFlag("TEXT", "why, for the audit log"),
     yes: defineToggleFlag("don't ask"),
     all: defineToggleFlag("list every key of the plan, and not only the first 100"),
@@ -77,12 +81,14 @@ since. Without --yes, it prints the plan, and asks if there is a terminal. You c
   },
   examples: [
     "snapkeep revert config/orders/ --to 2h",
+    "snapkeep revert config/orders/ --to 2h --only log_level flags/new",
     'snapkeep revert config/orders/ --to "$id" --reason "smoke test failed" --yes',
   ],
   notes: `It needs an address and an API token with the folder or restorer role.
 
-Exit codes: 0 the whole folder matches the snapshot. 1 it differs, or approval is pending. 2 usage error, or the server
-can't be reached or refuses the request. 3 the result is unknown. After Ctrl-C (130), the server continues.`,
+Exit codes: 0 the whole folder matches the snapshot, or all keys of --only do. 1 it differs, or approval is pending.
+2 usage error, or the server can't be reached or refuses the request. 3 the result is unknown.
+After Ctrl-C (130), the server continues.`,
 } as const satisfies CommandDefinition;
 
 export const listCommand = {

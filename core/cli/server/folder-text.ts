@@ -19,9 +19,11 @@ export function requireFolderArgument(positionals: readonly string[]): string {
 export const formatFolderDatacenter = (dc: { clusterName: string; datacenter: string }): string =>
   `${dc.clusterName}/${dc.datacenter}`;
 
-/** A key's name within its folder. The key that is named like the folder keeps its whole name. */
-export const formatKeyInFolder = (name: string, folder: string): string =>
-  escapeForTerminal((name.startsWith(folder) && name.slice(folder.length)) || name);
+/** A key's name within its folder. It keeps its whole name if the rest is empty, or would look like a whole name. */
+export function formatKeyInFolder(name: string, folder: string): string {
+  const rest = name.startsWith(folder) ? name.slice(folder.length) : "";
+  return escapeForTerminal(rest === "" || rest.startsWith(folder) ? name : rest);
+}
 
 export const describeUnprintedKeys = (count: number): string =>
   `and ${formatCount(count)} more, which --all lists`;

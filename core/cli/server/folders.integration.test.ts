@@ -258,6 +258,19 @@ describe("snapkeep log and revert", () => {
     });
   });
 
+  it("revert only the keys of --only, as the plan prints them", async () => {
+    await write({ "only/a": "1", "only/b": "1", "only/only/a": "1" });
+    const { run, take } = await openPipeline("only/");
+    const id = await take();
+    await write({ "only/a": "2", "only/b": "2", "only/only/a": "2" });
+    const { code, out } = await run("revert", "only/", "--to", id, "--only", "b", "only/only/a", "--yes");
+    expect([code, out]).toEqual([
+      0,
+      expect.stringMatching(/^~ b\n~ only\/only\/a\n.* 2 keys .* weren't compared/),
+    ]);
+    expect((await readContents("only/")).map(([, value]) => value)).toEqual(["2", "1", "1"]);
+  });
+
   it("wait out an outage of Consul before the first write", async () => {
     await write({ "outage/a": "1" });
     const { env, take } = await openPipeline("outage/");

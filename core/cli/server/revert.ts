@@ -21,6 +21,7 @@ import {
 import { pollUntilEnded, retryDuringOutage, retryWhileBusy } from "./waiting.ts";
 
 type Session = { api: ServerApi; io: CommandIo };
+type PlanRequest = { folder: string; to: string; only: string[] | undefined; needsAllKeys: boolean };
 type RevertEnd = { revert: FolderRevert; code: ExitCode; text: string };
 
 const signs = { create: "+", update: "~", delete: "-", unchanged: " " };
@@ -30,6 +31,7 @@ const toRevertPath = (id: string): string => `/folders/reverts/${encodeURICompon
 /** `snapkeep revert`. Its exit code is only 0 if Snapkeep has listed the whole folder, and found no difference. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, revertCommand.flags);
+  const only = values.only && [...values.only, ...positionals.splice(1)];
   const folder = requireFolderArgument(positionals);
   const isJson = parseFormatFlag(values, revertCommand.flags) === "json";
   const { to = "", reason = "", yes = false } = values;
@@ -39,6 +41,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const plan = await createPlan(session, values, {
     folder,
     to: to.trim(),
+    only,
     needsAllKeys: values.all === true,
   });
   if (!isJson && plan.state === "planned") await printPlan(plan, io);
@@ -55,7 +58,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 function createPlan(
   session: Session,
   flags: DatacenterFlags,
-  { folder, to, needsAllKeys }: { folder: string; to: string; needsAllKeys: boolean },
+  { folder, to, only, needsAllKeys }: PlanRequest,
 ): Promise<FolderRevert> {
   const { api, io } = session;
   const ageMs = parseAgeMs(to);
@@ -68,7 +71,7 @@ function createPlan(
   async function attempt(): Promise<FolderRevert> {
     const dc = await chooseFolderDatacenter(api, flags);
     const { id } = await retryWhileBusy(io, () =>
-      api<{ id: string }>("/folders/reverts", { ...dc, folder, to: getTarget() }),
+      api<{ id: string }>("/folders/reverts", { ...dc, folder, only, to: getTarget() }),
     );
     const plan = await waitWhileRunning(session, id, needsAllKeys);
     if (plan instanceof RequestFailed) throw new RequestFailed(plan.message, false);
@@ -103,7 +106,10 @@ function waitWhileRunning(
   });
 }
 
-async function printPlan({ rows, counts, folder, locks }: FolderRevert, io: CommandIo): Promise<void> {
+async function printPlan(
+  { rows, counts, folder, locks, lockNames }: FolderRevert,
+  io: CommandIo,
+): Promise<void> {
   for (const { action, text } of rows)
     await io.out.write(`${signs[action]} ${formatKeyInFolder(text, folder)}\n`);
   const writeCount = countWrites(counts);
@@ -112,21 +118,31 @@ async function printPlan({ rows, counts, folder, locks }: FolderRevert, io: Comm
   const sentences = [
     writeCount + counts.delete > transactionOpsMax &&
       `${formatCount(counts.create)} to create, ${formatCount(counts.update)} to update, ${formatCount(counts.delete)} to delete. That many writes aren't atomic.`,
-    locks > 0 && `${formatCountWithNoun(locks, "lock is", "locks are")} left alone, and not compared.`,
+    locks > 0 &&
+      `${formatCountWithNoun(locks, "lock is", "locks are")} left alone, and not compared: ${escapeForTerminal(formatNames(lockNames, locks))}.`,
   ];
   for (const sentence of sentences) if (sentence) await io.errors.write(`${sentence}\n`);
   await io.errors.flush();
 }
 
+const formatNames = (names: readonly string[], count: number): string =>
+  `${names.join(", ")}${count > names.length ? ` and ${formatCount(count - names.length)} more` : ""}`;
+
 function describeMatch(revert: FolderRevert, verb: string): string {
-  const { folder, snapshotId, snapshotTakenAt } = revert;
-  return `${folder} in ${formatFolderDatacenter(revert)} ${verb} ${snapshotId} (${formatUtcShort(snapshotTakenAt, Date.now())} UTC)`;
+  const { folder, only, snapshotId, snapshotTakenAt } = revert;
+  const subject =
+    only === null ? folder : `The selection of ${formatCountWithNoun(only.length, "key")} of ${folder}`;
+  return `${subject} in ${formatFolderDatacenter(revert)} ${verb} ${snapshotId} (${formatUtcShort(snapshotTakenAt, Date.now())} UTC)`;
+}
+
+function toMatchingEnd(revert: FolderRevert): RevertEnd {
+  const limit = revert.only === null ? "" : " The other keys weren't compared.";
+  return { revert, code: exitCodes.fine, text: `${describeMatch(revert, "matches")}.${limit}` };
 }
 
 function describeDifferences(revert: FolderRevert): string {
   const { count, names } = revert.missing;
-  const more = count > names.length ? ` and ${formatCount(count - names.length)} more` : "";
-  return `${describeMatch(revert, "differs from")}${count === 0 ? "" : `: ${names.join(", ")}${more}`}.`;
+  return `${describeMatch(revert, "differs from")}${count === 0 ? "" : `: ${formatNames(names, count)}`}.`;
 }
 
 /** @returns null if there is something to write. */
@@ -134,19 +150,18 @@ function findEndWithoutWrites(revert: FolderRevert): RevertEnd | null {
   if (revert.state !== "planned") return judgeRevert(revert, exitCodes.wrongUse);
   if (countWrites(revert.counts) > 0) return null;
   return revert.missing.count === 0
-    ? { revert, code: exitCodes.fine, text: `${describeMatch(revert, "matches")}.` }
+    ? toMatchingEnd(revert)
     : {
         revert,
         code: exitCodes.found,
-        text: `${describeDifferences(revert)} Consul's API can't write these keys.`,
+        text: `${describeDifferences(revert)} A session holds these keys, or Consul's API can't write them.`,
       };
 }
 
 /** @param failedCode for a revert that wrote nothing. */
 function judgeRevert(revert: FolderRevert, failedCode: ExitCode): RevertEnd {
   const { id, state, outcomeText } = revert;
-  if (state === "applied")
-    return { revert, code: exitCodes.fine, text: `${describeMatch(revert, "matches")}.` };
+  if (state === "applied") return toMatchingEnd(revert);
   if (state === "partial") return { revert, code: exitCodes.found, text: describeDifferences(revert) };
   if (state === "failed") return { revert, code: failedCode, text: outcomeText ?? "Nothing was written." };
   return {

@@ -12,8 +12,10 @@ import {
   partialRestoreItem,
   partialRestoreItemsInput,
   plannedValues,
+  prefixCharsMax,
   reasonCharsMax,
   requestInput,
+  selectionsMax,
 } from "#core/restore/partial/contract.ts";
 import { folderKeyChanges } from "./names.ts";
 
@@ -161,6 +163,17 @@ export const revertInput = datacenterInput.extend({
       "Enter a snapshot's ID, an age such as 2h, or a time with its zone such as 2026-07-23T03:00:00Z",
     )
     .describe("A snapshot's ID. An age or a time means the latest verified snapshot at or before then."),
+  only: z
+    .array(z.string().min(1).max(prefixCharsMax))
+    .min(1)
+    .max(selectionsMax)
+    .optional()
+    .describe("Only these keys. A name that doesn't start with the folder is relative to it."),
+  change: folderObjectRef.shape.id
+    .optional()
+    .describe(
+      "A later snapshot's ID. Only the keys that changed between the two are reverted, unless they were written again since.",
+    ),
 });
 export const revertPageInput = partialRestoreItemsInput.omit({ show: true });
 /** A pipeline's label can be empty, or a whole commit message. Neither may stop its rollback. */
@@ -188,19 +201,26 @@ export const appliedRevert = folderObjectRef.extend({
   waiting: z.boolean(),
 });
 
+const namedKeys = partialRestore.shape.missing.pick({ count: true, names: true });
 export const folderRevert = z.object({
   id: z.string(),
-  /** `applied`: the whole folder matched the snapshot afterwards. `partial`: it differed. `interrupted`: that is unknown. */
+  /** `applied`: all of its keys matched the snapshot afterwards. `partial`: some differed. `interrupted`: that is unknown. */
   state: partialRestore.shape.state,
   folder: z.string(),
   ...datacenterNames,
   snapshotId: z.string(),
   snapshotTakenAt: z.string().nullable(),
+  /** As requested, with full names. Unless both are null, the state says nothing about the folder's other keys. */
+  only: z.array(z.string()).nullable(),
+  change: z.string().nullable(),
+  /** The keys of `change` that were written again since, and stay as they are. The first 200 are named. */
+  leftOut: namedKeys,
   counts: partialRestore.shape.counts,
-  /** How many locks it leaves alone. */
+  /** How many locks it leaves alone, and the first 200. */
   locks: z.number(),
+  lockNames: z.array(z.string()),
   /** The keys that the plan can't write, and after applying those that differ. Only the first ten are named. */
-  missing: partialRestore.shape.missing.pick({ count: true, names: true }),
+  missing: namedKeys,
   /** Why the caller needs someone else's approval to apply it, or null. */
   approvalText: z.string().nullable(),
   requestState: partialRestore.shape.requestState,

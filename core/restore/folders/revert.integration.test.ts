@@ -71,7 +71,9 @@ describe("a revert", () => {
 
   it("leaves a key to the user who has deleted it first, so that its undo doesn't bring that key back", async () => {
     const { token, id, before, deployed } = await deploy("leak/");
-    await fixture.write(Object.fromEntries(Array.from({ length: 40 }, (_, at) => [`leak/secret/${at}`, "x"])));
+    await fixture.write(
+      Object.fromEntries(Array.from({ length: 40 }, (_, at) => [`leak/secret/${at}`, "x"])),
+    );
     const plan = await fixture.plan("leak/", id, token);
     await deleteTree(fixture.target, "leak/secret/");
     expect((await fixture.apply(plan.id, token)).state).toBe("applied");
@@ -114,20 +116,95 @@ describe("a revert", () => {
     expect(JSON.stringify(await fixture.snapkeep.auditRows())).toContain("server-7");
   });
 
-  it("counts locks, and neither writes nor compares them", async () => {
+  it("names the locks that it leaves alone, and differs while a session holds a changed key of the snapshot", async () => {
     await acquireLock("locked/gone");
     const { token, id } = await deploy("locked/");
     await deleteTree(fixture.target, "locked/gone");
     await acquireLock("locked/new");
     await acquireLock("locked/url");
     const plan = await fixture.plan("locked/", id, token);
-    expect(await fixture.apply(plan.id, token)).toMatchObject({ state: "applied", locks: 3 });
+    expect(await fixture.apply(plan.id, token)).toMatchObject({
+      state: "partial",
+      missing: { count: 1, names: ["locked/url"] },
+      locks: 2,
+      lockNames: ["locked/gone", "locked/new"],
+    });
     expect(await fixture.readValues("locked/")).toEqual({
       "locked/flags/old": "true",
       "locked/level": "info",
       "locked/new": "holder",
       "locked/url": "holder",
     });
+  });
+
+  it("writes a key of the snapshot that has become a released lock, and accepts a held one that matches", async () => {
+    const { token, id, before } = await deploy("released/");
+    const { ID } = await callConsul<{ ID: string }>(fixture.target, "PUT", "/v1/session/create", {});
+    for (const verb of ["acquire", "release"])
+      await callConsul(
+        fixture.target,
+        "PUT",
+        `/v1/kv/released/level?flags=3304740253564472344&${verb}=${ID}`,
+        "bad",
+      );
+    await callConsul(fixture.target, "PUT", `/v1/kv/released/url?acquire=${ID}`, "db");
+    const plan = await fixture.plan("released/", id, token);
+    expect(await fixture.apply(plan.id, token)).toMatchObject({ state: "applied", locks: 0 });
+    expect(await fixture.readValues("released/")).toEqual(before);
+  });
+
+  it("of some keys writes and judges only those, and refuses a name that neither side has", async () => {
+    const { token, id, deployed } = await deploy("söme/");
+    expect(await fixture.plan("söme/", id, token, { only: ["level", "other/level"] })).toMatchObject({
+      state: "failed",
+      outcomeText: expect.stringContaining('has "söme/other/level"'),
+    });
+    const plan = await fixture.plan("söme/", id, token, { only: ["level", "söme/flags/new"] });
+    await fixture.write({ "söme/late": "1" });
+    expect(await fixture.apply(plan.id, token)).toMatchObject({
+      state: "applied",
+      only: ["söme/flags/new", "söme/level"],
+      outcomeText: expect.stringContaining("other keys weren't compared"),
+    });
+    expect(await fixture.readValues("söme/")).toEqual({
+      "söme/level": "info",
+      "söme/url": "db",
+      "söme/late": "1",
+    });
+
+    await fixture.write(deployed);
+    const second = await fixture.plan("söme/", id, token, { only: ["flags/new"] });
+    await fixture.write({ "söme/flags/new": "again" });
+    expect((await fixture.apply(second.id, token)).missing).toEqual({ count: 1, names: ["söme/flags/new"] });
+  });
+
+  it("of one change leaves out and names the keys that were written again, and keeps later changes", async () => {
+    await fixture.write({ "step/changed": "1", "step/deleted": "1", "step/repaired": "1" });
+    const { token, id } = await deploy("step/");
+    await fixture.write({ "step/changed": "2", "step/added": "2", "step/repaired": "2" });
+    await deleteTree(fixture.target, "step/deleted");
+    const change = await fixture.take(token);
+    const later = {
+      "step/changed": "3",
+      "step/added": "3",
+      "step/deleted": "3",
+      "step/repaired": "1",
+      "step/url": "3",
+      "step/late": "3",
+    };
+    await fixture.write(later);
+    const plan = await fixture.plan("step/", id, token, { change });
+    expect(await fixture.apply(plan.id, token)).toMatchObject({
+      state: "applied",
+      change,
+      leftOut: { count: 3, names: ["step/added", "step/changed", "step/deleted"] },
+    });
+    expect(await fixture.readValues("step/")).toEqual({
+      ...later,
+      "step/level": "info",
+      "step/flags/old": "true",
+    });
+    expect(await refusal(fixture.plan("step/", change, token, { change: id }))).toContain("isn't later");
   });
 
   it("waits for another restore with a conflict that can be retried", async () => {

@@ -9,9 +9,10 @@ import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
-import type { PartialRestoreState } from "#core/restore/partial/contract.ts";
+import type { PartialRestore, PartialRestoreState } from "#core/restore/partial/contract.ts";
 import {
-  findRevertedFolder,
+  describeComparison,
+  findRevertSelection,
   type PartialRestoreService,
   type PlanApplier,
   parseStoredPlanFacts,
@@ -19,7 +20,7 @@ import {
   requestPlanApproval,
   toRevertChoice,
 } from "#core/restore/partial/index.ts";
-import type { applyRevertInput, FolderRevert, revertPageInput } from "./contract.ts";
+import type { applyRevertInput, FolderRevert, revertInput, revertPageInput } from "./contract.ts";
 import type { FolderService } from "./service.ts";
 
 export type RevertDeps = {
@@ -33,12 +34,18 @@ export type RevertDeps = {
 const runningStates: readonly PartialRestoreState[] = ["planning", "applying", "undoing"];
 
 /** The stored texts can have Consul's words. */
-const outcomeTextsForTokens: Partial<Record<PartialRestoreState, string>> = {
-  applied: "The folder matches the snapshot.",
-  partial: "The folder differs from the snapshot.",
-  failed: `Nothing was written. ${describeErrorCode(null)}`,
-  interrupted: `It is unknown whether the folder matches the snapshot. ${describeErrorCode(null)}`,
-};
+function describeOutcomeForToken({ state, selections }: PartialRestore): string | null {
+  const comparison = describeComparison(selections);
+  const texts: Partial<Record<PartialRestoreState, string>> = {
+    ...comparison,
+    failed: `Nothing was written. ${describeErrorCode(null)}`,
+    interrupted: `${comparison.interrupted} ${describeErrorCode(null)}`,
+  };
+  return texts[state] ?? null;
+}
+
+const toFullNames = (folder: string, names: readonly string[]): string[] =>
+  [...new Set(names.map((name) => (name.startsWith(folder) ? name : folder + name)))].sort();
 
 /** Plans, shows and applies reverts. The partial restore does the work. */
 export function createReverts(deps: RevertDeps) {
@@ -75,14 +82,25 @@ export function createReverts(deps: RevertDeps) {
     throw createPublicError("conflict", `Snapshot ${to} isn't good (${snapshot.state}). Choose another one.`);
   }
 
+  async function requireLaterSnapshotId(dc: Datacenter, change: string, snapshotId: string): Promise<string> {
+    const later = await snapshots.get(await requireSnapshotId(dc, change));
+    if (later.takenAt > (await snapshots.get(snapshotId)).takenAt) return later.id;
+    throw createPublicError("invalid_input", `Snapshot ${later.id} isn't later than ${snapshotId}.`);
+  }
+
   return {
-    async plan(context: OperationRunContext, dc: Datacenter, { folder, to }: { folder: string; to: string }) {
-      const snapshotId = await requireSnapshotId(dc, to);
+    async plan(context: OperationRunContext, dc: Datacenter, input: z.output<typeof revertInput>) {
+      const { folder } = input;
+      const snapshotId = await requireSnapshotId(dc, input.to);
+      const only = input.only && toFullNames(folder, input.only);
+      const change = input.change && (await requireLaterSnapshotId(dc, input.change, snapshotId));
+      const selection = { folder, only, change };
+      const isEmptyAllowed = only !== undefined || change !== undefined;
       const request = {
         ...dc,
         snapshotId,
-        selections: [{ folder }],
-        choose: async () => toRevertChoice(folder),
+        selections: [selection],
+        choose: async () => toRevertChoice({ ...selection, isEmptyAllowed }),
       };
       const by = { ...toStartedBy(context), ...(await readApplier(context.caller, snapshotId)) };
       return { snapshotId, job: await partialRestores.preparePlan(request, by, context.tx) };
@@ -99,11 +117,16 @@ export function createReverts(deps: RevertDeps) {
       const page = runningStates.includes(state)
         ? { rows: [], nextCursor: null }
         : await partialRestores.listItems({ ...input, show: "create,update,delete" });
-      const textForTokens = fixedFailureText || (outcomeTextsForTokens[state] ?? null);
+      const textForTokens = fixedFailureText || describeOutcomeForToken(plan);
+      const { folder = "", only = null, change = null } = findRevertSelection(plan.selections) ?? {};
       return {
         ...plan,
-        folder: findRevertedFolder(plan.selections) ?? "",
+        folder,
+        only,
+        change,
+        leftOut: revert?.leftOut ?? { count: 0, names: [] },
         locks: revert?.locks ?? 0,
+        lockNames: revert?.lockNames ?? [],
         approvalText:
           state === "planned"
             ? await partialRestores.explainApprovalNeed(record, await readApplier(caller, plan.snapshotId))

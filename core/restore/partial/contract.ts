@@ -57,13 +57,20 @@ export const selection = z.union([
     ),
 ]);
 export type PartialRestoreSelection = z.infer<typeof selection>;
+/** A revert: the folder becomes what it is in the snapshot, so keys that were added since are deleted. */
+const revertSelection = z.object({
+  folder: z.string(),
+  /** Only these keys, by their full names. */
+  only: z.array(z.string()).optional(),
+  /** Only the keys that changed up to this later snapshot, and haven't been written since. */
+  change: z.string().optional(),
+});
 /** A plan from a comparison names its folders and record types, because it can have 200,000 single keys. */
 const plannedSelection = z.union([
   ...selection.options,
   z.object({ differences: z.string(), kind: z.enum(restorableKinds) }),
   z.strictObject({ differences: z.string() }),
-  /** A revert: the folder becomes what it is in the snapshot, so keys that were added since are deleted. */
-  z.object({ folder: z.string() }),
+  revertSelection,
 ]);
 export type PlannedSelection = z.infer<typeof plannedSelection>;
 

@@ -2,7 +2,7 @@ export type { PlanApplier } from "./approval.ts";
 export { createHiddenKeysError, streamLiveKeys } from "./keys/list-keys.ts";
 export { isLock } from "./keys/locks.ts";
 export { type LiveKeyResult, type PlanConnection, readLiveKeys } from "./keys/read-keys.ts";
-export { findRevertedFolder } from "./names.ts";
+export { findRevertedFolder, findRevertSelection, findWhollyRevertedFolder } from "./names.ts";
 export { createPartialRestoreOperations } from "./operations.ts";
 export { estimateRemovedByUndo } from "./outcome/removed-by-undo.ts";
 export { takeSnapshotsAfterRestores } from "./outcome/snapshot-after.ts";
@@ -15,6 +15,7 @@ export { compareStoredRecords, type LinkNames } from "./records/compare-stored.t
 export { hasSameName } from "./records/find-same.ts";
 export { requestPlanApproval } from "./request-approval.ts";
 export { readApprovalRequests } from "./requests.ts";
+export { describeComparison } from "./revert/compare.ts";
 export { computeValuesExpiryMs, parseSelections, parseStoredPlanFacts } from "./rows.ts";
 export {
   keyToLatin1,

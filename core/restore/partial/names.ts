@@ -80,6 +80,17 @@ export const partialRestoreResults = [
 export const canShowItemValues = ({ kind, action }: { kind: string; action: string }): boolean =>
   action !== "unchanged" && ["kv", "config-entry", "acl-policy"].includes(kind);
 
+export type RevertSelection = { folder: string; only?: string[] | undefined; change?: string | undefined };
+
 /** @returns null if the plan isn't a revert. */
+export const findRevertSelection = (selections: readonly object[]): RevertSelection | null =>
+  selections.find((selection): selection is RevertSelection => "folder" in selection) ?? null;
+
 export const findRevertedFolder = (selections: readonly object[]): string | null =>
-  selections.find((selection): selection is { folder: string } => "folder" in selection)?.folder ?? null;
+  findRevertSelection(selections)?.folder ?? null;
+
+/** @returns null also for a revert of only some keys. */
+export function findWhollyRevertedFolder(selections: readonly object[]): string | null {
+  const revert = findRevertSelection(selections);
+  return revert === null || revert.only !== undefined || revert.change !== undefined ? null : revert.folder;
+}

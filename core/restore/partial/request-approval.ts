@@ -12,7 +12,7 @@ import {
   type requestInput,
 } from "./contract.ts";
 import { assertPlanNotStarted } from "./guard.ts";
-import { findRevertedFolder } from "./names.ts";
+import { findRevertedFolder, findWhollyRevertedFolder } from "./names.ts";
 import { hasAclSelection } from "./selection/selection.ts";
 
 /** The approver may only see this sentence. */
@@ -52,7 +52,7 @@ export async function requestPlanApproval(
     text: plan.approvalText === null ? null : describeRequestedPlan(plan),
     basis: input.id,
     reason: input.reason,
-    revertedFolder: findRevertedFolder(plan.selections),
+    revertedFolder: findWhollyRevertedFolder(plan.selections),
     expiresAt: new Date(plan.valuesKeptUntil),
   });
 }

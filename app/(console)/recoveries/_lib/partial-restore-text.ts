@@ -251,7 +251,7 @@ export const listSelectionLabels = (selections: readonly PlannedSelection[]): st
 
 function formatSelectionLabel(selection: PlannedSelection): string {
   if ("differences" in selection) return stripSelectionSuffixes(selection.differences);
-  if ("folder" in selection) return selection.folder;
+  if ("folder" in selection) return selection.only?.join(", ") ?? selection.folder;
   if ("prefix" in selection) return selection.prefix === "" ? "All keys" : `${selection.prefix}…`;
   if ("keyId" in selection) return decodeKeyName(selection.keyId);
   if ("identity" in selection) return `${restorableKindLabels[selection.kind]} ${selection.identity}`;

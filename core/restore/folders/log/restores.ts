@@ -1,6 +1,7 @@
 import { findFolderToken } from "#core/kernel/operations/operation.ts";
 import {
   findRevertedFolder,
+  findWhollyRevertedFolder,
   listUndos,
   type PartialRestoreRecord,
   type PartialRestoreService,
@@ -54,10 +55,10 @@ async function readPartialRestoreRows(deps: RestoreRowDeps, request: LogRequest,
     const byName = approval?.byName ?? plan.byName;
     // Someone else can request approval for a token's plan.
     const isNamed = token === null || (folderToken?.id === token.tokenId && byName === caller.name);
-    const revertedFolder = findRevertedFolder(parseSelections(plan));
+    const revertedFolder = findWhollyRevertedFolder(parseSelections(plan));
     rows.push({
       ...toSharedFields(request, plan),
-      // A revert of a subfolder hasn't put this folder back.
+      // A revert of a subfolder or of some keys hasn't put this folder back.
       kind: revertedFolder !== null && folder.startsWith(revertedFolder) ? "revert" : "partial",
       at: plan.appliedAt?.toISOString() ?? "",
       keyCount,

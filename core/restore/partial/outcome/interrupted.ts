@@ -72,7 +72,7 @@ export async function resolveInterruptedPartialRestore(
     ? toUndoOutcome(counts, runEnd)
     : toApplyOutcome(counts, runEnd, facts.missing.count);
   const isUncompared = facts.revert !== null && ["applied", "partial"].includes(writesOutcome.state);
-  const outcome = isUncompared ? toUncomparedOutcome(writesOutcome, "") : writesOutcome;
+  const outcome = isUncompared ? toUncomparedOutcome(writesOutcome, parseSelections(row), "") : writesOutcome;
   // An unreadable plan can be the reason for the interruption.
   const finalFacts = isUndo
     ? facts

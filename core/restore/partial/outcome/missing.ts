@@ -13,6 +13,7 @@ const todos = {
   conflict:
     "Values that were written after the plan was created were kept. Check that your applications work with them.",
   refused: "Fix the error that Consul reported, then create a new plan.",
+  held: "A session holds a key that differs. Release it or end that session, then revert again.",
   differs: "Check whether something still writes to the folder, then revert it again.",
   unwritten: "Create a new plan to restore the rest.",
 };

@@ -26,7 +26,13 @@ import { extractIntentions, hasWildcard, type Intention } from "../records/wildc
 import { keyToLatin1, type PlanChoice, toListedKeyName } from "../selection/selection.ts";
 import { createKeysBelowCollector, type KeysBelow } from "./keys-below.ts";
 
-export type SnapshotKeyToRestore = { value: StoredPlanValue; bytes: number; digest: string; isLock: boolean };
+export type SnapshotKeyToRestore = {
+  value: StoredPlanValue;
+  bytes: number;
+  digest: string;
+  index: number;
+  isLock: boolean;
+};
 /** `isEntryItem`: it is one source or service of a config entry. */
 export type WantedRecord = {
   kind: RestorableKind;
@@ -103,7 +109,7 @@ export async function readSelectedSnapshotData(
     for (const { has } of choice.keysToFind)
       if (isInDefaultNamespace && has(record.key)) absent.lostKeys -= 1;
     // A revert's folder is that of the default namespace.
-    const isSelected = choice.wantsKey(name) && (isInDefaultNamespace || choice.folder === null);
+    const isSelected = choice.wantsKey(name) && (isInDefaultNamespace || choice.revert === null);
     if (isInDefaultNamespace) keysBelow.addKey(name, record, isSelected);
     if (!isSelected) return;
     if (isInDefaultNamespace ? elsewhere.has(name) : wanted.keys.delete(name)) ambiguous.add(name);
@@ -122,6 +128,7 @@ export async function readSelectedSnapshotData(
       value,
       bytes: bytes.length,
       digest: hashPlanValue(bytes),
+      index: record.modifyIndex,
       isLock: isLock({ session: record.session, flags: value.flags, lockIndex: record.lockIndex }),
     });
   };

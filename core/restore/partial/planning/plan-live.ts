@@ -19,6 +19,8 @@ export type LiveMatch = {
   bytes: number;
   parts: string[];
   isLock: boolean;
+  /** Whether a session holds it. */
+  isHeld: boolean;
   /** null if nothing differs. */
   before: StoredPlanValue | null;
 };
@@ -32,8 +34,8 @@ export type LiveKeys = {
   left: Set<string>;
   /** The number of live keys under the selected prefixes that aren't in the snapshot. */
   liveOnly: number;
-  /** For a revert, those keys by name instead, because it deletes them. Locks are only counted. */
-  additions: { names: string[]; locks: number };
+  /** For a revert, those keys by name instead, because it deletes them. */
+  additions: Map<string, Pick<LiveMatch, "index" | "isLock">>;
 };
 
 /**
@@ -53,7 +55,7 @@ export async function readSelectedLiveKeys(
     refused: new Set(),
     left: new Set(),
     liveOnly: 0,
-    additions: { names: [], locks: 0 },
+    additions: new Map(),
   };
   let plannedBytes = 0;
   const compareKeyAndSaveLiveValue = (
@@ -78,20 +80,20 @@ export async function readSelectedLiveKeys(
       parts,
       before,
       isLock: isLock(live),
+      isHeld: live.session !== "",
     });
   };
 
   let revertedBytes = [...wanted.keys.values()].reduce((sum, { bytes }) => sum + bytes, 0);
   const addAddition = (name: string, live: LiveKvEntry): void => {
     const { additions } = liveKeys;
-    if (isLock(live)) additions.locks += 1;
-    else additions.names.push(name);
+    additions.set(name, { index: live.index, isLock: isLock(live) });
     revertedBytes += live.value.length;
-    if (wanted.keys.size + additions.names.length > plannedKeysMax || revertedBytes > plannedBytesMax)
+    if (wanted.keys.size + additions.size > plannedKeysMax || revertedBytes > plannedBytesMax)
       throw createSelectionTooLargeError();
   };
 
-  const isRevert = choice.folder !== null;
+  const isRevert = choice.revert !== null;
   const deleted = new Set(choice.deletions.keys.map(keyToLatin1));
   for (const prefix of choice.prefixes) {
     for await (const { name, live } of streamLiveKeys(reading, prefix, { needsAllKeys: isRevert })) {

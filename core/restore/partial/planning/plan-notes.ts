@@ -40,7 +40,7 @@ export function formatQuotedNames(names: readonly string[], count = names.length
 }
 
 /** `3 keys are left out, <why>: "a", "b", "c".` */
-const describeLeftOutKeys = (names: readonly string[], reason: string): string =>
+export const describeLeftOutKeys = (names: readonly string[], reason: string): string =>
   `${formatKeyCount(names.length, "is", "are")} not included, ${reason}: ${formatQuotedNames(names)}.`;
 
 export const describeLeftOutLocks = (locks: readonly string[]): string =>

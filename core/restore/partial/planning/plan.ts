@@ -1,16 +1,13 @@
 import type { StoredArchive } from "#core/backup/snapshots/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
-import type { OriginContext } from "#core/inspect/origin/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { countWrites, isAclKind, type PlanWarning } from "../contract.ts";
 import { isKeyUsableInTransaction, isKeyUsableInUrlPath, transactionValueBytesMax } from "../keys/keys.ts";
-import type { PlanConnection } from "../keys/read-keys.ts";
 import { toUnrestoredItems, type UnrestoredCause } from "../outcome/missing.ts";
-import type { PartialRestoreFiles } from "../plan-files/files.ts";
+import type { PartialRestoreFiles, PlanValueSink } from "../plan-files/files.ts";
 import type { NewPlanItem } from "../plan-files/plan-item.ts";
-import { assertRevertIsSafe } from "../revert/checks.ts";
-import { saveManifest } from "../revert/manifest.ts";
+import { type NarrowedSources, prepareRevert, type RevertPlanDeps } from "../revert/plan-revert.ts";
 import type { StoredPlanFacts } from "../rows.ts";
 import { serializeListedChoice } from "../selection/listed-choice.ts";
 import { formatLatin1KeyLabel, latin1ToKey, type PlanChoice } from "../selection/selection.ts";
@@ -33,22 +30,21 @@ type Planned = Pick<
 };
 type KeyNotes = Omit<PlanNotes, "withoutCas" | "records">;
 type KeySources = { choice: PlanChoice; wanted: SelectedSnapshotData; live: LiveKeys; listCheck: ListCheck };
-type PlanDeps = RecordSources & {
-  files: PartialRestoreFiles;
-  id: string;
-  archive: StoredArchive;
-  route: OriginContext;
-  snapshotVersion: string | null;
-  reading: PlanConnection;
-};
+type PlanDeps = RecordSources &
+  RevertPlanDeps & {
+    files: PartialRestoreFiles;
+    id: string;
+    archive: StoredArchive;
+    snapshotVersion: string | null;
+  };
 
 /**
  * Compares the selection with the datacenter and saves the plan: items in the order of applying, and values in a
  * separate file. Writes nothing to Consul.
  * @throws AppError with the reason. There is no plan then.
  */
-export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Planned> {
-  const { files, id, archive, reading, route, snapshotVersion } = deps;
+export async function createPlan(deps: PlanDeps, selected: PlanChoice): Promise<Planned> {
+  const { files, id, reading, route, snapshotVersion } = deps;
   const plan = await files.openAppender(id, "plan");
   const items = await files.openAppender(id, "items").catch(async (error: unknown) => {
     await plan.abandon();
@@ -63,24 +59,10 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
     if (items.isFull()) await items.flush();
   };
   try {
-    const wanted = await readSelectedSnapshotData(archive, choice, plan, reading.signal);
+    const { choice, wanted, live, revert, heldLabels } = await readPlanSources(deps, selected, plan);
     const listCheck = createChangedSinceListedCheck(choice);
-    const live = await readSelectedLiveKeys(reading, choice, wanted, plan);
-    const { folder } = choice;
-    if (folder !== null) await assertRevertIsSafe(reading, { folder, origin: route.origin, wanted, live });
     const keys = await planKeys({ choice, wanted, live, listCheck }, addItem);
-    const deletions = {
-      ...choice.deletions,
-      keys: [...choice.deletions.keys, ...live.additions.names.map(latin1ToKey)],
-    };
-    const keptDeletions = await planDeletions({ reading, listCheck }, deletions, plan, addItem);
-    const revert =
-      folder === null
-        ? null
-        : {
-            manifestAt: await saveManifest(wanted.keys, plan),
-            locks: keys.notes.locks.length + live.additions.locks,
-          };
+    const keptDeletions = await planDeletions({ reading, listCheck }, choice.deletions, plan, addItem);
     const records = await planRecords({ ...deps, listCheck }, choice, wanted, plan);
     for (const item of records.items) await addItem(item);
     const warnings = await findPlanWarnings({
@@ -92,7 +74,7 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
       keys,
       records,
     });
-    assertSelectionMatches(choice, wanted, warnings);
+    if (revert === null) assertSelectionMatches(choice, wanted, warnings);
     const listedChoiceBytes = warnings.some(({ folders }) => folders !== undefined)
       ? serializeListedChoice(choice)
       : null;
@@ -118,6 +100,7 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
         }),
       ],
       missing: toUnrestoredItems([
+        ["held", heldLabels],
         ["changedSinceList", listCheck.skippedLabels],
         ...groupMissingByCause(keys.notes, records, wanted),
         ["leftOut", keptDeletions.labels],
@@ -137,6 +120,19 @@ export async function createPlan(deps: PlanDeps, choice: PlanChoice): Promise<Pl
     await items.abandon();
     throw isAppError(reading.signal.reason) ? reading.signal.reason : error;
   }
+}
+
+async function readPlanSources(
+  deps: PlanDeps,
+  choice: PlanChoice,
+  plan: PlanValueSink,
+): Promise<NarrowedSources> {
+  const wanted = await readSelectedSnapshotData(deps.archive, choice, plan, deps.reading.signal);
+  const live = await readSelectedLiveKeys(deps.reading, choice, wanted, plan);
+  const sources = { choice, wanted, live };
+  return choice.revert === null
+    ? { ...sources, revert: null, heldLabels: [] }
+    : prepareRevert(deps, choice.revert, sources, plan);
 }
 
 /** A plan without anything from the snapshot would tell a script that a restore has succeeded. */
@@ -220,7 +216,7 @@ async function planKeys(
   return { written, unchanged, writtenLocks, below, notes };
 }
 
-export const isLockOnEitherSide = (name: string, wanted: SelectedSnapshotData, live: LiveKeys): boolean =>
+const isLockOnEitherSide = (name: string, wanted: SelectedSnapshotData, live: LiveKeys): boolean =>
   wanted.keys.get(name)?.isLock === true || live.matches.get(name)?.isLock === true;
 
 /** Returns null for a key that can be written neither in a transaction nor by path. */

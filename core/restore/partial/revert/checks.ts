@@ -6,9 +6,9 @@ import { createHiddenKeysError, createInvalidNameError } from "../keys/list-keys
 import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
 import type { SelectedSnapshotData } from "../planning/plan-archive.ts";
 import type { LiveKeys } from "../planning/plan-live.ts";
-import { latin1ToKey } from "../selection/selection.ts";
+import { latin1ToKey, type RevertChoice } from "../selection/selection.ts";
 
-type RevertFacts = { folder: string; origin: Origin; wanted: SelectedSnapshotData; live: LiveKeys };
+type RevertFacts = { revert: RevertChoice; origin: Origin; wanted: SelectedSnapshotData; live: LiveKeys };
 
 const refuse = (text: string) => createPublicError("conflict", text);
 
@@ -17,9 +17,9 @@ const refuse = (text: string) => createPublicError("conflict", text);
  * @throws AppError with the reason.
  */
 export async function assertRevertIsSafe(reading: PlanConnection, facts: RevertFacts): Promise<void> {
-  const { origin, wanted, live } = facts;
+  const { revert, origin, wanted, live } = facts;
   if (origin.kind !== "same") throw refuse("This snapshot isn't known to be from this datacenter.");
-  if ([...wanted.keys.values()].every(({ isLock }) => isLock))
+  if (!revert.isEmptyAllowed && [...wanted.keys.values()].every(({ isLock }) => isLock))
     throw refuse(
       "This snapshot has no keys in this folder, so a revert would only delete. Check the name, or choose another snapshot.",
     );
@@ -35,13 +35,12 @@ export async function assertRevertIsSafe(reading: PlanConnection, facts: RevertF
 /** A Vault that was set up after the snapshot only shows in the live keys. */
 async function isOverlappingVaultStorage(
   reading: PlanConnection,
-  { folder, wanted, live }: RevertFacts,
+  { revert: { folder }, wanted, live }: RevertFacts,
 ): Promise<boolean> {
-  const folderText = latin1ToKey(folder).toString();
-  const names = [...wanted.keys.keys(), ...live.additions.names];
+  const names = [...wanted.keys.keys(), ...live.additions.keys()];
   if (names.some((name) => parseVaultStoragePath(name) !== null)) return true;
-  if (wanted.vaults.some((path) => folderText.startsWith(path))) return true;
+  if (wanted.vaults.some((path) => folder.startsWith(path))) return true;
   const parents = ["", ...[...folder.matchAll(/\//g)].map(({ index }) => folder.slice(0, index + 1))];
-  const marks = parents.flatMap((parent) => vaultMarks.map((mark) => latin1ToKey(parent + mark)));
+  const marks = parents.flatMap((parent) => vaultMarks.map((mark) => Buffer.from(parent + mark)));
   return (await readLiveKeys(reading, marks)).some((mark) => typeof mark === "object");
 }

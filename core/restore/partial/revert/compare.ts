@@ -2,51 +2,67 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { streamLiveKeys } from "../keys/list-keys.ts";
 import { isLock } from "../keys/locks.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
+import { findWhollyRevertedFolder } from "../names.ts";
 import { toUnrestoredItems } from "../outcome/missing.ts";
 import type { PartialRestoreOutcome } from "../outcome/outcome.ts";
 import { hashPlanValue } from "../planning/plan-archive.ts";
 import type { StoredPlanFacts } from "../rows.ts";
-import { formatLatin1KeyLabel, keyToLatin1 } from "../selection/selection.ts";
-import { formatKeyVersion } from "./manifest.ts";
+import { formatLatin1KeyLabel, textToLatin1 } from "../selection/selection.ts";
+import { absentVersion, formatKeyVersion, type RevertManifest } from "./manifest.ts";
 
 type Ended = { outcome: PartialRestoreOutcome; facts: StoredPlanFacts };
 
 /**
- * Lists the folder again, and compares its names, values and flags with those of the snapshot. Locks aren't compared.
+ * Lists the folder again, and compares its names, values and flags with those of the snapshot. An added lock doesn't count.
  * @returns the names of the keys that differ.
  */
 export async function findFolderDifferences(
   reading: PlanConnection,
   folder: string,
-  manifest: ReadonlyMap<string, string | null>,
+  manifest: RevertManifest,
 ): Promise<string[]> {
   const differingNames: string[] = [];
   const listedNames = new Set<string>();
-  const prefix = keyToLatin1(Buffer.from(folder));
+  const prefix = textToLatin1(folder);
   for await (const { name, live } of streamLiveKeys(reading, prefix, { needsAllKeys: true })) {
     listedNames.add(name);
-    const version = manifest.get(name);
-    if (version === null || isLock(live)) continue;
+    const version = manifest.findVersion(name);
+    if (version === null || (version === absentVersion && isLock(live))) continue;
     if (version !== formatKeyVersion(hashPlanValue(live.value), live.flags)) differingNames.push(name);
   }
-  for (const [name, version] of manifest)
-    if (version !== null && !listedNames.has(name)) differingNames.push(name);
+  for (const [name, version] of manifest.versions)
+    if (version !== null && version !== absentVersion && !listedNames.has(name)) differingNames.push(name);
   return differingNames.sort();
 }
 
+/** A sentence for each result. A revert of some keys says nothing about the others. */
+export function describeComparison(selections: readonly object[]) {
+  const isWhole = findWhollyRevertedFolder(selections) !== null;
+  const match = isWhole ? "folder matches the snapshot." : "selected keys match the snapshot.";
+  return {
+    applied: isWhole ? `The ${match}` : `The ${match} The folder's other keys weren't compared.`,
+    partial: isWhole ? "The folder differs from the snapshot." : "Selected keys differ from the snapshot.",
+    interrupted: `It is unknown whether the ${match}`,
+  };
+}
+
 /** The comparison decides the result of a revert, and not its writes, because others can write at the same time. */
-export function applyComparison({ outcome, facts }: Ended, differingNames: readonly string[]): Ended {
+export function applyComparison(
+  { outcome, facts }: Ended,
+  differingNames: readonly string[],
+  selections: readonly object[],
+): Ended {
   const differences = toUnrestoredItems([["differs", differingNames.map(formatLatin1KeyLabel)]]);
   if (differences.count === 0)
     return {
-      outcome: { state: "applied", text: `${outcome.text} The folder matches the snapshot.`, audit: "ok" },
+      outcome: {
+        state: "applied",
+        text: `${outcome.text} ${describeComparison(selections).applied}`,
+        audit: "ok",
+      },
       facts: { ...facts, missing: differences },
     };
-  const count = formatCountWithNoun(
-    differences.count,
-    "key in the folder differs",
-    "keys in the folder differ",
-  );
+  const count = formatCountWithNoun(differences.count, "key differs", "keys differ");
   const hasWrites = outcome.state !== "applied" || facts.counts.applied + facts.counts.matched > 0;
   return {
     outcome: {
@@ -61,9 +77,10 @@ export function applyComparison({ outcome, facts }: Ended, differingNames: reado
 /** For a revert whose folder could not be listed after its writes. */
 export const toUncomparedOutcome = (
   { text }: PartialRestoreOutcome,
+  selections: readonly object[],
   cause: string,
 ): PartialRestoreOutcome => ({
   state: "interrupted",
-  text: `${text} It is unknown whether the folder matches the snapshot. ${cause}`.trim(),
+  text: `${text} ${describeComparison(selections).interrupted} ${cause}`.trim(),
   audit: "unknown",
 });

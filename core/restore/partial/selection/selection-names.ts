@@ -6,9 +6,13 @@ import { describePlanWrites, formatPlanItems, type PlanWrites } from "../sentenc
 
 /** What was selected, for the audit log and reports. */
 export function formatSelectionNames(selections: readonly PlannedSelection[]): string[] {
-  return selections.map((selection) => {
+  return selections.flatMap((selection) => {
     if ("differences" in selection) return toShortPrintableLine(selection.differences);
-    if ("folder" in selection) return `${toShortPrintableLine(selection.folder)}*`;
+    if ("folder" in selection)
+      return (
+        selection.only?.map((name) => toShortPrintableLine(name)) ??
+        `${toShortPrintableLine(selection.folder)}*`
+      );
     if ("keyId" in selection)
       return toShortPrintableLine(Buffer.from(selection.keyId, "base64url").toString("utf8"));
     if ("prefix" in selection)

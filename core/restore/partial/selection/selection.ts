@@ -7,12 +7,18 @@ import {
 import { findRecordOwner, type OtherRecord } from "#core/engine/archive/index.ts";
 import { isNamespacedKeyId } from "#core/inspect/contents/names.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { isAclKind, type PartialRestoreSelection, type PlannedSelection } from "../contract.ts";
+import {
+  isAclKind,
+  type PartialRestoreSelection,
+  type PlannedSelection,
+  type RevertSelection,
+} from "../contract.ts";
 import { allRecords, type LossRecords, type SnapshotConfigEntry } from "./loss-records.ts";
 
 /** Keys as text with one character per byte, so that maps can hold them and sort them by bytes. */
 export const keyToLatin1 = (key: Uint8Array): string =>
   (Buffer.isBuffer(key) ? key : Buffer.from(key)).toString("latin1");
+export const textToLatin1 = (text: string): string => keyToLatin1(Buffer.from(text));
 export const latin1ToKey = (name: string): Buffer => Buffer.from(name, "latin1");
 export const formatLatin1KeyLabel = (name: string): string =>
   toKeyName(shortenLongKey(latin1ToKey(name))).text;
@@ -61,9 +67,12 @@ export type PlanChoice = {
   listedIndexes: ReadonlyMap<string, number>;
   /** Each key and record that the user has selected in that list. null: the plan isn't from a list. */
   listed: readonly PartialRestoreSelection[] | null;
-  /** The folder of a revert, which is its only prefix. null: the plan isn't one. */
-  folder: string | null;
+  /** Its folder is the plan's only prefix. null: the plan isn't a revert. */
+  revert: RevertChoice | null;
 };
+
+/** `isEmptyAllowed`: it is no mistake if the snapshot has no keys in the folder. */
+export type RevertChoice = RevertSelection & { isEmptyAllowed: boolean };
 
 /** What the snapshot doesn't have, and the user has chosen to delete. */
 export type Deletions = { keys: readonly Buffer[]; configEntries: readonly string[] };
@@ -122,13 +131,13 @@ export function toPlanChoice(
     deletions: { keys: [], configEntries: [] },
     listedIndexes: new Map(),
     listed: null,
-    folder: null,
+    revert: null,
   };
 }
 
-export const toRevertChoice = (folder: string): PlanChoice => ({
-  ...toPlanChoice([{ prefix: folder }]),
-  folder: keyToLatin1(Buffer.from(folder)),
+export const toRevertChoice = (revert: RevertChoice): PlanChoice => ({
+  ...toPlanChoice([{ prefix: revert.folder }]),
+  revert,
 });
 
 const isPartOfLoss = (loss: LossRecords, record: SelectedRecord): boolean =>
@@ -204,7 +213,7 @@ function toKeySelection(
 ): Pick<PlanChoice, "prefixes" | "keys" | "isNamed" | "wantsKey"> {
   const selectedPrefixes = selections
     .filter((selection) => "prefix" in selection)
-    .map(({ prefix }) => keyToLatin1(Buffer.from(prefix)));
+    .map(({ prefix }) => textToLatin1(prefix));
   const prefixes = [...new Set(selectedPrefixes)].filter(
     (prefix) => !selectedPrefixes.some((other) => other !== prefix && prefix.startsWith(other)),
   );
