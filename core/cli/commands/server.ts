@@ -1,6 +1,7 @@
 import { snapshotStates } from "#core/backup/snapshots/names.ts";
 import {
   type CommandDefinition,
+  defineChoiceFlag,
   defineTextOrJsonFlags,
   defineToggleFlag,
   defineValueFlag,
@@ -74,6 +75,7 @@ since. Without --yes, it prints the plan, and asks if there is a terminal. You c
     },
     reason: defineValueFlag("TEXT", "why, for the audit log"),
     yes: defineToggleFlag("don't ask"),
+    accept: defineChoiceFlag(["reverted"], "also bring back what an earlier revert took back"),
     all: defineToggleFlag("list every key of the plan, and not only the first 100"),
     ...datacenterFlags,
     ...serverFlags,
@@ -87,8 +89,8 @@ since. Without --yes, it prints the plan, and asks if there is a terminal. You c
   notes: `It needs an address and an API token with the folder or restorer role.
 
 Exit codes: 0 the whole folder matches the snapshot, or all keys of --only do. 1 it differs, or approval is pending.
-2 usage error, or the server can't be reached or refuses the request. 3 the result is unknown.
-After Ctrl-C (130), the server continues.`,
+2 usage error, or the server can't be reached or refuses the request. 3 the result is unknown. 4 an earlier revert has
+taken these values back, and its snapshot's ID is the only output. After Ctrl-C (130), the server continues.`,
 } as const satisfies CommandDefinition;
 
 export const listCommand = {

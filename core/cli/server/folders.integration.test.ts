@@ -271,6 +271,25 @@ describe("snapkeep log and revert", () => {
     expect((await readContents("only/")).map(([, value]) => value)).toEqual(["2", "1", "1"]);
   });
 
+  it("exit with 4 and print only the earlier revert's snapshot, also if that revert ends after the plan", async () => {
+    await write({ "overlap/a": "good" });
+    const { env, run, take, revert } = await openPipeline("overlap/");
+    const firstId = await take();
+    await write({ "overlap/a": "first" });
+    const secondId = await take();
+    await write({ "overlap/a": "second" });
+    const applying = await proxy.hold("answer", { path: /^\/v1\/txn/, times: 1 });
+    const first = revert(firstId);
+    await applying.reached;
+    const second = fixture.start(["revert", "overlap/", "--to", secondId, "--yes"], { env });
+    second.child.stderr.on("data", (text: Buffer) => text.includes("keeps trying") && applying.release());
+    expect((await first).code).toBe(0);
+    for (const refused of [await second.ended, await revert(secondId)])
+      expect(refused).toMatchObject({ code: 4, out: `${firstId}\n` });
+    expect(await readContents("overlap/")).toEqual([["overlap/a", "good", "0"]]);
+    expect((await run("revert", "overlap/", "--to", secondId, "--yes", "--accept", "reverted")).code).toBe(0);
+  });
+
   it("wait out an outage of Consul before the first write", async () => {
     await write({ "outage/a": "1" });
     const { env, take } = await openPipeline("outage/");

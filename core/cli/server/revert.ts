@@ -2,8 +2,9 @@ import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import { parseAgeMs } from "#core/kernel/time/age.ts";
 import type { FolderRevert } from "#core/restore/folders/contract.ts";
+import { isRevertRefused } from "#core/restore/folders/names.ts";
 import { countWrites, transactionOpsMax } from "#core/restore/partial/names.ts";
-import { parseArguments, parseFormatFlag } from "../arguments.ts";
+import { parseArguments, parseChoiceFlag, parseFormatFlag } from "../arguments.ts";
 import { revertCommand } from "../commands/server.ts";
 import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
@@ -22,6 +23,7 @@ import { pollUntilEnded, retryDuringOutage, retryWhileBusy } from "./waiting.ts"
 
 type Session = { api: ServerApi; io: CommandIo };
 type PlanRequest = { folder: string; to: string; only: string[] | undefined; needsAllKeys: boolean };
+type ApplyFlags = { reason: string; yes: boolean; accepted: string[] };
 type RevertEnd = { revert: FolderRevert; code: ExitCode; text: string };
 
 const signs = { create: "+", update: "~", delete: "-", unchanged: " " };
@@ -37,6 +39,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const { to = "", reason = "", yes = false } = values;
   if (to.trim() === "")
     throw new UsageError("--to is required: a snapshot's ID, an age such as 2h, or a time.");
+  const accepted =
+    values.accept === undefined
+      ? []
+      : [parseChoiceFlag("accept", values.accept, revertCommand.flags.accept.choices, "reverted")];
   const session = { api: connectToServer(values), io };
   const plan = await createPlan(session, values, {
     folder,
@@ -44,10 +50,16 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     only,
     needsAllKeys: values.all === true,
   });
-  if (!isJson && plan.state === "planned") await printPlan(plan, io);
+  const flags = { reason, yes, accepted };
+  const isPrinted = !isJson && plan.state === "planned" && !isRevertRefused(plan, accepted);
+  if (isPrinted && !yes) await printPlan(plan, io);
   const { revert, code, text } =
-    findEndWithoutWrites(plan) ?? (await confirmAndApply(session, plan, { reason, yes }));
+    findEndWithoutWrites(plan, flags) ?? (await confirmAndApply(session, plan, flags));
+  // Applying can still be refused, and a script then reads the earlier snapshot's ID from stdout.
+  if (isPrinted && yes && code !== exitCodes.reverted) await printPlan(plan, io);
   if (isJson) await io.out.write(`${JSON.stringify(revert)}\n`);
+  else if (code === exitCodes.reverted)
+    await io.out.write(`${escapeForTerminal(revert.earlierSnapshotId ?? "")}\n`);
   else if (code === exitCodes.fine) await io.out.write(`${escapeForTerminal(text)}\n`);
   await io.out.flush();
   if (code !== exitCodes.fine) await printToStderr(io, escapeForTerminal(text));
@@ -78,10 +90,11 @@ function createPlan(
     snapshotId = plan.snapshotId;
     return plan;
   }
-  return retryDuringOutage(io, attempt, ({ isOutage, outcomeText }) =>
-    isOutage ? escapeForTerminal(outcomeText ?? "") : null,
-  );
+  return retryDuringOutage(io, attempt, describeOutage);
 }
+
+const describeOutage = (revert: FolderRevert | RequestFailed): string | null =>
+  revert instanceof RequestFailed || !revert.isOutage ? null : escapeForTerminal(revert.outcomeText ?? "");
 
 /** An age would mean another snapshot by then. */
 const describeRetry = ({ snapshotId }: FolderRevert): string =>
@@ -145,10 +158,17 @@ function describeDifferences(revert: FolderRevert): string {
   return `${describeMatch(revert, "differs from")}${count === 0 ? "" : `: ${formatNames(names, count)}`}.`;
 }
 
-/** @returns null if there is something to write. */
-function findEndWithoutWrites(revert: FolderRevert): RevertEnd | null {
+const toRefusedEnd = (revert: FolderRevert): RevertEnd => ({
+  revert,
+  code: revert.earlierSnapshotId === null ? exitCodes.wrongUse : exitCodes.reverted,
+  text: `Nothing was written. ${revert.refusalText} To write it anyway, add --accept reverted.`,
+});
+
+/** @returns null if it is to be applied. Without writes, that still records the keys that differ. */
+function findEndWithoutWrites(revert: FolderRevert, { yes, accepted }: ApplyFlags): RevertEnd | null {
   if (revert.state !== "planned") return judgeRevert(revert, exitCodes.wrongUse);
-  if (countWrites(revert.counts) > 0) return null;
+  if (isRevertRefused(revert, accepted)) return toRefusedEnd(revert);
+  if (countWrites(revert.counts) > 0 || (yes && revert.missing.count > 0)) return null;
   return revert.missing.count === 0
     ? toMatchingEnd(revert)
     : {
@@ -163,6 +183,7 @@ function judgeRevert(revert: FolderRevert, failedCode: ExitCode): RevertEnd {
   const { id, state, outcomeText } = revert;
   if (state === "applied") return toMatchingEnd(revert);
   if (state === "partial") return { revert, code: exitCodes.found, text: describeDifferences(revert) };
+  if (revert.refusalText !== null) return toRefusedEnd(revert);
   if (state === "failed") return { revert, code: failedCode, text: outcomeText ?? "Nothing was written." };
   return {
     revert,
@@ -185,10 +206,10 @@ type ApplyResult = { answer: object | RequestFailed; revert: FolderRevert | Requ
 async function applyAndWait(
   session: Session,
   { id, rows }: FolderRevert,
-  reason: string,
+  input: { reason: string; accepted: string[] },
 ): Promise<ApplyResult> {
   const answer = await retryWhileBusy(session.io, () =>
-    session.api<object>(`${toRevertPath(id)}/apply`, { reason }),
+    session.api<object>(`${toRevertPath(id)}/apply`, input),
   ).catch((error: unknown) => {
     // Without an answer, the server may have started it.
     if (error instanceof RequestFailed && error.isTransient && !error.isBusy) return error;
@@ -204,11 +225,7 @@ function findUnstartedCause({ answer, revert }: ApplyResult): RequestFailed | nu
   return isUnstarted && answer instanceof RequestFailed ? answer : null;
 }
 
-async function confirmAndApply(
-  session: Session,
-  plan: FolderRevert,
-  flags: { reason: string; yes: boolean },
-): Promise<RevertEnd> {
+async function confirmAndApply(session: Session, plan: FolderRevert, flags: ApplyFlags): Promise<RevertEnd> {
   const { io } = session;
   const { id } = plan;
   const reason = flags.yes ? flags.reason : await askForConfirmation(io, plan, flags.reason);
@@ -218,8 +235,8 @@ async function confirmAndApply(
   }
   const { answer, revert } = await retryDuringOutage(
     io,
-    () => applyAndWait(session, plan, reason),
-    (result) => findUnstartedCause(result)?.message ?? null,
+    () => applyAndWait(session, plan, { reason, accepted: flags.accepted }),
+    (result) => findUnstartedCause(result)?.message ?? describeOutage(result.revert),
   );
   if (revert instanceof RequestFailed)
     return {

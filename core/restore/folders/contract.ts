@@ -225,7 +225,11 @@ export const folderRevert = z.object({
   approvalText: z.string().nullable(),
   requestState: partialRestore.shape.requestState,
   outcomeText: z.string().nullable(),
-  /** The plan has failed because Consul or Snapkeep was unavailable, so a new one may succeed. */
+  /** It would bring back what an earlier revert took back, so it needs `accepted: ["reverted"]`. Otherwise null. */
+  refusalText: z.string().nullable(),
+  /** The snapshot to revert to instead. null also if the earlier revert only had some of this one's keys. */
+  earlierSnapshotId: z.string().nullable(),
+  /** It has failed because Consul or Snapkeep was unavailable. Repeat the last request: to plan, or to apply. */
   isOutage: z.boolean(),
   /** The keys that it writes or deletes. Empty while it is running. */
   rows: z.array(keyNameSchema.extend(partialRestoreItem.pick({ action: true, result: true }).shape)),

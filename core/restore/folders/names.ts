@@ -7,6 +7,11 @@ export type FolderKeyChange = (typeof folderKeyChanges)[number];
 /** The `step` that compares the live keys with the latest snapshot. */
 export const nowStepId = "now";
 
+export const isRevertRefused = (
+  revert: { refusalText: string | null },
+  accepted: readonly string[],
+): boolean => revert.refusalText !== null && !accepted.includes("reverted");
+
 /** Each step with values reads two archives. */
 export const stepsWithValuesMax = 5;
 /** How many keys a step names in a page of the log, and how many if it is requested alone. */

@@ -207,6 +207,24 @@ describe("a revert", () => {
     expect(await refusal(fixture.plan("step/", change, token, { change: id }))).toContain("isn't later");
   });
 
+  it("can be applied again after an outage before its first write, and keeps what was written since its plan", async () => {
+    const { token, id, before } = await deploy("outage/");
+    const plan = await fixture.plan("outage/", id, token);
+    await fixture.proxy.use(
+      { kind: "answer-at-once", status: 500, text: "No cluster leader" },
+      { path: /^\/v1\/txn/ },
+    );
+    expect(await fixture.apply(plan.id, token)).toMatchObject({ state: "failed", isOutage: true });
+    await fixture.proxy.clear();
+    await fixture.write({ "outage/level": "hotfix" });
+    expect(await fixture.apply(plan.id, token)).toMatchObject({
+      state: "partial",
+      isOutage: false,
+      missing: { count: 1, names: ["outage/level"] },
+    });
+    expect(await fixture.readValues("outage/")).toEqual({ ...before, "outage/level": "hotfix" });
+  });
+
   it("waits for another restore with a conflict that can be retried", async () => {
     const first = await deploy("first/");
     const second = await deploy("second/");
@@ -237,6 +255,77 @@ describe("a revert", () => {
       /a time with its zone/,
     );
     expect(await refusal(fixture.plan("timed/", "2999-01-01T00:00:00Z", token))).toMatch(/in the future/);
+  });
+});
+
+describe("a revert to a snapshot from before another revert", () => {
+  /** The second deploy's snapshot has the first one's values. */
+  async function overlap() {
+    const folder = `${crypto.randomUUID()}/`;
+    const { token, id: firstId, before, deployed } = await deploy(folder);
+    const secondId = await fixture.take(token);
+    await fixture.write({ [`${folder}level`]: "trace", [`${folder}url`]: "bad" });
+    const revertFirst = async (keys = {}) =>
+      fixture.apply((await fixture.plan(folder, firstId, token, keys)).id, token);
+    return { folder, token, firstId, secondId, before, deployed, revertFirst };
+  }
+
+  it("is refused with that revert's snapshot, unless that is accepted", async () => {
+    const { folder, token, firstId, secondId, before, deployed, revertFirst } = await overlap();
+    await revertFirst();
+    const plan = await fixture.plan(folder, secondId, token);
+    expect(plan).toMatchObject({ state: "planned", earlierSnapshotId: firstId });
+    expect(await refusal(fixture.apply(plan.id, token))).toContain(`Revert to ${firstId} instead`);
+    expect(await fixture.readValues(folder)).toEqual(before);
+    expect(await fixture.apply(plan.id, token, ["reverted"])).toMatchObject({
+      state: "applied",
+      earlierSnapshotId: null,
+    });
+    expect(await fixture.readValues(folder)).toEqual(deployed);
+  });
+
+  it("writes nothing if the other revert ends after its plan", async () => {
+    const { folder, token, firstId, secondId, before, revertFirst } = await overlap();
+    await fixture.write({ [`${folder}flags/old`]: "true" });
+    const plan = await fixture.plan(folder, secondId, token);
+    await revertFirst();
+    expect(await fixture.apply(plan.id, token)).toMatchObject({
+      state: "failed",
+      earlierSnapshotId: firstId,
+    });
+    expect(await fixture.readValues(folder)).toEqual(before);
+  });
+
+  it("is refused if the snapshot was taken while the other revert was about to write", async () => {
+    const { folder, token, firstId } = await overlap();
+    const plan = await fixture.plan(folder, firstId, token);
+    const held = await fixture.proxy.hold("answer", { path: /autopilot\/health/, times: 1 });
+    const applying = fixture.apply(plan.id, token);
+    await held.reached;
+    const duringId = await fixture.take(token);
+    held.release();
+    await applying;
+    expect((await fixture.plan(folder, duringId, token)).earlierSnapshotId).toBe(firstId);
+  });
+
+  it("isn't refused for keys that both snapshots agree on, or once the other revert is undone", async () => {
+    const { folder, token, secondId, revertFirst } = await overlap();
+    const { id } = await revertFirst();
+    await fixture.snapkeep.execute("recoveries.undo", { id, reason: "it was fine" });
+    await fixture.waitForRevert(id);
+    expect((await fixture.plan(folder, secondId, token)).refusalText).toBeNull();
+    await revertFirst();
+    await fixture.write({ [`${folder}url`]: "bad" });
+    expect((await fixture.plan(folder, secondId, token, { only: ["url"] })).refusalText).toBeNull();
+  });
+
+  it("sends no script to the snapshot of a revert of only some keys", async () => {
+    const { folder, token, firstId, secondId, revertFirst } = await overlap();
+    await revertFirst({ only: ["level"] });
+    expect(await fixture.plan(folder, secondId, token)).toMatchObject({
+      refusalText: expect.stringContaining(firstId),
+      earlierSnapshotId: null,
+    });
   });
 });
 

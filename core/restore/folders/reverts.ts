@@ -21,6 +21,7 @@ import {
   toRevertChoice,
 } from "#core/restore/partial/index.ts";
 import type { applyRevertInput, FolderRevert, revertInput, revertPageInput } from "./contract.ts";
+import { isRevertRefused } from "./names.ts";
 import type { FolderService } from "./service.ts";
 
 export type RevertDeps = {
@@ -133,6 +134,8 @@ export function createReverts(deps: RevertDeps) {
             : null,
         requestState: (await readApprovalRequests(approvals, [plan], caller))(plan)?.state,
         outcomeText: findFolderToken(caller) === null ? plan.outcomeText : textForTokens,
+        refusalText: revert?.refusal?.text ?? null,
+        earlierSnapshotId: revert?.refusal?.earlierSnapshotId ?? null,
         isOutage,
         rows: page.rows.flatMap(({ name, action, result }) =>
           name === null ? [] : { ...name, action, result },
@@ -144,17 +147,22 @@ export function createReverts(deps: RevertDeps) {
     async applyOrRequest(context: OperationRunContext, applyInput: z.output<typeof applyRevertInput>) {
       const input = { ...applyInput, strict: false };
       const { id } = input;
+      await partialRestores.reopenAfterOutage(id, context.tx);
       const plan = await partialRestores.get(id);
       if (!plan.canApply)
         throw createPublicError(
           "conflict",
           `This revert can't be applied, because it is ${plan.state === "planned" ? "too old" : plan.state}.`,
         );
+      const record = await partialRestores.loadRecord(id);
+      const refusalText = parseStoredPlanFacts(record).revert?.refusal?.text ?? null;
+      if (isRevertRefused({ refusalText }, input.accepted))
+        throw createPublicError(
+          "conflict",
+          `${refusalText} To apply it anyway, add "reverted" to "accepted".`,
+        );
       const applier = await readApplier(context.caller, plan.snapshotId);
-      const approvalText = await partialRestores.explainApprovalNeed(
-        await partialRestores.loadRecord(id),
-        applier,
-      );
+      const approvalText = await partialRestores.explainApprovalNeed(record, applier);
       if ((await requestPlanApproval(approvals, context, { ...plan, approvalText }, input)) !== null)
         return { id, waiting: true };
       const by = { ...toStartedBy(context), ...applier, isApproved: false };

@@ -127,6 +127,7 @@ const planWarning = z.object({
     "lifted_denies",
     "origin",
     "keys_below",
+    "reverted",
   ]),
   title: z.string(),
   detail: z.string(),

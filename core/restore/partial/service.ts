@@ -251,12 +251,29 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         ...facts,
         folderToken: by.isApproved ? facts.folderToken : (by.folderToken ?? null),
         unacceptedText: checkWarningsAccepted(facts.warnings, input, by.isApproved),
+        revert: facts.revert && { ...facts.revert, refusal: null },
       });
       await store.update(id, { sendsBefore, countsJson }, tx);
       return {
         id,
-        start: (subject) => jobs.apply({ row: { ...claimed, byName, countsJson }, token, subject }),
+        start: (subject) =>
+          jobs.apply({ row: { ...claimed, byName, countsJson }, token, subject }, input.accepted),
       };
+    },
+
+    /** Makes a revert ready again if an outage has kept it from writing. An approval is only good for one attempt. */
+    async reopenAfterOutage(id: string, tx: Tx): Promise<void> {
+      const plan = await loadRecord(id, tx);
+      const facts = parseStoredPlanFacts(plan);
+      if (!facts.isOutage || plan.appliedAt === null || (await store.loadApprovals([id]))(id) !== null)
+        return;
+      const countsJson = toFactsJson({ ...facts, isOutage: false, fixedFailureText: "" });
+      await store.updateIf(
+        id,
+        ["failed"],
+        { state: "planned", appliedAt: null, outcomeText: null, countsJson },
+        tx,
+      );
     },
 
     /** @throws AppError `conflict` if there is nothing to undo or another partial restore is writing there. */

@@ -75,6 +75,16 @@ export function createPartialRestoreStore(db: Database) {
         where: { clusterId, datacenter, appliedAt: { gte: since, lte: until }, state: { not: "undone" } },
         select: { id: true, snapshotId: true, appliedAt: true, countsJson: true },
       }),
+    /** Those that were applied in a datacenter since then, have ended, and have neither failed nor been undone. */
+    listEndedInEffect: ({ clusterId, datacenter }: Pick<Row, "clusterId" | "datacenter">, since: Date) =>
+      prisma.recovery.findMany({
+        where: {
+          clusterId,
+          datacenter,
+          appliedAt: { gte: since },
+          state: { notIn: ["applying", "failed", "undone"] },
+        },
+      }),
     /** All that were applied in a datacenter since then, oldest first. */
     listApplied: ({ clusterId, datacenter }: Pick<Row, "clusterId" | "datacenter">, since: Date) =>
       prisma.recovery.findMany({

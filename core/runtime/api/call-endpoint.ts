@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { isAppError } from "#core/kernel/errors.ts";
 import type { Caller, RequestContext } from "#core/kernel/operations/operation.ts";
-import { folderObjectRef, planRevertInput } from "#core/restore/folders/contract.ts";
+import { folderObjectRef, isRevertRefused, planRevertInput } from "#core/restore/folders/contract.ts";
 import type { ExecuteByName } from "../operations.ts";
 import type { ApiEndpoint } from "./endpoints.ts";
 
@@ -59,7 +59,8 @@ export function createEndpointCaller(deps: { execute: ExecuteByName; isStopping:
     }
 
     let job = await waitForEnd();
-    if (apply !== undefined && job.state === "planned") {
+    // An error wouldn't name the snapshot to revert to instead.
+    if (apply !== undefined && job.state === "planned" && !isRevertRefused(job, apply.accepted)) {
       await applyWhenFree();
       job = await waitForEnd();
     }

@@ -42,7 +42,11 @@ export async function buildPartialRestoreEnd(
 ): Promise<JobEnd> {
   const { row, outcome, facts, subject } = ended;
   const { state, text } = outcome;
-  const countsJson = toFactsJson(facts);
+  const revert =
+    facts.revert !== null && subject.action === "recovery.apply"
+      ? { ...facts.revert, endedAtMs: clock.nowMs() }
+      : facts.revert;
+  const countsJson = toFactsJson({ ...facts, revert });
   const data = { state, outcomeText: text, countsJson, runner: null, heartbeatAt: null };
   const hasWritten = state !== "planned" && state !== "failed";
   const isUndo = state === "undone" || state === "undone-partial";

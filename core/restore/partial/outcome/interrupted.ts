@@ -6,6 +6,7 @@ import type { PlanConnection } from "../keys/read-keys.ts";
 import type { PartialRestoreState } from "../names.ts";
 import type { PlanCleanup } from "../plan-files/plan-cleanup.ts";
 import { toUncomparedOutcome } from "../revert/compare.ts";
+import { markOutageIfUnwritten } from "../revert/unwritten.ts";
 import { type PartialRestoreProgress, parseSelections, parseStoredPlanFacts } from "../rows.ts";
 import { formatPartialRestoreLabel } from "../selection/selection-names.ts";
 import type { PartialRestoreRecord } from "../store.ts";
@@ -71,6 +72,10 @@ export async function resolveInterruptedPartialRestore(
   const writesOutcome = isUndo
     ? toUndoOutcome(counts, runEnd)
     : toApplyOutcome(counts, runEnd, facts.missing.count);
+  const outageFacts =
+    isStop && !isUndo && writesOutcome.state === "failed" ? markOutageIfUnwritten(facts, counts) : null;
+  if (outageFacts !== null)
+    return buildPartialRestoreEnd(deps, { row, outcome: writesOutcome, facts: outageFacts, subject });
   const isUncompared = facts.revert !== null && ["applied", "partial"].includes(writesOutcome.state);
   const outcome = isUncompared ? toUncomparedOutcome(writesOutcome, parseSelections(row), "") : writesOutcome;
   // An unreadable plan can be the reason for the interruption.

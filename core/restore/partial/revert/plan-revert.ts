@@ -102,6 +102,8 @@ export async function prepareRevert(
       locks: scope.locks.length,
       lockNames: toFirstLabels(scope.locks),
       leftOut: { count: scope.rewritten.length, names: toFirstLabels(scope.rewritten) },
+      refusal: null,
+      endedAtMs: null,
     },
   };
 }
