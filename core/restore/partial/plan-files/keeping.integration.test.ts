@@ -2,7 +2,6 @@ import { appendFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
-import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { systemClock } from "#core/kernel/time/clock.ts";
 import { createToken } from "#testing/consul/consul-token.ts";
@@ -16,11 +15,10 @@ import {
   writeKeys,
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { userWith } from "#testing/runtime.ts";
+import { clusterId, userWith } from "#testing/runtime.ts";
 import { planKeptDays, plannedKeysMax, valuesKeptDays } from "../contract.ts";
-import { readSelectedSnapshotData } from "../planning/plan-archive.ts";
+import { cachedValueBytesMax, hashPlanValue, readSelectedSnapshotData } from "../planning/plan-archive.ts";
 import { toPlanChoice } from "../selection/selection.ts";
-import { createPartialRestoreFiles } from "./files.ts";
 
 const secret = "a-value-that-nobody-may-read";
 const names = Array.from({ length: 150 }, (_, at) => `keep/${String(at).padStart(3, "0")}`);
@@ -191,6 +189,49 @@ describe("files", () => {
       for (const where of told) expect(where.includes(text)).toBe(false);
   });
 
+  it("contain only the values that a plan writes or overwrites, also of a selection that doesn't fit in memory", async () => {
+    const valueBytes = 300_000;
+    const keys = Array.from({ length: Math.ceil(cachedValueBytesMax / valueBytes) + 3 }, (_, at) => ({
+      key: `keep/${100 + at}`,
+      value: String(100 + at).repeat(valueBytes / 3),
+    }));
+    for (const { key, value } of keys)
+      await callConsul(fixture.target, "PUT", `/v1/kv/${key}?flags=7`, value);
+    const { execute } = fixture.snapkeep();
+    const dc = { clusterId, datacenter: "dc1" };
+    const { id: snapshotId } = await execute("snapshots.take", dc);
+    await expect
+      .poll(async () => (await execute("snapshots.get", { id: snapshotId })).state)
+      .toBe("verified");
+    const readValues = async () =>
+      [...(await readTree(fixture.target, "keep/"))].map(([key, { value, flags }]) => [
+        key,
+        hashPlanValue(value),
+        flags,
+      ]);
+    const planAndMeasure = async () => {
+      const { id } = await execute("recoveries.plan", {
+        ...dc,
+        snapshotId,
+        selections: [{ prefix: "keep/" }],
+      });
+      expect((await fixture.settled(id)).state).toBe("planned");
+      return { id, bytes: statSync(fileOf(id, "plan")).size };
+    };
+    const goodValues = await readValues();
+    expect((await planAndMeasure()).bytes).toBe(0);
+
+    for (const at of [0, -1]) await callConsul(fixture.target, "PUT", `/v1/kv/${keys.at(at)?.key}`, "bad");
+    await callConsul(fixture.target, "DELETE", `/v1/kv/${keys.at(-2)?.key}`);
+    const badValues = await readValues();
+    const { id, bytes } = await planAndMeasure();
+    expect(bytes).toBe(3 * valueBytes + 2 * "bad".length);
+    await fixture.apply(id);
+    expect(await readValues()).toEqual(goodValues);
+    await fixture.undo(id);
+    expect(await readValues()).toEqual(badValues);
+  });
+
   it("of a plan that failed are removed", async () => {
     await fixture.proxy.use(
       { kind: "answer-at-once", status: 500, text: "No cluster leader" },
@@ -260,25 +301,20 @@ it("refuses a plan of more keys than it may have", async () => {
   const writer = await store.create("s-many");
   await writer.write(writeArchive({ state: Buffer.concat([encodeMsgpack({ LastIndex: 9 }), ...records]) }));
   await writer.commit();
-  const plan = await createPartialRestoreFiles(folder, createSecretBox("a key")).openAppender(
-    "v-many",
-    "plan",
-  );
   const archive = { id: "s-many", store, stateSha256: "" };
   const signal = new AbortController().signal;
   await expect(
-    readSelectedSnapshotData(archive, toPlanChoice([{ prefix: "many/" }]), plan, signal),
+    readSelectedSnapshotData(archive, toPlanChoice([{ prefix: "many/" }]), signal),
   ).rejects.toMatchObject({
     code: "too_large",
     userMessage: "The selection exceeds 200,000 keys or 512 MB. Select less, or restore the whole snapshot.",
   });
   // This selection is small enough, but the archive has another checksum.
   await expect(
-    readSelectedSnapshotData(archive, toPlanChoice([{ prefix: "many/77" }]), plan, signal),
+    readSelectedSnapshotData(archive, toPlanChoice([{ prefix: "many/77" }]), signal),
   ).rejects.toMatchObject({
     code: "archive_invalid",
   });
-  await plan.abandon();
   removeTempFolder(folder);
 });
 

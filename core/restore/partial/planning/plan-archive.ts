@@ -19,7 +19,6 @@ import {
 } from "../contract.ts";
 import { isLock } from "../keys/locks.ts";
 import type { PlanValueSink } from "../plan-files/files.ts";
-import type { StoredPlanValue } from "../plan-files/plan-item.ts";
 import { unwrapSnapshotEntry } from "../records/config-entry.ts";
 import type { PlainFields } from "../records/kind.ts";
 import { extractIntentions, hasWildcard, type Intention } from "../records/wildcards.ts";
@@ -27,7 +26,9 @@ import { keyToLatin1, type PlanChoice, toListedKeyName } from "../selection/sele
 import { createKeysBelowCollector, type KeysBelow } from "./keys-below.ts";
 
 export type SnapshotKeyToRestore = {
-  value: StoredPlanValue;
+  /** null: it didn't fit in memory. */
+  value: Buffer | null;
+  flags: string;
   bytes: number;
   digest: string;
   index: number;
@@ -63,18 +64,19 @@ export type SelectedSnapshotData = {
   ambiguous: ReadonlySet<string>;
 };
 
+/** How much of the selected values stays in memory, so that most plans read their archive only once. */
+export const cachedValueBytesMax = 8 * 1024 * 1024;
+
 export const hashPlanValue = (value: Uint8Array): string =>
   createHash("sha256").update(value).digest("base64");
 
 /**
- * Reads the selected data from an archive and verifies it in the same pass. Values go into the plan's file, so memory
- * only holds a few fields per key.
+ * Reads the selected data from an archive and verifies it in the same pass.
  * @throws AppError `archive_invalid`, `too_large`.
  */
 export async function readSelectedSnapshotData(
   archive: StoredArchive,
   choice: PlanChoice,
-  plan: PlanValueSink,
   signal: AbortSignal,
 ): Promise<SelectedSnapshotData> {
   const elsewhere = new Set<string>();
@@ -121,15 +123,16 @@ export async function readSelectedSnapshotData(
     plannedBytes += record.valueBytes;
     if (wanted.keys.size >= plannedKeysMax || plannedBytes > plannedBytesMax)
       throw createSelectionTooLargeError();
-    // Copied, because the reader reuses the buffer after this call.
-    const bytes = Buffer.from(record.value ?? new Uint8Array());
-    const value = { at: plan.add(bytes), flags: String(record.flags) };
+    const value = record.value ?? new Uint8Array();
+    const flags = String(record.flags);
     wanted.keys.set(name, {
-      value,
-      bytes: bytes.length,
-      digest: hashPlanValue(bytes),
+      // Copied, because the reader reuses the buffer after this call.
+      value: plannedBytes <= cachedValueBytesMax ? Buffer.from(value) : null,
+      flags,
+      bytes: value.length,
+      digest: hashPlanValue(value),
       index: record.modifyIndex,
-      isLock: isLock({ session: record.session, flags: value.flags, lockIndex: record.lockIndex }),
+      isLock: isLock({ session: record.session, flags, lockIndex: record.lockIndex }),
     });
   };
   const visitOtherRecord = (record: OtherRecord): void => {
@@ -149,7 +152,7 @@ export async function readSelectedSnapshotData(
   await visitArchive(
     archive,
     choice.hasKeys ? { kv: visitKey, other: visitOtherRecord } : { other: visitOtherRecord },
-    plan,
+    null,
     signal,
   );
   return { ...wanted, vaults: vaults.result() };
@@ -178,9 +181,10 @@ export function toWantedRecord({
     : { kind: restorableKind, identity, fields: toPlainFields(fields) };
 }
 
-type Visitor = { kv?: (record: KvRecord) => void; other: (record: OtherRecord) => void };
+type Visitor = { kv?: (record: KvRecord) => void; other?: (record: OtherRecord) => void };
 
-async function visitArchive(
+/** @param plan is flushed while the visitor adds to it. @throws AppError `archive_invalid` */
+export async function visitArchive(
   archive: StoredArchive,
   visitor: Visitor,
   plan: PlanValueSink | null,
@@ -209,7 +213,7 @@ async function visitArchive(
   }
 }
 
-function isEnterpriseOnly({ namespace, partition }: KvRecord): boolean {
+export function isEnterpriseOnly({ namespace, partition }: KvRecord): boolean {
   return [namespace, partition].some((ns) => ns !== "" && ns !== "default");
 }
 

@@ -70,7 +70,7 @@ export async function readSelectedLiveKeys(
     const parts: string[] = [];
     if (live.value.length !== snapshotKey.bytes || hashPlanValue(live.value) !== snapshotKey.digest)
       parts.push("value");
-    if (live.flags !== snapshotKey.value.flags) parts.push("flags");
+    if (live.flags !== snapshotKey.flags) parts.push("flags");
     plannedBytes += parts.length > 0 ? live.value.length : 0;
     if (plannedBytes > plannedBytesMax) throw createSelectionTooLargeError();
     const before = parts.length === 0 ? null : { at: plan.add(live.value), flags: live.flags };

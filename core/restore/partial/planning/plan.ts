@@ -20,6 +20,7 @@ import { type LiveKeys, readSelectedLiveKeys } from "./plan-live.ts";
 import { formatPlanNotes, formatQuotedNames, type PlanNotes } from "./plan-notes.ts";
 import { type PlannedRecords, planRecords, type RecordSources } from "./plan-records.ts";
 import { findPlanWarnings } from "./plan-warnings.ts";
+import { type SavedValues, saveDifferingValues } from "./save-values.ts";
 
 type Planned = Pick<
   StoredPlanFacts,
@@ -29,7 +30,13 @@ type Planned = Pick<
   warnings: PlanWarning[];
 };
 type KeyNotes = Omit<PlanNotes, "withoutCas" | "records">;
-type KeySources = { choice: PlanChoice; wanted: SelectedSnapshotData; live: LiveKeys; listCheck: ListCheck };
+type KeySources = {
+  choice: PlanChoice;
+  wanted: SelectedSnapshotData;
+  live: LiveKeys;
+  savedValues: SavedValues;
+  listCheck: ListCheck;
+};
 type PlanDeps = RecordSources &
   RevertPlanDeps & {
     files: PartialRestoreFiles;
@@ -61,7 +68,12 @@ export async function createPlan(deps: PlanDeps, selected: PlanChoice): Promise<
   try {
     const { choice, wanted, live, revert, heldLabels } = await readPlanSources(deps, selected, plan);
     const listCheck = createChangedSinceListedCheck(choice);
-    const keys = await planKeys({ choice, wanted, live, listCheck }, addItem);
+    const savedValues = await saveDifferingValues(
+      { archive: deps.archive, wanted, live },
+      plan,
+      reading.signal,
+    );
+    const keys = await planKeys({ choice, wanted, live, savedValues, listCheck }, addItem);
     const keptDeletions = await planDeletions({ reading, listCheck }, choice.deletions, plan, addItem);
     const records = await planRecords({ ...deps, listCheck }, choice, wanted, plan);
     for (const item of records.items) await addItem(item);
@@ -127,7 +139,7 @@ async function readPlanSources(
   choice: PlanChoice,
   plan: PlanValueSink,
 ): Promise<NarrowedSources> {
-  const wanted = await readSelectedSnapshotData(deps.archive, choice, plan, deps.reading.signal);
+  const wanted = await readSelectedSnapshotData(deps.archive, choice, deps.reading.signal);
   const live = await readSelectedLiveKeys(deps.reading, choice, wanted, plan);
   const sources = { choice, wanted, live };
   return choice.revert === null
@@ -175,7 +187,7 @@ function groupMissingByCause(
  * the key's index, so its check-and-set fails.
  */
 async function planKeys(
-  { choice, wanted, live, listCheck }: KeySources,
+  { choice, wanted, live, savedValues, listCheck }: KeySources,
   addItem: (item: NewPlanItem) => Promise<void>,
 ) {
   const written: string[] = [];
@@ -188,7 +200,7 @@ async function planKeys(
   for (const name of [...wanted.keys.keys()].sort(compareByBytes)) {
     if (live.hidden.has(name) || live.left.has(name)) continue;
     const isLock = isLockOnEitherSide(name, wanted, live);
-    const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live);
+    const item = live.refused.has(name) ? null : toKeyItem(name, wanted, live, savedValues);
     if (isLock && !choice.isNamed(name)) locks.push(formatLatin1KeyLabel(name));
     else if (item === null)
       (isKeyUsableInUrlPath(latin1ToKey(name)) ? refused : unreachable).push(formatLatin1KeyLabel(name));
@@ -220,7 +232,12 @@ const isLockOnEitherSide = (name: string, wanted: SelectedSnapshotData, live: Li
   wanted.keys.get(name)?.isLock === true || live.matches.get(name)?.isLock === true;
 
 /** Returns null for a key that can be written neither in a transaction nor by path. */
-function toKeyItem(name: string, wanted: SelectedSnapshotData, live: LiveKeys): NewPlanItem | null {
+function toKeyItem(
+  name: string,
+  wanted: SelectedSnapshotData,
+  live: LiveKeys,
+  savedValues: SavedValues,
+): NewPlanItem | null {
   const snapshotKey = wanted.keys.get(name);
   const key = latin1ToKey(name);
   if (snapshotKey === undefined) return null;
@@ -237,7 +254,7 @@ function toKeyItem(name: string, wanted: SelectedSnapshotData, live: LiveKeys): 
   const snapshotBytes = snapshotKey.bytes;
   if (match === undefined) {
     const none = { index: 0, liveBytes: null, parts: [], before: null };
-    return { ...common, action: "create", snapshotBytes, want: snapshotKey.value, ...none };
+    return { ...common, action: "create", snapshotBytes, want: savedValues.require(name), ...none };
   }
   const { index, bytes: liveBytes, parts, before } = match;
   const action = before === null ? "unchanged" : "update";
@@ -248,7 +265,7 @@ function toKeyItem(name: string, wanted: SelectedSnapshotData, live: LiveKeys): 
     liveBytes,
     snapshotBytes,
     parts,
-    want: before && snapshotKey.value,
+    want: before && savedValues.require(name),
     before,
   };
 }

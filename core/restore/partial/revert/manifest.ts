@@ -41,7 +41,7 @@ export async function saveManifest(
   function toEntry(name: string): [string, string | null] {
     const key = keys.get(name);
     if (key === undefined) return [name, absentVersion];
-    return [name, key.isLock ? null : formatKeyVersion(key.digest, key.value.flags)];
+    return [name, key.isLock ? null : formatKeyVersion(key.digest, key.flags)];
   }
   const names = [...reverted, ...held, ...locks.filter((name) => keys.has(name))];
   const ranges: PlanFileRange[] = [];

@@ -27,15 +27,9 @@ type PlanSources = { choice: PlanChoice; wanted: SelectedSnapshotData; live: Liv
 /** What a plan is made from. `heldLabels` names the keys that differ, but can't be written. */
 export type NarrowedSources = PlanSources & { revert: StoredPlanFacts["revert"]; heldLabels: string[] };
 
-const discardingSink: PlanValueSink = {
-  add: () => [0, 0],
-  isFull: () => false,
-  flush: async () => undefined,
-};
-
 async function readLaterKeys(deps: RevertPlanDeps, choice: PlanChoice, snapshotId: string) {
   const archive = await deps.findStoredArchive(snapshotId);
-  return (await readSelectedSnapshotData(archive, choice, discardingSink, deps.reading.signal)).keys;
+  return (await readSelectedSnapshotData(archive, choice, deps.reading.signal)).keys;
 }
 
 const toFirstLabels = (names: readonly string[]): string[] =>

@@ -23,7 +23,7 @@ export type RevertScope = {
 };
 
 const isSameVersion = (a: SnapshotKeyToRestore | undefined, b: SnapshotKeyToRestore | undefined): boolean =>
-  a?.digest === b?.digest && a?.value.flags === b?.value.flags;
+  a?.digest === b?.digest && a?.flags === b?.flags;
 
 /**
  * A misspelled name would match, because it is absent on both sides.
