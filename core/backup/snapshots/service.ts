@@ -263,6 +263,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     readDiskFault: diskSpace.readFault,
     readBytesToFree: diskSpace.readBytesToFree,
     readMissingReserveBytes: diskSpace.readMissingReserveBytes,
+    readNextArchivesBytes: diskSpace.readNextArchivesBytes,
 
     /** The free space on the archive disk, or null if unknown. */
     readFreeBytes: () => archives.readFreeBytes(),

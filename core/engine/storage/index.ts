@@ -20,6 +20,7 @@ export {
   isNoResponse,
   resolveRealFolder,
 } from "./folder-calls.ts";
+export { readFreeArchiveBytes } from "./local/disk-space.ts";
 export { openDriver, resolveBucketRegion } from "./open-driver.ts";
 export { createReadOnlyDriver } from "./read-only-driver.ts";
 export { toRestoreLocation } from "./restore-location.ts";

@@ -54,6 +54,8 @@ export const warnedNamesMax = 200;
 export const valuesKeptDays = 30;
 /** How long the values of an unapplied plan are kept. */
 export const planKeptDays = 1;
+/** How old an unused plan of a revert has to be before a newer one replaces it. */
+export const planReplacedAfterMs = 600_000;
 /** A plan beyond this many keys is refused: it needs a full restore. */
 export const plannedKeysMax = 200_000;
 export const plannedBytesMax = 512 * 1024 * 1024;

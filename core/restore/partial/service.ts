@@ -70,6 +70,7 @@ export type PartialRestoreServiceDeps = OriginDeps & {
   fingerprintKey: string;
   /** The folder for plans. */
   folder: string;
+  archivesFolder: string;
   restoreStore: FullRestoreQueries;
   findLostAcl: FindLostAclInCluster;
 };
@@ -84,10 +85,11 @@ export type PartialRestoreService = ReturnType<typeof createPartialRestoreServic
 export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   const { store, snapshots, clusters, clock, log, db, health, fingerprintKey } = deps;
   const files = createPartialRestoreFiles(deps.folder, deps.box);
-  const planCleanup = createPlanCleanup({ store, files, clock, log });
+  const planCleanup = createPlanCleanup({ db, store, files, clock, log });
   const guard = createPartialRestoreGuard(deps);
   const approval = createApprovalCheck(deps);
-  const jobs = createPartialRestoreJobs({ ...deps, files, planCleanup });
+  const planSpace = { folder: deps.folder, archivesFolder: deps.archivesFolder, snapshots };
+  const jobs = createPartialRestoreJobs({ ...deps, files, planCleanup, planSpace });
   // Each edit of a cluster closes its client, which would stop the writes halfway.
   clusters.addChangeGuard(async (clusterId) =>
     (await store.countWritingInCluster(clusterId)) > 0

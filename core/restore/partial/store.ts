@@ -37,6 +37,7 @@ export function createPartialRestoreStore(db: Database) {
 
   return {
     loadApprovals: approvalStore.loadApprovals,
+    loadRequests: approvalStore.loadRequests,
     create: (row: Prisma.RecoveryUncheckedCreateInput, tx: Tx = prisma) => tx.recovery.create({ data: row }),
     find: (id: string, tx: Tx = prisma) => tx.recovery.findUnique({ where: { id } }),
     findAll: (ids: string[]) => prisma.recovery.findMany({ where: { id: { in: ids } } }),
@@ -51,6 +52,16 @@ export function createPartialRestoreStore(db: Database) {
     ) => (await tx.recovery.updateMany({ where: { id, state: { in: [...states] } }, data })).count === 1,
     listInStates: (states: readonly PartialRestoreState[]) =>
       prisma.recovery.findMany({ where: { state: { in: [...states] } } }),
+    /** The reverts that were planned since then and haven't failed, oldest first. */
+    listRevertsPlannedSince: (since: Date): Promise<Row[]> =>
+      prisma.recovery.findMany({
+        where: {
+          plannedAt: { gte: since },
+          state: { not: "failed" },
+          selectionJson: { contains: '"folder":' },
+        },
+        orderBy: [{ plannedAt: "asc" }, { id: "asc" }],
+      }),
     /** A user's recent or running writes to a datacenter. */
     listAppliedByUser: (by: { clusterId: string; datacenter: string; userId: string | null; since: Date }) =>
       prisma.recovery.findMany({

@@ -1,4 +1,5 @@
 import path from "node:path";
+import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { createDrillService } from "#core/restore/drills/index.ts";
 import { createFolderService } from "#core/restore/folders/index.ts";
@@ -88,6 +89,7 @@ export function wireRestores(
     restoreStore,
     findLostAcl: lossStore.findLostAcl,
     folder: getPlansFolder(dataFolder),
+    archivesFolder: resolveArchivesFolder(env),
     timeouts: { firstByteMs: env.SNAPKEEP_FIRST_BYTE_TIMEOUT_MS, idleMs: env.SNAPKEEP_IDLE_TIMEOUT_MS },
   });
   const folders = createFolderService({

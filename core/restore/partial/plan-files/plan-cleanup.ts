@@ -1,22 +1,15 @@
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import type { PartialRestoreCounts } from "../contract.ts";
 import { computeValuesExpiryMs } from "../rows.ts";
-import type { PartialRestoreStore } from "../store.ts";
 import { countResults } from "../writing/run.ts";
-import type { PartialRestoreFiles } from "./files.ts";
+import { type ReplacePlansDeps, replaceUnusedPlans } from "./replace-plans.ts";
 import { type ItemResultName, loadPlanResults } from "./results.ts";
 
-const sweepEveryMs = 3_600_000;
+const sweepEveryMs = 600_000;
 
-/** Deletes expired values. Files without a row stay. */
-export function createPlanCleanup(deps: {
-  store: PartialRestoreStore;
-  files: PartialRestoreFiles;
-  clock: Clock;
-  log: Logger;
-}) {
+/** Deletes expired values and replaced plans. Files without a row stay. */
+export function createPlanCleanup(deps: ReplacePlansDeps & { log: Logger }) {
   const { store, files, clock, log } = deps;
 
   async function deleteExpiredPlanValues(): Promise<void> {
@@ -30,7 +23,12 @@ export function createPlanCleanup(deps: {
       log.info({ recoveries: expiredRows.length }, "saved values of old partial restores deleted");
   }
 
-  const rounds = createRounds(deleteExpiredPlanValues, {
+  async function cleanUp(): Promise<void> {
+    await deleteExpiredPlanValues();
+    await replaceUnusedPlans(deps);
+  }
+
+  const rounds = createRounds(cleanUp, {
     name: "plan cleanup",
     firstAfterMs: 0,
     everyMs: sweepEveryMs,
@@ -46,6 +44,7 @@ export function createPlanCleanup(deps: {
       for (const n of open) results.set(n, { result: "unknown" });
       return countResults(planned, results.values());
     },
+    replaceUnusedPlans: () => replaceUnusedPlans(deps),
     start: rounds.start,
     stop: rounds.stop,
   };

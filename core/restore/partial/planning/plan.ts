@@ -5,7 +5,7 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { countWrites, isAclKind, type PlanWarning } from "../contract.ts";
 import { isKeyUsableInTransaction, isKeyUsableInUrlPath, transactionValueBytesMax } from "../keys/keys.ts";
 import { toUnrestoredItems, type UnrestoredCause } from "../outcome/missing.ts";
-import type { PartialRestoreFiles, PlanValueSink } from "../plan-files/files.ts";
+import type { AssertFits, PartialRestoreFiles, PlanValueSink } from "../plan-files/files.ts";
 import type { NewPlanItem } from "../plan-files/plan-item.ts";
 import { type NarrowedSources, prepareRevert, type RevertPlanDeps } from "../revert/plan-revert.ts";
 import type { StoredPlanFacts } from "../rows.ts";
@@ -40,6 +40,7 @@ type KeySources = {
 type PlanDeps = RecordSources &
   RevertPlanDeps & {
     files: PartialRestoreFiles;
+    assertFits: AssertFits;
     id: string;
     archive: StoredArchive;
     snapshotVersion: string | null;
@@ -52,8 +53,8 @@ type PlanDeps = RecordSources &
  */
 export async function createPlan(deps: PlanDeps, selected: PlanChoice): Promise<Planned> {
   const { files, id, reading, route, snapshotVersion } = deps;
-  const plan = await files.openAppender(id, "plan");
-  const items = await files.openAppender(id, "items").catch(async (error: unknown) => {
+  const plan = await files.openAppender(id, "plan", deps.assertFits);
+  const items = await files.openAppender(id, "items", deps.assertFits).catch(async (error: unknown) => {
     await plan.abandon();
     throw error;
   });
