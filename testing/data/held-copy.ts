@@ -13,6 +13,7 @@ export const copyOf = (takenAt: number, change: Partial<RetainedCopy> = {}): Ret
   isStale: false,
   isScripted: false,
   isAfterRestore: false,
+  isOfExpiredFolderSnapshot: false,
   completeness: "whole",
   isUpload: false,
   isProven: false,

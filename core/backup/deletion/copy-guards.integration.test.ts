@@ -1,8 +1,9 @@
 import { rmSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { dayMs } from "#core/kernel/time/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import {
   ago,
+  type CopyChange,
   type DeletionFixture,
   inTurn,
   prepareDeletionFixtures,
@@ -58,6 +59,72 @@ describe("the last copy of a deleted snapshot", () => {
     ["the snapshot is listed again", (r) => r.addSnapshots({ s: { awayAt: ago(0) } })],
   ])("stays if %s", async (_, change) => {
     expect(await tryToDelete(nothing, change)).toBe("kept");
+  });
+});
+
+describe("a copy that needs another one from its hour", () => {
+  // Tests start at half past, and so is this copy.
+  const hourStartMs = 30 * dayMs + 30 * minuteMs;
+  const other =
+    (change: CopyChange): Step =>
+    (r) =>
+      r.setCopy("t@a", change);
+  const damageOther: Step = (r) => r.damage(r.copyFile("t@a"));
+
+  async function claim(change: Step, afterOtherWasRead: Step = nothing): Promise<string> {
+    const fixture = await newFixture();
+    await fixture.addDestinations({ a: {}, b: {} });
+    await fixture.addCopies({ "s@a": {}, "t@a": {}, "s@b": {} });
+    const copy = await fixture.copy("s@a");
+    await change(fixture);
+    await fixture.deletion.claimCopyIfHourHasAnother(copy, async ({ id }) => {
+      await fixture.read(id);
+      await afterOtherWasRead(fixture);
+    });
+    await refusal(fixture.deletion.removeCopy(await fixture.open("a"), copy));
+    return fixture.filesIn("a").includes("s@a") ? "kept" : "deleted";
+  }
+
+  it.each<Row>([
+    ["the other one is intact", nothing],
+    [
+      "the other one is from the start of the hour",
+      other({ takenAt: ago(hourStartMs), startedAt: ago(hourStartMs) }),
+    ],
+    [
+      "the other one is damaged, but a third is intact",
+      inTurn(damageOther, (r) => r.addCopies({ "r@a": {} })),
+    ],
+  ])("is deleted if %s", async (_, change) => {
+    expect(await claim(change)).toBe("deleted");
+  });
+
+  it.each<Row>([
+    ...neverDeleted,
+    ["its snapshot is listed again", (r) => r.addSnapshots({ s: {} })],
+    ["its destination has got rules of its own", (r) => r.setDestination("a", { rulesJson: "{}" })],
+    ["only another destination has one", (r) => r.db.prisma.copy.delete({ where: { id: "t@a" } })],
+    ["the other one is from the hour before", other({ takenAt: ago(hourStartMs + 1) })],
+    ["the other one is from the next hour", other({ takenAt: ago(hourStartMs - 60 * minuteMs) })],
+    ["the other one is of another datacenter", other({ datacenter: "dc2" })],
+    ["the other one is of another cluster", other({ clusterId: "d" })],
+    ["the other one belongs to another tool", other({ isFound: true })],
+    ["the other one is stale", other({ isStale: true })],
+    ["the other one is of an upload", other({ startedAt: ago(0) })],
+    ["the other one is being deleted", other({ state: "expired" })],
+    ["the other one is damaged, which nobody has noticed", damageOther],
+    ["the other one is missing, which nobody has noticed", (r) => rmSync(r.copyFile("t@a"))],
+  ])("stays if %s", async (_, change) => {
+    expect(await claim(change)).toBe("kept");
+  });
+
+  it.each<Row>([
+    ["the other one is claimed", other({ state: "expired" })],
+    ["the destination is moved", (r) => r.setDestination("a", { sealedConfig: "elsewhere" })],
+    ["the destination gets other keys", (r) => r.setDestination("a", { sealedKeys: "keys" })],
+    ["the destination stops responding", () => Promise.reject(new Error("timed out"))],
+  ])("stays if %s after the other one was read", async (_, change) => {
+    expect(await claim(nothing, change)).toBe("kept");
   });
 });
 

@@ -24,6 +24,7 @@ export const testObjectPrefix = "snapkeep-test-";
 /** The folder for database backups in a destination. */
 export const backupPrefix = "snapkeep-database/";
 
+type VerifyCopy = (copy: DeletionCopyRow) => Promise<void>;
 export type DeletionService = ReturnType<typeof createDeletion>;
 
 /**
@@ -57,6 +58,15 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
     if (condition === "good") verifiedCopies.set(copy.id, getRemover(driver).location);
     else verifiedCopies.delete(copy.id);
     return condition;
+  }
+
+  /** Yields those that were read in full within the last day, each with the settings that it was read with. */
+  async function* readVerifiedCopies(copies: readonly DeletionCopyRow[], verifyCopy: VerifyCopy) {
+    for (const copy of copies) {
+      const [read] = await Promise.allSettled([verifyCopy(copy)]);
+      const location = verifiedCopies.get(copy.id);
+      if (read.status === "fulfilled" && location !== null) yield { id: copy.id, location };
+    }
   }
 
   function assertVerified(copyId: string): void {
@@ -140,20 +150,25 @@ export function createDeletion(deps: { db: Database; archives: RemovableStore; c
      * @param verifyOtherCopy checks the location of a copy in another destination, and reads it with `verifyAndRememberCopy` unless that
      * happened within the last day. @returns whether the copy can be deleted.
      */
-    async claimCopyIfSafeToDelete(
-      copy: CopyToDelete,
-      verifyOtherCopy: (copy: DeletionCopyRow) => Promise<void>,
-    ): Promise<boolean> {
+    async claimCopyIfSafeToDelete(copy: CopyToDelete, verifyOtherCopy: VerifyCopy): Promise<boolean> {
       if (await store.claimCopyOfDeletedSnapshot(copy)) return true;
       if ((await store.findSnapshot(copy.snapshotId)) === null) return false;
       if (await verifyLocalArchive(copy.snapshotId).catch(() => false))
         return store.claimIfArchiveIsLocal(copy);
-      for (const other of await store.listOtherGoodCopies(copy)) {
-        const [read] = await Promise.allSettled([verifyOtherCopy(other)]);
-        if (read.status === "rejected") continue;
-        const location = verifiedCopies.get(other.id);
-        if (location !== null && (await store.claimIfOtherCopyIsGood(copy, other.id, location))) return true;
-      }
+      for await (const { id, location } of readVerifiedCopies(
+        await store.listOtherGoodCopies(copy),
+        verifyOtherCopy,
+      ))
+        if (await store.claimIfOtherCopyIsGood(copy, id, location)) return true;
+      return false;
+    },
+    /** The same for the copy of a deleted snapshot that may only go if its destination has another one from that hour. */
+    async claimCopyIfHourHasAnother(copy: DeletionCopyRow, verifyOtherCopy: VerifyCopy): Promise<boolean> {
+      for await (const { id, location } of readVerifiedCopies(
+        await store.listGoodCopiesOfSameHour(copy),
+        verifyOtherCopy,
+      ))
+        if (await store.claimIfCopyOfSameHourIsGood(copy, id, location)) return true;
       return false;
     },
     /** Deletes a copy that was claimed. If a duplicate can't be deleted yet, the row has that version afterwards. */

@@ -1,5 +1,6 @@
 import type { Copy, Destination } from "#core/engine/db/generated/client.ts";
 import type { Database } from "#core/engine/db/index.ts";
+import { hourMs } from "#core/kernel/time/durations.ts";
 
 /** The settings used for reading a copy. If they change, the result is no longer valid. */
 export type CopyReadSettings = Pick<Destination, "id" | "sealedConfig" | "sealedKeys">;
@@ -95,6 +96,43 @@ export function createDeletionStore({ prisma, transaction }: Database) {
         location.sealedConfig,
         location.sealedKeys,
       ),
+    /** Marks the copy of a deleted snapshot as deleted if another one in its destination was read completely. */
+    claimIfCopyOfSameHourIsGood: (
+      copy: CopyToDelete,
+      otherId: string,
+      location: CopyReadSettings,
+    ): Promise<boolean> =>
+      updateOneRow(
+        `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
+          AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
+          AND EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
+            WHERE "o"."id" = ? AND "o"."state" = 'good' AND "d"."rulesJson" IS NULL AND ${hasSameSettingsSql})`,
+        copy.id,
+        copy.state,
+        otherId,
+        location.sealedConfig,
+        location.sealedKeys,
+      ),
+    /** The destination's other good copies of snapshots that Snapkeep took in that datacenter and hour, newest first. */
+    async listGoodCopiesOfSameHour({ id, destinationId, clusterId, datacenter, takenAt }: Copy) {
+      const startMs = Math.floor(takenAt.getTime() / hourMs) * hourMs;
+      const hour = { gte: new Date(startMs), lt: new Date(startMs + hourMs) };
+      const copies = await prisma.copy.findMany({
+        where: {
+          destinationId,
+          clusterId,
+          datacenter,
+          takenAt: hour,
+          state: "good",
+          isFound: false,
+          isStale: false,
+          NOT: { id },
+        },
+        orderBy: [{ takenAt: "desc" }, { id: "desc" }],
+      });
+      // An upload arrived after it was taken.
+      return copies.filter((other) => other.startedAt === null || other.startedAt <= other.takenAt);
+    },
     /** Snapkeep's other copies of the same snapshot. */
     listOtherGoodCopies: ({ id, snapshotId }: CopyToDelete) =>
       prisma.copy.findMany({ where: { snapshotId, state: "good", isFound: false, NOT: { id } } }),

@@ -43,6 +43,9 @@ export const graceMs = 3_600_000;
 /** A snapshot stays for this time after it was restored. */
 export const sourceKeptMs = 24 * 3_600_000;
 
+/** A full disk never costs a folder's token a snapshot that is younger, because its deploy may still be running. */
+export const pipelineLeastKeptMs = 2 * 3_600_000;
+
 export const noRules = {
   last: 0,
   hourly: 0,

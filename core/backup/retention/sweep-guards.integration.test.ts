@@ -345,6 +345,38 @@ describe("on a full disk", () => {
     expect(fixture.deleted).toEqual(deleted);
   });
 
+  describe("the snapshot of a folder's token", () => {
+    const age =
+      (ms: number): Step<Fixture> =>
+      (r) =>
+        r.setSnapshot("token", { takenAt: ago(ms), startedAt: ago(ms), seenAt: ago(ms) });
+    const addHeld: Step<Fixture> = (r) => r.addSnapshots({ held: { takenAt: ago(hourMs) } });
+
+    it.each<[string, string[], Step<Fixture>]>([
+      ["it is two hours old", ["token"], full],
+      ["it is two hours old, and other holds apply", ["token"], inTurn(wantCopies, fail, full)],
+      ["the next archive still fits", [], freeBytes(11)],
+      ["it isn't quite two hours old", [], inTurn(age(2 * hourMs - 1), full)],
+      [
+        "it is only that old by a clock that jumped ahead",
+        [],
+        inTurn(age(hourMs), (r) => r.setClock(2 * hourMs), full),
+      ],
+      ["a newer snapshot with another hold frees enough", ["held"], inTurn(addHeld, fail, full)],
+      ["that doesn't free enough", ["held", "token"], inTurn(addHeld, fail, freeBytes(0))],
+      ["a rule keeps it", [], inTurn(full, (r) => r.putRules({ last: 2 }))],
+      ["it is below the minimum age", [], inTurn(full, (r) => r.putRules({ leastDays: 1 }))],
+      ["a loss keeps it", [], inTurn(full, lose({ snapshotId: "token" }))],
+    ])("if %s, %j are deleted early", async (_, deleted, change) => {
+      const fixture = await fixtureWith({ token: { takenAt: ago(2 * hourMs) } });
+      await fixture.setSnapshot("new", { takenAt: ago(2), startedAt: ago(2), seenAt: ago(2) });
+      await fixture.addSnapshotRequests("token");
+      await change(fixture);
+      await fixture.sweep.runRound();
+      expect(fixture.deleted).toEqual(deleted);
+    });
+  });
+
   it("no space counts as missing while the archive disk isn't mounted", async () => {
     const fixture = await fixtureWith(three);
     await inTurn(full, unmount)(fixture);

@@ -9,6 +9,7 @@ import { getExpiryCutoff } from "#core/kernel/time/clock.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { describeRetentionHolds, type HoldDeps, loadSnapshotHolds, type RetentionHold } from "./holds.ts";
+import { pipelineLeastKeptMs } from "./names.ts";
 import type { RetentionDatacenter, RetentionService } from "./service.ts";
 import type { RetentionRecord, RetentionStore } from "./store.ts";
 
@@ -39,6 +40,9 @@ export type SweepDeps = HoldDeps & {
   log: Logger;
 };
 
+/** `pipeline`: the day for which the snapshot of a folder's token stays. */
+type IgnoredHold = RetentionHold | "pipeline";
+type JudgedSnapshot = Awaited<ReturnType<RetentionService["loadKeepReasons"]>>[number];
 type SweepResult = { deleted: number; freedBytes: number; kept: number; text: string | null };
 type DatacenterSweep = { held: RetentionDatacenter; rules: RetentionRecord; swept: SweepResult };
 
@@ -94,10 +98,11 @@ export function createSweep(deps: SweepDeps) {
     );
     let missingBytes = await snapshots.readBytesToFree(hasFailed);
     if (missingBytes <= 0) return;
-    const holdsToIgnoreInOrder: readonly (readonly RetentionHold[])[] = [
+    const holdsToIgnoreInOrder: readonly (readonly IgnoredHold[])[] = [
       ["notice"],
       ["notice", "copy"],
       ["notice", "copy", "failure"],
+      ["notice", "copy", "failure", "pipeline"],
     ];
     for (const ignoredHolds of holdsToIgnoreInOrder)
       for (const round of rounds)
@@ -111,7 +116,7 @@ export function createSweep(deps: SweepDeps) {
    */
   async function tryDeleteExpired(
     round: DatacenterSweep,
-    ignoredHolds: readonly RetentionHold[],
+    ignoredHolds: readonly IgnoredHold[],
     bytesToFree = Number.POSITIVE_INFINITY,
   ): Promise<number> {
     try {
@@ -125,7 +130,7 @@ export function createSweep(deps: SweepDeps) {
 
   async function deleteExpired(
     { held, rules, swept }: DatacenterSweep,
-    ignoredHolds: readonly RetentionHold[],
+    ignoredHolds: readonly IgnoredHold[],
     bytesToFree: number,
   ): Promise<number> {
     const failuresById = new Map<string, string>();
@@ -133,7 +138,7 @@ export function createSweep(deps: SweepDeps) {
     for (;;) {
       const judged = await retention.loadKeepReasons(held, rules);
       const expiredSnapshots = judged
-        .filter(({ row, reasons }) => reasons.length === 0 && !failuresById.has(row.id))
+        .filter((snapshot) => !hasReasonToStay(snapshot, ignoredHolds) && !failuresById.has(snapshot.row.id))
         .map(({ row }) => row);
       // Search for losses first: a newer snapshot may lack records that only an expired one still has.
       if (expiredSnapshots.length > 0 && !(await deps.searchLosses(held))) return freedBytes;
@@ -202,8 +207,14 @@ export function createSweep(deps: SweepDeps) {
   return { runRound, start, stop };
 }
 
+function hasReasonToStay({ row, reasons }: JudgedSnapshot, ignoredHolds: readonly IgnoredHold[]): boolean {
+  const isPipelineIgnored =
+    ignoredHolds.includes("pipeline") && row.nowByItsClock - row.takenAt >= pipelineLeastKeptMs;
+  return reasons.some(({ by }) => by !== "pipeline" || !isPipelineIgnored);
+}
+
 const diskSpaceText =
-  "The archive disk was full or almost full. Expired snapshots were deleted early to make space for the next snapshot.";
+  "The archive disk was full or almost full. Snapshots that no rule keeps were deleted early to make space for the next snapshot.";
 
 function describeUndeletedSnapshots(reasons: readonly string[]): string | null {
   const [first] = reasons;

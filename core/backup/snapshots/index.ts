@@ -9,6 +9,7 @@ export {
   buildCompletenessSql,
   buildIsUnloadableSql,
   buildNotReplacedByRestoreSql,
+  isRequestedForFoldersSql,
   isTakenAfterRestoreSql,
 } from "./queries/row-filters.ts";
 export { createRestoreAuditTargetLoader } from "./restore-target.ts";

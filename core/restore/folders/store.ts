@@ -84,10 +84,13 @@ export function createFolderStore({ prisma }: Database) {
           state: { notIn: ["failed", "cancelled"] },
         },
       }),
-    /** Also forgets the caller's requests from before `keepSince` whose snapshots no longer exist. */
+    countRunningTokenSnapshots: (dc: Datacenter) =>
+      prisma.snapshot.count({ where: { ...pickScope(dc), source: "api", state: "taking" } }),
+    /** Also forgets the caller's requests from before `keepSince` whose snapshots and copies no longer exist. */
     async addSnapshotRequest(request: SnapshotRequest, keepSince: Date, tx: Tx): Promise<void> {
       await tx.$executeRaw`DELETE FROM "SnapshotRequest" WHERE "callerId" = ${request.callerId} AND "at" < ${keepSince}
-        AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "SnapshotRequest"."snapshotId")`;
+        AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "SnapshotRequest"."snapshotId")
+        AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "Copy"."snapshotId" = "SnapshotRequest"."snapshotId")`;
       await tx.snapshotRequest.create({ data: request });
     },
     removeSnapshotRequests: (snapshotId: string) =>

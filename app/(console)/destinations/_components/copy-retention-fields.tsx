@@ -44,7 +44,7 @@ export function CopyRetentionFields({ id, value, onChange, isChanged }: Props) {
       {rules === null ? (
         <WholeNumberInput
           label="Keep copies of deleted snapshots for"
-          description="Gives you time to notice an accidental deletion."
+          description="Gives you time to notice an accidental deletion. Copies of folder tokens' snapshots can be deleted earlier."
           value={outliveDays}
           min={0}
           max={3_650}

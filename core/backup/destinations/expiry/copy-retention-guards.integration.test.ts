@@ -188,6 +188,70 @@ describe("the copy of a snapshot that was deleted 30 days ago", () => {
   });
 });
 
+describe("the copy of a folder token's snapshot that retention has just deleted", () => {
+  // Tests start at half past.
+  const atMinute = (minute: number) => ({ takenAt: ago(2 * dayMs + (30 - minute) * minuteMs) });
+  const deleteSnapshot =
+    (id: string, isManual = false): Step<Fixture> =>
+    async (r) => {
+      await r.addSnapshots({ [id]: { state: "deleting" } });
+      await r.deletion.removeSnapshot(id, isManual);
+    };
+  const other =
+    (change: CopyChange): Step<Fixture> =>
+    (r) =>
+      r.setCopy("other@a", change);
+  const otherIsTokens = inTurn<Fixture>((r) => r.addSnapshotRequests("other"), deleteSnapshot("other"));
+  const damageOther: Step<Fixture> = (r) => r.damage(r.copyFile("other@a"));
+
+  async function listFilesLeft(change: Step<Fixture>): Promise<string[]> {
+    const copies = {
+      "old@a": { ...atMinute(30), ...leftAgo(0) },
+      "other@a": { ...atMinute(0), ...leftAgo(0) },
+    };
+    const start = inTurn<Fixture>((r) => r.addSnapshotRequests("old"), deleteSnapshot("old"));
+    return (await swept(copies, inTurn(start, change))).filesIn("a");
+  }
+
+  it.each<Row>([
+    ["its hour has an earlier copy", nothing],
+    ["its hour has a later copy", other(atMinute(59))],
+    ["its hour only has a later copy of the same kind", inTurn(otherIsTokens, other(atMinute(59)))],
+    ["its deletion was interrupted", old({ state: "expired" })],
+    ["it is the last one of its hour, and the 30 days are over", inTurn(other(atMinute(60)), old(outlived))],
+  ])("is deleted if %s", async (_, change) => {
+    expect(await listFilesLeft(change)).toEqual(["new@a", "other@a"]);
+  });
+
+  it.each<Row>([
+    ["no folder's token asked for it", (r) => r.db.prisma.snapshotRequest.deleteMany()],
+    ["a user has deleted it instead", deleteSnapshot("old", true)],
+    ["it is unknown who has deleted it", (r) => r.db.prisma.deletion.deleteMany()],
+    ["the snapshot is listed again", (r) => r.addSnapshots({ old: {} })],
+    ["the destination's own rules keep it", (r) => r.setDestination("a", keepLast(3))],
+    ["the other copy is from the hour before", other(atMinute(-1))],
+    ["the other copy is from the next hour", other(atMinute(60))],
+    ["the other copy is known to be damaged", other({ state: "damaged" })],
+    ["the other copy is damaged, which nobody has noticed", damageOther],
+    [
+      "the other copy was damaged since its deletion was interrupted",
+      inTurn(old({ state: "expired" }), damageOther),
+    ],
+    ["the other copy is stale", other({ isStale: true })],
+    ["the other copy is of an upload", other({ startedAt: daysAgo(1) })],
+    ["the other copy expires now", other({ ...atMinute(59), ...outlived })],
+    ["it is the latest one of an hour that has only such copies", otherIsTokens],
+    ["it is the latest good copy", (r) => r.setCopy("new@a", { state: "damaged" })],
+    ["it is locked", old({ lockedUntil: ago(-1) })],
+    ["a loss keeps it", notice],
+    ["the database may be outdated", outdate],
+    ["the latest attempt failed", fail],
+    ["the destination was just edited", edit(0)],
+  ])("stays if %s", async (_, change) => {
+    expect(await listFilesLeft(change)).toContain("old@a");
+  });
+});
+
 describe("a copy of a listed snapshot", () => {
   const listed: Step<Fixture> = (r) => r.addSnapshots({ old: {} });
   const remoteOnly: Step<Fixture> = (r) => r.addSnapshots({ old: { awayAt: ago(0) } });

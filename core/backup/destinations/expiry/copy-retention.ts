@@ -27,8 +27,8 @@ export type CopyRetentionDeps = SharedHoldDeps & {
   locks: Locks;
   drivers: Pick<Drivers, "isEncrypted">;
   snapshots: Pick<SnapshotService, "findLatestAttempt">;
-  deletion: Pick<DeletionService, "claimCopyIfSafeToDelete" | "removeCopy">;
-  /** Reads a copy in another destination, to prove that it can replace a deleted one. */
+  deletion: Pick<DeletionService, "claimCopyIfSafeToDelete" | "claimCopyIfHourHasAnother" | "removeCopy">;
+  /** Reads another copy, to prove that it can replace a deleted one. */
   verifyOtherCopy: (copy: CopyRecord) => Promise<void>;
   clock: SeenClock;
   log: Logger;
@@ -81,7 +81,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     upToDate.add(id);
     for (const copy of await store.listInterruptedDeletions(id, new Date(nowMs))) {
       // The condition for the deletion may no longer be true after a restart.
-      if (await claimForDeletion(copy)) await deleteClaimed(driver, copy);
+      if (await claimForDeletion(destination, copy)) await deleteClaimed(driver, copy);
       else await store.update(copy.id, { state: "waiting", nextTryAt: null });
     }
     await store.removeExpired(id);
@@ -90,6 +90,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     if (isNew || clock.seenMs() - (seenAt ?? updatedAt).getTime() >= graceMs) {
       const seenBefore = new Date(clock.seenMs() - outliveDays * dayMs);
       await deleteCopies(
+        destination,
         driver,
         toIds(await store.listOutlivedCopies(destination, seenBefore, new Date(nowMs))),
       );
@@ -124,7 +125,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
         const batchIds = toIds(
           copiesWithoutHold.sort((a, b) => a.takenAt - b.takenAt).slice(0, deletionsPerBatch),
         );
-        if (!(await deleteCopies(driver, batchIds, failedIds))) return;
+        if (!(await deleteCopies(destination, driver, batchIds, failedIds))) return;
         if (copiesWithoutHold.length <= deletionsPerBatch) break;
         for (const id of batchIds) triedIds.add(id);
       }
@@ -138,7 +139,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
   }
 
   /** Every deletion passes here, and a hold can begin at any time. @returns whether the copy can be deleted. */
-  async function claimForDeletion(copy: CopyRecord): Promise<boolean> {
+  async function claimForDeletion(destination: DestinationRecord, copy: CopyRecord): Promise<boolean> {
     const takenAt = copy.takenAt.getTime();
     const snapshotTimes = {
       id: copy.snapshotId,
@@ -146,14 +147,26 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
       receivedAt: copy.startedAt?.getTime() ?? takenAt,
       seenAt: copy.seenAt?.getTime() ?? takenAt,
     };
-    return (
-      (await loadHoldFinder(copy))(snapshotTimes).length === 0 &&
-      deletion.claimCopyIfSafeToDelete(copy, verifyOtherCopy)
-    );
+    if ((await loadHoldFinder(copy))(snapshotTimes).length > 0) return false;
+    return isOutlivingSnapshot(destination, copy)
+      ? deletion.claimCopyIfHourHasAnother(copy, verifyOtherCopy)
+      : deletion.claimCopyIfSafeToDelete(copy, verifyOtherCopy);
+  }
+
+  /** Whether a copy is within the days that its destination keeps it after its snapshot. */
+  function isOutlivingSnapshot(
+    { rulesJson, outliveDays }: DestinationRecord,
+    { leftAt, leftSeenAt }: CopyRecord,
+  ): boolean {
+    if (rulesJson !== null || leftAt === null) return false;
+    const passedMs =
+      leftSeenAt === null ? clock.nowMs() - leftAt.getTime() : clock.seenMs() - leftSeenAt.getTime();
+    return passedMs < outliveDays * dayMs;
   }
 
   /** @returns false if the work was aborted, or too many deletions have failed. */
   async function deleteCopies(
+    destination: DestinationRecord,
     driver: Driver,
     ids: readonly string[],
     failedIds = new Set<string>(),
@@ -161,7 +174,7 @@ export function createCopyRetention(deps: CopyRetentionDeps) {
     for (const id of ids) {
       if (driver.signal.aborted || failedIds.size >= failuresMax) return false;
       const copy = await store.find(id);
-      if (copy === null || !(await claimForDeletion(copy))) continue;
+      if (copy === null || !(await claimForDeletion(destination, copy))) continue;
       if (!(await deleteClaimed(driver, copy))) failedIds.add(id);
     }
     return true;

@@ -24,17 +24,36 @@ export function selectCopiesToDelete(
   const getKeepReasons = createKeepReasonLookup(goodCopies, rules ?? noRules, now);
   const isPastDaysAfterDeletion = ({ leftAt }: RetainedCopy) =>
     leftAt !== null && leftAt + outliveDays * dayMs <= now;
-  const expiredCopies = goodCopies.filter(
-    (copy) => getKeepReasons(copy).length === 0 && (rules !== null || isPastDaysAfterDeletion(copy)),
-  );
+  const unneededCopies = goodCopies.filter((copy) => getKeepReasons(copy).length === 0);
+  if (rules === null) {
+    const outlivedCopies = new Set(unneededCopies.filter(isPastDaysAfterDeletion));
+    const surplusCopies = selectSurplusFolderCopies(goodCopies.filter((copy) => !outlivedCopies.has(copy)));
+    return unneededCopies.filter((copy) => outlivedCopies.has(copy) || surplusCopies.has(copy));
+  }
   // A bad copy that won't be written again displaces none, but stays as long as a good one would. It may come back.
   const badCopies = copies.filter(
     ({ state, leftAt }) =>
       state === "unreadable" || (leftAt !== null && (state === "gone" || state === "damaged")),
   );
-  if (rules === null || badCopies.length === 0) return expiredCopies;
+  if (badCopies.length === 0) return unneededCopies;
   const getKeepReasonsIfGood = createKeepReasonLookup([...goodCopies, ...badCopies], rules, now);
-  return [...expiredCopies, ...badCopies.filter((copy) => getKeepReasonsIfGood(copy).length === 0)];
+  return [...unneededCopies, ...badCopies.filter((copy) => getKeepReasonsIfGood(copy).length === 0)];
+}
+
+/**
+ * Pipelines take hundreds of snapshots a day. Once retention has deleted one, its copy only stays if its hour would
+ * otherwise have no copy. That is then the latest one.
+ */
+function selectSurplusFolderCopies(goodCopies: readonly RetainedCopy[]): ReadonlySet<RetainedCopy> {
+  const ownCopies = goodCopies.filter(({ isStale, isUpload }) => !isStale && !isUpload);
+  const hours = Map.groupBy(ownCopies, ({ takenAt }) => Math.floor(takenAt / hourMs));
+  return new Set(
+    [...hours.values()].flatMap((copies) => {
+      const folderCopies = copies.filter(({ isOfExpiredFolderSnapshot }) => isOfExpiredFolderSnapshot);
+      if (folderCopies.length < copies.length) return folderCopies;
+      return folderCopies.sort((a, b) => b.takenAt - a.takenAt || (a.id < b.id ? 1 : -1)).slice(1);
+    }),
+  );
 }
 
 /**

@@ -1,4 +1,9 @@
-import { buildCompletenessSql, isTakenAfterRestoreSql, isUploadSql } from "#core/backup/snapshots/index.ts";
+import {
+  buildCompletenessSql,
+  isRequestedForFoldersSql,
+  isTakenAfterRestoreSql,
+  isUploadSql,
+} from "#core/backup/snapshots/index.ts";
 import type { Completeness } from "#core/backup/snapshots/names.ts";
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
@@ -23,6 +28,8 @@ export type RetainedCopy = {
   isScripted: boolean;
   isUpload: boolean;
   isAfterRestore: boolean;
+  /** Only folder tokens asked for its snapshot, and retention has deleted that. */
+  isOfExpiredFolderSnapshot: boolean;
   /** null: its snapshot is deleted. */
   completeness: Completeness | null;
   isProven: boolean;
@@ -67,6 +74,7 @@ type Columns = [
     isNeeded: Flag,
     isUpload: Flag,
     isAfterRestore: Flag,
+    isOfExpiredFolderSnapshot: Flag,
   ],
   dates: [takenAt: Time, receivedAt: Time, startedAt: Time, seenAt: Time],
   ends: [leftAt: Time | null, leftSeenAt: Time | null, lockedUntil: Time | null, nextTryAt: Time | null],
@@ -84,6 +92,8 @@ const flags = [
   // Once its snapshot is deleted, an upload still shows by its times: it arrived after it was taken.
   `CASE WHEN "s"."id" IS NULL THEN "c"."startedAt" > "c"."takenAt" ELSE ${isUploadSql("s")} END`,
   `"c"."isAfterRestore" OR ${isTakenAfterRestoreSql("s")}`,
+  `"s"."id" IS NULL AND ${isRequestedForFoldersSql('"c"."snapshotId"')}
+    AND EXISTS (SELECT 1 FROM "Deletion" WHERE "Deletion"."id" = "c"."snapshotId" AND NOT "isManual")`,
 ];
 const dates = [
   `"c"."takenAt"`,
@@ -140,6 +150,7 @@ export function parseRetainedCopies(json: string, { clusterId, datacenter }: Dat
       isNeeded: flagValues[6],
       isUpload: flagValues[7],
       isAfterRestore: flagValues[8],
+      isOfExpiredFolderSnapshot: flagValues[9],
       takenAt: Date.parse(dateValues[0]),
       receivedAt: Date.parse(dateValues[1]),
       startedAt: Date.parse(dateValues[2]),

@@ -17,7 +17,7 @@ const createNoResponseError = ({ name }: DestinationRecord) =>
   new AppError({ code: "storage_failed", userMessage: `${name} isn't responding.` });
 
 /**
- * Reads the copy that a deletion in another destination relies on. New copies wait behind that deletion, so it gives
+ * Reads the copy that the deletion of another one relies on. New copies wait behind that deletion, so it gives
  * up on a silent destination, and is tried again later.
  */
 export function createOtherCopyVerifier({ store, ownership, checks, withDriver }: Deps) {

@@ -5,6 +5,7 @@ import type { Completeness, SnapshotSource } from "../names.ts";
 import { isKeptSql } from "./page-sql.ts";
 import {
   buildCompletenessSql,
+  isRequestedForFoldersSql,
   isTakenAfterRestoreSql,
   newestSnapshotsFirst,
   withArchiveFilter,
@@ -57,10 +58,6 @@ type KeptColumns = [
 const lastPartialRestoreSql =
   '(SELECT MAX("appliedAt") FROM "Recovery" WHERE "snapshotId" = "Snapshot"."id")';
 
-/** A row only has the token's name. Another token with that name keeps its snapshots longer, too, which does no harm. */
-const isByFolderTokenSql = `"source" = 'api' AND "byName" IN
-  (SELECT 'api:' || "name" FROM "ApiToken" WHERE "grantsJson" LIKE '%"role":"folder"%')`;
-
 function parseLatestTime(times: readonly (string | null)[]): number | null {
   const knownTimes = times.filter((time) => time !== null).map(Date.parse);
   return knownTimes.length === 0 ? null : Math.max(...knownTimes);
@@ -88,7 +85,7 @@ export function createKeptSnapshotStore(db: Database) {
         '"source"',
         `CAST(${isUploadSql("Snapshot")} AS INTEGER)`,
         `CAST(${isTakenAfterRestoreSql("Snapshot")} AS INTEGER)`,
-        `CAST((${isByFolderTokenSql}) AS INTEGER)`,
+        `CAST((${isRequestedForFoldersSql('"Snapshot"."id"')}) AS INTEGER)`,
         buildCompletenessSql("Snapshot"),
         ...['"restoredAt"', lastPartialRestoreSql].map(dialect.jsonTime),
       );

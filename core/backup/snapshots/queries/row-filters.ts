@@ -30,3 +30,7 @@ export const isTakenAfterRestoreSql = (row: string): string =>
 export const buildCompletenessSql = (row: string): string =>
   `CASE WHEN "${row}"."loadProblemJson" IS NOT NULL THEN 'unloadable'
     WHEN "${row}"."missingAuthMethods" > 0 THEN 'incomplete' WHEN "${row}"."id" IS NOT NULL THEN 'whole' END`;
+
+/** Whether folder tokens asked for the snapshot with this ID. Nobody else shares such a snapshot. */
+export const isRequestedForFoldersSql = (id: string): string =>
+  `${id} IN (SELECT "snapshotId" FROM "SnapshotRequest")`;
