@@ -92,7 +92,7 @@ async function takeWithFolderToken(api: ServerApi, flags: TakeFlags, io: Command
       hasWaited = true;
       await printToStderr(
         io,
-        "The datacenter has many snapshots from tokens. Waiting up to a minute for a shared one.",
+        "Tokens have asked for many snapshots. Waiting up to 30 seconds for a shared one.",
       );
       await io.errors.flush();
     }

@@ -17,9 +17,11 @@ export const stepsWithValuesMax = 5;
 /** How many keys a step names in a page of the log, and how many if it is requested alone. */
 export const keysPerStep = { inLog: 100, alone: 1_000 } as const;
 
-/** How many snapshots a folder's token can ask for in an hour. */
+/** Once a folder's token has asked for this many snapshots within an hour, it shares the next one. */
 export const snapshotsPerTokenHour = 12;
 /** Once API tokens have taken this many snapshots of a datacenter within an hour, folder tokens share the next one. */
 export const unsharedSnapshotsPerHour = 100;
-/** How long such a snapshot waits for other callers. */
-export const sharedSnapshotWaitMs = 60_000;
+/** They also share one while this many are in progress, because a datacenter's snapshots run one after the other. */
+export const unsharedSnapshotsAtOnce = 10;
+/** How long a shared snapshot waits for other callers. The manual promises its start within 30 seconds. */
+export const sharedSnapshotWaitMs = 25_000;

@@ -1,10 +1,16 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { concurrencyLimits } from "#core/kernel/operations/limits.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
+import { planReplacedAfterMs } from "#core/restore/partial/names.ts";
 import { copyFactsFromAuditLog } from "#core/runtime/database/audit-facts-store.ts";
 import { openPipelineFixture, type PipelineFixture } from "#testing/fixtures/pipeline-fixture.ts";
-import { refusal } from "#testing/refusal.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
-import { sharedSnapshotWaitMs, snapshotsPerTokenHour, unsharedSnapshotsPerHour } from "./names.ts";
+import {
+  sharedSnapshotWaitMs,
+  snapshotsPerTokenHour,
+  unsharedSnapshotsAtOnce,
+  unsharedSnapshotsPerHour,
+} from "./names.ts";
 
 let fixture: PipelineFixture;
 beforeAll(async () => {
@@ -13,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => fixture?.close());
 
-it("a folder's token takes consistent, unpinned snapshots, twelve an hour, and failed ones don't count", async () => {
+it("a folder's token takes consistent, unpinned snapshots, shares those beyond twelve an hour, and failed ones don't count", async () => {
   const token = await fixture.createFolderToken("a/");
   await fixture.proxy.use(
     { kind: "answer-at-once", status: 500, text: "server-7 is sad" },
@@ -28,10 +34,44 @@ it("a folder's token takes consistent, unpinned snapshots, twelve an hour, and f
     mode: "consistent",
     pinned: false,
   });
-  expect(await refusal(fixture.take(token))).toMatch(/^rate_limited: A folder's token can take 12/);
-  expect(await refusal(fixture.take(await fixture.createFolderToken("a/")))).toBe("ok");
+  const { execute } = fixture.snapkeep;
+  const { id } = await execute("folders.takeSnapshot", {}, token);
+  expect((await execute("folders.getSnapshot", { id }, token)).state).toBe("waiting");
+  expect(await execute("folders.takeSnapshot", {}, token)).toEqual({ id });
+  expect(await fixture.take(await fixture.createFolderToken("a/"))).not.toBe(id);
+  fixture.jumpAhead(30_000);
+  expect((await fixture.waitForSnapshot(id, token)).state).toBe("verified");
   fixture.jumpAhead(hourMs);
-  expect(await refusal(fixture.take(token))).toBe("ok");
+  await fixture.take(token, "its own");
+  expect((await fixture.snapkeep.listRows())[0]).toMatchObject({ note: "its own" });
+});
+
+it("if more tokens ask at once than can have a request in progress, none is refused, and the later ones share a snapshot", async () => {
+  const tokens = await Array.fromAsync({ length: concurrencyLimits.folderToken.all + 1 }, () =>
+    fixture.createFolderToken("a/"),
+  );
+  const allAsked = Promise.withResolvers<void>();
+  await fixture.proxy.use(
+    { kind: "at-response-byte", atByte: 0, run: () => allAsked.promise },
+    { path: /^\/v1\/snapshot/, times: 1 },
+  );
+  const answers = await Promise.all(
+    tokens.map((token) => fixture.snapkeep.execute("folders.takeSnapshot", {}, token)),
+  ).finally(allAsked.resolve);
+  const ids = new Set(answers.map(({ id }) => id));
+  expect(ids.size).toBe(unsharedSnapshotsAtOnce + 1);
+  // The shared snapshot's wait begins after the commit.
+  await expect
+    .poll(
+      async () => {
+        fixture.jumpAhead(1_000);
+        return (await fixture.snapkeep.listRows()).filter(
+          ({ id, state }) => ids.has(id) && state === "verified",
+        ).length;
+      },
+      { timeout: 60_000 },
+    )
+    .toBe(ids.size);
 });
 
 it("retention keeps such a snapshot for a day, whatever its rules", async () => {
@@ -103,4 +143,50 @@ it("a token reads its own note from the snapshot's request, which the upgrade ta
   ]);
   await db.close();
   expect(await readLogs()).toEqual([true, false]);
+});
+
+it("a token's new plan replaces its unused one after ten minutes, and the token reads why", async () => {
+  const [token, stranger] = [await fixture.createFolderToken("a/"), await fixture.createFolderToken("a/")];
+  const id = await fixture.take(token);
+  await fixture.write({ "a/x": "bad" });
+  const [unused, strangers] = [await fixture.plan("a/", id, token), await fixture.plan("a/", id, stranger)];
+  fixture.jumpAhead(planReplacedAfterMs);
+  const latest = await fixture.plan("a/", id, token);
+  expect(await fixture.waitForRevert(unused.id, token)).toMatchObject({
+    state: "failed",
+    outcomeText: "A newer plan for this folder has replaced this one. No data was changed.",
+    rows: [],
+  });
+  expect((await fixture.waitForRevert(strangers.id, stranger)).state).toBe("planned");
+  expect((await fixture.apply(latest.id, token)).state).toBe("applied");
+});
+
+it("a token's old request is only forgotten once its snapshot and the copies are gone", async () => {
+  const token = await fixture.createFolderToken("a/");
+  const ids = [await fixture.take(token), await fixture.take(token), await fixture.take(token)];
+  const [listedId = "", copiedId = "", goneId = ""] = ids;
+  for (const id of [copiedId, goneId])
+    await fixture.snapkeep.execute("snapshots.delete", { id }, { kind: "system", name: "test" });
+  const db = await openTestDatabase(fixture.snapkeep.dataFolder);
+  await db.prisma.copy.create({
+    data: {
+      id: "copy",
+      destinationId: "d",
+      snapshotId: copiedId,
+      clusterName: "prod",
+      takenAt: new Date(),
+      objectName: "copy",
+      bytes: 1,
+      sha256: "",
+      state: "good",
+    },
+  });
+  fixture.jumpAhead(dayMs + hourMs);
+  await fixture.take(token);
+  const requests = await db.prisma.snapshotRequest.findMany({
+    where: { snapshotId: { in: ids } },
+    orderBy: { at: "asc" },
+  });
+  await db.close();
+  expect(requests.map(({ snapshotId }) => snapshotId)).toEqual([listedId, copiedId]);
 });

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { sourceByCaller, takeInput } from "#core/backup/snapshots/contract.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Database, OperationRunContext } from "#core/engine/db/index.ts";
-import { AppError, toAppError } from "#core/kernel/errors.ts";
+import { toAppError } from "#core/kernel/errors.ts";
 import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Caller, findFolderToken } from "#core/kernel/operations/operation.ts";
@@ -11,7 +11,12 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import { type PreparedJob, type StartedBy, toStartedBy } from "#core/platform/jobs/index.ts";
-import { sharedSnapshotWaitMs, snapshotsPerTokenHour, unsharedSnapshotsPerHour } from "./names.ts";
+import {
+  sharedSnapshotWaitMs,
+  snapshotsPerTokenHour,
+  unsharedSnapshotsAtOnce,
+  unsharedSnapshotsPerHour,
+} from "./names.ts";
 import type { FolderStore } from "./store.ts";
 
 export type FolderSnapshotDeps = {
@@ -29,7 +34,7 @@ type SharedSnapshot = { id: SnapshotId; dc: Datacenter; isOpen: boolean; isTaken
 const sharedNote = "Shared by folder tokens";
 const clockCheckMs = 250;
 
-/** Takes the snapshots that folders are reverted to, within the limits of folder tokens. */
+/** Takes the snapshots that folders are reverted to. Beyond their limits, folder tokens share one. */
 export function createFolderSnapshots({ store, snapshots, audit, db, clock, log }: FolderSnapshotDeps) {
   /** They have no row yet, which would hold up the schedule. So a restart forgets them, and their callers fail. */
   const sharedSnapshots = new Set<SharedSnapshot>();
@@ -40,17 +45,16 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
   async function listOwnRequests(caller: Caller, withinMs: number) {
     if (caller.kind !== "token") return [];
     const requests = await store.listSnapshotRequests(caller.tokenId, new Date(clock.nowMs() - withinMs));
-    const failedIds = await store.listFailedSnapshotIds(requests.map(({ snapshotId }) => snapshotId));
+    const failedIds = await store.listFailedSnapshotIds([
+      ...new Set(requests.map(({ snapshotId }) => snapshotId)),
+    ]);
     return requests.filter(({ snapshotId }) => !failedIds.includes(snapshotId));
   }
 
-  async function assertUnderHourlyLimit(caller: Caller): Promise<void> {
-    const oldest = (await listOwnRequests(caller, hourMs)).at(-snapshotsPerTokenHour);
-    if (oldest === undefined) return;
-    const retryAfterS = Math.max(1, Math.ceil((oldest.at.getTime() + hourMs - clock.nowMs()) / 1_000));
-    const userMessage = `A folder's token can take ${snapshotsPerTokenHour} snapshots an hour. Try again in ${retryAfterS} s.`;
-    throw new AppError({ code: "rate_limited", userMessage, retryable: true, retryAfterS, isPublic: true });
-  }
+  const hasReachedLimit = async (caller: Caller, dc: Datacenter): Promise<boolean> =>
+    (await store.countTokenSnapshots(dc, new Date(clock.nowMs() - hourMs))) >= unsharedSnapshotsPerHour ||
+    (await store.countRunningTokenSnapshots(dc)) >= unsharedSnapshotsAtOnce ||
+    (await listOwnRequests(caller, hourMs)).length >= snapshotsPerTokenHour;
 
   /** @returns whether it is verified. The audit log has the outcome for `subject` then. */
   async function waitAndTake(shared: SharedSnapshot, by: StartedBy, subject: AuditSubject): Promise<boolean> {
@@ -87,7 +91,6 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
     }
     return {
       id: shared.id,
-      // It returns nothing, so that waiting uses up no limit.
       start(subject): void {
         const work = takeOrAwait(subject)
           .catch((error: unknown) =>
@@ -106,25 +109,19 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
   ): Promise<PreparedJob> {
     const { caller, tx } = context;
     const by = toStartedBy(context);
-    if (findFolderToken(caller) !== null) {
-      await assertUnderHourlyLimit(caller);
-      const recentCount = await store.countTokenSnapshots(dc, new Date(clock.nowMs() - hourMs));
-      if (recentCount >= unsharedSnapshotsPerHour) {
-        const open = [...sharedSnapshots].find(
-          (shared) => shared.isOpen && toScopeKey(shared.dc) === toScopeKey(dc),
-        );
-        return joinSharedSnapshot(open ?? { id: newSnapshotId(), dc, isOpen: true, isTaken: null }, by);
-      }
+    const isFolderToken = findFolderToken(caller) !== null;
+    if (isFolderToken && (await hasReachedLimit(caller, dc))) {
+      const open = [...sharedSnapshots].find(
+        (shared) => shared.isOpen && toScopeKey(shared.dc) === toScopeKey(dc),
+      );
+      return joinSharedSnapshot(open ?? { id: newSnapshotId(), dc, isOpen: true, isTaken: null }, by);
     }
-    return snapshots.prepareTake(
-      takeInput.parse({ ...dc, note }),
-      { ...by, source: sourceByCaller[caller.kind] },
-      tx,
-    );
+    const input = takeInput.parse({ ...dc, note });
+    return snapshots.prepareTake(input, { ...by, source: sourceByCaller[caller.kind] }, tx);
   }
 
   return {
-    /** Call `start` after the commit. @throws AppError `rate_limited` */
+    /** Call `start` after the commit. */
     async prepareTake(dc: Datacenter, note: string, context: OperationRunContext): Promise<PreparedJob> {
       const job = await prepareOrShare(dc, note, context);
       const token = findFolderToken(context.caller);

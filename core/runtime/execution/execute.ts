@@ -199,7 +199,9 @@ async function authorizeAndRunOperation(
   const input: unknown = parseInput(operation.input, raw);
   subject.reason = operation.reason?.(input) ?? null;
   const isFolderToken = findFolderToken(caller) !== null;
-  const resource = operation.uses && (isFolderToken ? "folderToken" : operation.uses);
+  // Beyond their limits, folder tokens share a snapshot, so none is refused.
+  const tokenResource = operation.uses === "snapshot" ? undefined : "folderToken";
+  const resource = operation.uses && (isFolderToken ? tokenResource : operation.uses);
   const releaseLimit =
     resource === undefined ? null : deps.limits.acquireSlot(resource, getRateLimitKey(caller));
   const runningWork: unknown[] = [];
