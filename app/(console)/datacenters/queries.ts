@@ -1,4 +1,4 @@
-import { infiniteQueryOptions, keepPreviousData } from "@tanstack/react-query";
+import { hashKey, infiniteQueryOptions, keepPreviousData } from "@tanstack/react-query";
 import { apiListQuery, apiPagesQuery, apiPath, apiQuery } from "#app/_client/requests/api-query.ts";
 import { choosePollInterval } from "#app/_client/requests/change-stream.ts";
 import { neverRefetch } from "#app/_client/requests/never-refetch.ts";
@@ -66,12 +66,12 @@ export const folderLogQuery = (
     placeholderData: keepPreviousData,
   });
 
-/** All keys of one step. Each request for values is audited. */
+/** All keys of one step. Each request for values is audited, so only another `revision` repeats it. */
 export const folderStepQuery = (
   { clusterId, datacenter }: Datacenter,
   folder: string,
   step: string,
-  values: boolean,
+  { values, revision }: { values: boolean; revision: string },
 ) =>
   infiniteQueryOptions({
     ...apiPagesQuery<FolderLog>("snapshots", "/folders/log", {
@@ -83,6 +83,7 @@ export const folderStepQuery = (
       masked: true,
     }),
     ...neverRefetch,
+    queryKeyHashFn: (key) => hashKey([...key, revision]),
     gcTime: 0,
   });
 

@@ -148,10 +148,11 @@ describe("snapkeep log and revert", () => {
         .replaceAll(/^\d\d:\d\d/gm, "14:36")
         .split("\n")
         .filter((line) => !/^\d{4}-/.test(line))
-        .slice(0, 5),
+        .slice(0, 6),
       log.out,
     ).toEqual([
-      "now    ~ level  info → debug",
+      'now    after "orders \\e[31m43"',
+      "       ~ level  info → debug",
       `14:36  ${deployId}  "orders \\e[31m43"`,
       "       + flags/new  true",
       "       - flags/old  true",
@@ -174,6 +175,24 @@ describe("snapkeep log and revert", () => {
     expect((await run("log", "shop/")).out).toMatch(
       /api:test-folder reverted 4 keys to .*: "smoke test failed"/,
     );
+  });
+
+  it("print the note that a step follows, and the snapshot to go back to, also from before --since", async () => {
+    await write({ "since/a": "1" });
+    const { run } = await openPipeline("since/");
+    const id = (await run("take", "--note", "before 43")).out.trim();
+    const since = new Date().toISOString();
+    await write({ "since/a": "2" });
+    const next = (await run("take", "--note", "before 44")).out.trim();
+    await write({ "since/a": "3" });
+    const lines = (await run("log", "since/", "--since", since)).out.trimEnd().split("\n");
+    expect(lines.filter((line) => !/^\d{4}-/.test(line)).map((line) => line.slice(7))).toEqual([
+      'after "before 44"',
+      "~ a",
+      `${next}  after "before 43", until "before 44"`,
+      "~ a",
+      `${id}  "before 43"  (before these changes)`,
+    ]);
   });
 
   it("name every key with --all, and otherwise say how many they leave out", async () => {
@@ -205,6 +224,7 @@ describe("snapkeep log and revert", () => {
 
     for (const [args, text] of [
       [["log", "codes"], "Did you mean codes/?"],
+      [["log", "codes/none/"], "No such folder"],
       [["log", "shop/"], "This token can only"],
       [["log", "codes/", "--cluster", "staging"], "This cluster doesn't exist"],
       [["revert", "codes/", "--to", ""], "--to is required"],
@@ -242,7 +262,7 @@ describe("snapkeep log and revert", () => {
     expect(
       out
         .split("\n")
-        .slice(0, 6)
+        .slice(1, 7)
         .map((line) => line.slice(7)),
     ).toEqual([
       "~ app.yml",

@@ -9,6 +9,7 @@ import type {
   FolderRestoreRow,
   FolderSnapshotRow,
 } from "#core/restore/folders/contract.ts";
+import { countChangedKeys, findStartOfPeriod } from "#core/restore/folders/names.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { describeUnprintedKeys, formatFolderDatacenter, formatKeyInFolder } from "./folder-text.ts";
 
@@ -68,7 +69,7 @@ function formatChangedLines({ before, after }: ValuePair): string[] {
   return isCut ? [...lines, "    Only the start of the values was compared."] : lines;
 }
 
-function formatChanges({ counts, keys, valuesProblem }: FolderChanges, folder: string): string[] {
+function formatChanges({ counts, keys, keysCursor, valuesProblem }: FolderChanges, folder: string): string[] {
   const lines = keys.flatMap(({ change, text, values }) => {
     const name = `${signs[change]} ${formatKeyInFolder(text, folder)}${change === "written" ? " (written)" : ""}`;
     if (values === null) return name;
@@ -77,8 +78,7 @@ function formatChanges({ counts, keys, valuesProblem }: FolderChanges, folder: s
       ? `${name}  ${formatValues(values)}${formatFlags(values)}`
       : [`${name}${formatFlags(values)}`, ...changedLines];
   });
-  const unprinted = counts.added + counts.changed + counts.written + counts.removed - keys.length;
-  if (unprinted > 0) lines.push(describeUnprintedKeys(unprinted));
+  if (keysCursor !== null) lines.push(describeUnprintedKeys(countChangedKeys({ counts }) - keys.length));
   if (valuesProblem !== null) lines.push(`Could not read the values. ${escapeForTerminal(valuesProblem)}`);
   return lines;
 }
@@ -86,13 +86,14 @@ function formatChanges({ counts, keys, valuesProblem }: FolderChanges, folder: s
 function formatNow(now: FolderNowStep, folder: string, nowMs: number): string[] {
   if (now.problem !== null) return [`Could not compare the live folder. ${escapeForTerminal(now.problem)}`];
   const lines = formatChanges(now, folder);
-  return lines.length > 0
-    ? lines
-    : [`Same as ${now.before?.snapshotId} (${formatUtcShort(now.before?.takenAt, nowMs)})`];
+  if (lines.length > 0) return now.follows?.note ? [`after ${quote(now.follows.note)}`, ...lines] : lines;
+  if (now.keyCount === 0) return ["The folder has no keys"];
+  return [`Same as ${now.before?.snapshotId} (${formatUtcShort(now.before?.takenAt, nowMs)})`];
 }
 
 function formatSnapshot(row: FolderSnapshotRow, folder: string): string[] {
-  const heading = row.note ? `${row.id}  ${quote(row.note)}` : row.id;
+  const notes = [row.follows?.note && `after ${quote(row.follows.note)}`, row.note && quote(row.note)];
+  const heading = `${row.id}  ${notes.filter(Boolean).join(", until ")}`.trimEnd();
   if (row.before !== null) return [heading, ...formatChanges(row, folder)];
   return [
     heading,
@@ -113,11 +114,17 @@ function describeRestore(row: FolderRestoreRow, nowMs: number): string {
   return `${escapeForTerminal(row.byName ?? "someone")} ${action}${row.reason ? `: ${quote(row.reason)}` : ""}`;
 }
 
-/** @returns a function for the lines of each page. An earlier day starts with its date. */
-export function createLogFormatter(nowMs: number): (page: FolderLog) => string[] {
+/** Formats the pages of one log in their order. An earlier day starts with its date. */
+export function createLogFormatter(nowMs: number) {
   let day = toUtcDayKey(nowMs);
   const addTimeColumn = (time: string, lines: readonly string[]): string[] =>
     lines.map((line, at) => `${(at === 0 ? time : "").padEnd(timeColumnChars)}${line}`);
+
+  function addDayAndTime(at: string, lines: readonly string[]): string[] {
+    const dayLines = toUtcDayKey(at) === day ? [] : [toUtcDayKey(at)];
+    day = toUtcDayKey(at);
+    return [...dayLines, ...addTimeColumn(formatUtcMinute(at), lines)];
+  }
 
   function formatRow(row: FolderLog["rows"][number], folder: string): string[] {
     if (row.type === "snapshot") return formatSnapshot(row, folder);
@@ -125,14 +132,21 @@ export function createLogFormatter(nowMs: number): (page: FolderLog) => string[]
     return [`${formatCountWithNoun(row.count, "snapshot")} could not be read`];
   }
 
-  return ({ now, rows, folder }) => [
-    ...(now === null ? [] : addTimeColumn("now", formatNow(now, folder, nowMs))),
-    ...rows.flatMap((row) => {
-      const dayLines = toUtcDayKey(row.at) === day ? [] : [toUtcDayKey(row.at)];
-      day = toUtcDayKey(row.at);
-      return [...dayLines, ...addTimeColumn(formatUtcMinute(row.at), formatRow(row, folder))];
-    }),
-  ];
+  return {
+    formatPage: ({ now, rows, folder }: FolderLog): string[] => [
+      ...(now === null ? [] : addTimeColumn("now", formatNow(now, folder, nowMs))),
+      ...rows.flatMap((row) => addDayAndTime(row.at, formatRow(row, folder))),
+    ],
+
+    /** The last line, with the snapshot to go back to. @param log all pages */
+    formatStart(log: FolderLog): string[] {
+      const start = findStartOfPeriod(log);
+      if (start === null) return [];
+      const state = start.hasKeys ? "before these changes" : "the folder had no keys";
+      const parts = [start.snapshotId, start.note && quote(start.note), `(${state})`];
+      return addDayAndTime(start.takenAt, [parts.filter(Boolean).join("  ")]);
+    },
+  };
 }
 
 /** What the log covers, and what it doesn't. */

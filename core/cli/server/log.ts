@@ -2,8 +2,9 @@ import type { FolderChanges, FolderLog } from "#core/restore/folders/contract.ts
 import { nowStepId } from "#core/restore/folders/names.ts";
 import { parseArguments, parseFormatFlag } from "../arguments.ts";
 import { logCommand } from "../commands/server.ts";
-import { type ExitCode, exitCodes } from "../exit.ts";
+import { type ExitCode, exitCodes, RequestFailed } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 import { chooseFolderDatacenter } from "./choose-datacenter.ts";
 import { connectToServer } from "./connect.ts";
 import { requireFolderArgument } from "./folder-text.ts";
@@ -32,7 +33,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     const query = new URLSearchParams(fields.map(([name, value]) => [name, String(value)]));
     return retryWhileBusy(io, () => api<FolderLog>(`/folders/log?${query}`));
   };
-  const formatPage = createLogFormatter(Date.now());
+  const { formatPage, formatStart } = createLogFormatter(Date.now());
   let log: FolderLog | null = null;
   do {
     const page: FolderLog = await readPage(log?.nextCursor ? { cursor: log.nextCursor } : {});
@@ -41,6 +42,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await io.out.flush();
     log = log === null ? page : joinPages(log, page);
   } while (log.nextCursor !== null);
+  if (!isJson) for (const line of formatStart(log)) await io.out.write(`${line}\n`);
+  await io.out.flush();
   if (isJson) await io.out.write(`${JSON.stringify(log)}\n`);
   else await io.errors.write(`${describeLogEnd(log, since)}\n`);
   return exitCodes.fine;
@@ -59,8 +62,9 @@ async function addRemainingKeys({ now, rows }: FolderLog, readPage: ReadPage): P
     while (changes.keysCursor !== null) {
       const page = await readPage({ step, cursor: changes.keysCursor });
       const more = page.now ?? page.rows.find((row) => row.type === "snapshot");
-      // The step then says how many keys it doesn't name.
-      if (more === undefined || more.keys.length === 0) return;
+      const problem = page.now?.problem ?? "";
+      if (more === undefined || problem !== "")
+        throw new RequestFailed(escapeForTerminal(`Could not list all keys. ${problem}`), false);
       changes.keys.push(...more.keys);
       changes.keysCursor = more.keysCursor;
       changes.valuesProblem ??= more.valuesProblem;

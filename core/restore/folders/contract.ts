@@ -77,10 +77,21 @@ const folderChanges = z.object({
 });
 export type FolderChanges = z.infer<typeof folderChanges>;
 
+/**
+ * The latest snapshot that was taken for this folder since the step before, with its note. It can be older than `since`.
+ * null: there is none, nothing has changed, or the request has `step`.
+ */
+const followedSnapshot = snapshotMoment.extend({ note: z.string() }).nullable();
+
 /** The differences between the latest readable snapshot and the live keys. */
 const nowStep = folderChanges.extend({
   checkedAt: z.string(),
   before: snapshotMoment.nullable(),
+  follows: followedSnapshot,
+  /** Changes whenever a key that differs is written again. */
+  revision: z.string(),
+  /** How many keys the folder has, including locks. */
+  keyCount: z.number(),
   /** How many locks the folder has. They aren't compared. */
   locks: z.number(),
   /** Why the folder could not be compared. The counts say nothing then. */
@@ -88,18 +99,21 @@ const nowStep = folderChanges.extend({
 });
 export type FolderNowStep = z.infer<typeof nowStep>;
 
-/** A snapshot whose folder differs from the one before. One with a note is also listed right before such a step. */
+/** A snapshot whose folder differs from the one before. The one that such a step follows is also listed. */
 const snapshotRow = folderChanges.extend({
   type: z.literal("snapshot"),
   id: z.string(),
   at: z.string(),
   /** The snapshot that it is compared with. null: no earlier one could be read, so its changes are unknown. */
   before: snapshotMoment.nullable(),
-  /** How many keys the folder has in it, including locks. A revert needs at least one. */
+  follows: followedSnapshot,
+  /** Whether it was taken for this folder, or for a folder around it. A folder's token only learns that of its own. */
+  isForFolder: z.boolean(),
+  /** How many keys the folder has in it, including locks. */
   keyCount: z.number(),
   /** Whether the live folder is known to be the same. Only the first page knows that. */
   isSameAsNow: z.boolean(),
-  /** These three are null for a folder's token, unless it took the snapshot. */
+  /** These three are null if it was only taken for other folders. A folder's token only gets those of its own snapshots. */
   note: z.string().nullable(),
   byName: z.string().nullable(),
   source: z.enum(snapshotSources).nullable(),

@@ -106,7 +106,94 @@ it("pages its steps and their keys without gaps, and has at most five steps with
     [step] = listSteps(await fixture.readLog({ folder: "big/", step: step.id, cursor: step.keysCursor }));
     names.push(...(listKeys(step ?? null) ?? []));
   }
+  expect([names.length, new Set(names).size, step?.counts.added]).toEqual([1_200, 1_200, 1_200]);
+});
+
+it("continues the keys of now after a new snapshot without listing the folder again, and refuses a wrong cursor", async () => {
+  const before = await fixture.take();
+  const folder = "paged/";
+  await fixture.write(Object.fromEntries(Array.from({ length: 1_200 }, (_, at) => [folder + at, "1"])));
+  let { now } = await fixture.readLog({ folder });
+  const cursor = now?.keysCursor ?? "";
+  const names = listKeys(now) ?? [];
+  const id = await fixture.take();
+  await fixture.proxy.use(
+    { kind: "answer-at-once", status: 500, text: "no list" },
+    { path: /^\/v1\/kv\/paged/ },
+  );
+  while (now?.keysCursor) {
+    ({ now } = await fixture.readLog({ folder, step: "now", cursor: now.keysCursor }));
+    expect(now).toMatchObject({ before: { snapshotId: before }, counts: { added: 1_200 }, problem: null });
+    names.push(...(listKeys(now) ?? []));
+  }
   expect([names.length, new Set(names).size]).toEqual([1_200, 1_200]);
+
+  for (const input of [
+    { step: "now", cursor: "nonsense" },
+    { step: id, cursor },
+    { step: "now", cursor, folder: "big/" },
+    { cursor },
+    { cursor: Buffer.from("1").toString("base64url") },
+  ])
+    expect(await refusal(fixture.readLog({ folder, ...input }))).toMatch(/^invalid_input/);
+});
+
+it("says which of the folder's notes a step follows, also from before since, and shows no other team's note", async () => {
+  const folder = "notes/orders/";
+  const orders = await fixture.createFolderToken(folder);
+  const payments = await fixture.createFolderToken("notes/payments/");
+  await fixture.write({ "notes/orders/url": "old" });
+  await fixture.take();
+  const noted = await fixture.take(orders, "orders 43");
+  await fixture.take(payments, "payments 6");
+  fixture.jumpAhead(2 * hourMs);
+  await fixture.write({ "notes/orders/url": "bad" });
+  const follows = { snapshotId: noted, note: "orders 43" };
+  expect((await fixture.readLog({ folder, since: "1h" })).now).toMatchObject({ follows });
+  const deployed = await fixture.take(payments, "payments 7");
+  await fixture.write({ "notes/orders/url": "manual" });
+  const later = await fixture.take(orders, "orders 44");
+
+  const steps = [
+    { id: later, note: "orders 44", follows: null },
+    { id: deployed, note: null, byName: null, follows },
+  ];
+  for (const caller of [userWith("viewer"), orders]) {
+    const log = await fixture.readLog({ folder }, caller);
+    expect(listSteps(log).slice(0, 3)).toMatchObject([
+      ...steps,
+      { id: noted, note: "orders 43", isForFolder: true },
+    ]);
+    expect(JSON.stringify(log)).not.toContain("payments");
+    expect(listSteps(await fixture.readLog({ folder, since: "1h" }, caller))).toMatchObject(steps);
+  }
+  const stranger = await fixture.createFolderToken(folder);
+  expect(JSON.stringify(await fixture.readLog({ folder, since: "1h" }, stranger))).not.toContain("orders 4");
+});
+
+it("tells a folder that never had keys from a deleted one, and from one that is newer than the latest snapshot", async () => {
+  await fixture.write({ "gone/a": "1", "fresh-admin/a": "1" });
+  await fixture.take();
+  await deleteTree(fixture.target, "gone/");
+  await fixture.take();
+  fixture.jumpAhead(2 * hourMs);
+  expect((await fixture.readLog({ folder: "gone/", since: "1h" })).now).toMatchObject({ keyCount: 0 });
+  expect(await refusal(fixture.readLog({ folder: "fresh/" }))).toMatch(/^not_found: No such folder/);
+
+  await fixture.write({ "fresh/a": "1" });
+  for (const key of ["fresh", "fresh/"])
+    expect(await fixture.snapkeep.execute("datacenters.timeline", { ...fixture.dc, key })).toMatchObject({
+      rows: [],
+      key: { folder: "fresh/", existsNow: true },
+    });
+  const readNow = async () => (await fixture.readLog({ folder: "fresh/", values: true })).now;
+  const first = await readNow();
+  expect(first?.keys).toMatchObject([
+    { change: "added", values: { after: { value: { base64: btoa("1") } } } },
+  ]);
+  expect((await readNow())?.revision).toBe(first?.revision);
+  await fixture.write({ "fresh/a": "2" });
+  expect((await readNow())?.revision).not.toBe(first?.revision);
 });
 
 it("compares the first step since a time with the snapshot before that time", async () => {

@@ -12,6 +12,32 @@ export const isRevertRefused = (
   accepted: readonly string[],
 ): boolean => revert.refusalText !== null && !accepted.includes("reverted");
 
+type Counted = { counts: Record<FolderKeyChange, number> };
+type Moment = { snapshotId: string; takenAt: string };
+type LogStep = Counted & {
+  before: Moment | null;
+  follows: (Moment & { note: string }) | null;
+  keyCount: number;
+};
+type SnapshotStep = LogStep & { type: "snapshot" };
+
+export const countChangedKeys = ({ counts }: Counted): number =>
+  counts.added + counts.changed + counts.written + counts.removed;
+
+/** The snapshot to go back to for the oldest listed step. null: that snapshot has its own row, or there is none. */
+export function findStartOfPeriod(log: {
+  now: LogStep | null;
+  rows: readonly (SnapshotStep | { type: "restore" | "unread" })[];
+}) {
+  const step = log.rows.findLast((row) => row.type === "snapshot") ?? log.now;
+  if (step === null || step.before === null || countChangedKeys(step) === 0) return null;
+  return {
+    ...(step.follows ?? { ...step.before, note: "" }),
+    isForFolder: step.follows !== null,
+    hasKeys: step.keyCount - step.counts.added + step.counts.removed > 0,
+  };
+}
+
 /** Each step with values reads two archives. */
 export const stepsWithValuesMax = 5;
 /** How many keys a step names in a page of the log, and how many if it is requested alone. */

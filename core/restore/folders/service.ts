@@ -1,4 +1,5 @@
 import type { Database } from "#core/engine/db/index.ts";
+import { createKeptComparisons } from "./log/kept-comparisons.ts";
 import { createFolderLogReader, type FolderLogDeps } from "./log/log.ts";
 import { createFolderSnapshots, type FolderSnapshotDeps } from "./snapshots.ts";
 import { createFolderStore } from "./store.ts";
@@ -7,8 +8,9 @@ export type FolderService = ReturnType<typeof createFolderService>;
 
 /** The log of a folder, and the snapshots of folder tokens. A revert is a partial restore. */
 export function createFolderService(
-  deps: Omit<FolderLogDeps & FolderSnapshotDeps, "store"> & { db: Database },
+  deps: Omit<FolderLogDeps & FolderSnapshotDeps, "store" | "keptComparisons"> & { db: Database },
 ) {
   const store = createFolderStore(deps.db);
-  return { ...createFolderSnapshots({ ...deps, store }), readLog: createFolderLogReader({ ...deps, store }) };
+  const readLog = createFolderLogReader({ ...deps, store, keptComparisons: createKeptComparisons() });
+  return { ...createFolderSnapshots({ ...deps, store }), readLog };
 }

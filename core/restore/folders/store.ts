@@ -8,6 +8,9 @@ export type LogPeriod = { from: Date | null; until: Date | null };
 export type FolderStore = ReturnType<typeof createFolderStore>;
 export type LoggedSnapshot = Awaited<ReturnType<FolderStore["listSnapshots"]>>[number];
 
+/** Other datacenters can have a folder with the same name, and a request doesn't name its datacenter. */
+const searchedRequestsMax = 500;
+
 const toPeriodFilter = ({ from, until }: LogPeriod) => ({
   not: null,
   ...(from !== null && { gt: from }),
@@ -56,6 +59,25 @@ export function createFolderStore({ prisma }: Database) {
       })) !== null,
     findSnapshot: (dc: Datacenter, id: string) =>
       prisma.snapshot.findFirst({ where: { id, ...toLoggedFilter(dc) }, select }),
+    /** The latest snapshot from before a time that was requested for one of these folders. */
+    async findRequestedSnapshot(
+      dc: Datacenter,
+      { folders, callerId, before }: { folders: string[]; callerId: string | undefined; before: Date },
+    ) {
+      const requests = await prisma.snapshotRequest.findMany({
+        where: { folder: { in: folders }, at: { lte: before }, ...(callerId !== undefined && { callerId }) },
+        orderBy: { at: "desc" },
+        take: searchedRequestsMax,
+      });
+      const ids = requests.map(({ snapshotId }) => snapshotId);
+      return prisma.snapshot.findFirst({
+        where: { ...toLoggedFilter(dc), id: { in: ids }, takenAt: { lt: before } },
+        orderBy: { takenAt: "desc" },
+        select,
+      });
+    },
+    listRequestsOfSnapshots: (snapshotIds: string[]): Promise<SnapshotRequest[]> =>
+      prisma.snapshotRequest.findMany({ where: { snapshotId: { in: snapshotIds } } }),
     /** The full restores that have replaced the data, or may have. */
     listFullRestores: (dc: Datacenter, period: LogPeriod) =>
       prisma.restore.findMany({

@@ -50,18 +50,20 @@ export async function compareIndexedKeys(
 /**
  * @param onKeyChange gets each key that differs, and for a changed one also its earlier version
  * @param range if unset, all keys
+ * @param hasEnough ends the walk at the next block
  */
 export async function walkKeyChanges(
   before: IndexKvReader,
   after: IndexKvReader,
   onKeyChange: (change: ChangeType, key: KeyReadPosition, earlier?: KeyReadPosition) => void,
   range?: KeyRange,
+  hasEnough: () => boolean = () => false,
 ): Promise<void> {
   const earlierSlices = before.slices(range);
   const laterSlices = after.slices(range);
   let earlierKey = await readNextSlice(earlierSlices);
   let laterKey = await readNextSlice(laterSlices);
-  while (earlierKey !== null || laterKey !== null) {
+  while ((earlierKey !== null || laterKey !== null) && !hasEnough()) {
     // Compares until one of the two blocks ends.
     while (
       (earlierKey === null || earlierKey.at < earlierKey.end) &&

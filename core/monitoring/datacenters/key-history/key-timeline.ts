@@ -14,8 +14,9 @@ import { describeIncludedRestore } from "../timeline/included-restore.ts";
 import { createTimelineRow } from "../timeline/timeline-rows.ts";
 import { isAnyKeyPresent, type KeyPresence, readKeyPresence } from "./key-presence.ts";
 import { describeHistoryLimits, describePresenceLimit, describeSimilarKeyLimits } from "./limit-text.ts";
+import { isLiveFolder, type ReadLiveKeyDeps } from "./read-live-key.ts";
 
-type Deps = {
+type Deps = ReadLiveKeyDeps & {
   store: DatacenterStore;
   contents: Pick<ContentsService, "readKeyHistory" | "openForSinglePass">;
   changes: Pick<ChangeService, "findKeys">;
@@ -126,13 +127,28 @@ function buildKeyVersions(history: KeyHistory, nowMs: number): KeyVersionList | 
 }
 
 /** The timeline of one key or folder: when it was added, changed and removed. */
-export function createKeyTimelineReader({ store, contents, changes, losses, clock }: Deps) {
-  /** `shop` means the folder `shop/`, and not also `shop-admin/`, unless a key has that name. */
+export function createKeyTimelineReader(deps: Deps) {
+  const { store, contents, changes, losses, clock } = deps;
+
+  /**
+   * `shop` means the folder `shop/`, and not also `shop-admin/`, unless a key has that name.
+   * @returns `isNewFolder`: only Consul has it, and no snapshot yet.
+   */
   async function readNamedHistory(dc: Datacenter, name: string) {
     const history = await contents.readKeyHistory({ ...dc, name });
-    if (history.kind === "key" || history.last === null || name.endsWith("/")) return { name, history };
-    const folderHistory = await contents.readKeyHistory({ ...dc, name: `${name}/` });
-    return folderHistory.last === null ? { name, history } : { name: `${name}/`, history: folderHistory };
+    if (history.kind === "key") return { name, history, isNewFolder: false };
+    const folder = name.endsWith("/") ? name : `${name}/`;
+    const folderHistory =
+      folder === name || history.last === null
+        ? history
+        : await contents.readKeyHistory({ ...dc, name: folder });
+    const isNewFolder =
+      folderHistory.last === null &&
+      findFolderNameFault(folder) === null &&
+      (await isLiveFolder(deps, dc, folder));
+    return folderHistory.last !== null || isNewFolder
+      ? { name: folder, history: folderHistory, isNewFolder }
+      : { name, history, isNewFolder };
   }
 
   return async function readKeyTimeline(
@@ -140,8 +156,8 @@ export function createKeyTimelineReader({ store, contents, changes, losses, cloc
     searched: string,
   ): Promise<TimelinePage> {
     const dc = { clusterId, datacenter };
-    const { name, history } = await readNamedHistory(dc, searched);
-    const isUnknown = history.last === null;
+    const { name, history, isNewFolder } = await readNamedHistory(dc, searched);
+    const isUnknown = history.last === null && !isNewFolder;
     const search = { q: name.trim().slice(0, searchCharsMax), limit: similarMax };
     const similar = isUnknown && search.q !== "" ? await changes.findKeys(search, [dc]) : null;
     const snapshotId = (history.missing?.last ?? history.last)?.snapshotId ?? null;
@@ -149,9 +165,9 @@ export function createKeyTimelineReader({ store, contents, changes, losses, cloc
       snapshotId === null ? null : await contents.openForSinglePass(snapshotId, null).catch(() => null);
     const hasKey = (key: Uint8Array) => losses.hasKey(dc, key);
     const presence = index === null ? null : await readKeyPresence(index, name, hasKey).catch(() => null);
-    // The deletion check can only be asked for whole keys, so a folder that no snapshot has is unknown.
+    // The deletion check can only be asked for whole keys, so it knows no folder that no snapshot has.
     const byName = name.endsWith("/") || !isUnknown ? null : hasKey(Buffer.from(name));
-    const existsNow = presence === null ? byName : isAnyKeyPresent(presence);
+    const existsNow = isNewFolder || (presence === null ? byName : isAnyKeyPresent(presence));
     const oldestBefore = history.steps.findLast(({ before }) => before !== null)?.before;
     const restoreTimes = oldestBefore ? await store.listRestoreTimes(dc, new Date(oldestBefore.takenAt)) : [];
     const nowMs = clock.nowMs();

@@ -11,10 +11,10 @@ it.each<[string, Partial<KeyVersion>, Partial<KeyVersion>, string | undefined]>(
   ["without a fingerprint, a write is only known to be a write", old, { modifyIndex: 11 }, "written"],
   ["without a fingerprint, another size shows a write, too", old, { valueBytes: 5 }, "written"],
   ["without a fingerprint and a write, the key is the same", old, {}, undefined],
-  ["a key that has become a lock isn't compared", {}, { fingerprint: 8, isLock: true }, undefined],
+  ["a key that has become a lock is still compared", {}, { fingerprint: 8, isLock: true }, "changed"],
   ["a key that was a lock isn't compared", { isLock: true }, { fingerprint: 8 }, undefined],
 ])("%s", (_, before, after, change) => {
   const toFolder = (fields: Partial<KeyVersion>) => new Map([["a/key", { ...stored, ...fields }]]);
-  const { differences } = compareFolderVersions(toFolder(before), toFolder(after), { after: "", limit: 1 });
+  const { differences } = compareFolderVersions(toFolder(before), toFolder(after));
   expect(differences[0]?.change).toBe(change);
 });

@@ -6,8 +6,9 @@ import {
   toPrefixRange,
 } from "#core/engine/archive/contents-index/index.ts";
 import { isOutsideDefaultNamespace } from "#core/inspect/contents/names.ts";
-import { isLock, keyToLatin1 } from "#core/restore/partial/index.ts";
+import { isLock, keyToLatin1, latin1ToKey } from "#core/restore/partial/index.ts";
 import type { FolderChanges, FolderKeyChange } from "../contract.ts";
+import type { KeysCursor } from "./cursors.ts";
 
 /** A key in a snapshot or in Consul. */
 export type KeyVersion = {
@@ -26,8 +27,8 @@ export type KeyDifference = {
   before?: KeyVersion;
   after?: KeyVersion;
 };
-/** The keys after the name `after`, in the order of their bytes. */
-export type KeyPageQuery = { after: string; limit: number };
+/** The first keys in the order of their bytes, or those after a cursor. */
+export type KeyPageQuery = { cursor: KeysCursor | null; limit: number };
 export type DifferencePage = {
   counts: FolderChanges["counts"];
   differences: KeyDifference[];
@@ -50,12 +51,12 @@ function toKeyVersion({ block, at }: Position): KeyVersion | undefined {
   };
 }
 
-/** null: the key is the same, or a lock on either side. */
+/** null: the key is the same, or a lock. As in a revert, the earlier side decides that if it has the key. */
 function classifyKeyChange(
   before: KeyVersion | undefined,
   after: KeyVersion | undefined,
 ): FolderKeyChange | null {
-  if (before?.isLock === true || after?.isLock === true) return null;
+  if ((before ?? after)?.isLock === true) return null;
   if (before === undefined) return after === undefined ? null : "added";
   if (after === undefined) return "removed";
   if (before.fingerprint !== noValueFingerprint && after.fingerprint !== noValueFingerprint)
@@ -65,65 +66,74 @@ function classifyKeyChange(
     : "written";
 }
 
-export const createEmptyPage = (): DifferencePage => ({
-  counts: { added: 0, changed: 0, written: 0, removed: 0 },
-  differences: [],
-  hasMore: false,
-});
+const createZeroCounts = (): FolderChanges["counts"] => ({ added: 0, changed: 0, written: 0, removed: 0 });
 
-export const countDifferences = ({ counts }: Pick<DifferencePage, "counts">): number =>
-  counts.added + counts.changed + counts.written + counts.removed;
-
-/** Counts a key if it differs, and keeps it if it belongs on the page. Keys must arrive in their order. */
-function addToPage(
-  page: DifferencePage,
-  { after, limit }: KeyPageQuery,
-  name: string,
-  versions: [before: KeyVersion | undefined, after: KeyVersion | undefined],
-): void {
-  const change = classifyKeyChange(...versions);
-  if (change === null) return;
-  page.counts[change] += 1;
-  if (name <= after) return;
-  if (page.differences.length < limit)
-    page.differences.push({ name, change, before: versions[0], after: versions[1] });
-  else page.hasMore = true;
-}
-
-/** Compares a folder in two snapshots. */
+/** Compares a folder in two snapshots. After a cursor, it only reads as many keys as the page needs. */
 export async function compareIndexedFolders(
   [before, after]: readonly [ContentsIndex, ContentsIndex],
   folder: string,
-  query: KeyPageQuery,
+  { cursor, limit }: KeyPageQuery,
 ): Promise<DifferencePage> {
-  const page = createEmptyPage();
+  const page: DifferencePage = { counts: createZeroCounts(), differences: [], hasMore: false };
+  const range = toPrefixRange(Buffer.from(folder));
   await walkKeyChanges(
     before.kv,
     after.kv,
-    (change, key, earlier) => {
-      const version = toKeyVersion(key);
-      const name = keyToLatin1(key.block.key(key.at));
-      if (change === "removed") addToPage(page, query, name, [version, undefined]);
-      else addToPage(page, query, name, [earlier && toKeyVersion(earlier), version]);
+    (indexedChange, key, earlierKey) => {
+      const isRemoved = indexedChange === "removed";
+      const earlier = isRemoved ? toKeyVersion(key) : earlierKey && toKeyVersion(earlierKey);
+      const later = isRemoved ? undefined : toKeyVersion(key);
+      const change = classifyKeyChange(earlier, later);
+      if (change === null) return;
+      page.counts[change] += 1;
+      if (page.differences.length >= limit) page.hasMore = true;
+      else
+        page.differences.push({
+          name: keyToLatin1(key.block.key(key.at)),
+          change,
+          before: earlier,
+          after: later,
+        });
     },
-    toPrefixRange(Buffer.from(folder)),
+    cursor === null ? range : { ...range, from: latin1ToKey(`${cursor.after}\0`) },
+    () => cursor !== null && page.hasMore,
   );
-  return page;
+  return { ...page, counts: cursor?.counts ?? page.counts };
 }
 
-/** Compares a folder in a snapshot with the live keys. */
+/** Compares a folder in a snapshot with the live keys. @returns all differences, in the order of their names. */
 export function compareFolderVersions(
-  before: FolderVersions,
+  earlier: FolderVersions,
   live: FolderVersions,
-  query: KeyPageQuery,
-): DifferencePage {
-  const names: string[] = [];
-  for (const [name, version] of before)
-    if (classifyKeyChange(version, live.get(name)) !== null) names.push(name);
-  for (const name of live.keys()) if (!before.has(name)) names.push(name);
-  const page = createEmptyPage();
-  for (const name of names.sort()) addToPage(page, query, name, [before.get(name), live.get(name)]);
-  return page;
+): Omit<DifferencePage, "hasMore"> {
+  const counts = createZeroCounts();
+  const differences: KeyDifference[] = [];
+  function addIfDifferent(name: string, before: KeyVersion | undefined, after: KeyVersion | undefined): void {
+    const change = classifyKeyChange(before, after);
+    if (change === null) return;
+    counts[change] += 1;
+    differences.push({ name, change, before, after });
+  }
+  for (const [name, version] of earlier) addIfDifferent(name, version, live.get(name));
+  for (const [name, version] of live) if (!earlier.has(name)) addIfDifferent(name, undefined, version);
+  return { counts, differences: differences.sort((a, b) => (a.name < b.name ? -1 : 1)) };
+}
+
+/** @param differences in the order of their names. */
+export function cutDifferencePage(
+  differences: readonly KeyDifference[],
+  { cursor, limit }: KeyPageQuery,
+): Omit<DifferencePage, "counts"> {
+  let start = 0;
+  for (let end = differences.length; cursor !== null && start < end;) {
+    const middle = (start + end) >>> 1;
+    if ((differences[middle]?.name ?? "") <= cursor.after) start = middle + 1;
+    else end = middle;
+  }
+  return {
+    differences: differences.slice(start, start + limit),
+    hasMore: start + limit < differences.length,
+  };
 }
 
 export async function readFolderVersions({ kv }: ContentsIndex, folder: string): Promise<FolderVersions> {

@@ -1,4 +1,5 @@
-import { createValueFingerprinter } from "#core/engine/archive/contents-index/index.ts";
+import { createHmac } from "node:crypto";
+import { type ContentsIndex, createValueFingerprinter } from "#core/engine/archive/contents-index/index.ts";
 import { createPublicError } from "#core/kernel/errors.ts";
 import { pickScope } from "#core/kernel/operations/scope.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
@@ -21,9 +22,12 @@ import {
 } from "#core/restore/partial/index.ts";
 import type { FolderNowStep } from "../contract.ts";
 import type { LoggedSnapshot } from "../store.ts";
+import type { KeptComparisons, LiveComparison } from "./kept-comparisons.ts";
 import {
   compareFolderVersions,
+  cutDifferencePage,
   type FolderVersions,
+  type KeyDifference,
   type KeyPageQuery,
   type KeyVersion,
   readFolderVersions,
@@ -35,6 +39,7 @@ export type NowDeps = ValueDeps & {
   clusters: Pick<ClusterService, "getClient">;
   health: Pick<HealthMonitor, "assertOwnServers">;
   clock: Clock;
+  keptComparisons: KeptComparisons;
 };
 
 /** The rest of the log is still worth returning before a client gives up. */
@@ -88,9 +93,31 @@ async function assertAbsentKeysAreGone(
   if ((await readLiveKeys(reading, sample)).includes("hidden")) throw createHiddenKeysError();
 }
 
+/** It has a key, because Consul's indexes would tell a folder's token how much others write. */
+function computeRevision(differences: readonly KeyDifference[], fingerprintKey: string): string {
+  const writes = differences.map(({ name, after }) => `${after?.modifyIndex} ${name}`).join("\n");
+  return createHmac("sha256", fingerprintKey).update(`revision ${writes}`).digest("base64url").slice(0, 16);
+}
+
+async function compareLiveFolder(
+  deps: NowDeps,
+  reading: PlanConnection,
+  index: ContentsIndex,
+  folder: string,
+): Promise<{ comparison: LiveComparison; live: FolderVersions }> {
+  const checkedAt = new Date(deps.clock.nowMs()).toISOString();
+  const live = await readLiveVersions(reading, folder, deps.fingerprintKey);
+  const before = await readFolderVersions(index, folder);
+  await assertAbsentKeysAreGone(reading, before, live);
+  const { counts, differences } = compareFolderVersions(before, live);
+  const locks = [...live].filter(([name, version]) => (before.get(name) ?? version).isLock).length;
+  const revision = computeRevision(differences, deps.fingerprintKey);
+  return { comparison: { checkedAt, counts, differences, keyCount: live.size, locks, revision }, live };
+}
+
 /**
- * Compares the live folder with the latest snapshot that could be read.
- * @returns `live` null: the step says why it could not be compared.
+ * Compares the live folder with a snapshot. Only a page after a cursor can come from an earlier comparison.
+ * @returns `live` null: Consul's keys weren't listed, or the step says why they could not be compared.
  */
 export async function readNowStep(
   deps: NowDeps,
@@ -100,9 +127,9 @@ export async function readNowStep(
 ): Promise<{ step: FolderNowStep; live: FolderVersions | null }> {
   const { dc, folder } = request;
   const signal = AbortSignal.timeout(timeoutMs);
-  const moments = {
-    checkedAt: new Date(deps.clock.nowMs()).toISOString(),
+  const snapshots = {
     before: latest && { snapshotId: latest.id, takenAt: latest.takenAt.toISOString() },
+    follows: null,
   };
   try {
     const index = latest && (await openLoggedIndex(deps, latest));
@@ -112,17 +139,27 @@ export async function readNowStep(
     const client = await deps.clusters.getClient(dc.clusterId);
     const reading = { client, datacenter: dc.datacenter, token: undefined, signal };
     await deps.health.assertOwnServers(pickScope(dc), { servers: await readAnsweringServers(reading) });
-    const live = await readLiveVersions(reading, folder, deps.fingerprintKey);
-    const before = await readFolderVersions(index, folder);
-    await assertAbsentKeysAreGone(reading, before, live);
-    const page = compareFolderVersions(before, live, query);
+    const comparisonKey = `${latest.id} ${folder}`;
+    const kept = query.cursor && deps.keptComparisons.find(comparisonKey);
+    const { comparison, live } =
+      kept === null
+        ? await compareLiveFolder(deps, reading, index, folder)
+        : { comparison: kept, live: null };
+    const { differences, counts, ...facts } = comparison;
+    const page = { counts, ...cutDifferencePage(differences, query) };
     const changes = await toFolderChanges(deps, request, { before: latest, after: reading }, page);
-    const locks = [...live.values()].filter((version) => version.isLock).length;
-    return { step: { ...changes, ...moments, locks, problem: null }, live };
+    if (changes.keysCursor !== null) deps.keptComparisons.keep(comparisonKey, comparison);
+    return { step: { ...changes, ...snapshots, ...facts, problem: null }, live };
   } catch (error) {
     const problem = signal.aborted
       ? "Consul didn't respond in time."
       : await reportLogProblem(deps.audit, request, error);
-    return { step: { ...noFolderChanges, ...moments, locks: 0, problem }, live: null };
+    const facts = {
+      checkedAt: new Date(deps.clock.nowMs()).toISOString(),
+      keyCount: 0,
+      locks: 0,
+      revision: "",
+    };
+    return { step: { ...noFolderChanges, ...snapshots, ...facts, problem }, live: null };
   }
 }

@@ -6,7 +6,9 @@ import { createPublicError } from "#core/kernel/errors.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import { latin1ToKey, type PlanConnection, readLiveKeys } from "#core/restore/partial/index.ts";
 import type { ChangedFolderKey, FolderChanges } from "../contract.ts";
+import { nowStepId } from "../names.ts";
 import type { LoggedSnapshot } from "../store.ts";
+import { formatKeysCursor } from "./cursors.ts";
 import type { DifferencePage, KeyDifference } from "./key-changes.ts";
 import { type IndexDeps, type LogRequest, reportLogProblem } from "./request.ts";
 
@@ -110,6 +112,12 @@ export async function toFolderChanges(
     valuesProblem = await reportLogProblem(deps.audit, request, error);
   }
   const hasMore = page.hasMore || differences.length < page.differences.length;
+  const cursor = {
+    stepId: "client" in sides.after ? nowStepId : sides.after.id,
+    beforeId: sides.before.id,
+    counts: page.counts,
+    after: differences.at(-1)?.name ?? "",
+  };
   return {
     counts: page.counts,
     keys: differences.map(({ name, change }, at) => ({
@@ -117,7 +125,7 @@ export async function toFolderChanges(
       change,
       values: values[at] ?? null,
     })),
-    keysCursor: hasMore ? toKeyId(differences.at(-1)?.name ?? "") : null,
+    keysCursor: hasMore ? formatKeysCursor(cursor) : null,
     valuesProblem,
   };
 }

@@ -10,9 +10,6 @@ export type FolderRow = FolderLog["rows"][number];
 
 const verbs = { changed: "changed", written: "written", added: "added", removed: "deleted" } as const;
 
-export const countChangedKeys = ({ counts }: Pick<FolderChanges, "counts">): number =>
-  counts.added + counts.changed + counts.written + counts.removed;
-
 /** `1 key changed, 2 added` */
 export const formatStepCounts = ({ counts }: Pick<FolderChanges, "counts">): string =>
   (["changed", "written", "added", "removed"] as const)
@@ -22,15 +19,6 @@ export const formatStepCounts = ({ counts }: Pick<FolderChanges, "counts">): str
         `${at === 0 ? formatCountWithNoun(counts[change], "key") : formatCount(counts[change])} ${verbs[change]}`,
     )
     .join(", ");
-
-/** The snapshot before the oldest listed step. Without its row, that step couldn't be reverted. */
-export function findStartOfPeriod({ now, rows }: { now: FolderLog["now"]; rows: readonly FolderRow[] }) {
-  const oldest = rows.findLast((row) => row.type === "snapshot");
-  const step = oldest ?? now;
-  if (step === null || step.before === null || countChangedKeys(step) === 0) return null;
-  const hasKeys = oldest === undefined || oldest.keyCount - oldest.counts.added + oldest.counts.removed > 0;
-  return { ...step.before, hasKeys };
-}
 
 /** How many restores a step includes. They stand between it and its earlier snapshot. */
 export const countIncludedRestores = (

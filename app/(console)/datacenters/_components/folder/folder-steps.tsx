@@ -10,18 +10,12 @@ import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import { Ago, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { FolderNowStep, FolderRestoreRow, FolderSnapshotRow } from "#core/restore/folders/contract.ts";
-import { nowStepId } from "#core/restore/folders/names.ts";
+import { countChangedKeys, findStartOfPeriod, nowStepId } from "#core/restore/folders/names.ts";
 import { describeSnapshotRemark, describeSnapshotSource } from "../../_lib/snapshot-origin.ts";
 import { planRevert } from "../../actions.ts";
 import timeline from "../timeline.module.css";
 import css from "./folder.module.css";
-import {
-  countChangedKeys,
-  countIncludedRestores,
-  describeRestore,
-  type FolderRow,
-  findStartOfPeriod,
-} from "./folder-rows.ts";
+import { countIncludedRestores, describeRestore, type FolderRow } from "./folder-rows.ts";
 import { type FolderView, StepChanges } from "./step-changes.tsx";
 
 type Props = { view: FolderView; now: FolderNowStep | null; rows: readonly FolderRow[] };
@@ -80,8 +74,13 @@ export function FolderSteps({ view, now, rows }: Props) {
         return (
           <>
             <span className={css.dot} />
-            <span className="t2">{line.hasKeys ? "Before these changes" : "The folder had no keys"}</span>
-            {line.hasKeys && view.canRestore && renderButton(line.snapshotId, line.at, "")}
+            <span className={css.title}>
+              <span className="t2">{line.hasKeys ? "Before these changes" : "The folder had no keys"}</span>{" "}
+              {line.note && <span className="t2">“{line.note}”</span>}
+            </span>
+            {(line.hasKeys || line.isForFolder) &&
+              view.canRestore &&
+              renderButton(line.snapshotId, line.at, "")}
           </>
         );
       default:
@@ -115,9 +114,10 @@ export function FolderSteps({ view, now, rows }: Props) {
 
 function NowStep({ view, now }: { view: FolderView; now: FolderNowStep }) {
   const times = useTimeFormatters();
-  const { before, problem, locks } = now;
+  const { before, follows, problem, locks } = now;
   const snapshot = before === null ? "" : `the ${times.short(before.takenAt)} snapshot`;
   const isCompared = problem === null && before !== null;
+  const unchangedText = now.keyCount === 0 ? "The folder has no keys" : `Same as ${snapshot}`;
   const checked = (
     <span className={`${css.by} ${css.last}`}>
       {locks > 0 && `${formatCountWithNoun(locks, "lock")} left out · `}checked{" "}
@@ -129,22 +129,21 @@ function NowStep({ view, now }: { view: FolderView; now: FolderNowStep }) {
       <b>Now</b>
       <IconActivity size={16} className={css.pulse} aria-hidden />
       {isCompared && countChangedKeys(now) > 0 ? (
-        // Values that were read for other changes must not stay open.
         <StepChanges
-          key={JSON.stringify([before, now.counts, now.keys])}
           view={view}
           stepId={nowStepId}
           step={now}
-          remark={<span className="t3">since {snapshot}</span>}
+          revision={`${before.snapshotId} ${now.revision}`}
+          remark={
+            <span className="t3">{follows?.note ? `after “${follows.note}”` : `since ${snapshot}`}</span>
+          }
         >
           {checked}
         </StepChanges>
       ) : (
         <>
           <span className={css.title}>
-            <b className="med">
-              {isCompared ? `Same as ${snapshot}` : "Could not compare this folder with Consul"}
-            </b>{" "}
+            <b className="med">{isCompared ? unchangedText : "Could not compare this folder with Consul"}</b>{" "}
             {problem}
           </span>
           {checked}
@@ -162,7 +161,7 @@ type SnapshotProps = {
 };
 
 function SnapshotStep({ view, row, restores, renderButton }: SnapshotProps) {
-  const { id, at, source, keyCount, isSameAsNow } = row;
+  const { id, at, source, follows, keyCount, isForFolder, isSameAsNow } = row;
   const origin = source && {
     source,
     byName: row.byName ?? "",
@@ -171,16 +170,17 @@ function SnapshotStep({ view, row, restores, renderButton }: SnapshotProps) {
     isFoundCopy: false,
   };
   const byText = origin === null ? "" : describeSnapshotSource(origin);
+  const notes = [follows?.note && `after “${follows.note}”`, origin && describeSnapshotRemark(origin)];
   const remark = (
     <>
-      <span className="t2">{origin && describeSnapshotRemark(origin)}</span>{" "}
+      <span className="t2">{notes.filter(Boolean).join(", until ")}</span>{" "}
       {restores > 0 && (
         <span className="t3">includes the {restores === 1 ? "restore" : "restores"} below</span>
       )}
     </>
   );
   const end =
-    view.canRestore && keyCount > 0 && !isSameAsNow ? (
+    view.canRestore && (keyCount > 0 || isForFolder) && !isSameAsNow ? (
       renderButton(id, at, byText)
     ) : (
       <>

@@ -11,9 +11,10 @@ import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatCount } from "#core/kernel/text/format-text.ts";
 import type { ChangedFolderKey, FolderChanges, FolderLog } from "#core/restore/folders/contract.ts";
+import { countChangedKeys } from "#core/restore/folders/names.ts";
 import { folderStepQuery } from "../../queries.ts";
 import css from "./folder.module.css";
-import { countChangedKeys, formatStepCounts } from "./folder-rows.ts";
+import { formatStepCounts } from "./folder-rows.ts";
 import { ShortValueChange } from "./short-value-change.tsx";
 
 /** `canRestore` also allows values. */
@@ -22,6 +23,8 @@ type Props = {
   view: FolderView;
   stepId: string;
   step: FolderChanges;
+  /** If it changes, open values and further keys are read again. */
+  revision?: string;
   remark: ReactNode;
   /** The end of the step's first line. */
   children: ReactNode;
@@ -38,13 +41,13 @@ const symbols = {
 const findStep = ({ now, rows }: FolderLog) => now ?? rows.find((row) => row.type === "snapshot");
 
 /** The counts and keys of a step. Its values are only read after a click, because that is audited. */
-export function StepChanges({ view, stepId, step, remark, children }: Props) {
+export function StepChanges({ view, stepId, step, revision = "", remark, children }: Props) {
   const { dc, folder, canRestore } = view;
   const [showsValues, setShowsValues] = useState(false);
   const [showsAll, setShowsAll] = useState(false);
   const isRequested = showsValues || (showsAll && step.keysCursor !== null);
   const request = useInfiniteQuery({
-    ...folderStepQuery(dc, folder, stepId, showsValues),
+    ...folderStepQuery(dc, folder, stepId, { values: showsValues, revision }),
     enabled: isRequested,
   });
   const pages =

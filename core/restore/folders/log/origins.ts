@@ -1,0 +1,49 @@
+import { findFolderToken } from "#core/kernel/operations/operation.ts";
+import type { FolderSnapshotRow } from "../contract.ts";
+import type { FolderStore, LoggedSnapshot } from "../store.ts";
+import type { LogRequest } from "./request.ts";
+
+type Origin = Pick<FolderSnapshotRow, "note" | "byName" | "source" | "isForFolder">;
+export type OriginFinder = (snapshot: LoggedSnapshot) => Origin;
+
+const hiddenOrigin: Origin = { note: null, byName: null, source: null, isForFolder: false };
+
+/** A request counts if it was for the folder or a folder around it. A folder's token only learns of its own. */
+function toRequestFilter({ folder, caller }: LogRequest) {
+  const folders = [...folder.matchAll(/\//g)].map(({ index }) => folder.slice(0, index + 1));
+  return { folders, callerId: findFolderToken(caller)?.tokenId };
+}
+
+/** The latest snapshot before this one that was taken for the folder. */
+export const findEarlierFolderSnapshot = (
+  store: FolderStore,
+  request: LogRequest,
+  { takenAt }: LoggedSnapshot,
+): Promise<LoggedSnapshot | null> =>
+  store.findRequestedSnapshot(request.dc, { ...toRequestFilter(request), before: takenAt });
+
+/**
+ * Who took each snapshot, and why. A snapshot that was only taken for other folders has no origin here, because its note
+ * would seem to explain this folder's changes. One that was taken for no folder belongs to the whole datacenter.
+ */
+export async function readOrigins(
+  store: FolderStore,
+  request: LogRequest,
+  snapshots: readonly LoggedSnapshot[],
+): Promise<OriginFinder> {
+  const { folders, callerId } = toRequestFilter(request);
+  const rows = await store.listRequestsOfSnapshots(snapshots.map(({ id }) => id));
+  const rowsBySnapshotId = Map.groupBy(rows, ({ snapshotId }) => snapshotId);
+  return ({ id, note, byName, source }) => {
+    const snapshotRows = rowsBySnapshotId.get(id) ?? [];
+    if (snapshotRows.length === 0 && callerId === undefined)
+      return { note, byName, source, isForFolder: false };
+    const own = snapshotRows
+      .filter((row) => folders.includes(row.folder) && (callerId === undefined || row.callerId === callerId))
+      .toSorted((a, b) => a.at.getTime() - b.at.getTime())
+      .at(-1);
+    return own === undefined
+      ? hiddenOrigin
+      : { note: own.note, byName: own.byName, source, isForFolder: true };
+  };
+}
