@@ -128,7 +128,7 @@ test("a token for one folder needs the folder's exact name, and reads only its l
   const readStatus = async (path: string) =>
     (await fetch(`${world.snapkeep.baseUrl}/api/v1${path}`, { headers: { authorization: `Bearer ${text}` } }))
       .status;
-  expect(await readStatus("/folders/log?folder=config/orders/")).toBe(200);
+  expect(await readStatus("/folders/log?folder=config/orders/&step=now")).toBe(200);
   expect(await readStatus("/folders/log?folder=config/")).toBe(403);
   expect(await readStatus("/snapshots")).toBe(403);
 });

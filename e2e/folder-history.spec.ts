@@ -89,6 +89,10 @@ test("each step names its keys, and only a click reads their values", async () =
   expect(await countValueReads()).toBe(1);
   await findStep(/^Now/).getByRole("button", { name: "1 key changed" }).click();
   await expect(findStep(/^Now/)).toContainText("info → debug");
+  await write("log_level", "trace");
+  await findHistory().getByRole("button", { name: "7 d" }).click();
+  await expect(findStep(/^Now/)).toContainText("info → trace");
+  expect(await countValueReads()).toBe(3);
   await expectGoodLooks(page, "a folder's history", [phone, laptop]);
 });
 
@@ -110,7 +114,7 @@ test("the folder goes back to a step, its neighbour stays, and the restore stand
   }).toPass();
   await page.keyboard.press("Enter");
   await page.getByLabel("Reason").fill("smoke failed");
-  expect(await readKey(consul.target(), `${folder}log_level`)).toBe("debug");
+  expect(await readKey(consul.target(), `${folder}log_level`)).toBe("trace");
   await page.getByRole("button", { name: /in dc1$/ }).click();
   await expect(page.getByRole("button", { name: /^Undo/ })).toBeVisible();
   const names = ["log_level", "flags/legacy-cart", "flags/new-checkout"].map((name) => folder + name);
@@ -128,4 +132,28 @@ test("the folder goes back to a step, its neighbour stays, and the restore stand
   await expectGoodLooks(page, "a restore in a folder's history", [phone, laptop]);
   await page.getByRole("button", { name: "Back to the timeline" }).click();
   await expect(page.getByRole("region", { name: "Timeline" })).toBeVisible();
+});
+
+test("one change is undone, and a key that was written again since stays and is named", async () => {
+  await write("routes/a", "off");
+  await write("log_level", "warn");
+  await page.goto(`/?key=${folder}`);
+  await findStep("orders 42").getByRole("button", { name: "6 keys added" }).click();
+  await findStep("orders 42").getByRole("button", { name: "Undo only this change…" }).click();
+  await expect(page.getByText(/written again after this change.*routes\/a/)).toBeVisible();
+  await page.getByLabel("Reason").fill("wrong routes");
+  await page.getByRole("button", { name: /in dc1$/ }).click();
+  await expect(page.getByRole("button", { name: /^Undo/ })).toBeVisible();
+  const values = await Promise.all(
+    ["log_level", ...routes].map((name) => readKey(consul.target(), folder + name)),
+  );
+  expect(values).toEqual(["warn", "off", null, null, null, null, null]);
+});
+
+test("a folder that no snapshot has yet shows its own keys, and not those of its neighbour", async () => {
+  await writeKey(consul.target(), "config/prod/order/url", "brand new");
+  await page.goto("/?key=config/prod/order");
+  await findStep(/^Now/).getByRole("button", { name: "1 key added" }).click();
+  await expect(findStep(/^Now/)).toContainText("brand new");
+  await expect(findHistory().locator("ol > li").last()).toContainText("The folder had no keys");
 });

@@ -2,21 +2,18 @@
 
 import { Button } from "@mantine/core";
 import { IconActivity, IconArrowBackUp } from "@tabler/icons-react";
-import { useRouter } from "next/navigation";
 import { Fragment, type ReactNode, useState } from "react";
-import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import { Ago, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { FolderNowStep, FolderRestoreRow, FolderSnapshotRow } from "#core/restore/folders/contract.ts";
 import { countChangedKeys, findStartOfPeriod, nowStepId } from "#core/restore/folders/names.ts";
 import { describeSnapshotRemark, describeSnapshotSource } from "../../_lib/snapshot-origin.ts";
-import { planRevert } from "../../actions.ts";
 import timeline from "../timeline.module.css";
 import css from "./folder.module.css";
 import { countIncludedRestores, describeRestore, type FolderRow } from "./folder-rows.ts";
 import { type FolderView, StepChanges } from "./step-changes.tsx";
+import { useRevertPlan } from "./use-revert-plan.ts";
 
 type Props = { view: FolderView; now: FolderNowStep | null; rows: readonly FolderRow[] };
 /** `undone`: the marked button reverts this row. `here`: it is that button's row. */
@@ -194,7 +191,13 @@ function SnapshotStep({ view, row, restores, renderButton }: SnapshotProps) {
     <>
       <span className={css.dot} />
       {countChangedKeys(row) > 0 ? (
-        <StepChanges view={view} stepId={id} step={row} remark={remark}>
+        <StepChanges
+          view={view}
+          stepId={id}
+          step={row}
+          remark={remark}
+          belowValues={row.before && <UndoButton view={view} to={row.before.snapshotId} change={id} />}
+        >
           {end}
         </StepChanges>
       ) : (
@@ -248,20 +251,9 @@ type ButtonProps = {
   onMark: (isMarked: boolean) => void;
 };
 
-/** Creates the plan and opens it. It writes nothing. */
-function RevertButton({
-  view: { dc, folder },
-  snapshotId,
-  at,
-  byText,
-  steps,
-  isMarked,
-  onMark,
-}: ButtonProps) {
-  const router = useRouter();
+function RevertButton({ view, snapshotId, at, byText, steps, isMarked, onMark }: ButtonProps) {
   const times = useTimeFormatters();
-  const plan = useActionAndRefresh(planRevert, ({ id }) => router.push(`/recoveries/${id}`));
-  const onError = createFailureToastHandler("Could not create the plan");
+  const plan = useRevertPlan(view);
   const revertText = steps === 1 ? "Reverts the step above" : `Reverts the ${steps} steps above`;
   return (
     <>
@@ -277,10 +269,29 @@ function RevertButton({
         onPointerLeave={() => onMark(false)}
         onFocus={() => onMark(true)}
         onBlur={() => onMark(false)}
-        onClick={() => plan.mutate({ ...dc, folder, to: snapshotId }, { onError })}
+        onClick={() => plan.create({ to: snapshotId })}
       >
         Put this folder back to here…
       </Button>
     </>
+  );
+}
+
+/** The plan leaves out the keys that were written again after the change, and names them. */
+function UndoButton({ view, to, change }: { view: FolderView; to: string; change: string }) {
+  const plan = useRevertPlan(view);
+  return (
+    <div className={css.undo}>
+      <Button
+        size="xs"
+        variant="default"
+        leftSection={<IconArrowBackUp size={14} aria-hidden />}
+        loading={plan.isPending}
+        onClick={() => plan.create({ to, change })}
+      >
+        Undo only this change…
+      </Button>
+      <span className="t3 fs12">Later changes stay.</span>
+    </div>
   );
 }

@@ -26,6 +26,7 @@ type Props = {
   /** If it changes, open values and further keys are read again. */
   revision?: string;
   remark: ReactNode;
+  belowValues?: ReactNode;
   /** The end of the step's first line. */
   children: ReactNode;
 };
@@ -41,7 +42,7 @@ const symbols = {
 const findStep = ({ now, rows }: FolderLog) => now ?? rows.find((row) => row.type === "snapshot");
 
 /** The counts and keys of a step. Its values are only read after a click, because that is audited. */
-export function StepChanges({ view, stepId, step, revision = "", remark, children }: Props) {
+export function StepChanges({ view, stepId, step, revision = "", remark, belowValues, children }: Props) {
   const { dc, folder, canRestore } = view;
   const [showsValues, setShowsValues] = useState(false);
   const [showsAll, setShowsAll] = useState(false);
@@ -80,26 +81,25 @@ export function StepChanges({ view, stepId, step, revision = "", remark, childre
         {remark}
       </span>
       {children}
-      <ul
-        className={showsValues ? css.values : css.keys}
-        aria-label="Keys"
-        aria-busy={isRequested && request.isFetching}
-      >
-        {keys.map((key) => (
-          <KeyLine key={key.keyId} view={view} stepId={stepId} changedKey={key} />
-        ))}
-        {moreKeys > 0 && (
-          <li>
-            <button
-              type="button"
-              className={`link fs12 ${css.open}`}
-              onClick={() => (pages === null ? setShowsAll(true) : void request.fetchNextPage())}
-            >
-              and {formatCount(moreKeys)} more
-            </button>
-          </li>
-        )}
-      </ul>
+      <div className={showsValues ? css.values : css.keys}>
+        <ul aria-label="Keys" aria-busy={isRequested && request.isFetching}>
+          {keys.map((key) => (
+            <KeyLine key={key.keyId} view={view} stepId={stepId} changedKey={key} />
+          ))}
+          {moreKeys > 0 && (
+            <li>
+              <button
+                type="button"
+                className={`link fs12 ${css.open}`}
+                onClick={() => (pages === null ? setShowsAll(true) : void request.fetchNextPage())}
+              >
+                and {formatCount(moreKeys)} more
+              </button>
+            </li>
+          )}
+        </ul>
+        {showsValues && belowValues}
+      </div>
       {problem && (
         <p className={css.problem} role="alert">
           Could not load the {showsValues ? "values" : "other keys"}. {problem}
