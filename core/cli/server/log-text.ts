@@ -53,7 +53,8 @@ const formatFlags = ({ before, after }: ValuePair): string =>
 /** Each changed line of a value that doesn't fit on one line. Empty if there are none to compare. */
 function formatChangedLines({ before, after }: ValuePair): string[] {
   if (before === null || after === null) return [];
-  const [earlier, later] = [decodeValue(before), decodeValue(after)];
+  const earlier = decodeValue(before);
+  const later = decodeValue(after);
   const hasLines = [earlier, later].some((text) => text.trimEnd().includes("\n"));
   if (!hasLines && Math.max(earlier.length, later.length) <= valueCharsMax) return [];
   const diff = diffTexts(earlier, later, { contextLines: 0, pretty: !hasLines });

@@ -140,11 +140,11 @@ export async function readNowStep(
     const reading = { client, datacenter: dc.datacenter, token: undefined, signal };
     await deps.health.assertOwnServers(pickScope(dc), { servers: await readAnsweringServers(reading) });
     const comparisonKey = `${latest.id} ${folder}`;
-    const kept = query.cursor && deps.keptComparisons.find(comparisonKey);
+    const keptComparison = query.cursor && deps.keptComparisons.find(comparisonKey);
     const { comparison, live } =
-      kept === null
+      keptComparison === null
         ? await compareLiveFolder(deps, reading, index, folder)
-        : { comparison: kept, live: null };
+        : { comparison: keptComparison, live: null };
     const { differences, counts, ...facts } = comparison;
     const page = { counts, ...cutDifferencePage(differences, query) };
     const changes = await toFolderChanges(deps, request, { before: latest, after: reading }, page);

@@ -38,12 +38,12 @@ export async function readOrigins(
     const snapshotRows = rowsBySnapshotId.get(id) ?? [];
     if (snapshotRows.length === 0 && callerId === undefined)
       return { note, byName, source, isForFolder: false };
-    const own = snapshotRows
+    const folderRow = snapshotRows
       .filter((row) => folders.includes(row.folder) && (callerId === undefined || row.callerId === callerId))
       .toSorted((a, b) => a.at.getTime() - b.at.getTime())
       .at(-1);
-    return own === undefined
+    return folderRow === undefined
       ? hiddenOrigin
-      : { note: own.note, byName: own.byName, source, isForFolder: true };
+      : { note: folderRow.note, byName: folderRow.byName, source, isForFolder: true };
   };
 }
