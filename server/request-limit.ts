@@ -9,7 +9,7 @@ const windowS = 60;
 const knownOwnersMax = 10_000;
 
 /**
- * Limits the requests of each valid API token and of each user, so that pipelines don't lock out whoever shares their
+ * Limits the requests of each valid API token and of each user, so that pipelines don't lock out a user at the same
  * address. All others count for their address (for IPv6, their customer network), because made-up tokens would each get
  * their own limit. Static files don't count: a browser requests many at once, and they are cheap.
  */
