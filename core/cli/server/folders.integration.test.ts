@@ -325,6 +325,28 @@ describe("snapkeep log and revert", () => {
     expect(await readContents("outage/")).toEqual([["outage/a", "1", "0"]]);
   });
 
+  it("wait for a leader to apply their plan, which keeps a key that was written in the meantime", async () => {
+    await write({ "unreached/a": "1", "unreached/b": "1" });
+    const { env, take } = await openPipeline("unreached/");
+    const id = await take();
+    await write({ "unreached/a": "2", "unreached/b": "2" });
+    const planned = await proxy.hold("answer", { path: /authorize/, times: 1 });
+    const reverting = fixture.start(["revert", "unreached/", "--to", id, "--yes"], { env });
+    await planned.reached;
+    await write({ "unreached/a": "hotfix" });
+    await proxy.use(
+      { kind: "answer-at-once", status: 500, text: "No cluster leader" },
+      { path: /^\/v1\/txn/ },
+    );
+    planned.release();
+    reverting.child.stderr.on("data", (text: Buffer) => text.includes("keeps trying") && void proxy.clear());
+    expect(await reverting.ended).toMatchObject({
+      code: 1,
+      errors: expect.stringContaining(": unreached/a."),
+    });
+    expect((await readContents("unreached/")).map(([, value]) => value)).toEqual(["hotfix", "1"]);
+  });
+
   it("wait for another restore", async () => {
     await write({ "first/a": "1", "second/a": "1" });
     const first = await openPipeline("first/");

@@ -24,7 +24,11 @@ export {
   tryReadPrimaryIfSecondary,
   type WriteTarget,
 } from "./acl/primary.ts";
-export { type ListedResource, readFullyReadableResources } from "./acl/readable-resources.ts";
+export {
+  canReadWholeFolder,
+  type ListedResource,
+  readFullyReadableResources,
+} from "./acl/readable-resources.ts";
 export { readLiveTokenIds } from "./acl/token-list.ts";
 export { type ConsulClient, createConsulClient } from "./client.ts";
 export type { ConsulSnapshotResponse } from "./client-types.ts";

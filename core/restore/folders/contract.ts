@@ -233,7 +233,7 @@ export const folderRevert = z.object({
   /** How many locks it leaves alone, and the first 200. */
   locks: z.number(),
   lockNames: z.array(z.string()),
-  /** The keys that the plan can't write, and after applying those that differ. Only the first ten are named. */
+  /** The keys that the plan can't write, with ten names. After applying, those that differ, with 1,000 names. */
   missing: namedKeys,
   /** Why the caller needs someone else's approval to apply it, or null. */
   approvalText: z.string().nullable(),

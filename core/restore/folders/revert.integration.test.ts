@@ -1,6 +1,7 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { callConsul, fetchArchive } from "#testing/consul-http.ts";
+import { noteSecret } from "#testing/evidence.ts";
 import { deleteTree, readTree, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { openPipelineFixture, type PipelineFixture } from "#testing/fixtures/pipeline-fixture.ts";
 import { runPeriodically } from "#testing/periodic-rounds.ts";
@@ -102,6 +103,21 @@ describe("a revert", () => {
     expect((await readTree(fixture.target, folder)).get(folder + name)).toEqual(written);
   });
 
+  it.each([12, 150])("names all %i keys that differ, also in the audit log", async (count) => {
+    const folder = `differing-${count}/`;
+    const { token, id } = await deploy(folder);
+    const plan = await fixture.plan(folder, id, token);
+    const names = Array.from({ length: count }, (_, at) => `${folder}late-${at}`).sort();
+    await fixture.write(Object.fromEntries(names.map((name) => [name, "1"])));
+    expect((await fixture.apply(plan.id, token)).missing).toEqual({ count, names });
+    const entries = (await fixture.snapkeep.auditRows()).filter(({ targetId }) => targetId === plan.id);
+    expect(
+      JSON.stringify(entries)
+        .match(/[\w/-]+(?= \(differs\))/g)
+        ?.sort(),
+    ).toEqual(names);
+  });
+
   it("has an unknown result if the folder can't be listed afterwards, and only users read Consul's text", async () => {
     const { token, id } = await deploy("unlisted/");
     const plan = await fixture.plan("unlisted/", id, token);
@@ -172,6 +188,9 @@ describe("a revert", () => {
       "söme/late": "1",
     });
 
+    const retry = await fixture.plan("söme/", id, token, { only: ["level", "flags/new"] });
+    expect(retry).toMatchObject({ state: "planned", rows: [] });
+
     await fixture.write(deployed);
     const second = await fixture.plan("söme/", id, token, { only: ["flags/new"] });
     await fixture.write({ "söme/flags/new": "again" });
@@ -210,10 +229,7 @@ describe("a revert", () => {
   it("can be applied again after an outage before its first write, and keeps what was written since its plan", async () => {
     const { token, id, before } = await deploy("outage/");
     const plan = await fixture.plan("outage/", id, token);
-    await fixture.proxy.use(
-      { kind: "answer-at-once", status: 500, text: "No cluster leader" },
-      { path: /^\/v1\/txn/ },
-    );
+    await fixture.proxy.use({ kind: "refuse-connections" });
     expect(await fixture.apply(plan.id, token)).toMatchObject({ state: "failed", isOutage: true });
     await fixture.proxy.clear();
     await fixture.write({ "outage/level": "hotfix" });
@@ -377,6 +393,39 @@ describe("a revert is refused", () => {
     await fixture.proxy.clear();
     await deleteTree(fixture.target, folder.replace("app/", ""));
     expect(`${state}: ${outcomeText}`).toMatch(outcome);
+  });
+
+  it("if the token's rules can hide an added key of this folder, also if Consul doesn't say so", async () => {
+    const rules = `acl = "write"
+      operator = "read"
+      agent_prefix "" { policy = "read" }
+      node_prefix "" { policy = "read" }
+      key_prefix "" { policy = "write" }
+      key_prefix "hidden-folder/secret/" { policy = "deny" }
+      key "hidden-key/secret" { policy = "deny" }`;
+    const { target } = fixture;
+    const policy = await callConsul<{ ID: string }>(target, "PUT", "/v1/acl/policy", {
+      Name: "narrow",
+      Rules: rules,
+    });
+    const { SecretID } = await callConsul<{ SecretID: string }>(target, "PUT", "/v1/acl/token", {
+      Policies: [{ ID: policy.ID }],
+    });
+    const narrow = await startRuntime({ consulAddress: target.httpAddress, token: noteSecret(SecretID) });
+    onTestFinished(narrow.remove);
+    const folders = ["hidden-folder/", "hidden-key/", "hidden-none/"];
+    await fixture.write(Object.fromEntries(folders.map((folder) => [`${folder}a`, "1"])));
+    const { id: to } = await narrow.execute("folders.takeSnapshot", fixture.dc);
+    await expect
+      .poll(async () => (await narrow.execute("folders.getSnapshot", { id: to })).state)
+      .toBe("verified");
+    await fixture.write({ "hidden-folder/secret/a": "1", "hidden-key/secret": "1" });
+    for (const folder of folders) {
+      const { id } = await narrow.execute("folders.planRevert", { ...fixture.dc, folder, to });
+      await expect
+        .poll(async () => (await narrow.execute("folders.getRevert", { id })).outcomeText)
+        .toMatch(folder === "hidden-none/" ? /^0 to create/ : /can't read all/);
+    }
   });
 
   it("if only the snapshot has a Vault around the folder or in it, or no keys there", async () => {

@@ -97,11 +97,12 @@ export function createReverts(deps: RevertDeps) {
       const change = input.change && (await requireLaterSnapshotId(dc, input.change, snapshotId));
       const selection = { folder, only, change };
       const isEmptyAllowed = only !== undefined || change !== undefined;
+      const isRepeated = await partialRestores.hasApplied(snapshotId, [selection]);
       const request = {
         ...dc,
         snapshotId,
         selections: [selection],
-        choose: async () => toRevertChoice({ ...selection, isEmptyAllowed }),
+        choose: async () => toRevertChoice({ ...selection, isEmptyAllowed, isRepeated }),
       };
       const by = { ...toStartedBy(context), ...(await readApplier(context.caller, snapshotId)) };
       return { snapshotId, job: await partialRestores.preparePlan(request, by, context.tx) };

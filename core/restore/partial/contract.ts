@@ -161,7 +161,7 @@ const counts = z.object({
 export type PartialRestoreCounts = z.infer<typeof counts>;
 const missing = z.object({
   count: z.number(),
-  /** The first ten. */
+  /** The first ten. After a revert, up to 1,000 of the keys that differ. */
   names: z.array(z.string()),
   /** What to do, once for each cause. */
   todos: z.array(z.string()),

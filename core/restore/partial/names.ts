@@ -50,6 +50,8 @@ export const prefixCharsMax = 2_000;
 export const exceptionsMax = 1_000;
 /** A warning is stored in the plan's row, so it names only so many records. The plan's list has all. */
 export const warnedNamesMax = 200;
+/** How many of the keys that differ after a revert are named. */
+export const differingNamesMax = 1_000;
 /** How long the values are kept after applying. Without them, undoing isn't possible. */
 export const valuesKeptDays = 30;
 /** How long the values of an unapplied plan are kept. */

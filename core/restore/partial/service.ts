@@ -169,6 +169,8 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       readPlanItemsPage(files, input),
     loadRecord,
     loadApprovals: store.loadApprovals,
+    hasApplied: (snapshotId: string, selections: readonly PlannedSelection[]) =>
+      store.hasApplied({ snapshotId, selectionJson: JSON.stringify(selections) }),
     explainApprovalNeed: approval.explainApprovalNeed,
     explainRequest: approval.explainRequest,
     countWritesInFolder: (plan: PartialRestoreRecord, folder: string) =>

@@ -108,6 +108,8 @@ export function createPartialRestoreStore(db: Database) {
       (await prisma.recovery.count({
         where: { clusterId, datacenter, selectionJson, state: "applied", appliedAt: { gte: plannedAt } },
       })) > 0,
+    hasApplied: async (plan: Pick<Row, "snapshotId" | "selectionJson">) =>
+      (await prisma.recovery.count({ where: { ...plan, appliedAt: { not: null } } })) > 0,
     /** The latest that was applied in a datacenter since then. */
     findLastApplied: ({ clusterId, datacenter }: Datacenter, since: Date) =>
       prisma.recovery.findFirst({

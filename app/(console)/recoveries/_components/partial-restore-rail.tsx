@@ -109,7 +109,7 @@ export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval })
           {describeDeletions(row)} You can undo the restore afterwards.{" "}
           {findRevertedFolder(row.selections) === null
             ? "Locks are only restored if you select them by name."
-            : "Locks are left alone."}
+            : "Keys that a session holds are left alone."}
         </p>
       </div>
     </Panel>

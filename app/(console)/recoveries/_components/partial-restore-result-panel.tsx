@@ -9,6 +9,7 @@ import { ProgressBar } from "#app/_ui/status/progress-bar.tsx";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import type { PartialRestore, PartialRestoreDetail } from "#core/restore/partial/contract.ts";
 import {
+  describeDifferingKeys,
   explainPartialRestore,
   findUnrestoredItems,
   formatPartialRestoreTitle,
@@ -26,6 +27,7 @@ export function PartialRestoreResultPanel({ row, list }: { row: PartialRestoreDe
   const isLacking = row.state === "planned" && findUnrestoredItems(row) !== null;
   const badge = toPartialRestoreBadge(isLacking ? "partial" : row.state);
   const percent = row.progress === null ? null : row.progress * 100;
+  const differingKeysText = describeDifferingKeys(row);
   const undo = row.state === "undone" ? row.undos.at(-1) : undefined;
   // An open request lists the warnings itself, and its plan must stay as it was requested.
   const isRequested = row.request !== null && row.request.id !== null;
@@ -48,6 +50,7 @@ export function PartialRestoreResultPanel({ row, list }: { row: PartialRestoreDe
       {isPartialRestoreInProgress(row) && (
         <ProgressBar percent={percent} label={formatPartialRestoreTitle(row)} />
       )}
+      {differingKeysText !== "" && <p className={classes.differingKeys}>{differingKeysText}</p>}
       {!isRequested && row.warnings.length > 0 && (
         <ul className={classes.warnings} aria-label="Warnings">
           {row.warnings.map(({ name, title, detail, todo, folders = [] }) => (

@@ -13,6 +13,7 @@ import type {
   UnrestoredItems,
 } from "#core/restore/partial/contract.ts";
 import { countWrites, findRevertedFolder } from "#core/restore/partial/names.ts";
+import { formatMoreSuffix } from "#core/restore/partial/sentence.ts";
 
 const stateNames = {
   planning: ["running", "Planning"],
@@ -143,11 +144,20 @@ export function findUnrestoredItems({ state, missing }: Row): UnrestoredItems | 
 const isDifferingRevert = ({ state, selections }: Row): boolean =>
   state === "partial" && findRevertedFolder(selections) !== null;
 
+const titleNamesMax = 2;
+
+/** The keys that differ after a revert. Empty if the title names them all. */
+export function describeDifferingKeys(row: Row): string {
+  const missing = findUnrestoredItems(row);
+  if (missing === null || !isDifferingRevert(row) || missing.count <= titleNamesMax) return "";
+  return `Keys that differ: ${missing.names.join(", ")}${formatMoreSuffix(missing.count - missing.names.length)}`;
+}
+
 /** The sentence that the page opens with. */
 export function formatPartialRestoreTitle(row: Row): string {
   const missing = findUnrestoredItems(row);
   if (missing === null) return formatStateTitle(row);
-  const firstNames = missing.names.slice(0, 2);
+  const firstNames = missing.names.slice(0, titleNamesMax);
   const unnamedCount = missing.count - firstNames.length;
   const itemsText = formatAndList(
     unnamedCount === 0 ? firstNames : [...firstNames, `${formatNumber(unnamedCount)} more`],

@@ -55,6 +55,10 @@ export async function buildPartialRestoreEnd(
   const names = hasWritten ? await readAuditNames(files, ended, isUndo) : [];
   // The outcome has to be recorded even if the plan's files are gone.
   const keyNames = hasWritten ? await readItemNamesText(files, { row, facts, isUndo }).catch(() => "") : "";
+  const entry = addDifferingKeys(
+    (isUndo ? text : `${text} ${facts.unacceptedText}`.trim()) + keyNames,
+    ended,
+  );
   const findApproval = await store.loadApprovals(hasSentData && facts.origin?.source ? [row.id] : []);
   const requested = { ...row, byName: findApproval(row.id)?.byName ?? row.byName };
   const action = isUndo ? "recovery.undo.names" : "recovery.apply.names";
@@ -66,7 +70,7 @@ export async function buildPartialRestoreEnd(
   return {
     subject: sentence === null ? subject : { ...subject, changes: { before: null, after: { sentence } } },
     outcome: outcome.audit,
-    text: (isUndo ? text : `${text} ${facts.unacceptedText}`.trim()) + keyNames,
+    text: entry.text,
     row: async (tx) => {
       await store.update(
         row.id,
@@ -79,7 +83,8 @@ export async function buildPartialRestoreEnd(
           { kind: "Partial restore", row: requested, origin: facts.origin, subject },
           tx,
         );
-      for (const detail of splitIntoAuditEntries(names)) await audit.write(namesSubject, "ok", detail, tx);
+      for (const detail of splitIntoAuditEntries([...names, ...entry.names]))
+        await audit.write(namesSubject, "ok", detail, tx);
     },
   };
 }
@@ -114,6 +119,17 @@ async function readAuditNames(
     if (kind !== "kv" && result === "unknown") names.push(`Result unknown: ${label}`);
   }
   return names;
+}
+
+/**
+ * Adds the keys that differ after a revert to the text of its entry.
+ * @returns them as `names` for extra entries if they don't fit.
+ */
+function addDifferingKeys(text: string, { outcome, facts }: Ended): { text: string; names: string[] } {
+  if (facts.revert === null || outcome.state !== "partial") return { text, names: [] };
+  const names = facts.missing.names.map((name) => `${toShortPrintableLine(name, nameCharsMax)} (differs)`);
+  const longText = `${text}${text.includes(keyNamesLead) ? ", " : keyNamesLead}${names.join(", ")}`;
+  return longText.length <= entryCharsMax ? { text: longText, names: [] } : { text, names };
 }
 
 function splitIntoAuditEntries(names: readonly string[]): string[] {

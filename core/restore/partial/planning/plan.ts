@@ -43,7 +43,6 @@ type PlanDeps = RecordSources &
     assertFits: AssertFits;
     id: string;
     archive: StoredArchive;
-    snapshotVersion: string | null;
   };
 
 /**

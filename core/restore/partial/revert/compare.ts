@@ -2,7 +2,7 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { streamLiveKeys } from "../keys/list-keys.ts";
 import { isLock } from "../keys/locks.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
-import { findWhollyRevertedFolder } from "../names.ts";
+import { differingNamesMax, findWhollyRevertedFolder } from "../names.ts";
 import { toUnrestoredItems } from "../outcome/missing.ts";
 import type { PartialRestoreOutcome } from "../outcome/outcome.ts";
 import { hashPlanValue } from "../planning/plan-archive.ts";
@@ -52,7 +52,11 @@ export function applyComparison(
   differingNames: readonly string[],
   selections: readonly object[],
 ): Ended {
-  const differences = toUnrestoredItems([["differs", differingNames.map(formatLatin1KeyLabel)]]);
+  const labels = differingNames.map(formatLatin1KeyLabel);
+  const differences = {
+    ...toUnrestoredItems([["differs", labels]]),
+    names: labels.slice(0, differingNamesMax),
+  };
   if (differences.count === 0)
     return {
       outcome: {

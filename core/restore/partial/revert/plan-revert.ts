@@ -15,12 +15,14 @@ import {
   toKindAndIdentity,
 } from "../selection/selection.ts";
 import { assertRevertIsSafe } from "./checks.ts";
+import { assertNoKeyIsHidden } from "./hidden-keys.ts";
 import { saveManifest } from "./manifest.ts";
 import { findRevertScope, type RevertScope } from "./scope.ts";
 
 export type RevertPlanDeps = {
   reading: PlanConnection;
   route: OriginContext;
+  snapshotVersion: string | null;
   findStoredArchive: (snapshotId: string) => Promise<StoredArchive>;
 };
 type PlanSources = { choice: PlanChoice; wanted: SelectedSnapshotData; live: LiveKeys };
@@ -86,6 +88,7 @@ export async function prepareRevert(
 ): Promise<NarrowedSources> {
   const { choice, wanted, live } = sources;
   await assertRevertIsSafe(deps.reading, { revert, origin: deps.route.origin, wanted, live });
+  await assertNoKeyIsHidden(deps.reading, revert.folder, deps.snapshotVersion);
   const later = revert.change === undefined ? null : await readLaterKeys(deps, choice, revert.change);
   const scope = findRevertScope(revert, { wanted, live, later });
   return {
@@ -96,6 +99,7 @@ export async function prepareRevert(
       locks: scope.locks.length,
       lockNames: toFirstLabels(scope.locks),
       leftOut: { count: scope.rewritten.length, names: toFirstLabels(scope.rewritten) },
+      consulVersion: deps.snapshotVersion,
       refusal: null,
       endedAtMs: null,
     },

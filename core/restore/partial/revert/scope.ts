@@ -29,10 +29,14 @@ const isSameVersion = (a: SnapshotKeyToRestore | undefined, b: SnapshotKeyToRest
  * A misspelled name would match, because it is absent on both sides.
  * @throws AppError `not_found`
  */
-function requireNamedKeys(only: readonly string[], { wanted, live }: FolderSides): string[] {
+function requireNamedKeys(
+  only: readonly string[],
+  isRepeated: boolean,
+  { wanted, live }: FolderSides,
+): string[] {
   const names = only.map(textToLatin1);
   const unknownNames = names.filter((name) => !wanted.keys.has(name) && !live.additions.has(name));
-  if (unknownNames.length === 0) return names;
+  if (unknownNames.length === 0 || isRepeated) return names;
   throw createPublicError(
     "not_found",
     `Neither the snapshot nor the live folder has ${formatQuotedNames(unknownNames.map(formatLatin1KeyLabel))}. Check the names.`,
@@ -57,12 +61,12 @@ function classifyKey(name: string, { wanted, live, later }: FolderSides): keyof 
 }
 
 /** @throws AppError `not_found` if `only` names a key that neither side has. */
-export function findRevertScope({ only }: RevertChoice, sides: FolderSides): RevertScope {
+export function findRevertScope({ only, isRepeated }: RevertChoice, sides: FolderSides): RevertScope {
   const { wanted, live, later } = sides;
   const names =
     only === undefined
       ? [...wanted.keys.keys(), ...(later ?? live.additions).keys()]
-      : requireNamedKeys(only, sides);
+      : requireNamedKeys(only, isRepeated, sides);
   const scope: RevertScope = { reverted: [], held: [], locks: [], rewritten: [] };
   for (const name of [...new Set(names)].sort()) {
     const group = classifyKey(name, sides);

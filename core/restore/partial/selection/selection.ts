@@ -71,8 +71,12 @@ export type PlanChoice = {
   revert: RevertChoice | null;
 };
 
-/** `isEmptyAllowed`: it is no mistake if the snapshot has no keys in the folder. */
-export type RevertChoice = RevertSelection & { isEmptyAllowed: boolean };
+export type RevertChoice = RevertSelection & {
+  /** It is no mistake if the snapshot has no keys in the folder. */
+  isEmptyAllowed: boolean;
+  /** The same revert was applied before, and may have deleted keys of `only`. */
+  isRepeated: boolean;
+};
 
 /** What the snapshot doesn't have, and the user has chosen to delete. */
 export type Deletions = { keys: readonly Buffer[]; configEntries: readonly string[] };
