@@ -24,6 +24,10 @@ export const takeCommand = {
   about: "Asks the running server to take a snapshot, waits until it is verified, and prints its ID.",
   flags: {
     note: defineValueFlag("TEXT", "a note for the snapshot"),
+    folder: defineValueFlag(
+      "PATH/",
+      "lets you revert this folder even if it has no keys yet; needs the restorer or folder role",
+    ),
     pin: defineToggleFlag("keep the snapshot until a user unpins it"),
     stale: defineToggleFlag("let any server respond, also without a leader; recent writes may be missing"),
     ...datacenterFlags,

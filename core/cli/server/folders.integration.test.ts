@@ -298,8 +298,11 @@ describe("snapkeep log and revert", () => {
     await write({ "overlap/a": "first" });
     const secondId = await take();
     await write({ "overlap/a": "second" });
-    const applying = await proxy.hold("answer", { path: /^\/v1\/txn/, times: 1 });
+    const planned = await proxy.hold("answer", { path: listPath("overlap/"), times: 1 });
     const first = revert(firstId);
+    await planned.reached;
+    const applying = await proxy.hold("answer", { path: listPath("overlap/"), times: 1 });
+    planned.release();
     await applying.reached;
     const second = fixture.start(["revert", "overlap/", "--to", secondId, "--yes"], { env });
     second.child.stderr.on("data", (text: Buffer) => text.includes("keeps trying") && applying.release());
@@ -308,6 +311,14 @@ describe("snapkeep log and revert", () => {
       expect(refused).toMatchObject({ code: 4, out: `${firstId}\n` });
     expect(await readContents("overlap/")).toEqual([["overlap/a", "good", "0"]]);
     expect((await run("revert", "overlap/", "--to", secondId, "--yes", "--accept", "reverted")).code).toBe(0);
+  });
+
+  it("roll back a subfolder's first deploy after take --folder", async () => {
+    const { run } = await openPipeline("team/");
+    const id = (await run("take", "--folder", "team/new/")).out.trim();
+    await write({ "team/new/a": "bad" });
+    expect((await run("revert", "team/new/", "--to", id, "--yes")).code).toBe(0);
+    expect(await readContents("team/")).toEqual([]);
   });
 
   it("wait out an outage of Consul before the first write", async () => {

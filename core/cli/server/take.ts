@@ -22,6 +22,7 @@ import { pollUntilEnded, retryWhileBusy } from "./waiting.ts";
 
 type TakeFlags = DatacenterFlags & {
   note?: string | undefined;
+  folder?: string | undefined;
   pin?: boolean | undefined;
   stale?: boolean | undefined;
 };
@@ -35,7 +36,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   requirePositionals(positionals, 0, 0, "only flags, such as --datacenter NAME");
   const format = parseFormatFlag(values, takeCommand.flags);
   const api = connectToServer(values);
-  const taken = await (api.hasFolderToken() ? takeWithFolderToken : takeAndWait)(api, values, io);
+  const isForFolder = api.hasFolderToken() || values.folder !== undefined;
+  const taken = await (isForFolder ? takeForFolder : takeAndWait)(api, values, io);
   if ("failure" in taken) {
     await printToStderr(
       io,
@@ -79,11 +81,13 @@ function waitForEnd(api: ServerApi, id: string, io: CommandIo): Promise<Snapshot
   });
 }
 
-/** A folder's token only learns the state and the time of its snapshot. */
-async function takeWithFolderToken(api: ServerApi, flags: TakeFlags, io: CommandIo): Promise<Taken> {
+/** The caller only learns the state and the time of its snapshot. */
+async function takeForFolder(api: ServerApi, flags: TakeFlags, io: CommandIo): Promise<Taken> {
   if (flags.pin === true || flags.stale === true)
-    throw new UsageError("A folder's token can't use --pin or --stale.");
-  const input = { ...(await chooseFolderDatacenter(api, flags)), note: flags.note };
+    throw new UsageError(
+      `${flags.folder === undefined ? "A folder's token" : "A snapshot for a folder"} can't use --pin or --stale.`,
+    );
+  const input = { ...(await chooseFolderDatacenter(api, flags)), note: flags.note, folder: flags.folder };
   const { id } = await retryWhileBusy(io, () => api<{ id: string }>("/folders/snapshots", input));
   let hasWaited = false;
   const snapshot = await pollUntilEnded(async () => {

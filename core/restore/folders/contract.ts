@@ -251,7 +251,14 @@ export const folderRevert = z.object({
 });
 export type FolderRevert = z.infer<typeof folderRevert>;
 
-export const folderSnapshotInput = datacenterInput.extend({ note: toLabelInput(noteCharsMax, "") });
+export const folderSnapshotInput = datacenterInput.extend({
+  note: toLabelInput(noteCharsMax, ""),
+  folder: folderInput
+    .optional()
+    .describe(
+      "The folder that it is for, which can then be reverted to it even if it has no keys yet. Default: that of a folder's token.",
+    ),
+});
 export const folderSnapshot = z.object({
   id: z.string(),
   /** `waiting`: it hasn't started, because other callers can still share it. */

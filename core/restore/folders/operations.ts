@@ -152,7 +152,7 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
       target: ({ caller }, input) => loadDatacenterTarget(caller, input, formatDatacenterLabel),
       run: async (context, input) => {
         const dc = pickScope(await resolveDatacenter(context.caller, input));
-        const job = await folders.prepareTake(dc, input.note, context);
+        const job = await folders.prepareTake(dc, input, context);
         context.subject.target = { ...context.subject.target, id: job.id };
         return startJobAfterCommit(context, job);
       },

@@ -1,4 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { isRequestedForFoldersSql } from "#core/backup/snapshots/index.ts";
+import type { Caller } from "#core/kernel/operations/operation.ts";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { callConsul, fetchArchive } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
@@ -239,6 +241,37 @@ describe("a revert", () => {
       missing: { count: 1, names: ["outage/level"] },
     });
     expect(await fixture.readValues("outage/")).toEqual({ ...before, "outage/level": "hotfix" });
+  });
+
+  it("empties a folder after its first deploy, but only to a snapshot that was taken for that folder", async () => {
+    const token = await fixture.createFolderToken("new/a/");
+    const parentToken = await fixture.createFolderToken("new/");
+    const takeFor = async (folder: string, caller = administrator as Caller) =>
+      (
+        await fixture.waitForSnapshot(
+          (
+            await fixture.snapkeep.execute("folders.takeSnapshot", { ...fixture.dc, folder }, caller)
+          ).id,
+        )
+      ).id;
+    expect(await refusal(takeFor("new/", token))).toMatch(/^forbidden/);
+    const parentId = await fixture.take(parentToken);
+    const subfolderId = await takeFor("new/b/", parentToken);
+    const usersId = await takeFor("new/c/");
+    const ownId = await fixture.take(token);
+    await fixture.write({ "new/a/1": "bad", "new/b/1": "bad", "new/c/1": "bad" });
+    for (const id of [parentId, subfolderId])
+      expect((await fixture.plan("new/a/", id, token)).outcomeText).toContain("wasn't taken for it");
+    expect((await fixture.apply((await fixture.plan("new/a/", ownId, token)).id, token)).state).toBe(
+      "applied",
+    );
+    await fixture.apply((await fixture.plan("new/b/", subfolderId, parentToken)).id, parentToken);
+    expect(await fixture.readValues("new/")).toEqual({ "new/c/1": "bad" });
+    expect((await fixture.plan("new/c/", usersId)).counts.delete).toBe(1);
+    const expiringSql = `SELECT "id" FROM "Snapshot" WHERE "id" IN (?, ?) AND ${isRequestedForFoldersSql('"Snapshot"."id"')}`;
+    expect(await askRecords(fixture.snapkeep.dataFolder, expiringSql, usersId, ownId)).toEqual([
+      { id: ownId },
+    ]);
   });
 
   it("waits for another restore with a conflict that can be retried", async () => {

@@ -96,7 +96,8 @@ export function createReverts(deps: RevertDeps) {
       const only = input.only && toFullNames(folder, input.only);
       const change = input.change && (await requireLaterSnapshotId(dc, input.change, snapshotId));
       const selection = { folder, only, change };
-      const isEmptyAllowed = only !== undefined || change !== undefined;
+      const isEmptyAllowed =
+        only !== undefined || change !== undefined || (await folders.isTakenForFolder(snapshotId, folder));
       const isRepeated = await partialRestores.hasApplied(snapshotId, [selection]);
       const request = {
         ...dc,

@@ -122,16 +122,21 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
 
   return {
     /** Call `start` after the commit. */
-    async prepareTake(dc: Datacenter, note: string, context: OperationRunContext): Promise<PreparedJob> {
-      const job = await prepareOrShare(dc, note, context);
+    async prepareTake(
+      dc: Datacenter,
+      input: { note: string; folder?: string | undefined },
+      context: OperationRunContext,
+    ): Promise<PreparedJob> {
       const token = findFolderToken(context.caller);
-      if (token === null) return job;
+      const { note, folder = token?.folder } = input;
+      const job = await prepareOrShare(dc, note, context);
+      if (folder === undefined) return job;
       const request = {
         id: context.correlationId,
         snapshotId: job.id,
-        folder: token.folder,
+        folder,
         note,
-        callerId: token.tokenId,
+        callerId: token?.tokenId ?? "",
         byName: context.caller.name,
         at: new Date(clock.nowMs()),
       };
@@ -146,6 +151,8 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
     /** Whether this token has asked for the snapshot within the last day. */
     isOwnRecentSnapshot: async (caller: Caller, id: string): Promise<boolean> =>
       (await listOwnRequests(caller, dayMs)).some(({ snapshotId }) => snapshotId === id),
+
+    isTakenForFolder: store.isTakenForFolder,
 
     async stop(): Promise<void> {
       stopping.abort();

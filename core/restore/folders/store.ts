@@ -115,6 +115,8 @@ export function createFolderStore({ prisma }: Database) {
         AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "Copy"."snapshotId" = "SnapshotRequest"."snapshotId")`;
       await tx.snapshotRequest.create({ data: request });
     },
+    isTakenForFolder: async (snapshotId: string, folder: string): Promise<boolean> =>
+      (await prisma.snapshotRequest.count({ where: { snapshotId, folder } })) > 0,
     removeSnapshotRequests: (snapshotId: string) =>
       prisma.snapshotRequest.deleteMany({ where: { snapshotId } }),
     /** Oldest first. */

@@ -33,4 +33,4 @@ export const buildCompletenessSql = (row: string): string =>
 
 /** Whether folder tokens asked for the snapshot with this ID. Nobody else shares such a snapshot. */
 export const isRequestedForFoldersSql = (id: string): string =>
-  `${id} IN (SELECT "snapshotId" FROM "SnapshotRequest")`;
+  `${id} IN (SELECT "snapshotId" FROM "SnapshotRequest" WHERE "callerId" <> '')`;
