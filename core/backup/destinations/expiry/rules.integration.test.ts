@@ -2,6 +2,7 @@ import { readdirSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { noteSecret } from "#testing/evidence.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { administrator, clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
@@ -64,6 +65,40 @@ const there = (): string[] =>
     .map((name) => /Z-(.+)\.snap$/.exec(name)?.[1])
     .filter((id) => id !== undefined)
     .sort();
+
+it("of the folder token's snapshots that retention deletes, only one copy per hour stays", async () => {
+  const { execute, runtime } = snapkeep;
+  const system = { kind: "system", name: "test" } as const;
+  const dc = { clusterId, datacenter: "dc1" };
+  await save({});
+  await execute("retention.save", { ...dc, last: 1, leastDays: 0, enabled: true }, system);
+  const grants = [{ role: "folder" as const, ...dc, folder: "a/" }];
+  const { text } = await execute("tokens.create", { name: "ci", grants }, system);
+  const headers = new Headers({ authorization: `Bearer ${noteSecret(text)}` });
+  const token = (await runtime.identifyCaller(headers, "127.0.0.1")) ?? undefined;
+  async function takeWithToken(): Promise<string> {
+    nowMs += 60_000;
+    const { id } = await execute("folders.takeSnapshot", {}, token);
+    await expect.poll(async () => (await execute("folders.getSnapshot", { id })).state).toBe("verified");
+    return id;
+  }
+  const { id: usersId } = await snapkeep.take();
+  await takeWithToken();
+  const mistakenId = await takeWithToken();
+  nowMs += hourMs;
+  await takeWithToken();
+  const lastOfHourId = await takeWithToken();
+  await runtime.copy();
+  expect(there()).toHaveLength(5);
+  await execute("snapshots.delete", { id: mistakenId }, administrator);
+
+  const latestIds = await takeDays(1);
+  await runtime.sweep();
+  expect((await snapkeep.listRows()).map(({ id }) => id)).toEqual(latestIds);
+  nowMs += 600_000;
+  await runtime.copy();
+  expect(there()).toEqual([usersId, mistakenId, lastOfHourId, ...latestIds].sort());
+});
 
 describe("copies with their own retention rules", () => {
   it("are deleted while their snapshots stay, and aren't created again", async () => {
