@@ -39,8 +39,8 @@ const toFirstLabels = (names: readonly string[]): string[] =>
 
 function describeUnrevertedKeys({ held, locks, rewritten }: RevertScope): string[] {
   const reasons: [string[], string][] = [
-    [held, "because a session holds them"],
-    [rewritten, "because they were written again after this change"],
+    [held, `because a session holds ${held.length === 1 ? "it" : "them"}`],
+    [rewritten, `because ${rewritten.length === 1 ? "it was" : "they were"} written again after this change`],
     [locks, "because locks and semaphores are neither reverted nor compared"],
   ];
   return reasons
