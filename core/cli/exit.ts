@@ -1,7 +1,7 @@
 /**
  * The exit codes. `found` means that the command found a problem or differences, such as an invalid archive.
  * `unproven` only occurs for a restore or a revert: data was sent, but the datacenter's data could not be verified.
- * `reverted`: a revert would bring back what an earlier one took back.
+ * `reverted`: a revert would bring back what an earlier one undid.
  * The last two are those of a shell for SIGINT and SIGPIPE.
  */
 export const exitCodes = {

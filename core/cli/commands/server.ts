@@ -79,7 +79,7 @@ since. Without --yes, it prints the plan, and asks if there is a terminal. You c
     },
     reason: defineValueFlag("TEXT", "why, for the audit log"),
     yes: defineToggleFlag("don't ask"),
-    accept: defineChoiceFlag(["reverted"], "also bring back what an earlier revert took back"),
+    accept: defineChoiceFlag(["reverted"], "also bring back what an earlier revert undid"),
     all: defineToggleFlag("list every key of the plan, and not only the first 100"),
     ...datacenterFlags,
     ...serverFlags,
@@ -94,7 +94,7 @@ since. Without --yes, it prints the plan, and asks if there is a terminal. You c
 
 Exit codes: 0 the whole folder matches the snapshot, or all keys of --only do. 1 it differs, or approval is pending.
 2 usage error, or the server can't be reached or refuses the request. 3 the result is unknown. 4 an earlier revert has
-taken these values back, and its snapshot's ID is the only output. After Ctrl-C (130), the server continues.`,
+undone these changes, and its snapshot's ID is the only output. After Ctrl-C (130), the server continues.`,
 } as const satisfies CommandDefinition;
 
 export const listCommand = {

@@ -239,7 +239,7 @@ export const folderRevert = z.object({
   approvalText: z.string().nullable(),
   requestState: partialRestore.shape.requestState,
   outcomeText: z.string().nullable(),
-  /** It would bring back what an earlier revert took back, so it needs `accepted: ["reverted"]`. Otherwise null. */
+  /** It would bring back what an earlier revert undid, so it needs `accepted: ["reverted"]`. Otherwise null. */
   refusalText: z.string().nullable(),
   /** The snapshot to revert to instead. null also if the earlier revert only had some of this one's keys. */
   earlierSnapshotId: z.string().nullable(),

@@ -75,7 +75,7 @@ function coversPlan(earlier: PartialRestoreRecord, plan: PartialRestoreRecord, f
 }
 
 /**
- * Checks whether a revert would bring back what an earlier revert took back.
+ * Checks whether a revert would bring back what an earlier revert undid.
  * @returns the facts, with a refusal and its warning if it would. Those of other plans stay as they are.
  */
 export async function checkEarlierReverts(
