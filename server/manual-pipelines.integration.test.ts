@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import * as fc from "fast-check";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import {
   type FolderValues,
   openRunnerFixture,
@@ -93,6 +94,17 @@ describe("the manual's two curl calls", () => {
     expect((await runner.read()).version).toBe(`v${versionCount}`);
   });
 
+  it("try again after a proxy's error page", async () => {
+    const gateway = await startFaultProxy({ target: runner.server.origin });
+    onTestFinished(() => gateway.stop());
+    await gateway.use(
+      { kind: "answer-at-once", status: 502, text: "<html>Bad Gateway</html>" },
+      { times: 1 },
+    );
+    const env = { SMOKE: "fails", VERSION: createVersion(), SNAPKEEP_ADDR: gateway.address };
+    expect((await runner.start(script, { env }).ended).out).toContain("reverted");
+  });
+
   it("start no deploy without a good snapshot", async () => {
     await runner.proxy.use({ kind: "answer-at-once", status: 500, text: "no" }, { path: /^\/v1\/snapshot/ });
     const { code, errors } = await run("passes");
@@ -100,6 +112,18 @@ describe("the manual's two curl calls", () => {
     expect([code === 0, errors]).toEqual([false, expect.stringContaining("failed")]);
     expect(await runner.read()).toEqual(good);
   });
+});
+
+it("the manual's rollback goes past a bad value that its own deploy has repeated, also if that was fixed by hand", async () => {
+  const take = async (): Promise<string> => (await runner.start("snapkeep take").ended).out.trim();
+  const firstId = await take();
+  await runner.write({ version: "bad" });
+  const secondId = await take();
+  await runner.write(good);
+  expect((await runner.start(`./rollback ${firstId}`).ended).code).toBe(0);
+  await runner.write({ version: "bad", other: "bad" });
+  expect((await runner.start(`./rollback ${secondId}`).ended).code).toBe(0);
+  expect(await runner.read()).toEqual(good);
 });
 
 it("while pipelines overlap and are killed, a rollback that exits with 0 has put good values back", async () => {
@@ -130,9 +154,10 @@ it("while pipelines overlap and are killed, a rollback that exits with 0 has put
         }
         held?.release();
         await runner.proxy.clear();
-        const first = await job.ended;
+        const ended = await job.ended;
         // A job that is retried runs its rollback again.
-        const { code, out, errors } = first.code === 0 ? first : await runner.start(`./rollback ${id}`).ended;
+        const { code, out, errors } =
+          ended.code === null ? await runner.start(`./rollback ${id}`).ended : ended;
         expect(code, errors).toBe(0);
         const after = await runner.read();
         expect(after).toEqual(snapshots.get(/matches (s-\w+)/.exec(out)?.[1] ?? ""));

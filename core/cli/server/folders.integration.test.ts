@@ -327,12 +327,16 @@ describe("snapkeep log and revert", () => {
     const id = await take();
     await write({ "outage/a": "2" });
     await proxy.use(
-      { kind: "answer-at-once", status: 500, text: "No cluster leader" },
+      {
+        kind: "answer-at-once",
+        status: 500,
+        text: "rpc error getting client: failed to get conn: dial tcp: connection refused",
+      },
       { path: /^\/v1\/kv\// },
     );
     const reverting = fixture.start(["revert", "outage/", "--to", id, "--yes"], { env });
     reverting.child.stderr.on("data", (text: Buffer) => text.includes("keeps trying") && void proxy.clear());
-    expect(await reverting.ended).toMatchObject({ code: 0, errors: expect.stringContaining("no leader") });
+    expect(await reverting.ended).toMatchObject({ code: 0, errors: expect.stringContaining("keeps trying") });
     expect(await readContents("outage/")).toEqual([["outage/a", "1", "0"]]);
   });
 
@@ -341,8 +345,12 @@ describe("snapkeep log and revert", () => {
     const { env, take } = await openPipeline("unreached/");
     const id = await take();
     await write({ "unreached/a": "2", "unreached/b": "2" });
-    const planned = await proxy.hold("answer", { path: /authorize/, times: 1 });
+    const listed = await proxy.hold("answer", { path: listPath("unreached/"), times: 1 });
     const reverting = fixture.start(["revert", "unreached/", "--to", id, "--yes"], { env });
+    await listed.reached;
+    // This is the plan's last request, but a health check sends it, too.
+    const planned = await proxy.hold("answer", { path: /authorize/, times: 1 });
+    listed.release();
     await planned.reached;
     await write({ "unreached/a": "hotfix" });
     await proxy.use(

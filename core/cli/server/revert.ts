@@ -164,11 +164,11 @@ const toRefusedEnd = (revert: FolderRevert): RevertEnd => ({
   text: `Nothing was written. ${revert.refusalText} To write it anyway, add --accept reverted.`,
 });
 
-/** @returns null if it is to be applied. Without writes, that still records the keys that differ. */
+/** @returns null if it is to be applied. Without writes, that still records the keys that differ, and counts for later reverts. */
 function findEndWithoutWrites(revert: FolderRevert, { yes, accepted }: ApplyFlags): RevertEnd | null {
   if (revert.state !== "planned") return judgeRevert(revert, exitCodes.wrongUse);
   if (isRevertRefused(revert, accepted)) return toRefusedEnd(revert);
-  if (countWrites(revert.counts) > 0 || (yes && revert.missing.count > 0)) return null;
+  if (countWrites(revert.counts) > 0 || (yes && revert.approvalText === null)) return null;
   return revert.missing.count === 0
     ? toMatchingEnd(revert)
     : {

@@ -5,6 +5,7 @@ import { readCommandAccess } from "#core/kernel/settings/command-access.ts";
 import { createTokenInProcess, runInProcess } from "#testing/command-in-process.ts";
 import { findConsul } from "#testing/consul-binary.mjs";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { writeKey } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { makeFileLimit } from "#testing/faults/small-disk.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
@@ -158,6 +159,7 @@ describe("on another host", () => {
 });
 
 it("every command that has --json prints only JSON with it", async () => {
+  await writeKey(consul.target(), "app/level", "info");
   const archive = path.join(server.dataFolder, "archives", `${(await onHost("take")).out.trim()}.snap`);
   await fixture.write("token", await createTokenInProcess(server.dataFolder, "restorer"));
   const today = new Date().toISOString().slice(0, 10);

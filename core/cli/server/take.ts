@@ -18,7 +18,7 @@ import {
 } from "./choose-datacenter.ts";
 import { connectToServer, type ServerApi } from "./connect.ts";
 import { formatFolderDatacenter } from "./folder-text.ts";
-import { pollUntilEnded, retryWhileBusy } from "./waiting.ts";
+import { pollUntilEnded, retryDuringOutage, retryWhileBusy } from "./waiting.ts";
 
 type TakeFlags = DatacenterFlags & {
   note?: string | undefined;
@@ -37,7 +37,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const format = parseFormatFlag(values, takeCommand.flags);
   const api = connectToServer(values);
   const isForFolder = api.hasFolderToken() || values.folder !== undefined;
-  const taken = await (isForFolder ? takeForFolder : takeAndWait)(api, values, io);
+  const taken = await (isForFolder ? takeForFolderDespiteRestart : takeAndWait)(api, values, io);
   if ("failure" in taken) {
     await printToStderr(
       io,
@@ -79,6 +79,13 @@ function waitForEnd(api: ServerApi, id: string, io: CommandIo): Promise<Snapshot
     bytes = bytesDone;
     return null;
   });
+}
+
+/** A restart forgets a shared snapshot that hasn't started, so this asks a second time. */
+async function takeForFolderDespiteRestart(api: ServerApi, flags: TakeFlags, io: CommandIo): Promise<Taken> {
+  const take = (): Promise<Taken> => retryDuringOutage(io, () => takeForFolder(api, flags, io));
+  const taken = await take();
+  return "failure" in taken && !taken.failure.isTransient ? take() : taken;
 }
 
 /** The caller only learns the state and the time of its snapshot. */

@@ -21,7 +21,7 @@ export async function assertRevertIsSafe(reading: PlanConnection, facts: RevertF
   if (origin.kind !== "same") throw refuse("This snapshot isn't known to be from this datacenter.");
   if (!revert.isEmptyAllowed && [...wanted.keys.values()].every(({ isLock }) => isLock))
     throw refuse(
-      "This snapshot has no keys in this folder, and wasn't taken for it, so a revert would only delete. Check the name, or choose another snapshot.",
+      "This snapshot has no keys in this folder, and wasn't taken for it, so a revert would only delete. Check the name. Before a first deploy, use take --folder.",
     );
   for (const name of wanted.keys.keys())
     if (!hasNoReplacementCharacter(latin1ToKey(name).toString())) throw createInvalidNameError();

@@ -1,6 +1,7 @@
 // Two deploys overlap, so the second one's snapshot has the first one's bad values. The first deploy is rolled back, and a
 // rollback of the second one would then write those values again. That also holds for a key that the second deploy had
-// overwritten. So what counts is whether the two snapshots differ in a key, and not what the first revert found there.
+// overwritten, and the second deploy can have written a bad value again itself. So what counts is whether the two snapshots
+// differ in a key, and not what either revert finds there.
 import { nullIfNotFound } from "#core/kernel/errors.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { PlanWarning } from "../contract.ts";
@@ -11,7 +12,7 @@ import { formatQuotedNames } from "../planning/plan-notes.ts";
 import { parseSelections, parseStoredPlanFacts, type StoredPlanFacts, toFactsJson } from "../rows.ts";
 import { formatLatin1KeyLabel, keyToLatin1, textToLatin1 } from "../selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
-import { readManifest } from "./manifest.ts";
+import { type RevertManifest, readManifest } from "./manifest.ts";
 
 type Deps = { store: Pick<PartialRestoreStore, "listEndedInEffect">; files: PartialRestoreFiles };
 type Conflict = { earlier: PartialRestoreRecord; names: string[] };
@@ -44,6 +45,13 @@ async function readWrittenNames(files: PartialRestoreFiles, id: string): Promise
   return names;
 }
 
+function listDifferingNames(earlier: RevertManifest, later: RevertManifest): string[] {
+  return [...new Set([...later.versions.keys(), ...earlier.versions.keys()])].filter((name) => {
+    const versions = [earlier.findVersion(name), later.findVersion(name)];
+    return !versions.includes(null) && versions[0] !== versions[1];
+  });
+}
+
 async function* findConflicts(
   deps: Deps,
   plan: PartialRestoreRecord,
@@ -51,17 +59,15 @@ async function* findConflicts(
 ): AsyncGenerator<Conflict> {
   const earlierReverts = await listEarlierReverts(deps, plan, folder);
   if (earlierReverts.length === 0) return;
-  const writtenNames = await readWrittenNames(deps.files, plan.id);
   const manifest = await readManifest(deps.files, plan);
   for (const earlier of earlierReverts) {
     const earlierManifest = await readManifest(deps.files, earlier).catch(nullIfNotFound);
     const prefix = textToLatin1(readFolder(earlier) ?? "");
-    const names = writtenNames.filter((name) => {
-      // Once its values have expired, it may have taken back any key of its folder.
-      if (earlierManifest === null) return name.startsWith(prefix);
-      const earlierVersion = earlierManifest.findVersion(name);
-      return earlierVersion !== null && earlierVersion !== manifest.findVersion(name);
-    });
+    // Once its values have expired, it may have undone any write in its folder.
+    const names =
+      earlierManifest === null
+        ? (await readWrittenNames(deps.files, plan.id)).filter((name) => name.startsWith(prefix))
+        : listDifferingNames(earlierManifest, manifest);
     if (names.length > 0) yield { earlier, names };
   }
 }
