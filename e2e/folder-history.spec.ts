@@ -105,6 +105,15 @@ test("a viewer sees the keys, but neither values nor buttons", async ({ browser 
   await viewer.close();
 });
 
+// Before any restore, because the snapshot that follows one would have this folder.
+test("a folder that no snapshot has yet shows its own keys, and not those of its neighbour", async () => {
+  await writeKey(consul.target(), "config/prod/order/url", "brand new");
+  await page.goto("/?key=config/prod/order");
+  await findStep(/^Now/).getByRole("button", { name: "1 key added" }).click();
+  await expect(findStep(/^Now/)).toContainText("brand new");
+  await expect(findHistory().locator("ol > li").last()).toContainText("The folder had no keys");
+});
+
 test("the folder goes back to a step, its neighbour stays, and the restore stands between the steps", async () => {
   await page.goto(`/?key=${folder}`);
   await expect(async () => {
@@ -148,12 +157,4 @@ test("one change is undone, and a key that was written again since stays and is 
     ["log_level", ...routes].map((name) => readKey(consul.target(), folder + name)),
   );
   expect(values).toEqual(["warn", "off", null, null, null, null, null]);
-});
-
-test("a folder that no snapshot has yet shows its own keys, and not those of its neighbour", async () => {
-  await writeKey(consul.target(), "config/prod/order/url", "brand new");
-  await page.goto("/?key=config/prod/order");
-  await findStep(/^Now/).getByRole("button", { name: "1 key added" }).click();
-  await expect(findStep(/^Now/)).toContainText("brand new");
-  await expect(findHistory().locator("ol > li").last()).toContainText("The folder had no keys");
 });

@@ -276,14 +276,15 @@ describe("Snapkeep killed with SIGKILL", () => {
     await words.apply(plan.id);
     await fixture.proxy.hold("answer", writes);
     await server.execute("recoveries.undo", { id: plan.id, reason: "a test" });
-    const last = names[62] ?? "";
+    // Every second key is a deletion, which takes two operations.
+    const last = names[42] ?? "";
     await waitFor("the transaction to be applied", async () =>
       (await valuesNow()).get(last) === `before ${last}` ? true : null,
     );
     await restart(server);
     expect(await words.get(plan.id)).toMatchObject({
       state: "undone-partial",
-      counts: { undone: 64, applied: 136 },
+      counts: { undone: 43, applied: 157 },
       canUndo: true,
     });
     await expectTrue(words, plan.id);
