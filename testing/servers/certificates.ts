@@ -12,11 +12,17 @@ export interface IssuedBy extends Issued {
   signingKey: CryptoKey;
   /** Its certificate from before a renewal, with the same name and key. */
   expiredPem(): Promise<string>;
-  /** Issues a server certificate for these names and dates. */
-  issue(options: { names: x509.JsonGeneralNames; notBefore?: Date; notAfter?: Date }): Promise<Issued>;
+  /** Issues a server certificate for these names and dates. With `rsaBits`, it has an RSA key of that length. */
+  issue(options: {
+    names: x509.JsonGeneralNames;
+    notBefore?: Date;
+    notAfter?: Date;
+    rsaBits?: number;
+  }): Promise<Issued>;
 }
 
 const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };
+const rsaAlgorithm = { name: "RSASSA-PKCS1-v1_5", publicExponent: Uint8Array.of(1, 0, 1), hash: "SHA-256" };
 
 /** A certificate authority that can also issue expired certificates, which `consul tls` refuses. With a parent, it is an intermediate one. */
 export async function createAuthority(parent?: IssuedBy): Promise<IssuedBy> {
@@ -40,8 +46,9 @@ export async function createAuthority(parent?: IssuedBy): Promise<IssuedBy> {
     signingKey: keys.privateKey,
     certPem: ca.toString("pem"),
     keyPem: await toPem(keys.privateKey),
-    async issue({ names, notBefore, notAfter }) {
-      const own = await crypto.subtle.generateKey(algorithm, true, ["sign", "verify"]);
+    async issue({ names, notBefore, notAfter, rsaBits }) {
+      const keyAlgorithm = rsaBits === undefined ? algorithm : { ...rsaAlgorithm, modulusLength: rsaBits };
+      const own = await crypto.subtle.generateKey(keyAlgorithm, true, ["sign", "verify"]);
       const certificate = await x509.X509CertificateGenerator.create({
         subject: "CN=server",
         issuer: name,

@@ -92,9 +92,10 @@ since. Without --yes, it prints the plan, and asks if there is a terminal. You c
   ],
   notes: `It needs an address and an API token with the folder or restorer role.
 
-Exit codes: 0 the whole folder matches the snapshot, or all keys of --only do. 1 it differs, or approval is pending.
-2 usage error, or the server can't be reached or refuses the request. 3 the result is unknown. 4 an earlier revert has
-undone these changes, and its snapshot's ID is the only output. After Ctrl-C (130), the server continues.`,
+Exit codes: 0 the whole folder matches the snapshot, or all keys of --only do. 1 it differs, the plan wasn't
+confirmed, or approval is pending. 2 usage error, or the server can't be reached or refuses the request. 3 the result is
+unknown. 4 an earlier revert has undone these changes, and its snapshot's ID is the only output.
+After Ctrl-C (130), the server continues.`,
 } as const satisfies CommandDefinition;
 
 export const listCommand = {

@@ -53,8 +53,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const options = readRestoreOptions(args);
   const refusals: UsageError[] = [];
   const refuseUnlessEmpty = (error: UsageError): void => void refusals.push(error);
-  const forRestore =
-    options.repair === "only" ? undefined : { isStrict: options.isStrict, refuseUnlessEmpty };
+  const forRestore = options.repair === "only" ? undefined : { refuseUnlessEmpty };
   const archive = await openArchiveArgument(options.name, options.source, io, forRestore);
   if (!archive.canReopen)
     throw new UsageError("restore can't read FILE from a pipe. Save it to a file first.");

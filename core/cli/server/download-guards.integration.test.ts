@@ -224,8 +224,7 @@ it.each<[number, string, { isReached?: boolean; page?: object }, string]>([
 it.each<[string, string[], boolean, RegExp]>([
   ["latest", ["--strict"], true, /^[^\n]*The latest good snapshot/],
   ["complete", [], false, /Use an ID.*\n +latest: .*\n +complete: s-0/],
-  ["none", [], true, /Warning: .*\n +latest: .*\n +complete: s-0/],
-  ["none", ["--strict", "--accept", "age"], false, /Use an ID/],
+  ["none", [], false, /Use an ID.*\n +latest: .*\n +complete: s-0/],
 ])("if the server recommends %s, restore latest %j continues: %s", async (pick, flags, goesOn, words) => {
   // The command ends at this address, after it has chosen and verified its archive.
   vi.stubEnv("CONSUL_HTTP_ADDR", "ftp://no address");

@@ -46,7 +46,6 @@ export const describeDamagedDownload = ({ id }: SnapshotDetail): string =>
 
 /** Given if the archive will replace a datacenter, which makes `latest` more careful. */
 export type ForRestore = {
-  isStrict: boolean;
   /** Gets a reason to stop that doesn't apply to empty servers, which have nothing to lose. */
   refuseUnlessEmpty: (error: UsageError) => void;
 };
@@ -93,13 +92,8 @@ export async function findIdToRestore(
       `A stale snapshot has newer data: ${escapeForTerminal(id)}, from ${formatUtcMinuteForTerminal(takenAt)}. ${advice}`,
     );
   }
-  if (toRestore?.pick === "complete" || (toRestore?.pick === "none" && flags.isStrict))
+  if (toRestore && toRestore.pick !== "latest")
     throw new UsageError(formatSnapshotChoice(toRestore, "Use an ID instead of latest:"));
-  if (toRestore?.pick === "none")
-    await printToStderr(
-      io,
-      `Warning: ${formatSnapshotChoice(toRestore, "To restore the complete snapshot instead, use its ID:")}`,
-    );
   const latest = toRestore?.latest ?? null;
   const id = await printAndRequireLatestId(name, latest, io);
   // A loss names the last snapshot that has all of its records. If only counts show it, `toRestore` has judged it.

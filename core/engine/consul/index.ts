@@ -76,10 +76,10 @@ export {
 export { tokenHelp } from "./errors/consul-refusals.ts";
 export { hasConsulErrorText, parseUnknownFields, stripForwardingPrefix } from "./errors/consul-texts.ts";
 export {
+  archiveTooLargeHelp,
   isBareStatus,
   toConsulConnectionError,
   toConsulResponseError,
-  tooLargeHelp,
   unexpectedResponseText,
 } from "./errors/errors.ts";
 export type { HeaderPair } from "./responses/headers.ts";

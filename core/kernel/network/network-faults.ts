@@ -70,6 +70,7 @@ const tlsHelp: Partial<Record<TlsProblem, string>> = {
   self_signed: caHelp,
   unknown_ca: caHelp,
   other_ca: "Add the issuing CA to its CA file",
+  short_key: "RSA keys need at least 2048 bits, so issue a new certificate",
 };
 
 /**

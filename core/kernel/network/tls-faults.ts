@@ -44,6 +44,16 @@ const causes = [
     what: "the server's certificate was signed by an unknown CA",
   },
   {
+    problem: "short_key",
+    pattern: /certificate key too weak/,
+    what: "the key of the server's certificate or of its CA is too short",
+  },
+  {
+    problem: "short_client_key",
+    pattern: /(?:EE|CA)_KEY_TOO_SMALL/,
+    what: "the key of the client certificate or of its CA is too short",
+  },
+  {
     problem: "key_mismatch",
     pattern: /KEY_VALUES_MISMATCH/,
     what: "the client key doesn't match the client certificate",

@@ -40,7 +40,14 @@ afterAll(() => {
   removeTempFolder(folder);
 });
 
-type Row = { signer?: IssuedBy; ca?: IssuedBy; name?: string; notAfter?: Date; hasClientCert?: true };
+type Row = {
+  signer?: IssuedBy;
+  ca?: IssuedBy;
+  name?: string;
+  notAfter?: Date;
+  rsaBits?: number;
+  hasClientCert?: true;
+};
 
 it.each<[string, Row, string]>([
   ["its issuing CA is set", { ca: issuing }, "trusted"],
@@ -49,6 +56,8 @@ it.each<[string, Row, string]>([
   ["an unrelated CA is set", { ca: extra }, "other_ca"],
   ["it has another name", { ca: issuing, name: "other.test" }, "other_name"],
   ["it has expired", { ca: issuing, notAfter: new Date(Date.now() - 60_000) }, "expired"],
+  ["its RSA key has 2048 bits", { ca: issuing, rsaBits: 2048 }, "trusted"],
+  ["its RSA key has 1024 bits", { ca: issuing, rsaBits: 1024 }, "short_key"],
   ["the host doesn't know its CA", {}, "unknown_ca"],
   ["its CA is in the host's file", { signer: inFile }, "trusted"],
   ["its issuing CA is in the host's folder", { signer: inFolder }, "trusted"],
@@ -57,9 +66,9 @@ it.each<[string, Row, string]>([
   ["the host has its CA, and the client a certificate", { signer: inFile, hasClientCert: true }, "trusted"],
   ["the host has its CA, but another one is set", { signer: inFile, ca: issuing }, "other_ca"],
 ])("judges a certificate if %s", async (_, row, expected) => {
-  const { signer = issuing, ca, name = "server.test", hasClientCert, ...dates } = row;
-  const { certPem, keyPem: key } = await signer.issue({ names: [{ type: "dns", value: name }], ...dates });
-  const server = createServer({ cert: `${certPem}\n${signer.certPem}`, key });
+  const { signer = issuing, ca, name = "server.test", hasClientCert, ...options } = row;
+  const { certPem, keyPem: key } = await signer.issue({ names: [{ type: "dns", value: name }], ...options });
+  const server = createServer({ cert: `${certPem}\n${signer.certPem}`, key, ciphers: "DEFAULT@SECLEVEL=1" });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const socket = connect({
     host: "127.0.0.1",
@@ -79,6 +88,14 @@ it.each<[string, Row, string]>([
     },
   );
   expect(result).toBe(expected);
+});
+
+it("names a client key that is too short", async () => {
+  const { certPem: cert, keyPem: key } = await issuing.issue({ names: [], rsaBits: 1024 });
+  const fault = await Promise.try(() => loadSecureContext({ ca: issuing.certPem, cert, key })).catch(
+    diagnoseTlsFault,
+  );
+  expect(fault).toMatchObject({ problem: "short_client_key" });
 });
 
 it("keeps Node's own CAs, and loads the host's only once", () => {

@@ -192,7 +192,7 @@ describe("nothing is replaced", () => {
     const row = await fixture.restore();
     expect(row).toMatchObject({ state: "failed", verdict: "safety", consulStatus: 413 });
     expect(row.outcomeText).toMatch(
-      /^Consul responded with 413\. Two comparisons show that dc1 still has its previous data.*http_max_request_body_size/,
+      /^Consul responded with 413\. Two comparisons show that dc1 still has its previous data.*too large for a gateway/,
     );
   });
 

@@ -1,5 +1,5 @@
 import { describeExpectedLosses, type IdentityReport } from "#core/engine/archive/identity/index.ts";
-import { tooLargeHelp } from "#core/engine/consul/index.ts";
+import { archiveTooLargeHelp } from "#core/engine/consul/index.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
@@ -87,7 +87,7 @@ export function describeRestoreProof(examination: RestoreComparison, attempt: Re
   if (isProvenUnchanged(verdict, consulStatus))
     return {
       end: "unchanged",
-      text: `${answered}. ${evidence} ${datacenter} still has its previous data. Nothing was replaced.${consulStatus === 413 ? ` ${tooLargeHelp}` : ""}`,
+      text: `${answered}. ${evidence} ${datacenter} still has its previous data. Nothing was replaced.${consulStatus === 413 ? ` ${archiveTooLargeHelp}` : ""}`,
     };
   switch (verdict) {
     case "snapshot":

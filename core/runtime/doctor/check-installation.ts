@@ -61,8 +61,8 @@ export async function* checkInstallation({
     if (!existsSync(file)) {
       const refusal = findNewDatabaseObstacle(env);
       yield refusal === null
-        ? { name: "records", result: "warning", text: "None yet. They are created on first start." }
-        : { name: "records", result: "block", text: refusal };
+        ? { name: "database", result: "warning", text: "There is none yet. The first start creates it." }
+        : { name: "database", result: "block", text: refusal };
       return;
     }
     if (env.SNAPKEEP_NEW_DATABASE === true)

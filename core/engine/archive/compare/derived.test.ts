@@ -126,12 +126,23 @@ describe("changes when loading a snapshot", () => {
     expect(explainAutomaticChange(record(kind, "x", before), record(kind, "x", after), "")).toBeNull();
   });
 
+  it.each(["", "{", "null", "{}", '{"Policy":{}}'])(
+    "feature gates of %j are never called the same",
+    (text) => {
+      const [before, after] = [text, `${text} `].map((Value) =>
+        record("system-metadata", "feature-gates-state", { Value }),
+      ) as [OtherRecord, OtherRecord];
+      expect(explainAutomaticChange(before, after, "")).toBeNull();
+    },
+  );
+
   it("adds virtual IPs only where there were none, and no other metadata or policy", () => {
     const added = (kind: RecordKind, identity: string, wasThere = false) =>
       explainRecordAddedByConsul(kind, identity, "Consul 9", () => wasThere)?.act ?? null;
     expect(added("service-virtual-ip", "web")).toBe("migrated");
     expect(added("service-virtual-ip", "web", true)).toBeNull();
     expect(added("system-metadata", "intention-format")).toBe("migrated");
+    expect(added("system-metadata", "feature-gates-version")).toBe("migrated");
     expect(added("system-metadata", "other")).toBeNull();
     expect(added("acl-policy", "8e39c4df")).toBeNull();
     expect(added("acl-token", "t")).toBeNull();

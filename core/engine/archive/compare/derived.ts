@@ -145,6 +145,14 @@ export const loadedFields: readonly LoadedField[] = [
     why: "intentions are config entries since 1.9",
   },
   {
+    kind: "system-metadata",
+    of: /^feature-gates-state$/,
+    path: "Value",
+    act: "migrated",
+    when: ({ before, after }) => haveSameGateSettings(before, after),
+    why: "the leader calculates the status of the feature gates from their settings and the servers' versions",
+  },
+  {
     kind: "service-virtual-ip",
     path: "ManualIPs",
     act: "lost",
@@ -167,6 +175,16 @@ function parseCaProvider(name: DecodedFieldValue | undefined): string | null {
   return typeof name === "string" ? (caName.exec(name)?.[1]?.toLowerCase() ?? null) : null;
 }
 
+/** Consul 2.1 saves its feature gates as JSON. Only `Policy.Settings` comes from an operator. */
+function haveSameGateSettings(...values: readonly (DecodedFieldValue | undefined)[]): boolean {
+  try {
+    const [before, after] = values.map((value) => JSON.stringify(JSON.parse(String(value)).Policy.Settings));
+    return before !== undefined && before === after;
+  } catch {
+    return false;
+  }
+}
+
 /** Records that a load or the next leader adds. Records that it creates from other records are in `record-pairs.ts`. */
 export const loadedRecords: readonly (Derived & {
   /** The load only counts as the reason if the earlier side lacks this record. */
@@ -177,6 +195,11 @@ export const loadedRecords: readonly (Derived & {
     kind: "system-metadata",
     of: /^(?:intention-format|virtual-ips|virtual-ips-term-gateway)$/,
     why: "the servers store their migration status there",
+  },
+  {
+    kind: "system-metadata",
+    of: /^feature-gates-(?:version|state)$/,
+    why: "the leader creates the feature gates whenever they are missing",
   },
   { kind: "feature-gate", why: "the leader creates the feature gates whenever they are missing" },
   {

@@ -174,18 +174,22 @@ describe("a catalog that is smaller than the archive's", () => {
   });
 });
 
-describe("the feature gates of Consul 2.1", () => {
-  const gates = (index: number, digest: string, settings: Fields = {}): TestRecord => ({
-    type: 45,
-    value: {
+describe.each(["a release", "an early build"])("the feature gates of %s of Consul 2.1", (writer) => {
+  function gates(index: number, digest: string, settings: Fields = {}): TestRecord {
+    const value = {
       Policy: { Settings: settings, ...at(index) },
       Status: { PolicyIndex: index, RegistryDigest: digest, ...at(index) },
-    },
-  });
+    };
+    return writer === "a release"
+      ? { type: 31, value: { Key: "feature-gates-state", Value: JSON.stringify(value), ...at(index) } }
+      : { type: 45, value };
+  }
 
   it.each([
     ["were missing, and the leader has created them", [], [gates(120, "new")], true],
     ["were outdated, and the leader has calculated them again", [gates(7, "old")], [gates(120, "new")], true],
+    ["have another status without a later write", [gates(7, "old")], [gates(7, "new")], true],
+    ["were added without a later write", [], [gates(7, "new")], true],
     [
       "have lost a setting of an operator",
       [gates(7, "old", { routing: true })],

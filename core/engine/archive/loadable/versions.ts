@@ -2,7 +2,7 @@
 // version, up to `readUntil`. Numbers are [major, minor, patch].
 import { type ConsulVersion, isOlder } from "#core/kernel/consul/consul-version.ts";
 
-const readUntil: ConsulVersion = [2, 1, 0];
+const readUntil: ConsulVersion = [2, 1, 1];
 /** Whether this file covers all types of a version. */
 export const isVersionCovered = (version: ConsulVersion): boolean => !isOlder(readUntil, version);
 

@@ -46,7 +46,6 @@ const names: ReadonlyMap<number, string> = new Map([
   [42, "Resource"],
   [43, "UpdateManualVirtualIPRequestType"],
   [44, "Census"],
-  // The tested Consul versions don't have this name yet, and print the number.
   [45, "FeatureGate"],
 ]);
 

@@ -98,6 +98,8 @@ export const fullyRedactedKinds: Partial<Record<RecordKind, readonly string[]>> 
 
 /** The only known entries of SystemMetadata with harmless values. `server-management-token` is a valid token. */
 export const harmlessSystemMetadata: readonly string[] = [
+  "feature-gates-state",
+  "feature-gates-version",
   "intention-format",
   "reporting-process-id",
   "virtual-ips",

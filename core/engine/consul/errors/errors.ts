@@ -16,7 +16,10 @@ import {
 } from "./gateway-responses.ts";
 import { closedAfterHandshake, describeConsulTlsFault } from "./tls-faults.ts";
 
-export const tooLargeHelp =
+/** Consul's own limit doesn't apply to `/v1/snapshot`. */
+export const archiveTooLargeHelp =
+  "The archive is too large for a gateway in front of Consul. Increase its limit (nginx: client_max_body_size).";
+const tooLargeHelp =
   "The request is too large for Consul or a gateway in front of it. Increase the limit (Consul: limits.http_max_request_body_size, nginx: client_max_body_size).";
 
 /** A successful response can contain values and tokens, so no error may quote it. */
@@ -63,7 +66,10 @@ export function toConsulResponseError(errorResponse: ConsulTextResponse, betterH
       "This doesn't look like a response from Consul. A proxy in front of it may have rejected the request.";
     return createResponseError("consul_error", appendHelp(quoted, help));
   }
-  if (status === 413) return createResponseError("consul_error", appendHelp(quoted, tooLargeHelp));
+  if (status === 413) {
+    const help = errorResponse.isSnapshot ? archiveTooLargeHelp : tooLargeHelp;
+    return createResponseError("consul_error", appendHelp(quoted, help));
+  }
   if (status === 404) {
     const help = "This Consul version doesn't have this endpoint, or the address isn't Consul.";
     return createResponseError("consul_error", appendHelp(quoted, help));

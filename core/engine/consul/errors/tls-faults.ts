@@ -9,6 +9,9 @@ const help: Record<Exclude<TlsProblem, "other_name">, string> = {
   unknown_ca: "Set the CA certificate (CONSUL_CACERT). consul tls ca create saves it as consul-agent-ca.pem.",
   other_ca:
     "Check the address, and set the CA that issued the certificate (CONSUL_CACERT). It is usually in the agents' ca_file.",
+  short_key: "RSA keys need at least 2048 bits. Issue a new certificate, and reload Consul.",
+  short_client_key:
+    "RSA keys need at least 2048 bits. Set a new certificate and key (CONSUL_CLIENT_CERT, CONSUL_CLIENT_KEY).",
   key_mismatch: "Set a matching certificate and key (CONSUL_CLIENT_CERT, CONSUL_CLIENT_KEY).",
   bad_pem: "Use PEM files and a key without a passphrase.",
   client_required:

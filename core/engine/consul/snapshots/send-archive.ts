@@ -7,7 +7,7 @@ import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { ConsulClient } from "../client.ts";
 import { hasConsulErrorText } from "../errors/consul-texts.ts";
-import { toConsulConnectionError, toConsulResponseError, tooLargeHelp } from "../errors/errors.ts";
+import { archiveTooLargeHelp, toConsulConnectionError, toConsulResponseError } from "../errors/errors.ts";
 import { type ConsulTextResponse, describeGatewayResponse } from "../errors/gateway-responses.ts";
 import {
   describeHowToRaiseLimit,
@@ -180,7 +180,7 @@ function toResponseOutcome(response: ConsulTextResponse, attempt: Attempt): Send
     return { state: "refused", text, consulStatus };
   }
   const consulText = toShortPrintableLine(response.text);
-  const help = consulStatus === 413 ? `. ${tooLargeHelp}` : "";
+  const help = consulStatus === 413 ? `. ${archiveTooLargeHelp}` : "";
   const responseText = ensureFullStop(
     describeGatewayResponse(response) ??
       `Consul responded with ${consulStatus}${consulText === "" ? " and no message" : `: ${consulText}`}${help}`,
