@@ -1,4 +1,5 @@
 import type { IndexKvReader } from "../contents-index/kv-reader.ts";
+import { shortKeyBytesMax } from "../contents-index/limits.ts";
 import type { ChangeType } from "./contract.ts";
 import { walkKeyChanges } from "./key-changes.ts";
 import { createNameSet, type NameSet } from "./name-set.ts";
@@ -15,9 +16,12 @@ export type OldKeys = {
 
 const slash = 47;
 
-/** Where the folder ends that has the name from `start` to `end`. It is `start` if there is none. */
+/**
+ * Where the folder ends that has the name from `start` to `end`. It is `start` if there is none. Folders beyond the length
+ * of a shortened key don't count: an old index can have 100,000 levels in one name, and each would be hashed.
+ */
 function findFolderEnd(bytes: Buffer, start: number, end: number): number {
-  let folderEnd = end;
+  let folderEnd = Math.min(end, start + shortKeyBytesMax);
   while (folderEnd > start && bytes[folderEnd - 1] !== slash) folderEnd -= 1;
   return folderEnd;
 }
