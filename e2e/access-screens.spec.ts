@@ -105,10 +105,7 @@ test("a token is shown once, works, and is refused after it is revoked", async (
   expect((await ask()).status).toBe(401);
 });
 
-test("a token for one folder needs the folder's exact name, and reads only its log", async ({
-  page,
-  world,
-}) => {
+test("a token for folders needs their exact names, and reads only their logs", async ({ page, world }) => {
   await page.goto("/access?tab=tokens");
   await page.getByRole("button", { name: "New token…" }).first().click();
   const dialog = page.getByRole("dialog");
@@ -119,6 +116,8 @@ test("a token for one folder needs the folder's exact name, and reads only its l
   await dialog.getByRole("button", { name: "Create token" }).click();
   await expect(dialog.getByText("Did you mean config/orders/?")).toBeVisible();
   await dialog.getByRole("textbox", { name: "Folder" }).fill("config/orders/");
+  await dialog.getByRole("button", { name: "Add folder" }).click();
+  await dialog.getByRole("textbox", { name: "Folder 2" }).fill("flags/orders/");
   await dialog.getByRole("button", { name: "Create token" }).click();
   await expect(dialog.getByText("snapkeep log config/orders/")).toBeVisible();
   const text = noteSecret((await dialog.locator("code").first().textContent()) ?? "");
@@ -129,7 +128,9 @@ test("a token for one folder needs the folder's exact name, and reads only its l
     (await fetch(`${world.snapkeep.baseUrl}/api/v1${path}`, { headers: { authorization: `Bearer ${text}` } }))
       .status;
   expect(await readStatus("/folders/log?folder=config/orders/&step=now")).toBe(200);
+  expect(await readStatus("/folders/log?folder=flags/orders/&step=now")).toBe(200);
   expect(await readStatus("/folders/log?folder=config/")).toBe(403);
+  expect(await readStatus("/folders/log?folder=flags/")).toBe(403);
   expect(await readStatus("/snapshots")).toBe(403);
 });
 

@@ -18,7 +18,7 @@ export function parseArguments<const Options extends Flags>(args: readonly strin
       allowPositionals: true,
       tokens: true,
     });
-    assertSingleTargetValues(tokens);
+    assertSingleTargetValues(tokens, options);
     return parsed;
   } catch (error) {
     const isParseError =
@@ -36,6 +36,7 @@ const targetFlags = [
   "dc",
   "in",
   "role",
+  "folder",
   "prefix",
   "kv-filter",
   "get",
@@ -47,8 +48,9 @@ const targetFlags = [
 /** Node's parser keeps the last of two values, and the command would do half of what was asked. */
 function assertSingleTargetValues(
   tokens: readonly { kind: string; name?: string; value?: string | undefined }[],
+  options: Flags,
 ): void {
-  for (const flag of targetFlags) {
+  for (const flag of targetFlags.filter((name) => options[name]?.multiple !== true)) {
     const values = new Set(tokens.filter(({ name }) => name === flag).map(({ value }) => value));
     if (values.size > 1) throw new UsageError(`--${flag} takes one value. Run the command once for each.`);
   }

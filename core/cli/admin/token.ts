@@ -34,7 +34,8 @@ async function createAndPrintToken(args: readonly string[], io: CommandIo): Prom
       ? null
       : (parseWholeNumberFlag("days", values.days, [1, lifeDaysMax]) ?? lifeDaysDefault);
   return withDatabase(async (local) => {
-    const grants = [{ ...(await resolveGrantFlags(local, values, roles)), folder: values.folder }];
+    const grant = await resolveGrantFlags(local, values, roles);
+    const grants = [...new Set(values.folder ?? [undefined])].map((folder) => ({ ...grant, folder }));
     const created = await local.execute("tokens.create", { name, grants, lifeDays });
     if (format === "json") await io.out.write(`${JSON.stringify(created)}\n`);
     else {

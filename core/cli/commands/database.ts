@@ -50,10 +50,13 @@ export const tokenCommand = {
       flags: {
         name: defineValueFlag("NAME", "what the token is for"),
         ...defineGrantFlags(roles),
-        folder: defineValueFlag(
-          "PATH/",
-          "for the role folder, with --cluster and --datacenter: its folder of keys",
-        ),
+        folder: {
+          ...defineValueFlag(
+            "PATH/",
+            "for the role folder, with --cluster and --datacenter; repeat it for more folders",
+          ),
+          multiple: true,
+        },
         days: defineValueFlag("N", "days until the token expires (default 90)"),
         never: defineToggleFlag("the token never expires"),
         ...defineTextOrJsonFlags("one JSON object, with the token in text"),

@@ -49,8 +49,9 @@ const toContents = (keys: Iterable<[string, StoredKey]>) =>
 const readContents = async (folder: string) => toContents(await readTree(consul.target(), folder));
 const listPath = (folder: string) => new RegExp(`^/v1/kv/${folder}\\?recurse`);
 
-async function openPipeline(folder: string) {
-  const flags = ["--cluster", "default", "--datacenter", "dc1", "--folder", folder];
+async function openPipeline(folder: string, ...moreFolders: string[]) {
+  const folderFlags = [folder, ...moreFolders].flatMap((name) => ["--folder", name]);
+  const flags = ["--cluster", "default", "--datacenter", "dc1", ...folderFlags];
   const token = await createTokenInProcess(server.dataFolder, "folder", flags);
   const env = { SNAPKEEP_ADDR: server.origin, SNAPKEEP_TOKEN: token };
   const run = (...args: string[]) => fixture.runHere(args, { env });
@@ -126,6 +127,30 @@ it.each([1, 1_000])(
     expect(Object.fromEntries(contents)).toMatchObject(others);
   },
 );
+
+it("a token with two folders rolls both back to one snapshot without approval, also a first deploy, and no other folder", async () => {
+  await write({ "config/cart/url": "good", "flags/cart-admin/beta": "theirs" });
+  const { run } = await openPipeline("config/cart/", "flags/cart/");
+  const id = (await run("take", "--note", "cart 7")).out.trim();
+  await write({ "config/cart/url": "bad", "flags/cart/beta": "on", "flags/cart-admin/beta": "new" });
+  const revert = (folder: string) => run("revert", folder, "--to", id, "--yes");
+
+  for (const folder of ["config/cart/", "flags/cart/"]) {
+    expect((await run("log", folder)).out).toContain("cart 7");
+    expect(await revert(folder)).toMatchObject({ code: 0 });
+  }
+  for (const folder of ["flags/cart-admin/", "flags/"]) {
+    const refusal = { code: 2, errors: expect.stringContaining("config/cart/ or flags/cart/ in dc1") };
+    expect(await run("log", folder)).toMatchObject(refusal);
+    expect(await revert(folder)).toMatchObject(refusal);
+  }
+  expect(await readContents("config/cart/")).toEqual([["config/cart/url", "good", expect.anything()]]);
+  expect(await readContents("flags/cart")).toEqual([["flags/cart-admin/beta", "new", expect.anything()]]);
+  expect(await run("take", "--folder", "config/cart/", "--folder", "flags/cart/")).toMatchObject({
+    code: 2,
+    errors: expect.stringContaining("--folder takes one value"),
+  });
+});
 
 describe("snapkeep log and revert", () => {
   it("print the steps with their values, and the plan, which needs --yes", async () => {

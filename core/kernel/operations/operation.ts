@@ -74,15 +74,16 @@ export function findCallerUserId(caller: Caller): string | null {
   }
 }
 
-/** An API token with the role `folder`, which is its only role. */
-export type FolderToken = Datacenter & { tokenId: string; folder: string };
+/** An API token with the role `folder` for one or more folders of a datacenter. It has no other role. */
+export type FolderToken = Datacenter & { tokenId: string; folders: string[] };
 
 /** @returns null for all other callers. */
 export function findFolderToken(caller: Caller): FolderToken | null {
   if (caller.kind !== "token") return null;
-  const { clusterId, datacenter, folder } = caller.grants[0] ?? {};
-  if (folder === undefined) return null;
-  return { tokenId: caller.tokenId, clusterId: clusterId ?? "", datacenter: datacenter ?? "", folder };
+  const folders = [...new Set(caller.grants.flatMap(({ folder }) => folder ?? []))];
+  if (folders.length === 0) return null;
+  const { clusterId, datacenter } = caller.grants[0] ?? {};
+  return { tokenId: caller.tokenId, clusterId: clusterId ?? "", datacenter: datacenter ?? "", folders };
 }
 
 /**

@@ -62,14 +62,14 @@ const hasPermission = (grant: Grant, permission: Permission): boolean => {
 };
 
 /** A folder's token doesn't even get the operations that need no permission. */
-const isCoveredByFolderGrant = (
-  grant: Grant,
+const isCoveredByFolderGrants = (
+  grants: readonly Grant[],
   permission: Permission | null,
   scopes: readonly Scope[] | null,
 ): boolean =>
   permission !== null &&
-  hasPermission(grant, permission) &&
-  (scopes ?? []).every((scope) => isRoleValidInScope(grant, scope));
+  grants.every((grant) => hasPermission(grant, permission)) &&
+  (scopes ?? []).every((scope) => grants.some((grant) => isRoleValidInScope(grant, scope)));
 
 /** "restorer or administrator". */
 export const formatNeededRoles = (permission: Permission): string =>
@@ -84,11 +84,11 @@ export function evaluateAccess(
   permission: Permission | null,
   scopes: readonly Scope[] | null = null,
 ): AccessDecision {
-  const folderGrant = rights.grants.find(({ folder }) => folder !== undefined);
-  if (folderGrant !== undefined && !isCoveredByFolderGrant(folderGrant, permission, scopes))
+  const folderGrants = rights.grants.filter(({ folder }) => folder !== undefined);
+  if (folderGrants.length > 0 && !isCoveredByFolderGrants(folderGrants, permission, scopes))
     return {
       allowed: false,
-      reason: `This token can only take snapshots, and read the log of ${folderGrant.folder} in ${folderGrant.datacenter} or revert it`,
+      reason: `This token can only take snapshots, and read the log of ${formatOrList(folderGrants.map(({ folder }) => folder ?? ""))} in ${folderGrants[0]?.datacenter} or revert it`,
     };
   if (permission === null) return { allowed: true };
   const lists = rights.within === undefined ? [rights.grants] : [rights.grants, rights.within];

@@ -42,19 +42,18 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
   const stopping = new AbortController();
 
   /** Without those that failed. */
-  async function listOwnRequests(caller: Caller, withinMs: number) {
+  async function listOwnSnapshotIds(caller: Caller, withinMs: number): Promise<string[]> {
     if (caller.kind !== "token") return [];
     const requests = await store.listSnapshotRequests(caller.tokenId, new Date(clock.nowMs() - withinMs));
-    const failedIds = await store.listFailedSnapshotIds([
-      ...new Set(requests.map(({ snapshotId }) => snapshotId)),
-    ]);
-    return requests.filter(({ snapshotId }) => !failedIds.includes(snapshotId));
+    const ids = [...new Set(requests.map(({ snapshotId }) => snapshotId))];
+    const failedIds = await store.listFailedSnapshotIds(ids);
+    return ids.filter((id) => !failedIds.includes(id));
   }
 
   const hasReachedLimit = async (caller: Caller, dc: Datacenter): Promise<boolean> =>
     (await store.countTokenSnapshots(dc, new Date(clock.nowMs() - hourMs))) >= unsharedSnapshotsPerHour ||
     (await store.countRunningTokenSnapshots(dc)) >= unsharedSnapshotsAtOnce ||
-    (await listOwnRequests(caller, hourMs)).length >= snapshotsPerTokenHour;
+    (await listOwnSnapshotIds(caller, hourMs)).length >= snapshotsPerTokenHour;
 
   /** @returns whether it is verified. The audit log has the outcome for `subject` then. */
   async function waitAndTake(shared: SharedSnapshot, by: StartedBy, subject: AuditSubject): Promise<boolean> {
@@ -121,26 +120,28 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
   }
 
   return {
-    /** Call `start` after the commit. */
+    /** Without a folder, a token asks for all of its own. Call `start` after the commit. */
     async prepareTake(
       dc: Datacenter,
       input: { note: string; folder?: string | undefined },
       context: OperationRunContext,
     ): Promise<PreparedJob> {
       const token = findFolderToken(context.caller);
-      const { note, folder = token?.folder } = input;
+      const { note } = input;
+      const folders = input.folder === undefined ? (token?.folders ?? []) : [input.folder];
       const job = await prepareOrShare(dc, note, context);
-      if (folder === undefined) return job;
-      const request = {
-        id: context.correlationId,
-        snapshotId: job.id,
-        folder,
-        note,
-        callerId: token?.tokenId ?? "",
-        byName: context.caller.name,
-        at: new Date(clock.nowMs()),
-      };
-      await store.addSnapshotRequest(request, new Date(clock.nowMs() - dayMs), context.tx);
+      for (const [position, folder] of folders.entries()) {
+        const request = {
+          id: position === 0 ? context.correlationId : `${context.correlationId}-${position}`,
+          snapshotId: job.id,
+          folder,
+          note,
+          callerId: token?.tokenId ?? "",
+          byName: context.caller.name,
+          at: new Date(clock.nowMs()),
+        };
+        await store.addSnapshotRequest(request, new Date(clock.nowMs() - dayMs), context.tx);
+      }
       return job;
     },
 
@@ -150,7 +151,7 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
 
     /** Whether this token has asked for the snapshot within the last day. */
     isOwnRecentSnapshot: async (caller: Caller, id: string): Promise<boolean> =>
-      (await listOwnRequests(caller, dayMs)).some(({ snapshotId }) => snapshotId === id),
+      (await listOwnSnapshotIds(caller, dayMs)).includes(id),
 
     isTakenForFolder: store.isTakenForFolder,
 

@@ -45,14 +45,14 @@ export function createFolderTargetLoaders({
   return {
     resolveDatacenter,
 
-    /** Without a folder in the input, as for a snapshot, a folder's token needs access to its own. */
+    /** Without a folder in the input, as for a snapshot, a folder's token needs access to one of its own. */
     async loadDatacenterTarget(
       caller: Caller,
       input: DatacenterInput & { folder?: string },
       formatLabel: (dc: NamedDatacenter) => string,
     ): Promise<OperationTarget> {
       const dc = await resolveDatacenter(caller, input);
-      const folder = input.folder ?? findFolderToken(caller)?.folder;
+      const folder = input.folder ?? findFolderToken(caller)?.folders[0];
       return { kind: "cluster", id: null, label: formatLabel(dc), scopes: [{ ...pickScope(dc), folder }] };
     },
 
@@ -75,7 +75,8 @@ export function createFolderTargetLoaders({
     async loadSnapshotTarget(caller: Caller, id: string): Promise<OperationTarget> {
       const scope = folders.findWaitingSnapshot(id) ?? (await snapshots.readScope(id));
       const label = formatSnapshotAuditLabel(scope.datacenter, id);
-      return { kind: "snapshot", id, label, scopes: [{ ...scope, folder: findFolderToken(caller)?.folder }] };
+      const folder = findFolderToken(caller)?.folders[0];
+      return { kind: "snapshot", id, label, scopes: [{ ...scope, folder }] };
     },
   };
 }

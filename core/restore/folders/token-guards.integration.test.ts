@@ -204,6 +204,8 @@ describe("the folder role", () => {
       "restorer",
       /can't have other roles/,
     ],
+    ["can have two folders", [{}, { folder: "flags/" }], "restorer", /^ok$/],
+    ["has its folders in one datacenter", [{}, { datacenter: "dc2" }], "restorer", /in one datacenter/],
     ["is the only one with a folder", [{ role: "restorer" }], "restorer", /Only the folder role/],
     ["needs a creator who can revert", [{}], "operator", /more permissions than its creator/],
   ])("%s", async (_, grants, role, answer) => {

@@ -58,6 +58,11 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
     onChange(value.filter((draft) => draft.key !== key));
     add.current?.focus();
   };
+  const folderDraft = value.find(({ role }) => role === "folder");
+  const createNextDraft = (): GrantDraft =>
+    folderDraft === undefined
+      ? createDefaultGrantDraft(grantable)
+      : createGrantDraftRow("folder", folderDraft.scope);
   return (
     <fieldset className={css.editor} aria-labelledby={id}>
       <div id={id} className={css.label} style={{ marginBottom: 0 }}>
@@ -95,7 +100,7 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
           </div>
           {draft.role === "folder" && (
             <TextInput
-              label="Folder"
+              label={value.length === 1 ? "Folder" : `Folder ${index + 1}`}
               description="With its final slash. The token can read the values in this folder, and revert it."
               placeholder="config/orders/"
               value={draft.folder}
@@ -112,11 +117,10 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
           ref={add}
           size="xs"
           variant="ghost"
-          disabled={value.some(({ role }) => role === "folder")}
           leftSection={<IconPlus size={14} aria-hidden />}
-          onClick={() => onChange([...value, createDefaultGrantDraft(grantable)])}
+          onClick={() => onChange([...value, createNextDraft()])}
         >
-          Add role
+          {folderDraft === undefined ? "Add role" : "Add folder"}
         </Button>
         {error !== undefined && <span className="fs12 c-bad med">{error}</span>}
       </div>

@@ -32,9 +32,17 @@ export const grantsSchema = z
       ),
     { message: "The folder role needs a cluster, a datacenter and a folder" },
   )
-  .refine((grants) => grants.length === 1 || grants.every(({ role }) => role !== "folder"), {
+  .refine((grants) => new Set(grants.map(({ role }) => role === "folder")).size <= 1, {
     message: "A token with the folder role can't have other roles",
-  });
+  })
+  .refine(
+    (grants) =>
+      grants.every(
+        ({ role, clusterId, datacenter }) =>
+          role !== "folder" || (clusterId === grants[0]?.clusterId && datacenter === grants[0].datacenter),
+      ),
+    { message: "A token's folders must be in one datacenter. Create a token for each datacenter" },
+  );
 
 /** The roles that an API token can be given. */
 export const newGrantsSchema = grantsSchema.refine(

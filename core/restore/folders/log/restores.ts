@@ -37,8 +37,8 @@ async function readFullRestoreRows({ store }: RestoreRowDeps, { dc, caller }: Lo
 /** What the rows of a partial restore and of its undo have in common. */
 function toSharedFields({ caller }: LogRequest, plan: PartialRestoreRecord) {
   const token = findFolderToken(caller);
-  const isVisible =
-    token === null || findRevertedFolder(parseSelections(plan))?.startsWith(token.folder) === true;
+  const revertedFolder = findRevertedFolder(parseSelections(plan));
+  const isVisible = token === null || token.folders.some((folder) => revertedFolder?.startsWith(folder));
   const { snapshotTakenAt } = parseStoredPlanFacts(plan);
   return { type: "restore" as const, id: isVisible ? plan.id : null, snapshotTakenAt };
 }
