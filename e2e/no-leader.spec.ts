@@ -50,6 +50,8 @@ test("without a leader, Consul's message and the next steps are shown, and a sta
     const known = () => fetch(`${survivor.httpAddress}/v1/status/leader`).then((answer) => answer.text());
     await expect.poll(known).toBe('""');
     const dialog = await openTake(page);
+    await dialog.getByRole("textbox", { name: /^Note/ }).fill("before peers.json");
+    await dialog.getByRole("checkbox", { name: /^Pin/ }).check();
     await dialog.getByRole("button", { name: "Take snapshot" }).click();
     await expect(page.getByRole("heading", { name: "No cluster leader in eu-west" })).toBeVisible();
     await expect(page.getByRole("dialog")).toContainText("No cluster leader");
@@ -60,6 +62,7 @@ test("without a leader, Consul's message and the next steps are shown, and a sta
       ["stale", "stale"],
       ["failed", "consistent"],
     ]);
+    expect(rows[0]).toMatchObject({ pinned: true, note: "before peers.json" });
     expect(rows[1]?.failureText).toContain("No cluster leader");
     await expectStepsForLeader(page, rows[0]?.id ?? "");
     await page.goto("/snapshots");

@@ -11,7 +11,8 @@ type Props = Omit<NumberInputProps, "value" | "onChange" | "min" | "max"> & {
 };
 
 /**
- * A field for a count or a duration. While it is empty or out of range, it shows an error, and `ActionForm` isn't sent.
+ * A field for a count or a duration. While it is empty, a fraction or out of range, it shows an error, and `ActionForm`
+ * isn't sent. It accepts a decimal point, because dropping that would turn 0.5 into 5.
  * The form then has the value from before the edit, and not the 3 that is left on the way from 30 to an empty field.
  */
 export function WholeNumberInput({ value, min, max, onChange, error, ...props }: Props) {
@@ -21,7 +22,7 @@ export function WholeNumberInput({ value, min, max, onChange, error, ...props }:
   if (invalid !== null && invalid.replaces !== value) setInvalid(null);
 
   function handleInput(typed: number | string): void {
-    const isValid = typed !== "" && Number(typed) >= min && Number(typed) <= max;
+    const isValid = /^\d+$/.test(String(typed)) && Number(typed) >= min && Number(typed) <= max;
     setInvalid(isValid ? null : { typed, replaces: valueBeforeEdit.current });
     onChange(isValid ? Number(typed) : valueBeforeEdit.current);
   }
@@ -32,10 +33,10 @@ export function WholeNumberInput({ value, min, max, onChange, error, ...props }:
       value={invalid?.typed ?? value}
       min={min}
       max={max}
-      error={invalid === null ? error : `Enter ${formatNumber(min)} to ${formatNumber(max)}`}
+      error={invalid === null ? error : `Enter a whole number from ${formatNumber(min)} to ${formatNumber(max)}`}
       data-incomplete={invalid !== null || undefined}
       clampBehavior="none"
-      allowDecimal={false}
+      trimLeadingZeroesOnBlur={false}
       allowNegative={false}
       hideControls
       onFocus={() => {

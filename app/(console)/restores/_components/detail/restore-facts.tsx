@@ -65,7 +65,8 @@ function toLinkFacts(row: RestoreDetail): LabeledValue[] {
     });
   }
   for (const id of row.returnedBy) {
-    facts.push({ label: "Rolled back by", key: id, value: <IdLink href={`/restores/${id}`} id={id} /> });
+    const label = row.isRolledBack && id === row.returnedBy.at(-1) ? "Rolled back by" : "Rollback attempt";
+    facts.push({ label, key: id, value: <IdLink href={`/restores/${id}`} id={id} /> });
   }
   return facts;
 }

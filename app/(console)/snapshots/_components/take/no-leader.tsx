@@ -17,7 +17,7 @@ import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
 import type { ServerAnswer, ServerAnswers } from "#core/platform/clusters/contract.ts";
-import { closeTakeDialog, showTakeProgress } from "../../_lib/take-store.ts";
+import { closeTakeDialog, getTakeRequest, showTakeProgress } from "../../_lib/take-store.ts";
 import { takeSnapshot } from "../../actions.ts";
 import { FailureLines } from "../failure-lines.tsx";
 import { ServersTable } from "./servers-table.tsx";
@@ -152,19 +152,19 @@ function Footer({ row, server, pending, onTake }: FooterProps) {
   );
 }
 
-/** Takes the snapshot again with the same note and pin; a stale one from the selected server. */
+/** Takes the snapshot again with the same request; a stale one from the selected server. */
 function useRetakeSnapshot(row: SnapshotDetail, address: string | null) {
+  const request = getTakeRequest(row);
   return useActionAndRefresh(
     (mode: Mode) =>
       takeSnapshot({
+        ...request,
         clusterId: row.clusterId ?? "",
         datacenter: row.datacenter ?? "",
         mode,
-        note: row.note,
-        pin: row.pinned,
         ...(mode === "stale" && address !== null ? { address } : {}),
       }),
-    ({ id }) => showTakeProgress(id),
+    ({ id }) => showTakeProgress(id, request),
   );
 }
 

@@ -27,7 +27,6 @@ import { useLatestGoodSnapshot } from "./use-last-good.ts";
 type Mode = "consistent" | "stale";
 
 type Options = { mode: Mode; maxStaleMs: number; note: string; pin: boolean };
-const usual: Options = { mode: "consistent", maxStaleMs: maxStaleMsDefault, note: "", pin: false };
 
 const staleOptions = [
   { value: "200", label: "200 ms" },
@@ -41,17 +40,19 @@ const staleOptions = [
 /** The options of a snapshot. The rare ones are collapsed, so that the form fits a laptop's screen. */
 export function TakeForm({ seed }: { seed: TakeDialogDefaults }) {
   const [target, setTarget] = useTargetDatacenter(seed);
-  const [options, setOptions] = useState<Options>({ ...usual, mode: seed.mode ?? "consistent" });
-  const [token, setToken] = useState("");
+  const { mode = "consistent", maxStaleMs = maxStaleMsDefault, note = "", pin = false } = seed;
+  const [options, setOptions] = useState<Options>({ mode, maxStaleMs, note, pin });
+  const [token, setToken] = useState(seed.token ?? "");
   const can = useCan("snapshot.take", target ?? undefined);
-  const take = useActionAndRefresh(takeSnapshot, ({ id }) => showTakeProgress(id));
+  const enteredToken = token.trim();
+  const request = { ...options, ...(enteredToken === "" ? {} : { token: enteredToken }) };
+  const take = useActionAndRefresh(takeSnapshot, ({ id }) => showTakeProgress(id, { ...target, ...request }));
   const updateOptions = (next: Partial<Options>) => setOptions({ ...options, ...next });
 
   function submit(event: FormEvent) {
     event.preventDefault();
     if (target === null || !can.allowed || take.isPending) return;
-    const enteredToken = token.trim();
-    take.mutate({ ...target, ...options, ...(enteredToken === "" ? {} : { token: enteredToken }) });
+    take.mutate({ ...target, ...request });
   }
 
   return (
@@ -60,7 +61,7 @@ export function TakeForm({ seed }: { seed: TakeDialogDefaults }) {
         <DatacenterSelect label="Datacenter" value={target} onChange={setTarget} />
         <ModeCards mode={options.mode} onMode={(mode) => updateOptions({ mode })} />
         <NoteFields options={options} onChange={updateOptions} />
-        <Fold look="section" title="Advanced" sub="maximum staleness, ACL token, command line">
+        <Fold look="section" title="Advanced" sub="maximum staleness, ACL token, command line" mustOpen={token !== ""}>
           <StalenessField options={options} onChange={updateOptions} />
           <OneOffTokenField value={token} onChange={setToken} purpose="this snapshot" />
           {target !== null && <TakeCommands target={target} stale={options.mode === "stale"} />}
