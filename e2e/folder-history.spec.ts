@@ -111,7 +111,7 @@ test("a folder that no snapshot has yet shows its own keys, and not those of its
   await page.goto("/?key=config/prod/order");
   await findStep(/^Now/).getByRole("button", { name: "1 key added" }).click();
   await expect(findStep(/^Now/)).toContainText("brand new");
-  await expect(findHistory().locator("ol > li").last()).toContainText("The folder had no keys");
+  await expect(findHistory().locator("ol > li").last()).toContainText(/deployed 43.*No keys/);
 });
 
 test("the folder goes back to a step, its neighbour stays, and the restore stands between the steps", async () => {

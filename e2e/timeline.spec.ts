@@ -240,7 +240,7 @@ test("a deploy of three keys is undone with six clicks and a reason, and its hot
 
 test("the snapshot after that undo warns of reverting it", async () => {
   await page.goto("/");
-  await selectRow(/2 keys changed.*after a restore/);
+  await selectRow(/changed in shop\/.*after a restore/);
   await expect(parts.picked).toContainText("A restore ran between these snapshots.");
   const undo = parts.picked.getByRole("link", { name: "Review and undo…" });
   await expectGoodLooks(page, "the change of a restore", [laptop]);
