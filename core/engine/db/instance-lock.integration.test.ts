@@ -32,9 +32,9 @@ const refused = () =>
 async function startHolder(): Promise<ChildProcess> {
   const lock = fileURLToPath(new URL("./instance-lock.ts", import.meta.url));
   const script = `import { lockInstance } from ${JSON.stringify(lock)};
-    lockInstance(${JSON.stringify(file)});
+    const unlock = lockInstance(${JSON.stringify(file)});
     process.stdout.write("held");
-    process.stdin.resume();`;
+    process.stdin.resume().on("end", unlock);`;
   const child = spawn(process.execPath, ["--import", "tsx", "--input-type=module", "--eval", script], {
     stdio: ["pipe", "pipe", "inherit"],
     env: { NODE_ENV: "test" },

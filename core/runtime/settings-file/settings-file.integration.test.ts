@@ -272,7 +272,10 @@ it("the agent's configuration reduces the backups of a cluster only with a flag,
       ...args,
     ]);
   const rules = async () => (await running.execute("retention.list", {})).retentions;
-  const entries = (await running.auditRows()).length;
+  // The schedule can become due meanwhile.
+  const readChanges = async () =>
+    (await running.auditRows()).filter(({ action }) => action !== "snapshot.take");
+  const entries = (await readChanges()).length;
   for (const more of [[], ["--dry-run"]]) {
     const { code, out, errors } = await command({ http_addr: "127.0.0.1:2" }, "--cluster", "prod", ...more);
     expect(out).toContain('schedule.cron: "*/10 * * * *" → "0 * * * *"\n');
@@ -287,7 +290,7 @@ it("the agent's configuration reduces the backups of a cluster only with a flag,
     await command({ datacenter: "dc1" }, "--cluster", "prod", "--reduce-backups", "--dry-run"),
   ).toMatchObject({ code: 0, out: expect.stringMatching(/^backups: reduced\..+monthly 0 instead of 12/m) });
   expect(await rules()).toMatchObject([{ last: 0, monthly: 12 }]);
-  expect(await running.auditRows()).toHaveLength(entries);
+  expect(await readChanges()).toHaveLength(entries);
 
   expect((await command({}, "--cluster", "prod", "--reduce-backups")).code).toBe(0);
   expect(await rules()).toMatchObject([{ last: 30, monthly: 0 }]);
