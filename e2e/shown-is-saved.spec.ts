@@ -86,7 +86,7 @@ test("an emptied number isn't saved with its last digit, even from another tab",
   await daily.fill("30");
   await daily.blur();
   for (const key of ["End", "Backspace", "Backspace"]) await daily.press(key);
-  await expect(daily).toHaveAccessibleDescription(/^Enter a whole number from 0 to/);
+  await expect(daily).toHaveAccessibleDescription(/^Enter 0 to/);
   for (const typed of ["0.5", "1,000"]) {
     await daily.pressSequentially(typed);
     await daily.blur();

@@ -27,14 +27,19 @@ export function WholeNumberInput({ value, min, max, onChange, error, ...props }:
     onChange(isValid ? Number(typed) : valueBeforeEdit.current);
   }
 
+  const isFraction = String(invalid?.typed).includes(".");
+  const invalidText = isFraction
+    ? "Enter a whole number"
+    : `Enter ${formatNumber(min)} to ${formatNumber(max)}`;
   return (
     <NumberInput
       {...props}
       value={invalid?.typed ?? value}
       min={min}
       max={max}
-      error={invalid === null ? error : `Enter a whole number from ${formatNumber(min)} to ${formatNumber(max)}`}
+      error={invalid === null ? error : invalidText}
       data-incomplete={invalid !== null || undefined}
+      inputMode="numeric"
       clampBehavior="none"
       trimLeadingZeroesOnBlur={false}
       allowNegative={false}
