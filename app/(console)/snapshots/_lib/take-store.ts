@@ -13,7 +13,9 @@ export type TakeDialogDefaults = {
 };
 
 export type TakeDialogState =
-  { kind: "closed" } | { kind: "form"; seed: TakeDialogDefaults } | { kind: "progress"; id: string; request: TakeDialogDefaults | null };
+  | { kind: "closed" }
+  | { kind: "form"; seed: TakeDialogDefaults }
+  | { kind: "progress"; id: string; request: TakeDialogDefaults | null };
 
 /** The state of the dialog is outside React, so that it stays open when the page changes. */
 const dialog = createStore<TakeDialogState>({ kind: "closed" });

@@ -61,7 +61,12 @@ export function TakeForm({ seed }: { seed: TakeDialogDefaults }) {
         <DatacenterSelect label="Datacenter" value={target} onChange={setTarget} />
         <ModeCards mode={options.mode} onMode={(mode) => updateOptions({ mode })} />
         <NoteFields options={options} onChange={updateOptions} />
-        <Fold look="section" title="Advanced" sub="maximum staleness, ACL token, command line" mustOpen={token !== ""}>
+        <Fold
+          look="section"
+          title="Advanced"
+          sub="maximum staleness, ACL token, command line"
+          mustOpen={token !== ""}
+        >
           <StalenessField options={options} onChange={updateOptions} />
           <OneOffTokenField value={token} onChange={setToken} purpose="this snapshot" />
           {target !== null && <TakeCommands target={target} stale={options.mode === "stale"} />}
