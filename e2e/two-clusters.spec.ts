@@ -231,7 +231,7 @@ test("a preflight that hangs doesn't block a rollback, and reversing a rollback 
   const rollBack = dialog.getByRole("button", { name: /^Roll back staging/ });
   await dialog.getByLabel("Reason").fill("one more test");
   // The dialog demands it once the check of the token has ended, which doesn't wait for the live data.
-  await dialog.getByLabel("Token after the restore", { exact: true }).fill(production.managementToken);
+  await dialog.getByLabel("Token after the restore", { exact: true }).fill(production.managementToken ?? "");
   await dialog.getByLabel("Type staging/dc1 to confirm").fill("staging/dc1");
   await held.reached;
   await expect(rollBack).toBeDisabled();

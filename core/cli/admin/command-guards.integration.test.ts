@@ -191,6 +191,6 @@ it.each([
   const env = { SNAPKEEP_HOST: "127.0.0.1", SNAPKEEP_PORT: String((server.address() as AddressInfo).port) };
   expect(await runInProcess(folderWith({}), ["doctor"], env)).toMatchObject({
     code,
-    out: expect.stringContaining("! records"),
+    out: expect.stringContaining("! database"),
   });
 });

@@ -149,7 +149,8 @@ export const loadedFields: readonly LoadedField[] = [
     of: /^feature-gates-state$/,
     path: "Value",
     act: "migrated",
-    when: ({ before, after }) => haveSameGateSettings(before, after),
+    when: ({ before, after }) =>
+      extractGateSettings(before) !== null && extractGateSettings(before) === extractGateSettings(after),
     why: "the leader calculates the status of the feature gates from their settings and the servers' versions",
   },
   {
@@ -175,13 +176,17 @@ function parseCaProvider(name: DecodedFieldValue | undefined): string | null {
   return typeof name === "string" ? (caName.exec(name)?.[1]?.toLowerCase() ?? null) : null;
 }
 
-/** Consul 2.1 saves its feature gates as JSON. Only `Policy.Settings` comes from an operator. */
-function haveSameGateSettings(...values: readonly (DecodedFieldValue | undefined)[]): boolean {
+/**
+ * Consul 2.1 saves its feature gates as JSON. Only `Policy.Settings` comes from an operator.
+ * @returns null if they can't be read.
+ */
+function extractGateSettings(value: DecodedFieldValue | undefined): string | null {
   try {
-    const [before, after] = values.map((value) => JSON.stringify(JSON.parse(String(value)).Policy.Settings));
-    return before !== undefined && before === after;
+    const gates: unknown = JSON.parse(String(value));
+    const policy = gates instanceof Object && "Policy" in gates ? gates.Policy : null;
+    return policy instanceof Object && "Settings" in policy ? JSON.stringify(policy.Settings) : null;
   } catch {
-    return false;
+    return null;
   }
 }
 
