@@ -130,18 +130,19 @@ export function createFolderSnapshots({ store, snapshots, audit, db, clock, log 
       const { note } = input;
       const folders = input.folder === undefined ? (token?.folders ?? []) : [input.folder];
       const job = await prepareOrShare(dc, note, context);
-      for (const [position, folder] of folders.entries()) {
-        const request = {
-          id: position === 0 ? context.correlationId : `${context.correlationId}-${position}`,
-          snapshotId: job.id,
-          folder,
-          note,
-          callerId: token?.tokenId ?? "",
-          byName: context.caller.name,
-          at: new Date(clock.nowMs()),
-        };
-        await store.addSnapshotRequest(request, new Date(clock.nowMs() - dayMs), context.tx);
-      }
+      if (folders.length === 0) return job;
+      const callerId = token?.tokenId ?? "";
+      const requests = folders.map((folder, position) => ({
+        id: position === 0 ? context.correlationId : `${context.correlationId}-${position}`,
+        snapshotId: job.id,
+        folder,
+        note,
+        callerId,
+        byName: context.caller.name,
+        at: new Date(clock.nowMs()),
+      }));
+      await store.removeObsoleteRequests(callerId, new Date(clock.nowMs() - dayMs), context.tx);
+      await store.addSnapshotRequests(requests, context.tx);
       return job;
     },
 

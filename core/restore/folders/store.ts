@@ -108,12 +108,14 @@ export function createFolderStore({ prisma }: Database) {
       }),
     countRunningTokenSnapshots: (dc: Datacenter) =>
       prisma.snapshot.count({ where: { ...pickScope(dc), source: "api", state: "taking" } }),
-    /** Also forgets the caller's requests from before `keepSince` whose snapshots and copies no longer exist. */
-    async addSnapshotRequest(request: SnapshotRequest, keepSince: Date, tx: Tx): Promise<void> {
-      await tx.$executeRaw`DELETE FROM "SnapshotRequest" WHERE "callerId" = ${request.callerId} AND "at" < ${keepSince}
+    /** Forgets the caller's requests from before `keepSince` whose snapshots and copies no longer exist. */
+    async removeObsoleteRequests(callerId: string, keepSince: Date, tx: Tx): Promise<void> {
+      await tx.$executeRaw`DELETE FROM "SnapshotRequest" WHERE "callerId" = ${callerId} AND "at" < ${keepSince}
         AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "SnapshotRequest"."snapshotId")
         AND NOT EXISTS (SELECT 1 FROM "Copy" WHERE "Copy"."snapshotId" = "SnapshotRequest"."snapshotId")`;
-      await tx.snapshotRequest.create({ data: request });
+    },
+    async addSnapshotRequests(requests: SnapshotRequest[], tx: Tx): Promise<void> {
+      for (const data of requests) await tx.snapshotRequest.create({ data });
     },
     isTakenForFolder: async (snapshotId: string, folder: string): Promise<boolean> =>
       (await prisma.snapshotRequest.count({ where: { snapshotId, folder } })) > 0,

@@ -37,7 +37,7 @@ async function readFullRestoreRows({ store }: RestoreRowDeps, { dc, caller }: Lo
 /** What the rows of a partial restore and of its undo have in common. */
 function toSharedFields({ caller }: LogRequest, plan: PartialRestoreRecord) {
   const token = findFolderToken(caller);
-  const revertedFolder = findRevertedFolder(parseSelections(plan));
+  const revertedFolder = token && findRevertedFolder(parseSelections(plan));
   const isVisible = token === null || token.folders.some((folder) => revertedFolder?.startsWith(folder));
   const { snapshotTakenAt } = parseStoredPlanFacts(plan);
   return { type: "restore" as const, id: isVisible ? plan.id : null, snapshotTakenAt };
