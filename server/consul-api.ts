@@ -122,12 +122,8 @@ async function authenticateCaller(
 
 /** If a client gets a response before it has sent its whole body, it reports a broken connection instead. */
 async function discardBody(req: IncomingMessage): Promise<void> {
-  const timer = setTimeout(() => req.destroy(), discardMsMax);
-  try {
-    for await (const _ of req);
-  } finally {
-    clearTimeout(timer);
-  }
+  using _timer = setTimeout(() => req.destroy(), discardMsMax);
+  for await (const _ of req);
 }
 
 /** An optional cluster in the path, followed by the path of Consul's own API. */

@@ -1,3 +1,4 @@
+import { findWorkError } from "#core/kernel/disposal.ts";
 import { formatFullMessage, isAppError } from "#core/kernel/errors.ts";
 import { fullVersion } from "#core/kernel/release.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
@@ -83,7 +84,8 @@ async function printHelp(name: string | undefined, io: CommandIo): Promise<ExitC
   return name === undefined ? exitCodes.wrongUse : exitCodes.fine;
 }
 
-async function reportError(error: unknown, command: string, io: CommandIo): Promise<ExitCode> {
+async function reportError(thrown: unknown, command: string, io: CommandIo): Promise<ExitCode> {
+  const error = findWorkError(thrown);
   io.progress.hide();
   if (error instanceof PipeClosed) return exitCodes.pipeClosed;
   if (error instanceof UsageError) {

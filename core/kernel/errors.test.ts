@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { defer, deferAsync } from "./disposal.ts";
 import { AppError, type ErrorCode, errorTable, isAppError, toAppError, toPublicError } from "./errors.ts";
 
 /** The status of every error code. A new code or a changed status must be entered here. */
@@ -86,4 +87,16 @@ describe("an AppError", () => {
       expect(toPublicError(error, "req-1").message).toMatch(/^Internal error\. Search Snapkeep's log/);
     },
   );
+});
+
+it("users see the error of the work, also if two releases then fail", async () => {
+  const workError = new AppError({ code: "storage_full", userMessage: "The disk is full." });
+  async function work(): Promise<void> {
+    await using _file = deferAsync(() => Promise.reject(new Error("can't close")));
+    using _lock = defer(() => {
+      throw new Error("can't unlock");
+    });
+    throw workError;
+  }
+  expect(await work().catch(toAppError)).toBe(workError);
 });

@@ -1,3 +1,4 @@
+import { findWorkError } from "./disposal.ts";
 import { ensureFullStop } from "./text/sentence.ts";
 
 /**
@@ -208,7 +209,8 @@ export function nullIfExpected(error: unknown): null {
 }
 
 /** Turns any thrown value into an AppError. Unknown errors become `internal`. */
-export function toAppError(error: unknown): AppError {
+export function toAppError(thrown: unknown): AppError {
+  const error = findWorkError(thrown);
   if (isAppError(error)) return error;
   return new AppError({
     code: "internal",

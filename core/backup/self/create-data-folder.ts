@@ -3,6 +3,7 @@ import { createReadStream, type Dirent } from "node:fs";
 import { appendFile, open, readdir, readFile, rename, rm } from "node:fs/promises";
 import path from "node:path";
 import { lockInstance, postgresqlMarkName, readDatabaseUrl, toFileOpenError } from "#core/engine/db/index.ts";
+import { defer } from "#core/kernel/disposal.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { createConflictError, isAppError } from "#core/kernel/errors.ts";
 import { inheritFolderOwner, makePrivateFolder } from "#core/kernel/files/owner.ts";
@@ -52,7 +53,7 @@ export async function restoreIntoDataFolder<Report extends { names: readonly str
   const archives = withArchives ? resolveArchivesFolder(env) : null;
   await assertRestorable(env, archives);
   await makePrivateFolder(dataFolder);
-  const unlock = lockInstance(path.join(dataFolder, lockName));
+  using _lock = defer(lockInstance(path.join(dataFolder, lockName)));
   try {
     // Another restore may have finished before this one got the lock.
     await assertRestorable(env, archives);
@@ -68,8 +69,6 @@ export async function restoreIntoDataFolder<Report extends { names: readonly str
     if (!isAppError(error) && error instanceof Error && "syscall" in error)
       throw toFileOpenError(path.join(dataFolder, databaseName), error);
     throw error;
-  } finally {
-    unlock();
   }
 }
 
@@ -135,17 +134,13 @@ async function readFileChecksum(file: string): Promise<string | null> {
 async function writeNewFileAndHash(file: string, content: Content): Promise<string> {
   await makePrivateFolder(path.dirname(file));
   const hash = createHash("sha256");
-  const handle = await open(file, "wx", 0o600);
-  try {
-    inheritFolderOwner(file);
-    for await (const chunk of content) {
-      hash.update(chunk);
-      for (let done = 0; done < chunk.length;) done += (await handle.write(chunk, done)).bytesWritten;
-    }
-    await handle.sync();
-  } finally {
-    await handle.close();
+  await using handle = await open(file, "wx", 0o600);
+  inheritFolderOwner(file);
+  for await (const chunk of content) {
+    hash.update(chunk);
+    for (let done = 0; done < chunk.length;) done += (await handle.write(chunk, done)).bytesWritten;
   }
+  await handle.sync();
   return hash.digest("hex");
 }
 

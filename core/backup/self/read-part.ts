@@ -93,7 +93,10 @@ export async function applyPart(
     throw new BadSignatureError();
   if (!sums.has(part === 0 ? databaseName : changesName) || (part === 0) !== (about.blocks === null))
     throw new Error(`${objectName} isn't part ${part} of a backup`);
-  if (about.blocks !== null) await applyChanges(newFiles, about, about.blocks);
+  if (about.blocks !== null) {
+    await applyChanges(newFiles, about, about.blocks);
+    await newFiles.drop(changesName);
+  }
   return { about, beside };
 }
 
@@ -105,21 +108,15 @@ async function applyChanges(
   about: PartDescription,
   blocks: readonly number[],
 ): Promise<void> {
-  const database = await open(newFiles.temporaryPath(databaseName), "r+");
-  const changes = await open(newFiles.temporaryPath(changesName), "r");
-  try {
-    let from = 0;
-    for (const block of blocks) {
-      const start = block * blockBytes;
-      const piece = Buffer.alloc(Math.min(blockBytes, about.bytes - start));
-      await changes.read(piece, 0, piece.length, from);
-      await database.write(piece, 0, piece.length, start);
-      from += piece.length;
-    }
-    await database.truncate(about.bytes);
-  } finally {
-    await changes.close();
-    await database.close();
+  await using database = await open(newFiles.temporaryPath(databaseName), "r+");
+  await using changes = await open(newFiles.temporaryPath(changesName), "r");
+  let from = 0;
+  for (const block of blocks) {
+    const start = block * blockBytes;
+    const piece = Buffer.alloc(Math.min(blockBytes, about.bytes - start));
+    await changes.read(piece, 0, piece.length, from);
+    await database.write(piece, 0, piece.length, start);
+    from += piece.length;
   }
-  await newFiles.drop(changesName);
+  await database.truncate(about.bytes);
 }

@@ -1,5 +1,6 @@
 import type { Readable } from "node:stream";
 import { extract, type Header } from "tar-stream";
+import { defer } from "#core/kernel/disposal.ts";
 
 /** The types of tar-stream don't say that its chunks are buffers. */
 type TarEntry = AsyncIterable<Buffer> & { header: Header; resume(): void };
@@ -9,9 +10,6 @@ export async function* readTarEntries(source: Readable): AsyncGenerator<TarEntry
   const tar = extract();
   source.on("error", (error) => tar.destroy(error));
   source.pipe(tar);
-  try {
-    yield* tar as AsyncIterable<TarEntry>;
-  } finally {
-    source.destroy();
-  }
+  using _source = defer(() => source.destroy());
+  yield* tar as AsyncIterable<TarEntry>;
 }

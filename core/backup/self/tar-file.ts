@@ -76,19 +76,15 @@ export async function createTarFile(
      * whether it existed
      */
     async addFile(name: string, from: string): Promise<boolean> {
-      const source = await open(from, "r").catch((error: NodeJS.ErrnoException) => {
+      await using source = await open(from, "r").catch((error: NodeJS.ErrnoException) => {
         if (error.code === "ENOENT") return null;
         throw error;
       });
       if (source === null) return false;
-      try {
-        const { size } = await source.stat();
-        const bytes = { fd: source.fd, autoClose: false, highWaterMark: readBytes, start: 0, end: size - 1 };
-        await add(name, size, size === 0 ? [] : createReadStream("", bytes));
-        return true;
-      } finally {
-        await source.close();
-      }
+      const { size } = await source.stat();
+      const bytes = { fd: source.fd, autoClose: false, highWaterMark: readBytes, start: 0, end: size - 1 };
+      await add(name, size, size === 0 ? [] : createReadStream("", bytes));
+      return true;
     },
 
     /** Resolves when every byte is on the disk. */

@@ -7,6 +7,7 @@ import {
   mayContainArchive,
   unwrapArchives,
 } from "#core/engine/archive/index.ts";
+import { defer } from "#core/kernel/disposal.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { readLocalFileStart } from "../sources/archive-file.ts";
 import type { FolderFile } from "../sources/files-in-folder.ts";
@@ -60,16 +61,13 @@ async function* importNestedArchives(
 ): AsyncGenerator<FileImport> {
   const source = createReadStream(file, { highWaterMark: 1024 * 1024 });
   let isEmpty = true;
-  try {
-    for await (const { name: inner, found: fileKind, content } of unwrapArchives(source)) {
-      const name = inner === "" ? outer : `${outer}/${inner}`;
-      const result = toSkippedResult(name, fileKind) ?? toFileImport(name, await storeArchive(name, content));
-      if (result.outcome === "other") continue;
-      isEmpty = false;
-      yield result;
-    }
-  } finally {
-    source.destroy();
+  using _source = defer(() => source.destroy());
+  for await (const { name: inner, found: fileKind, content } of unwrapArchives(source)) {
+    const name = inner === "" ? outer : `${outer}/${inner}`;
+    const result = toSkippedResult(name, fileKind) ?? toFileImport(name, await storeArchive(name, content));
+    if (result.outcome === "other") continue;
+    isEmpty = false;
+    yield result;
   }
   const outcome = outer.endsWith(".snap") ? "unreadable" : "other";
   if (isEmpty) yield { file: outer, outcome, text: "This tar file contains no Consul snapshot." };

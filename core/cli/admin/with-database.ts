@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { deferAsync } from "#core/kernel/disposal.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
@@ -36,11 +37,8 @@ export async function withDatabase<T>(
       migrationsFolder: findMigrationsFolder(),
       mayMigrate,
     });
-    try {
-      return await work(local);
-    } finally {
-      await local.close();
-    }
+    await using _local = deferAsync(local.close);
+    return await work(local);
   } catch (error) {
     if (!isAppError(error)) throw error;
     const { field, userMessage } = error;

@@ -132,7 +132,7 @@ async function withIndex(
   io: CommandIo,
   work: (index: ContentsIndex) => Promise<void>,
 ): Promise<ExitCode> {
-  const contents = await openOrBuildIndex(archive);
+  await using contents = await openOrBuildIndex(archive);
   io.progress.hide();
   if (contents.index === null) {
     await printArchiveFindings(io, archive.name, contents.report);
@@ -143,8 +143,6 @@ async function withIndex(
     return exitCodes.fine;
   } catch (error) {
     throw error instanceof ContentsQueryError ? new UsageError(error.message) : error;
-  } finally {
-    await contents.close();
   }
 }
 

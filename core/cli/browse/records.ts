@@ -31,25 +31,21 @@ export async function printRecords(
   io: CommandIo,
 ): Promise<ExitCode> {
   // An index has no secrets, so revealing them needs the archive.
-  const storedContents = options.reveal ? null : await openStoredIndex(archive);
+  await using storedContents = options.reveal ? null : await openStoredIndex(archive);
   if (storedContents === null) return await printFromArchive(archive, options, io);
-  const { index, close } = storedContents;
-  try {
-    io.progress.hide();
-    const printer = createRecordPrinter(options, io.out.write);
-    const fingerprint = createRunFingerprinter();
-    const redact = (fields: RecordFields) => redactTextsWithSecrets(fields, fingerprint);
-    let after: string | undefined;
-    do {
-      const page = await index.records(options.kind, { limit: 1000, budgetMs: 60_000, after, redact });
-      for (const record of page.items) await printer.add(record);
-      after = page.next ?? undefined;
-    } while (after !== undefined);
-    await printer.end();
-    return exitCodes.fine;
-  } finally {
-    await close();
-  }
+  const { index } = storedContents;
+  io.progress.hide();
+  const printer = createRecordPrinter(options, io.out.write);
+  const fingerprint = createRunFingerprinter();
+  const redact = (fields: RecordFields) => redactTextsWithSecrets(fields, fingerprint);
+  let after: string | undefined;
+  do {
+    const page = await index.records(options.kind, { limit: 1000, budgetMs: 60_000, after, redact });
+    for (const record of page.items) await printer.add(record);
+    after = page.next ?? undefined;
+  } while (after !== undefined);
+  await printer.end();
+  return exitCodes.fine;
 }
 
 async function printFromArchive(

@@ -15,9 +15,9 @@ import type { ArchiveFile } from "../sources/archive-file.ts";
 import { runFingerprintKey } from "./fingerprinter.ts";
 
 export type OpenedIndex =
-  | { readonly index: ContentsIndex; readonly report: null; readonly close: () => Promise<void> }
+  | ({ readonly index: ContentsIndex; readonly report: null } & AsyncDisposable)
   /** The archive is invalid, so its contents can't be read. */
-  | { readonly index: null; readonly report: VerifyReport; readonly close: () => Promise<void> };
+  | ({ readonly index: null; readonly report: VerifyReport } & AsyncDisposable);
 
 /**
  * Opens the index of an archive's contents: the stored one next to it, or otherwise a new one in memory from the whole
@@ -36,7 +36,8 @@ export async function openStoredIndex(
   if (handle === null) return null;
   try {
     const index = await openContentsIndex(await createIndexSource(handle));
-    if (await isIndexForArchive(index, archive)) return { index, report: null, close: () => handle.close() };
+    if (await isIndexForArchive(index, archive))
+      return { index, report: null, [Symbol.asyncDispose]: () => handle.close() };
   } catch (error) {
     await handle.close();
     if (error instanceof ContentsIndexError) return null;
@@ -93,11 +94,11 @@ export async function buildIndexInMemory(archive: Pick<ArchiveFile, "open">): Pr
     flush: () => undefined,
   });
   const report = await verifySnapshotArchive(archive.open(), { visitor: indexing.visitor });
-  const close = async () => undefined;
-  if (!report.ok) return { index: null, report, close };
+  const nothingToClose = { [Symbol.asyncDispose]: async () => undefined };
+  if (!report.ok) return { index: null, report, ...nothingToClose };
   const { indexFault } = indexing.finish(report);
   if (indexFault !== null) throw new Error(indexFault);
   const bytes = Buffer.concat(chunks);
   const read = async (offset: number, length: number) => bytes.subarray(offset, offset + length);
-  return { index: await openContentsIndex({ bytes: bytes.length, read }), report: null, close };
+  return { index: await openContentsIndex({ bytes: bytes.length, read }), report: null, ...nothingToClose };
 }

@@ -10,7 +10,7 @@ export type RecordAtOffset =
 export type RecordReader = {
   /** Returns the record at an offset, once. Fast if the offsets are in the order of state.bin. */
   readonly take: (offset: number) => Promise<RecordAtOffset>;
-  readonly close: () => Promise<unknown>;
+  readonly [Symbol.asyncDispose]: () => PromiseLike<void>;
 };
 
 /** Small enough that the resulting values fit into memory. */
@@ -31,7 +31,7 @@ export function createRecordReader(archive: ArchiveFile, offsets: ReadonlySet<nu
       recordsByOffset.delete(offset);
       return record;
     },
-    close: () => records.return(undefined),
+    [Symbol.asyncDispose]: () => records[Symbol.asyncDispose](),
   };
 }
 
@@ -40,7 +40,7 @@ async function* readRecords(
   offsets: ReadonlySet<number>,
 ): AsyncGenerator<[number, RecordAtOffset], undefined> {
   const pendingRecords: [number, RecordAtOffset][] = [];
-  const verifier = createArchiveVerifier({
+  using verifier = createArchiveVerifier({
     values: true,
     visitor: {
       kv: ({ offset, value, valueBytes }) => {
@@ -55,19 +55,15 @@ async function* readRecords(
     },
   });
   let remaining = offsets.size;
-  try {
-    for await (const chunk of archive.open()) {
-      for (let at = 0; at < chunk.length && remaining > 0; at += pieceBytes) {
-        await verifier.write(chunk.subarray(at, at + pieceBytes));
-        const batch = pendingRecords.splice(0);
-        remaining -= batch.length;
-        yield* batch;
-      }
-      if (remaining === 0) return;
+  for await (const chunk of archive.open()) {
+    for (let at = 0; at < chunk.length && remaining > 0; at += pieceBytes) {
+      await verifier.write(chunk.subarray(at, at + pieceBytes));
+      const batch = pendingRecords.splice(0);
+      remaining -= batch.length;
+      yield* batch;
     }
-    await verifier.end();
-    yield* pendingRecords;
-  } finally {
-    verifier.abort();
+    if (remaining === 0) return;
   }
+  await verifier.end();
+  yield* pendingRecords;
 }

@@ -44,16 +44,12 @@ export async function* readDifferenceValues(
         .map((difference) => difference[side]?.offset)
         .filter((offset) => offset !== undefined),
     );
-  const a = createRecordReader(archives[0], collectOffsets("before"));
-  const b = createRecordReader(archives[1], collectOffsets("after"));
-  try {
-    for (const difference of differences) {
-      const pair = hasValuesToCompare(difference) ? await readPair(difference, a, b) : null;
-      const values = pair === null ? null : toValues(difference, pair, options, fingerprint);
-      yield { difference, values };
-    }
-  } finally {
-    await Promise.all([a.close(), b.close()]);
+  await using a = createRecordReader(archives[0], collectOffsets("before"));
+  await using b = createRecordReader(archives[1], collectOffsets("after"));
+  for (const difference of differences) {
+    const pair = hasValuesToCompare(difference) ? await readPair(difference, a, b) : null;
+    const values = pair === null ? null : toValues(difference, pair, options, fingerprint);
+    yield { difference, values };
   }
 }
 

@@ -41,7 +41,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   const env = readEnvOrThrowUsage(readEnv);
   // By default, SIGTERM ends the process without its exit listeners, which end Consul.
   process.once("SIGTERM", () => process.exit(sigtermExitCode));
-  const spool = await spoolIfPipe(archive);
+  await using spool = await spoolIfPipe(archive);
   try {
     const binary = await findConsulBinary(env);
     const drillResult = await runDrillOnArchive(
@@ -55,8 +55,6 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   } catch (error) {
     // Missing disk space or a consul program that is missing or too old says nothing about the archive.
     throw isAppError(error) ? new UsageError(error.userMessage) : toUnreadableFileError(name, error);
-  } finally {
-    await spool.remove();
   }
 }
 
@@ -98,10 +96,8 @@ async function runDrillOnArchive(
 }
 
 /** The archive is read three times, so input from a pipe is stored first. */
-async function spoolIfPipe(
-  archive: ArchiveFile,
-): Promise<Pick<ArchiveFile, "open"> & { remove(): Promise<void> }> {
-  if (archive.canReopen) return { open: archive.open, remove: async () => undefined };
+async function spoolIfPipe(archive: ArchiveFile): Promise<Pick<ArchiveFile, "open"> & AsyncDisposable> {
+  if (archive.canReopen) return { open: archive.open, [Symbol.asyncDispose]: async () => undefined };
   const folder = await mkdtemp(path.join(tmpdir(), "snapkeep-stdin-"));
   const onExit = () => rmSync(folder, { recursive: true, force: true });
   process.on("exit", onExit);
@@ -119,5 +115,5 @@ async function spoolIfPipe(
     await remove();
     throw error;
   }
-  return { open: () => createReadStream(file, { highWaterMark: readBytes }), remove };
+  return { open: () => createReadStream(file, { highWaterMark: readBytes }), [Symbol.asyncDispose]: remove };
 }

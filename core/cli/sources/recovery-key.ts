@@ -50,16 +50,12 @@ export function wrapWithDecryption(
   }
 
   async function* open(): AsyncGenerator<Buffer> {
-    const rest = asBuffers(archive.open());
-    try {
-      const start = await takeStart(rest);
-      if (isEncrypted(start) && keys.length === 0)
-        await printToStderr(io, describeMissingRecoveryKey(archive.name));
-      const chunks = prependChunk(start, rest);
-      yield* isEncrypted(start) && keys.length > 0 ? decryptChunks(chunks) : chunks;
-    } finally {
-      await rest.return(undefined);
-    }
+    await using rest = asBuffers(archive.open());
+    const start = await takeStart(rest);
+    if (isEncrypted(start) && keys.length === 0)
+      await printToStderr(io, describeMissingRecoveryKey(archive.name));
+    const chunks = prependChunk(start, rest);
+    yield* isEncrypted(start) && keys.length > 0 ? decryptChunks(chunks) : chunks;
   }
 
   return { ...archive, open };

@@ -8,11 +8,7 @@ export const hasTerminal = (): boolean => process.stdin.isTTY === true;
 export async function askOnTerminal(io: CommandIo, question: string): Promise<string> {
   await io.errors.write(question);
   await io.errors.flush();
-  const lines = createInterface({ input: process.stdin });
-  try {
-    for await (const line of lines) return line.trim();
-    return "";
-  } finally {
-    lines.close();
-  }
+  using lines = createInterface({ input: process.stdin });
+  for await (const line of lines) return line.trim();
+  return "";
 }

@@ -35,19 +35,15 @@ export async function* exportKeys(
     onKey(key, fault, record.partition);
     if (fault === null) entries.push(`${written++ === 0 ? "[" : ","}\n${formatKvExportEntry(key, record)}`);
   };
-  const verifier = createArchiveVerifier({ values: true, visitor: { kv } });
-  try {
-    for await (const chunk of source) {
-      for (let at = 0; at < chunk.length; at += pieceBytes) {
-        await verifier.write(chunk.subarray(at, at + pieceBytes));
-        yield entries.splice(0).join("");
-      }
-      if (verifier.isBroken()) break;
+  using verifier = createArchiveVerifier({ values: true, visitor: { kv } });
+  for await (const chunk of source) {
+    for (let at = 0; at < chunk.length; at += pieceBytes) {
+      await verifier.write(chunk.subarray(at, at + pieceBytes));
+      yield entries.splice(0).join("");
     }
-    if (await onReport(await verifier.end())) yield `${entries.join("")}${written === 0 ? "[" : "\n"}]\n`;
-  } finally {
-    verifier.abort();
+    if (verifier.isBroken()) break;
   }
+  if (await onReport(await verifier.end())) yield `${entries.join("")}${written === 0 ? "[" : "\n"}]\n`;
 }
 
 /**

@@ -6,6 +6,7 @@ import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 import { flushToDiskSync } from "#core/kernel/files/sync-folder.ts";
 import { collapseToOneLine } from "./check.ts";
 import { isSqliteDamaged, toCauseMessage, toFileOpenError } from "./file-errors.ts";
+import { openSqlite } from "./open-sqlite.ts";
 import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
 /**
@@ -14,12 +15,8 @@ import { readSqliteKeyMark } from "./stored-key-mark.ts";
  * @throws AppError `storage_full`, `storage_failed`, or `conflict` if the database is damaged. No file is left then.
  */
 export function copyDatabase(file: string, to: string): void {
-  const db = new Sqlite(file, { fileMustExist: true, timeout: 10_000 });
-  try {
-    copyOpenDatabase(db, to);
-  } finally {
-    db.close();
-  }
+  using db = openSqlite(file, { fileMustExist: true, timeout: 10_000 });
+  copyOpenDatabase(db, to);
 }
 
 /** The same for an open connection. */
@@ -54,38 +51,30 @@ export function readDatabaseCopyFacts(copy: string): {
   /** Those whose archive exists only as copies. */
   remoteOnly: ReadonlySet<string>;
 } {
-  const db = new Sqlite(copy, { readonly: true, fileMustExist: true });
-  try {
-    const queryValue = (sql: string) => db.prepare(sql).pluck().get();
-    const querySnapshotIds = (condition: string) =>
-      new Set(db.prepare(`SELECT "id" FROM "Snapshot" WHERE ${condition}`).pluck().all().map(String));
-    // A backup before an upgrade reads the database of an older version.
-    const hasCopies = queryValue(`SELECT 1 FROM pragma_table_info('Snapshot') WHERE "name" = 'awayAt'`) === 1;
-    return {
-      keyMark: readSqliteKeyMark(db),
-      lastEntry: Number(queryValue(`SELECT "entry" FROM "AuditHead"`) ?? 0),
-      stored: querySnapshotIds(`"state" IN ('verified', 'stale')`),
-      remoteOnly: querySnapshotIds(hasCopies ? `"awayAt" IS NOT NULL` : "0"),
-    };
-  } finally {
-    db.close();
-  }
+  using db = openSqlite(copy, { readonly: true, fileMustExist: true });
+  const queryValue = (sql: string) => db.prepare(sql).pluck().get();
+  const querySnapshotIds = (condition: string) =>
+    new Set(db.prepare(`SELECT "id" FROM "Snapshot" WHERE ${condition}`).pluck().all().map(String));
+  // A backup before an upgrade reads the database of an older version.
+  const hasCopies = queryValue(`SELECT 1 FROM pragma_table_info('Snapshot') WHERE "name" = 'awayAt'`) === 1;
+  return {
+    keyMark: readSqliteKeyMark(db),
+    lastEntry: Number(queryValue(`SELECT "entry" FROM "AuditHead"`) ?? 0),
+    stored: querySnapshotIds(`"state" IN ('verified', 'stale')`),
+    remoteOnly: querySnapshotIds(hasCopies ? `"awayAt" IS NOT NULL` : "0"),
+  };
 }
 
 /** The IDs of all snapshots, in any state. */
 export function readSnapshotIdsFromCopy(copy: string): ReadonlySet<string> {
-  const db = new Sqlite(copy, { fileMustExist: true });
-  try {
-    return new Set(db.prepare<[], string>(`SELECT "id" FROM "Snapshot"`).pluck().all());
-  } finally {
-    db.close();
-  }
+  using db = openSqlite(copy, { fileMustExist: true });
+  return new Set(db.prepare<[], string>(`SELECT "id" FROM "Snapshot"`).pluck().all());
 }
 
 /** Reads a whole copy. `damage`: the first problem that SQLite finds. `installation`: the ID that its markers carry. */
 export function examineDatabaseCopy(copy: string): { damage: string | null; installation: string | null } {
   // A read-only connection would leave its log files behind.
-  const db = new Sqlite(copy, { fileMustExist: true });
+  using db = openSqlite(copy, { fileMustExist: true });
   try {
     const checkResult = String(db.pragma("quick_check(1)", { simple: true }));
     if (checkResult !== "ok") return { damage: collapseToOneLine(checkResult), installation: null };
@@ -95,19 +84,13 @@ export function examineDatabaseCopy(copy: string): { damage: string | null; inst
     const isNotOurs = error instanceof Sqlite.SqliteError && error.code === "SQLITE_ERROR";
     if (!isSqliteDamaged(error) && !isNotOurs) throw toFileOpenError(copy, error);
     return { damage: toCauseMessage(error), installation: null };
-  } finally {
-    db.close();
   }
 }
 
 /** Stores a setting for the next start with this copy. Does nothing for a database from before there were settings. */
 export function writeSettingToCopy(copy: string, key: string, value: string): void {
-  const db = new Sqlite(copy, { fileMustExist: true });
-  try {
-    const hasSettings = db.prepare(`SELECT 1 FROM "sqlite_schema" WHERE "name" = 'Setting'`).get();
-    if (hasSettings === undefined) return;
-    db.prepare(`INSERT OR REPLACE INTO "Setting" ("key", "value") VALUES (?, ?)`).run(key, value);
-  } finally {
-    db.close();
-  }
+  using db = openSqlite(copy, { fileMustExist: true });
+  const hasSettings = db.prepare(`SELECT 1 FROM "sqlite_schema" WHERE "name" = 'Setting'`).get();
+  if (hasSettings === undefined) return;
+  db.prepare(`INSERT OR REPLACE INTO "Setting" ("key", "value") VALUES (?, ?)`).run(key, value);
 }

@@ -1,10 +1,11 @@
 import { createHash, randomUUID } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
-import Sqlite from "better-sqlite3";
+import type Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
 import { copyOpenDatabase } from "./copy.ts";
 import { isSqliteDamaged, toCauseMessage, toFileOpenError } from "./file-errors.ts";
+import { openSqlite } from "./open-sqlite.ts";
 import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
 type Migration = { name: string; sql: string; checksum: string };
@@ -57,15 +58,11 @@ export function assertKnownMigrations(
 }
 
 function readAppliedMigrationNames(file: string): string[] {
-  const db = new Sqlite(file, { readonly: true, timeout: 10_000 });
-  try {
-    return db
-      .prepare<[], string>(`SELECT migration_name FROM "_prisma_migrations" WHERE rolled_back_at IS NULL`)
-      .pluck()
-      .all();
-  } finally {
-    db.close();
-  }
+  using db = openSqlite(file, { readonly: true, timeout: 10_000 });
+  return db
+    .prepare<[], string>(`SELECT migration_name FROM "_prisma_migrations" WHERE rolled_back_at IS NULL`)
+    .pluck()
+    .all();
 }
 
 export function isDatabaseFromNewerVersion(file: string, folder: string): boolean {
@@ -96,25 +93,21 @@ export function applyMigrations(
 ): { applied: string[]; copy: string | null } {
   const knownMigrations = readMigrations(folder);
   const isNew = !existsSync(file) || statSync(file).size === 0;
-  const db = new Sqlite(file, { timeout: 10_000 });
-  try {
-    prepareForMigrations(db, file);
-    const applied = db
-      .prepare<[], AppliedRow>(
-        `SELECT migration_name, checksum FROM "_prisma_migrations" WHERE rolled_back_at IS NULL ORDER BY migration_name`,
-      )
-      .all();
-    assertKnownMigrations(applied, knownMigrations, file);
-    const appliedNames = new Set(applied.map((row) => row.migration_name));
-    const pending = knownMigrations.filter((migration) => !appliedNames.has(migration.name));
-    if (pending.length === 0) return { applied: [], copy: null };
-    assertKey(readSqliteKeyMark(db));
-    const copy = isNew ? null : copyBeforeMigration(db, file);
-    applyPendingMigrations(db, pending, copy);
-    return { applied: pending.map((migration) => migration.name), copy };
-  } finally {
-    db.close();
-  }
+  using db = openSqlite(file, { timeout: 10_000 });
+  prepareForMigrations(db, file);
+  const applied = db
+    .prepare<[], AppliedRow>(
+      `SELECT migration_name, checksum FROM "_prisma_migrations" WHERE rolled_back_at IS NULL ORDER BY migration_name`,
+    )
+    .all();
+  assertKnownMigrations(applied, knownMigrations, file);
+  const appliedNames = new Set(applied.map((row) => row.migration_name));
+  const pending = knownMigrations.filter((migration) => !appliedNames.has(migration.name));
+  if (pending.length === 0) return { applied: [], copy: null };
+  assertKey(readSqliteKeyMark(db));
+  const copy = isNew ? null : copyBeforeMigration(db, file);
+  applyPendingMigrations(db, pending, copy);
+  return { applied: pending.map((migration) => migration.name), copy };
 }
 
 function prepareForMigrations(db: Sqlite.Database, file: string): void {

@@ -4,6 +4,7 @@ import { hasKeyPrefix } from "#core/engine/archive/contents-index/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService, Disclosure } from "#core/inspect/contents/index.ts";
+import { deferAsync } from "#core/kernel/disposal.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { newComparisonId } from "#core/kernel/ids.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
@@ -194,11 +195,8 @@ export function createComparisonService(deps: ComparisonDeps) {
         results,
         signal: stopping.signal,
       });
-      try {
-        yield* readLines(id, sections);
-      } finally {
-        await results.remove(id);
-      }
+      await using _results = deferAsync(() => results.remove(id));
+      yield* readLines(id, sections);
     },
 
     readValueDifference: async (id: string, keyId: string, disclosure: Disclosure) =>

@@ -17,7 +17,7 @@ const drivers = createDrivers({
   managed: createManagedSettings(),
   box,
   targets: createTargetPolicy(false),
-  deletion: { withoutDeleteMethods: (one) => one },
+  deletion: { withoutDeleteMethods: (driver) => ({ ...driver, [Symbol.dispose]: driver.close }) },
   isRehearsal: false,
 });
 const made = { enabled: true, byName: "ada", createdAt: at(0), updatedAt: at(0) };

@@ -5,6 +5,7 @@ import {
   createConsulClient,
   parseConsulAddress,
 } from "#core/engine/consul/index.ts";
+import { deferAsync } from "#core/kernel/disposal.ts";
 import type { Proxies } from "#core/kernel/network/proxies.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
@@ -42,18 +43,15 @@ export function createConnectionTester(deps: {
       clients.push(client);
       return client;
     }
-    try {
-      return await runConnectionTest({
-        connect,
-        hasToken: token !== null,
-        addresses,
-        describeTls: (address) => (parseConsulAddress(address, forceTls).tls ? tlsText : "without TLS"),
-        nowMs: clock.nowMs,
-        findClusterName,
-      });
-    } finally {
-      await Promise.all(clients.map((client) => client.close()));
-    }
+    await using _clients = deferAsync(() => Promise.all(clients.map((client) => client.close())));
+    return await runConnectionTest({
+      connect,
+      hasToken: token !== null,
+      addresses,
+      describeTls: (address) => (parseConsulAddress(address, forceTls).tls ? tlsText : "without TLS"),
+      nowMs: clock.nowMs,
+      findClusterName,
+    });
   }
 
   /** The connection in a form. Missing secrets come from the saved one. */

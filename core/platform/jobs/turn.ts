@@ -1,4 +1,5 @@
 import { waitAtMost } from "#core/kernel/concurrency/wait-at-most.ts";
+import { deferAsync } from "#core/kernel/disposal.ts";
 
 /** How a job waits for another system without keeping other jobs waiting. It waits for one thing at a time. */
 export type Turn = {
@@ -35,12 +36,9 @@ export function createTurn(queue: { stepAside(): void; reacquireSlot(): Promise<
     async *streamYieldingTurnOnStall(stream) {
       const pieces = stream[Symbol.asyncIterator]();
       const waitForNextPiece = () => awaitYieldingTurnOnStall(pieces.next(), nextPieceMs);
-      try {
-        for (let piece = await waitForNextPiece(); !piece.done; piece = await waitForNextPiece())
-          yield piece.value;
-      } finally {
-        await pieces.return?.();
-      }
+      await using _pieces = deferAsync(() => pieces.return?.());
+      for (let piece = await waitForNextPiece(); !piece.done; piece = await waitForNextPiece())
+        yield piece.value;
     },
   };
 }

@@ -39,7 +39,7 @@ export async function retryComparisonUntil<Result>(
   let lastProblem = "";
   let deniedSinceMs: number | null = null;
   for (let round = 0; ; round += 1) {
-    const limit = createTimeLimitSignal(limits);
+    using limit = createTimeLimitSignal(limits);
     try {
       return await compare(limit.signal);
     } catch (error) {
@@ -57,8 +57,6 @@ export async function retryComparisonUntil<Result>(
       if (problem !== lastProblem) await limits.onRetry(problem);
       lastProblem = problem;
       await sleepOrThrowOnAbort(pauseMs, limits.signal, limits.sleep);
-    } finally {
-      limit.end();
     }
   }
 }
@@ -91,7 +89,7 @@ function createTimeLimitSignal({ nowMs, untilMs, signal }: RetryLimits) {
   return {
     signal: controller.signal,
     isOver: () => isOver,
-    end: () => {
+    [Symbol.dispose]: () => {
       clearInterval(timer);
       signal.removeEventListener("abort", onAbort);
     },

@@ -4,6 +4,7 @@ import {
   estimateMaxApplyMs,
   replicatedAfterRestoreMs,
 } from "#core/engine/consul/index.ts";
+import { deferAsync } from "#core/kernel/disposal.ts";
 import { AppError, isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
@@ -121,14 +122,11 @@ export async function takeSnapshotAndCompare(
   signal: AbortSignal,
 ): Promise<RestoreVerification> {
   const { fresh, inProcess } = question;
-  try {
-    const tokenAt = await takeWithFirstWorkingToken(question, signal);
-    const endsBeforeMs = clock.nowMs() + endsSoonMs;
-    const options = { endsBeforeMs, primary: await fetchPrimaryOrNull(question), signal, inProcess };
-    return { ...(await compareRestoreSides(fresh.open, question, options)), tokenAt };
-  } finally {
-    await fresh.remove?.();
-  }
+  await using _fresh = deferAsync(() => fresh.remove?.());
+  const tokenAt = await takeWithFirstWorkingToken(question, signal);
+  const endsBeforeMs = clock.nowMs() + endsSoonMs;
+  const options = { endsBeforeMs, primary: await fetchPrimaryOrNull(question), signal, inProcess };
+  return { ...(await compareRestoreSides(fresh.open, question, options)), tokenAt };
 }
 
 /** @returns the index of the token that worked. */

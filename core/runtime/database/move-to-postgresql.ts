@@ -9,6 +9,7 @@ import {
   readDatabaseUrl,
   saveDatabaseUrl,
 } from "#core/engine/db/index.ts";
+import { defer, deferAsync } from "#core/kernel/disposal.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -49,7 +50,7 @@ export async function moveDatabaseToPostgresql(options: {
       code: "not_found",
       userMessage: `No Snapkeep data in ${dataFolder}. Set SNAPKEEP_DATA to the data folder.`,
     });
-  const unlock = lockInstance(path.join(dataFolder, "instance.lock"));
+  using _lock = defer(lockInstance(path.join(dataFolder, "instance.lock")));
   const assertKey = (keyMark: string | null): void => assertKeyMatchesMark({ env, dataFolder }, keyMark);
   /** The audit log of a database, ready to be verified. */
   async function openAuditLog(db: Database) {
@@ -58,43 +59,36 @@ export async function moveDatabaseToPostgresql(options: {
     await audit.prepareChainAndSearchIndex();
     return audit;
   }
-  try {
-    const before = await runAndClose(openDatabase({ file, migrationsFolder, assertKey }), async (db) =>
-      (await openAuditLog(db)).verify(),
-    );
-    const migrations = getPostgresqlMigrationsFolder(migrationsFolder);
-    const source = createPostgresqlSource(env, to);
-    const openTargetDatabase = () => openPostgresql({ ...source, migrationsFolder: migrations, lease: null });
-    await runAndClose(openTargetDatabase(), async () => undefined);
-    const { counts, confirm } = await copyToPostgresql(file, source);
-    await runAndClose(openTargetDatabase(), async (db) => {
-      const audit = await openAuditLog(db);
-      const after = await audit.verify();
-      if (
-        after.state !== before.state ||
-        after.entries !== before.entries ||
-        after.broken?.entry !== before.broken?.entry
-      )
-        throw new AppError({
-          code: "conflict",
-          userMessage: `The audit log doesn't verify in PostgreSQL as it does in ${file}. The installation wasn't moved.`,
-        });
-      const about = { action: "records.move", by: "command line", target: { id: null, label: "PostgreSQL" } };
-      await audit.write(createSystemSubject(about), "ok");
-    });
-    await confirm();
-    markPostgresqlUsed(env);
-    return { counts, file, addressFile: saveDatabaseUrl(env, to) };
-  } finally {
-    unlock();
-  }
+  const before = await runAndClose(openDatabase({ file, migrationsFolder, assertKey }), async (db) =>
+    (await openAuditLog(db)).verify(),
+  );
+  const migrations = getPostgresqlMigrationsFolder(migrationsFolder);
+  const source = createPostgresqlSource(env, to);
+  const openTargetDatabase = () => openPostgresql({ ...source, migrationsFolder: migrations, lease: null });
+  await runAndClose(openTargetDatabase(), async () => undefined);
+  const { counts, confirm } = await copyToPostgresql(file, source);
+  await runAndClose(openTargetDatabase(), async (db) => {
+    const audit = await openAuditLog(db);
+    const after = await audit.verify();
+    if (
+      after.state !== before.state ||
+      after.entries !== before.entries ||
+      after.broken?.entry !== before.broken?.entry
+    )
+      throw new AppError({
+        code: "conflict",
+        userMessage: `The audit log doesn't verify in PostgreSQL as it does in ${file}. The installation wasn't moved.`,
+      });
+    const about = { action: "records.move", by: "command line", target: { id: null, label: "PostgreSQL" } };
+    await audit.write(createSystemSubject(about), "ok");
+  });
+  await confirm();
+  markPostgresqlUsed(env);
+  return { counts, file, addressFile: saveDatabaseUrl(env, to) };
 }
 
 async function runAndClose<T>(opening: Promise<Database>, work: (db: Database) => Promise<T>): Promise<T> {
   const db = await opening;
-  try {
-    return await work(db);
-  } finally {
-    await db.close();
-  }
+  await using _db = deferAsync(db.close);
+  return await work(db);
 }

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { describeDamagedDatabase, readDatabaseUrl, startDatabaseCheck } from "#core/engine/db/index.ts";
+import { deferAsync } from "#core/kernel/disposal.ts";
 import { type Env, listExistingOddPaths, listUnknownVariables } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { readDiskSize } from "#core/kernel/files/disk-size.ts";
@@ -145,14 +146,10 @@ async function checkDiskSpace(folder: string): Promise<DoctorFinding> {
 }
 
 async function* checkClustersAndCloseRuntime(local: LocalRuntime): AsyncGenerator<DoctorFinding> {
-  try {
-    for (const { id, name } of await local.clusters.list()) {
-      const { checks } = await local.clusters.testSaved(id);
-      for (const { title, detail, result } of checks)
-        yield { name, result, text: detail === "" ? title : `${title}: ${detail}` };
-    }
-  } finally {
-    await local.clusters.close();
-    await local.close();
+  await using _local = deferAsync(() => local.clusters.close().finally(local.close));
+  for (const { id, name } of await local.clusters.list()) {
+    const { checks } = await local.clusters.testSaved(id);
+    for (const { title, detail, result } of checks)
+      yield { name, result, text: detail === "" ? title : `${title}: ${detail}` };
   }
 }

@@ -6,6 +6,7 @@ import {
   openPostgresql,
   readDatabaseUrl,
 } from "#core/engine/db/index.ts";
+import { defer, deferAsync } from "#core/kernel/disposal.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { createConflictError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -34,16 +35,13 @@ async function runWithInstanceLock<T>(options: Options, work: Work<T>): Promise<
     ...options,
     mayMigrate: true,
   });
-  try {
-    if (!isAlone)
-      throw createConflictError(
-        `Snapkeep is running in ${options.dataFolder}. Stop it first. The key wasn't changed.`,
-      );
-    const unlock = lockOutBackups(options.dataFolder);
-    return await work(db).finally(unlock);
-  } finally {
-    await closeDatabaseAndUnlock();
-  }
+  await using _db = deferAsync(closeDatabaseAndUnlock);
+  if (!isAlone)
+    throw createConflictError(
+      `Snapkeep is running in ${options.dataFolder}. Stop it first. The key wasn't changed.`,
+    );
+  using _lock = defer(lockOutBackups(options.dataFolder));
+  return await work(db);
 }
 
 /** A backup that reads the database before the rotation and the key file after it would have no key. */
@@ -78,11 +76,8 @@ async function runWithLease<T>(options: Options & { url: string }, work: Work<T>
       refused.abort(createConflictError(`${why} The key wasn't changed.`));
     },
   });
-  try {
-    const migrationsFolder = getPostgresqlMigrationsFolder(options.migrationsFolder);
-    const db = await openPostgresql({ ...source, migrationsFolder, lease, mayMigrate: false });
-    return await Promise.race([work(db).finally(db.close), lost]);
-  } finally {
-    await lease.release();
-  }
+  await using _lease = deferAsync(() => lease.release());
+  const migrationsFolder = getPostgresqlMigrationsFolder(options.migrationsFolder);
+  const db = await openPostgresql({ ...source, migrationsFolder, lease, mayMigrate: false });
+  return await Promise.race([work(db).finally(db.close), lost]);
 }

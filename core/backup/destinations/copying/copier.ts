@@ -114,38 +114,34 @@ export function createCopier(deps: CopierDeps) {
 
   async function writeVerifyAndExpireCopies(destination: DestinationRecord): Promise<void> {
     // No copy exists yet that could show this failure, so it is recorded on the destination.
-    const driver = await queueCopies(deps, destination)
+    using driver = await queueCopies(deps, destination)
       .then(() => drivers.open(destination, stopping.signal))
       .catch(async (error: unknown) => {
         throw await noteFailingOrPutOnHold(destination, toAppError(error));
       });
-    try {
-      const wasUnreachable = destination.failingSince !== null && !ownership.isRightLocation(destination);
-      const canWrite = await checkUsableAndNoteFailure(destination, driver);
-      // After a long outage, the next attempt of a copy can be half a day away.
-      if (wasUnreachable && canWrite) await store.retryWaitingCopies(destination.id, getNow());
-      const writeCopiesIfUsable = async () => canWrite && writeWaitingCopies(destination, driver);
-      if (!ownership.isRightLocation(destination)) return;
-      await listing.reconcileIfDue(destination, driver, () =>
-        queueCopies(deps, destination).then(writeCopiesIfUsable),
-      );
-      await writeCopiesIfUsable();
-      // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
-      const isStillUsable =
-        canWrite && !stopping.signal.aborted && (await checkUsableAndNoteFailure(destination, driver));
-      if (stopping.signal.aborted || !ownership.isRightLocation(destination)) return;
-      const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
-      const copyToVerify = await store.findNextCopyToVerify(destination.id, before, getNow());
-      if (copyToVerify !== null) await checks.verifyCopyAndSaveResult(destination, driver, copyToVerify);
-      await localArchives.restoreLocalArchives(destination.id, driver.signal);
-      if (!isStillUsable) return;
-      if (destination.failingSince !== null) await store.clearFailingIfNoCopyFailed(destination.id);
-      if (!ownership.mayDelete(destination) || !listingTimes.isCurrent(destination)) return;
-      await localArchives.removeLocalArchives(destination, driver);
-      await retention.deleteExpiredAndExtendLocks(destination, driver);
-    } finally {
-      driver.close();
-    }
+    const wasUnreachable = destination.failingSince !== null && !ownership.isRightLocation(destination);
+    const canWrite = await checkUsableAndNoteFailure(destination, driver);
+    // After a long outage, the next attempt of a copy can be half a day away.
+    if (wasUnreachable && canWrite) await store.retryWaitingCopies(destination.id, getNow());
+    const writeCopiesIfUsable = async () => canWrite && writeWaitingCopies(destination, driver);
+    if (!ownership.isRightLocation(destination)) return;
+    await listing.reconcileIfDue(destination, driver, () =>
+      queueCopies(deps, destination).then(writeCopiesIfUsable),
+    );
+    await writeCopiesIfUsable();
+    // In the empty folder of a disk that was unmounted meanwhile, all copies look deleted.
+    const isStillUsable =
+      canWrite && !stopping.signal.aborted && (await checkUsableAndNoteFailure(destination, driver));
+    if (stopping.signal.aborted || !ownership.isRightLocation(destination)) return;
+    const before = new Date(clock.nowMs() - destination.checkDays * dayMs);
+    const copyToVerify = await store.findNextCopyToVerify(destination.id, before, getNow());
+    if (copyToVerify !== null) await checks.verifyCopyAndSaveResult(destination, driver, copyToVerify);
+    await localArchives.restoreLocalArchives(destination.id, driver.signal);
+    if (!isStillUsable) return;
+    if (destination.failingSince !== null) await store.clearFailingIfNoCopyFailed(destination.id);
+    if (!ownership.mayDelete(destination) || !listingTimes.isCurrent(destination)) return;
+    await localArchives.removeLocalArchives(destination, driver);
+    await retention.deleteExpiredAndExtendLocks(destination, driver);
   }
 
   /** Latest first. An unreachable destination isn't tried again for every copy. */

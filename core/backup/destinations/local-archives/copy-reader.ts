@@ -1,5 +1,6 @@
 import type { CopyReader } from "#core/backup/snapshots/index.ts";
 import type { Driver } from "#core/engine/storage/index.ts";
+import { defer } from "#core/kernel/disposal.ts";
 import { AppError, toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Drivers } from "../drivers.ts";
@@ -34,6 +35,7 @@ export function createCopyReader(deps: {
       if (destination === null) continue;
       const { name } = destination;
       let driver: Driver | null = null;
+      using _driver = defer(() => driver?.close());
       try {
         driver = await drivers.open(destination, signal);
         const source = await driver.open(copy.objectName, copy.version);
@@ -54,8 +56,6 @@ export function createCopyReader(deps: {
         if (driver !== null && copy.state === "good") await checkCopy(destination, driver, copy);
       } catch (error) {
         log.warn({ err: error, snapshotId, destination: name }, "copy could not be checked");
-      } finally {
-        driver?.close();
       }
     }
     const reasons = faults.length === 0 ? "There is no intact copy." : faults.join(" ");

@@ -3,6 +3,7 @@ import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Inspection, VerifyReport } from "#core/engine/archive/index.ts";
 import { type ArchiveThread, openArchiveThread } from "#core/engine/archive/thread/index.ts";
 import type { ArchiveStore, ArchiveWriter, GrowingFile } from "#core/engine/storage/index.ts";
+import { deferAsync } from "#core/kernel/disposal.ts";
 import { freeBuffer } from "#core/kernel/files/free-buffer.ts";
 import { deliverUnstored, isStoreFault } from "../downloading/deliver-unstored.ts";
 import type { Delivery } from "../downloading/delivery.ts";
@@ -50,20 +51,17 @@ export async function storeArchive(options: {
   const source = options.source[Symbol.asyncIterator]();
   /** @returns why the archive could not be stored. */
   const deliverIfPossible = async (failure: unknown, unwritten: Buffer[]): Promise<unknown> => {
-    try {
-      if (delivery === undefined || !isStoreFault(failure)) return failure;
-      return await deliverUnstored({
-        failure,
-        unwritten,
-        source: withoutClosing(source),
-        delivery,
-        signal,
-        onBytes,
-        assertWanted: async (report) => options.assertWanted?.({ report, inspection: null }),
-      });
-    } finally {
-      await source.return?.();
-    }
+    await using _source = deferAsync(() => source.return?.());
+    if (delivery === undefined || !isStoreFault(failure)) return failure;
+    return await deliverUnstored({
+      failure,
+      unwritten,
+      source: withoutClosing(source),
+      delivery,
+      signal,
+      onBytes,
+      assertWanted: async (report) => options.assertWanted?.({ report, inspection: null }),
+    });
   };
   const archive = await store.create(id).catch(async (error: unknown) => {
     throw await deliverIfPossible(error, []);

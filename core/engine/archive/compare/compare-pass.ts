@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { defer } from "#core/kernel/disposal.ts";
 import { registerType } from "../records/record-forms.ts";
 import {
   type ArchiveReading,
@@ -49,6 +50,7 @@ export async function runComparisonPass(
   const signals = [stopper.signal, ...(options.signal === undefined ? [] : [options.signal])];
   const signal = AbortSignal.any(signals);
   const work: Work = { tally: createDifferenceTally(), options, signal };
+  using _stopper = defer(() => stopper.abort());
   try {
     signal.throwIfAborted();
     const pair = startReadingBothArchives(sources, work);
@@ -58,8 +60,6 @@ export async function runComparisonPass(
   } catch (error) {
     options.signal?.throwIfAborted();
     throw error;
-  } finally {
-    stopper.abort();
   }
 }
 

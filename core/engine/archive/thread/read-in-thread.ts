@@ -1,3 +1,4 @@
+import { addAbortListener } from "node:events";
 import { yieldAndFreeChunks } from "#core/kernel/files/free-buffer.ts";
 import { noteProgress } from "#core/kernel/workers/round-state.ts";
 import { openArchiveThread, type ThreadOptions } from "./host.ts";
@@ -21,7 +22,7 @@ export async function runArchiveJobInThread<Kind extends ThreadJob["kind"]>(
 ): Promise<ThreadResults[Kind]> {
   signal?.throwIfAborted();
   const thread = openArchiveThread(job, options);
-  signal?.addEventListener("abort", thread.abort);
+  using _listener = signal && addAbortListener(signal, thread.abort);
   const feeding = thread.sources.map(async (source, at) => {
     const open = archives[at];
     if (open === undefined) return;
@@ -39,7 +40,5 @@ export async function runArchiveJobInThread<Kind extends ThreadJob["kind"]>(
   } catch (error) {
     thread.abort();
     throw signal?.aborted && signal.reason instanceof Error ? signal.reason : error;
-  } finally {
-    signal?.removeEventListener("abort", thread.abort);
   }
 }

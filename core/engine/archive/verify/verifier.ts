@@ -26,7 +26,7 @@ export type ArchiveVerifierOptions = RecordDecoderOptions & {
   readonly freesOutput?: boolean;
 };
 
-type ArchiveVerifier = {
+type ArchiveVerifier = Disposable & {
   /**
    * Accepts the next bytes of the archive, in pieces of any size. Don't change them afterwards. If the call returns a
    * promise, wait for it before the next one. It never rejects: problems are in the report, and after a fault the rest
@@ -118,6 +118,8 @@ class PushVerifier implements ArchiveVerifier {
   isBroken = (): boolean => this.#broken !== null;
 
   abort = (): void => this.#break(new DOMException("The verification was aborted.", "AbortError"));
+
+  [Symbol.dispose] = this.abort;
 
   #break(reason: unknown): void {
     this.#broken ??= { reason };

@@ -1,3 +1,4 @@
+import { defer } from "#core/kernel/disposal.ts";
 import { diagnoseTlsFault } from "#core/kernel/network/tls-faults.ts";
 import {
   formatHostAndPort,
@@ -103,13 +104,11 @@ export async function withConnection<T>(
   work: (connection: PostgresqlConnection) => Promise<T>,
   limitMs = statementMs,
 ): Promise<T> {
-  let connection: PostgresqlConnection | null = null;
   try {
-    connection = await createPostgresqlConnector(source, limitMs)();
+    const connection = await createPostgresqlConnector(source, limitMs)();
+    using _connection = defer(() => connection.close());
     return await work(connection);
   } catch (cause) {
     throw toDatabaseConnectionError(source.url, cause);
-  } finally {
-    connection?.close();
   }
 }

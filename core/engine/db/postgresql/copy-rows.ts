@@ -1,5 +1,6 @@
-import Sqlite from "better-sqlite3";
+import type Sqlite from "better-sqlite3";
 import { AppError } from "#core/kernel/errors.ts";
+import { openSqlite } from "../open-sqlite.ts";
 import type { PostgresqlConnection } from "./connection.ts";
 import { hashedNull } from "./hashed-null.ts";
 import { replaceNullCharacters } from "./null-characters.ts";
@@ -30,27 +31,23 @@ export async function copyRowsFromSqlite(
   file: string,
   client: PostgresqlConnection,
 ): Promise<Record<string, number>> {
-  const source = new Sqlite(file, { readonly: true, fileMustExist: true });
+  using source = openSqlite(file, { readonly: true, fileMustExist: true });
   source.defaultSafeIntegers(true);
   const counts: Record<string, number> = {};
-  try {
-    for (const table of await listTables(client)) {
-      const expected = Number(source.prepare(`SELECT count(*) FROM "${table.name}"`).pluck().get());
-      await copyTable(source, client, table);
-      const { rows } = await client.query(`SELECT count(*) AS "count" FROM "${table.name}"`);
-      const rowCount = Number(rows[0]?.count);
-      if (rowCount !== expected)
-        throw new AppError({
-          code: "conflict",
-          userMessage: `${table.name} has ${expected} rows in ${file}, but ${rowCount} arrived in PostgreSQL.`,
-        });
-      counts[table.name] = rowCount;
-    }
-    await resetSequences(client);
-    return counts;
-  } finally {
-    source.close();
+  for (const table of await listTables(client)) {
+    const expected = Number(source.prepare(`SELECT count(*) FROM "${table.name}"`).pluck().get());
+    await copyTable(source, client, table);
+    const { rows } = await client.query(`SELECT count(*) AS "count" FROM "${table.name}"`);
+    const rowCount = Number(rows[0]?.count);
+    if (rowCount !== expected)
+      throw new AppError({
+        code: "conflict",
+        userMessage: `${table.name} has ${expected} rows in ${file}, but ${rowCount} arrived in PostgreSQL.`,
+      });
+    counts[table.name] = rowCount;
   }
+  await resetSequences(client);
+  return counts;
 }
 
 /** Tables with the types of their columns. Tables with references to others come last. */

@@ -1,4 +1,5 @@
 import type { QueryResultRow } from "pg";
+import { defer } from "#core/kernel/disposal.ts";
 import type { Timer } from "#core/kernel/time/timer.ts";
 import { createPostgresqlConnector, type PostgresqlSource } from "./connect.ts";
 import type { PostgresqlConnection } from "./connection.ts";
@@ -70,13 +71,12 @@ export function createLeaseConnection(source: PostgresqlSource, timer: Timer) {
       });
       // After the timeout, nobody handles its rejection.
       answer.catch(() => undefined);
+      using _ended = defer(() => ended.abort());
       try {
         return (await Promise.race([answer, tooLate])).rows;
       } catch (error) {
         drop();
         throw error;
-      } finally {
-        ended.abort();
       }
     },
   };

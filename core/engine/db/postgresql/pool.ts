@@ -1,5 +1,6 @@
 import { EventEmitter } from "node:events";
 import type { Pool, QueryConfig } from "pg";
+import { defer } from "#core/kernel/disposal.ts";
 import type { PostgresqlConnection } from "./connection.ts";
 import { loadDriver } from "./load-driver.ts";
 
@@ -73,13 +74,12 @@ export async function createPool(
     connect: lendConnection,
     async query(statement: QueryConfig) {
       const lent = await lendConnection();
+      using _lent = defer(() => lent.release());
       try {
         return await lent.query(statement);
       } catch (error) {
         lent.release(error);
         throw error;
-      } finally {
-        lent.release();
       }
     },
     async end(): Promise<void> {

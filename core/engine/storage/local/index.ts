@@ -83,16 +83,12 @@ export function createLocalStore(folder: string): RemovableStore {
     },
 
     async read(id, { start, end }, part = "archive") {
-      const handle = await openFile(id, part);
-      try {
-        const bytes = Buffer.allocUnsafe(end - start + 1);
-        let length = 0;
-        for (let more = 1; more > 0 && length < bytes.length; length += more)
-          more = (await handle.read(bytes, length, bytes.length - length, start + length)).bytesRead;
-        return bytes.subarray(0, length);
-      } finally {
-        await handle.close();
-      }
+      await using handle = await openFile(id, part);
+      const bytes = Buffer.allocUnsafe(end - start + 1);
+      let length = 0;
+      for (let more = 1; more > 0 && length < bytes.length; length += more)
+        more = (await handle.read(bytes, length, bytes.length - length, start + length)).bytesRead;
+      return bytes.subarray(0, length);
     },
 
     remove: (id, part) => removeParts(id, part === undefined ? ["archive", "contents"] : [part]),
@@ -258,16 +254,11 @@ async function findNearestExistingFolder(folder: string): Promise<string> {
 }
 
 async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, "r").catch((error: unknown) => {
+  await using handle = await open(folder, "r").catch((error: unknown) => {
     if (hasCode(error, "ENOENT")) return null;
     throw error;
   });
-  if (handle === null) return;
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
+  await handle?.sync();
 }
 
 function treatMissingAsEmpty(error: unknown): string[] {

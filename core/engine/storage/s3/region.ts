@@ -1,5 +1,6 @@
 import { ListObjectsV2Command } from "@aws-sdk/client-s3";
 import { z } from "zod";
+import { defer } from "#core/kernel/disposal.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { DriverConfig } from "../contract.ts";
 import { toListablePrefix } from "./address.ts";
@@ -22,6 +23,7 @@ export async function fetchBucketRegion(
   targets: TargetPolicy,
 ): Promise<string> {
   const client = createS3Client(config, targets);
+  using _client = defer(() => client.destroy());
   try {
     await client.send(
       new ListObjectsV2Command({
@@ -36,7 +38,5 @@ export async function fetchBucketRegion(
     if (reportedRegion === config.region)
       throw toS3Error(error, `list ${config.bucket}`, config, targets.proxies);
     return reportedRegion;
-  } finally {
-    client.destroy();
   }
 }

@@ -5,6 +5,7 @@ import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
 import { z } from "zod";
 import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
+import { syncFolder } from "#core/kernel/files/sync-folder.ts";
 import { createChainSigners, type EarlierKey, type Seals, type StoredRow } from "../chain/canonical.ts";
 import { isIntact } from "../chain/chain-check.ts";
 import { mapWithEventLoopBreaks } from "./with-breaks.ts";
@@ -50,21 +51,14 @@ export async function writeAuditArchive(
   );
   const bytes = await gzipAsync(text);
   const partial = `${file}.partial`;
-  const handle = await open(partial, "w", 0o600);
-  try {
+  {
+    await using handle = await open(partial, "w", 0o600);
     inheritFolderOwner(partial);
     await handle.writeFile(bytes);
     await handle.sync();
-  } finally {
-    await handle.close();
   }
   await rename(partial, file);
-  const folder = await open(path.dirname(file), "r");
-  try {
-    await folder.sync();
-  } finally {
-    await folder.close();
-  }
+  await syncFolder(path.dirname(file));
   return { fileBytes: bytes.length, fileSha256: hashSegmentBytes(bytes) };
 }
 

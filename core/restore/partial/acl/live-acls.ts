@@ -73,16 +73,12 @@ async function fetchLiveAclRecords(
   };
   const times = { firstByteTimeoutMs: timeouts.firstByteMs, idleTimeoutMs: timeouts.idleMs };
   const answer = await client.getSnapshot({ datacenter, stale: false, token, signal, ...times });
-  const verifier = createArchiveVerifier({ visitor: { other: collectAcl } });
-  try {
-    for await (const chunk of createSnapshotTransfer(client, answer, token).streamBytes())
-      await verifier.write(chunk);
-    const { ok, findings } = await verifier.end();
-    if (ok) return records;
-    const text = client.redactCredentials(findings[0]?.text ?? "It is incomplete.", token);
-    const userMessage = `Consul's snapshot of the live data is damaged: ${text}`;
-    throw new AppError({ code: "consul_broken_stream", userMessage });
-  } finally {
-    verifier.abort();
-  }
+  using verifier = createArchiveVerifier({ visitor: { other: collectAcl } });
+  for await (const chunk of createSnapshotTransfer(client, answer, token).streamBytes())
+    await verifier.write(chunk);
+  const { ok, findings } = await verifier.end();
+  if (ok) return records;
+  const text = client.redactCredentials(findings[0]?.text ?? "It is incomplete.", token);
+  const userMessage = `Consul's snapshot of the live data is damaged: ${text}`;
+  throw new AppError({ code: "consul_broken_stream", userMessage });
 }

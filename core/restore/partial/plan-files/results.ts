@@ -77,6 +77,6 @@ export async function openPlanJournal(files: PartialRestoreFiles, id: string, is
       }
       await file.sync();
     },
-    close: () => file.close(),
+    [Symbol.asyncDispose]: () => file.close(),
   };
 }

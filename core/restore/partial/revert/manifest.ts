@@ -58,14 +58,10 @@ export async function readManifest(
   plan: PartialRestoreRecord,
 ): Promise<RevertManifest> {
   const versions = new Map<string, string | null>();
-  const values = await files.openValues(plan.id);
-  try {
-    for (const range of parseStoredPlanFacts(plan).revert?.manifestAt ?? [])
-      for (const [name, version] of storedPart.read((await values.read(range)).toString()))
-        versions.set(name, version);
-  } finally {
-    await values.close();
-  }
+  await using values = await files.openValues(plan.id);
+  for (const range of parseStoredPlanFacts(plan).revert?.manifestAt ?? [])
+    for (const [name, version] of storedPart.read((await values.read(range)).toString()))
+      versions.set(name, version);
   const folder = findWhollyRevertedFolder(parseSelections(plan));
   const prefix = folder === null ? null : textToLatin1(folder);
   function findVersion(name: string): string | null {

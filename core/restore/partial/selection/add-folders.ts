@@ -38,8 +38,8 @@ export function buildAddFoldersRequest(
     async choose(): Promise<PlanChoice> {
       const selections = request.selections.filter(isDirectSelection);
       if (listedAt === null) return choose({ ...request, selections });
-      const values = await files.openValues(plan.id);
-      return parseListedChoice(await values.read(listedAt).finally(values.close), added);
+      await using values = await files.openValues(plan.id);
+      return parseListedChoice(await values.read(listedAt), added);
     },
   };
 }

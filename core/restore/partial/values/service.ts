@@ -76,8 +76,8 @@ export function createPlanValues(deps: Deps) {
     if (item === null) throw createNotFoundError("The plan doesn't contain this item.");
     if (!canShowItemValues(item))
       throw createConflictError("A plan only shows the keys, config entries and policies that it changes.");
-    const values = await files.openValues(plan.id);
-    return read(item, values).finally(values.close);
+    await using values = await files.openValues(plan.id);
+    return await read(item, values);
   }
 
   async function readKey(

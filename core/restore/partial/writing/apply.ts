@@ -22,36 +22,28 @@ export async function applyPlan(
   onResults: (journal: PlanJournal) => Promise<void>,
 ): Promise<PlanWriteEnd> {
   const { files, id, reading, isStopping } = deps;
-  const values = await files.openValues(id);
-  const journal = await openPlanJournal(files, id, false).catch(async (error: unknown) => {
-    await values.close();
-    throw error;
-  });
+  await using values = await files.openValues(id);
+  await using journal = await openPlanJournal(files, id, false);
   const writer = createPlanWriter(deps, journal, onResults, toResult);
   const chunks = createKeyChunker();
   const records: PlanItem[] = [];
-  try {
-    for await (const { text } of files.readLines(id, "items")) {
-      if (isStopping()) return { stoppedBy: null };
-      const item = parsePlanItem(text);
-      if (!needsWrite(item)) continue;
-      if (item.kind !== "kv") {
-        records.push(item);
-        continue;
-      }
-      const change = await toApplyChange(item, values);
-      const stoppedBy = change === null ? null : await writer.writeKeys(chunks.addAndTakeFullChunk(change));
-      if (stoppedBy !== null) return { stoppedBy };
+  for await (const { text } of files.readLines(id, "items")) {
+    if (isStopping()) return { stoppedBy: null };
+    const item = parsePlanItem(text);
+    if (!needsWrite(item)) continue;
+    if (item.kind !== "kv") {
+      records.push(item);
+      continue;
     }
-    const keysStoppedBy = isStopping() ? null : await writer.writeKeys(chunks.takeRest());
-    return {
-      stoppedBy:
-        keysStoppedBy ??
-        (await writer.writeRecords(records, (item) => applyRecordItem(reading, item, values))),
-    };
-  } finally {
-    await journal.close().finally(values.close);
+    const change = await toApplyChange(item, values);
+    const stoppedBy = change === null ? null : await writer.writeKeys(chunks.addAndTakeFullChunk(change));
+    if (stoppedBy !== null) return { stoppedBy };
   }
+  const keysStoppedBy = isStopping() ? null : await writer.writeKeys(chunks.takeRest());
+  return {
+    stoppedBy:
+      keysStoppedBy ?? (await writer.writeRecords(records, (item) => applyRecordItem(reading, item, values))),
+  };
 }
 
 function toResult({ change, kind, index, text }: KeyChangeOutcome): ItemResult & { n: number } {

@@ -30,19 +30,13 @@ type SettleDeps = Pick<PartialRestoreRunDeps, "files" | "id" | "reading">;
  */
 export async function settleUnansweredWrites(deps: SettleDeps): Promise<PlanJournal["results"]> {
   const { files, id } = deps;
-  const journal = await openPlanJournal(files, id, false);
-  try {
-    const { open, openIsUndo } = journal.results;
-    if (open.length > 0) {
-      const values = await files.openValues(id);
-      const undone = new Set(openIsUndo ? open : []);
-      await checkAndJournalItemResults(deps, { journal, values }, { all: new Set(open), undone }).finally(
-        () => values.close(),
-      );
-      await journal.recordSent([]);
-    }
-  } finally {
-    await journal.close();
+  await using journal = await openPlanJournal(files, id, false);
+  const { open, openIsUndo } = journal.results;
+  if (open.length > 0) {
+    await using values = await files.openValues(id);
+    const undone = new Set(openIsUndo ? open : []);
+    await checkAndJournalItemResults(deps, { journal, values }, { all: new Set(open), undone });
+    await journal.recordSent([]);
   }
   return journal.results;
 }

@@ -24,41 +24,32 @@ export async function undoPlan(
   onResults: (journal: PlanJournal) => Promise<void>,
 ): Promise<PlanWriteEnd> {
   const { files, id, reading, isStopping } = deps;
-  const values = await files.openValues(id);
-  const journal = await openPlanJournal(files, id, true).catch(async (error: unknown) => {
-    await values.close();
-    throw error;
-  });
+  await using values = await files.openValues(id);
+  await using journal = await openPlanJournal(files, id, true);
   const records: AppliedItem[] = [];
   const writer = createPlanWriter(deps, journal, onResults, toResult);
   const chunks = createKeyChunker();
-  try {
-    await settleUnknownResults(deps, journal, values);
-    for await (const { text } of files.readLines(id, "items")) {
-      if (isStopping()) return { stoppedBy: null };
-      const item = parsePlanItem(text);
-      const applied = journal.results.byItem.get(item.n);
-      if (applied?.result !== "applied") continue;
-      // After a deletion, the index 0 means that the item must still be absent.
-      if (applied.index === 0 && item.action !== "delete") {
-        await journal.recordResults([
-          { n: item.n, result: "undo_conflict", index: 0, text: unknownIndexText },
-        ]);
-      } else if (item.kind === "kv") {
-        const stoppedBy = await writer.writeKeys(
-          chunks.addAndTakeFullChunk(await toUndoChange(item, applied, values)),
-        );
-        if (stoppedBy !== null) return { stoppedBy };
-      } else records.push({ ...item, applied });
-    }
-    const keysStoppedBy = isStopping() ? null : await writer.writeKeys(chunks.takeRest());
-    if (keysStoppedBy !== null) return { stoppedBy: keysStoppedBy };
-    const undo = (item: AppliedItem) => undoRecord(reading, item, item.applied, values);
-    // Roles are deleted before their policies.
-    return { stoppedBy: await writer.writeRecords(records.reverse(), undo) };
-  } finally {
-    await journal.close().finally(values.close);
+  await settleUnknownResults(deps, journal, values);
+  for await (const { text } of files.readLines(id, "items")) {
+    if (isStopping()) return { stoppedBy: null };
+    const item = parsePlanItem(text);
+    const applied = journal.results.byItem.get(item.n);
+    if (applied?.result !== "applied") continue;
+    // After a deletion, the index 0 means that the item must still be absent.
+    if (applied.index === 0 && item.action !== "delete") {
+      await journal.recordResults([{ n: item.n, result: "undo_conflict", index: 0, text: unknownIndexText }]);
+    } else if (item.kind === "kv") {
+      const stoppedBy = await writer.writeKeys(
+        chunks.addAndTakeFullChunk(await toUndoChange(item, applied, values)),
+      );
+      if (stoppedBy !== null) return { stoppedBy };
+    } else records.push({ ...item, applied });
   }
+  const keysStoppedBy = isStopping() ? null : await writer.writeKeys(chunks.takeRest());
+  if (keysStoppedBy !== null) return { stoppedBy: keysStoppedBy };
+  const undo = (item: AppliedItem) => undoRecord(reading, item, item.applied, values);
+  // Roles are deleted before their policies.
+  return { stoppedBy: await writer.writeRecords(records.reverse(), undo) };
 }
 
 function toResult(

@@ -114,7 +114,9 @@ const whileStopping =
     step({ ...r, isStopping: () => true });
 const forgetIndex: Step<Fixture> = async ({ id }) => {
   const journal = await openPlanJournal(files, id, false);
-  await journal.recordResults([{ n: 0, result: "applied", index: 0, text: "" }]).finally(journal.close);
+  await journal
+    .recordResults([{ n: 0, result: "applied", index: 0, text: "" }])
+    .finally(journal[Symbol.asyncDispose]);
 };
 
 const readOnly =
@@ -140,7 +142,7 @@ const crashIn =
   (action: "apply" | "undo"): Step<Fixture> =>
   async (r) => {
     const journal = await openPlanJournal(files, r.id, action === "undo");
-    await journal.recordSent([0]).finally(journal.close);
+    await journal.recordSent([0]).finally(journal[Symbol.asyncDispose]);
     await settleUnansweredWrites(r);
   };
 
