@@ -4,10 +4,10 @@ import "./lib/require-node.mjs";
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import { chooseProgram, recordsProgram } from "./lib/command-names.mjs";
 
-const root = fileURLToPath(new URL("..", import.meta.url));
+const root = path.dirname(import.meta.dirname);
 const isCheckout = existsSync(path.join(root, "core", "cli", "main.ts"));
 const packed = path.join(root, "dist", "app");
 /** Without sources and without a package, the build was copied manually. */

@@ -1,7 +1,6 @@
 import "./garbage-collection.ts";
 import { AsyncLocalStorage } from "node:async_hooks";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
 import next from "next";
 import {
   type Env,
@@ -30,7 +29,7 @@ import { syncTokenFileAndBuildMessage } from "./setup-token.ts";
 import { startStandby } from "./start-standby.ts";
 import { createStaticFileHandler } from "./static-files.ts";
 
-const here = path.dirname(fileURLToPath(import.meta.url));
+const here = import.meta.dirname;
 /** In a build, all files are beside the program. Otherwise they are in the checkout. */
 const isBuilt = import.meta.url.endsWith(".mjs");
 const appFolder = isBuilt ? here : path.join(here, "..");

@@ -20,7 +20,7 @@ const goBool = text.transform((value, ctx) => {
 /** Only scheme, host and port, as in a browser's Origin header. */
 const origin = text.transform((value, ctx) => {
   if (value === undefined) return undefined;
-  const url = URL.canParse(value) ? new URL(value) : null;
+  const url = URL.parse(value);
   const isWeb = url?.protocol === "https:" || url?.protocol === "http:";
   if (url === null || !isWeb || `${url.username}${url.password}${url.search}${url.hash}` !== "") {
     ctx.addIssue({ code: "custom", message: "must be a URL like https://snapkeep.example.com" });
@@ -37,7 +37,7 @@ const origin = text.transform((value, ctx) => {
   return url.origin;
 });
 function isWebhook(value: string): boolean {
-  const url = URL.canParse(value) ? new URL(value) : null;
+  const url = URL.parse(value);
   return url !== null && /^https?:$/.test(url.protocol) && `${url.username}${url.password}` === "";
 }
 /** Addresses and networks, separated by commas. */

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { constants } from "node:os";
+import { convertProcessSignalToExitCode } from "node:util";
 import { serverEnvironment, serverFlags } from "./server-flags.mjs";
 
 /**
@@ -19,6 +19,6 @@ export function serve(program, { env = {}, atEnd = () => {} } = {}) {
     process.on(signal, () => child.kill(signal));
   child.once("exit", (code, signal) => {
     atEnd();
-    process.exit(code ?? 128 + constants.signals[signal ?? "SIGKILL"]);
+    process.exit(code ?? convertProcessSignalToExitCode(signal ?? "SIGKILL"));
   });
 }

@@ -73,7 +73,7 @@ export function createOutlook(deps: OutlookDeps) {
     const attempt = attempts.get(toScopeKey(dc)) ?? null;
     const holds = await loadSnapshotHolds(dc, expiredSnapshots, attempt, holdDeps);
     // A snapshot on hold is shown whatever its time.
-    const hasHolds = [...holds.values()].some((snapshotHolds) => snapshotHolds.length > 0);
+    const hasHolds = holds.values().some((snapshotHolds) => snapshotHolds.length > 0);
     const { first } =
       hasHolds && before <= until ? forecastDeletions(rows, rules, forecastOptions) : earlyForecast;
     const byId = new Map(rows.map((row) => [row.id, row]));

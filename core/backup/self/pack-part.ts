@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { createHash, hash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { DatabaseImage } from "#core/engine/db/index.ts";
 import { finishRotationAndMatchKeyFile, toKeyFilePath } from "#core/engine/db/index.ts";
@@ -71,7 +71,7 @@ export async function packPart({
     at: new Date(clock.nowMs()).toISOString(),
     lastEntry: image.lastEntry,
     bytes: image.bytes,
-    sum: createHash("sha256").update(sums).digest("hex"),
+    sum: hash("sha256", sums),
     blocks: before === null ? null : changed,
     files: [...files],
   };

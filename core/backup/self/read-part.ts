@@ -1,4 +1,4 @@
-import { createHash, timingSafeEqual } from "node:crypto";
+import { hash, timingSafeEqual } from "node:crypto";
 import { open } from "node:fs/promises";
 import { pipeline, type Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
@@ -38,7 +38,7 @@ export class BadSignatureError extends Error {
   override message = "it isn't signed with the key in SNAPKEEP_SECRET";
 }
 
-const computeSha256 = (content: Buffer): string => createHash("sha256").update(content).digest("hex");
+const computeSha256 = (content: Buffer): string => hash("sha256", content);
 const parsePartDescription = (content: Buffer): PartDescription =>
   partDescription.parse(JSON.parse(content.toString("utf8")));
 const readGzippedTar = (source: Readable) =>

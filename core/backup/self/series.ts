@@ -95,9 +95,8 @@ export function groupIntoSeries(listed: readonly ListedObject[]): BackupSeries[]
     const [, id, number, suffix] = partPattern.exec(object.name) ?? [];
     if (id === undefined) continue;
     const key = `${id}${suffix ?? ""}`;
-    const series = seriesByKey.get(key) ?? createEmptySeries(id, suffix !== undefined);
+    const series = seriesByKey.getOrInsertComputed(key, () => createEmptySeries(id, suffix !== undefined));
     series.parts.push({ ...object, part: Number(number) });
-    seriesByKey.set(key, series);
   }
   for (const series of seriesByKey.values()) {
     series.parts.sort((a, b) => a.part - b.part);

@@ -1,6 +1,5 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
 import { deferAsync } from "#core/kernel/disposal.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { isAppError } from "#core/kernel/errors.ts";
@@ -12,7 +11,7 @@ import { UsageError } from "../exit.ts";
 
 /** A build has the migrations next to the program. In a checkout, it runs from dist/ or core/cli/admin/. */
 export function findMigrationsFolder(): string {
-  const programFolder = path.dirname(fileURLToPath(import.meta.url));
+  const programFolder = import.meta.dirname;
   const bundledFolder = path.join(programFolder, "migrations");
   if (existsSync(bundledFolder)) return bundledFolder;
   const project =

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import {
   type ArchiveFieldDifference,
   classifyValueBytes,
@@ -111,7 +111,7 @@ function summarizeValue(value: DiffValue): string {
   const { bytes } = value;
   const kind = classifyValueBytes(bytes) === "binary" ? "binary" : "text";
   if (value.state === "masked") return `${kind} with redacted secrets`;
-  const digest = createHash("sha256").update(bytes).digest("hex");
+  const digest = hash("sha256", bytes);
   return `${kind}, ${formatBinaryBytes(bytes.length)}, SHA-256 ${digest.slice(0, 16)}…`;
 }
 

@@ -89,7 +89,7 @@ function parseAddress(enteredAddress: string): string {
   const text = stripQuotes(enteredAddress);
   const scheme = /^(?:localhost|127\.0\.0\.1|\[::1\])(?:[:/]|$)/i.test(text) ? "http" : "https";
   const full = text.includes("://") ? text : `${scheme}://${text}`;
-  const url = URL.canParse(full) ? new URL(full) : null;
+  const url = URL.parse(full);
   if (url === null || !/^https?:$/.test(url.protocol))
     throw new UsageError("Invalid address. Use a URL like https://snapkeep.example.com.");
   return url.origin;

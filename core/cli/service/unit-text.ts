@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import path from "node:path";
 import { UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
@@ -50,7 +50,7 @@ export function buildUnitText(sample: string, { node, root }: ServiceProgram): s
 }
 
 const formatChecksumComment = (text: string): string =>
-  `# From snapkeep service install, which updates this file until you edit it. ${createHash("sha256").update(text).digest("hex").slice(0, 12)}`;
+  `# From snapkeep service install, which updates this file until you edit it. ${hash("sha256", text).slice(0, 12)}`;
 
 /** Whether the unit is still as `buildUnitText` has written it. */
 export function isUnedited(unit: string): boolean {

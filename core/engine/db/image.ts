@@ -1,3 +1,4 @@
+import { addAbortListener } from "node:events";
 import { closeSync, fstatSync, openSync, read as readCallback } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
@@ -65,9 +66,8 @@ export function createDatabaseImages(db: Database, file: string, isChecking = ()
   async function findDamage(signal: AbortSignal): Promise<string | null> {
     signal.throwIfAborted();
     const { fault, end } = startDatabaseCheck(file, { isAwaited: true });
-    signal.addEventListener("abort", end);
+    using _listener = addAbortListener(signal, end);
     const faultText = await fault;
-    signal.removeEventListener("abort", end);
     signal.throwIfAborted();
     return faultText === null ? null : collapseToOneLine(faultText);
   }

@@ -51,7 +51,7 @@ const createNoResponseError = (userMessage: string): AppError =>
 
 /** Whether a call has blocked its thread for a second or more. */
 export const isAnyFolderBlocked = (): boolean =>
-  [...running.values()].some(({ sinceMs }) => performance.now() - sinceMs >= 1_000);
+  running.values().some(({ sinceMs }) => performance.now() - sinceMs >= 1_000);
 
 function startQueuedCalls(): void {
   for (const call of waiting) {

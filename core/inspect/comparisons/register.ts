@@ -98,9 +98,8 @@ export function createComparisonRegister(
     /** Finds an existing comparison with the same input that has not failed. */
     find(input: StartComparisonInput): ComparisonEntry | null {
       return (
-        [...entries.values()].find(
-          (entry) => isDeepStrictEqual(entry.input, input) && entry.state !== "failed",
-        ) ?? null
+        entries.values().find((entry) => isDeepStrictEqual(entry.input, input) && entry.state !== "failed") ??
+        null
       );
     },
     /** Unlike `get`, it doesn't keep the comparison any longer. */

@@ -1,4 +1,4 @@
-import { Agent, buildConnector, EnvHttpProxyAgent, setGlobalDispatcher } from "undici";
+import { Agent, buildConnector, setGlobalDispatcher } from "undici";
 import type { Env } from "../env.ts";
 import { readNonConsulProxies } from "./proxies.ts";
 import { openTunnelIfProxied, type TunnelRoute } from "./proxy-tunnel.ts";
@@ -29,20 +29,5 @@ export function createDispatcher(
 
 /** Gives `fetch` the proxies and the host's CAs. */
 export function installGlobalDispatcher(env: Env): void {
-  const keepsProxyOfNode = !env.SNAPKEEP_USE_PROXY && isNodeProxyEnabled();
-  setGlobalDispatcher(
-    keepsProxyOfNode ? createEnvProxyAgent() : createDispatcher({ proxies: readNonConsulProxies(env) }),
-  );
-}
-
-/** Node's own proxy setting may be the only way out of the network. */
-function isNodeProxyEnabled(): boolean {
-  const flags = [process.env.NODE_OPTIONS, ...process.execArgv].join();
-  return process.env.NODE_USE_ENV_PROXY === "1" || flags.includes("--use-env-proxy");
-}
-
-/** The same dispatcher as Node's, but with the host's CAs. */
-function createEnvProxyAgent(): EnvHttpProxyAgent {
-  const tls = { secureContext: loadSecureContext() };
-  return new EnvHttpProxyAgent({ allowH2: false, connect: tls, requestTls: tls, proxyTls: tls });
+  setGlobalDispatcher(createDispatcher({ proxies: readNonConsulProxies(env) }));
 }

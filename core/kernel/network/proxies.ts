@@ -50,7 +50,7 @@ export function formatProxyHint(proxies: Proxies, url: string, error: unknown): 
 
 function toProxyUrl(variable: string, text: string): URL {
   const withScheme = /^[a-z][a-z0-9+.-]*:\/\//i.test(text) ? text : `http://${text}`;
-  const url = URL.canParse(withScheme) ? new URL(withScheme) : null;
+  const url = URL.parse(withScheme);
   // These characters end the host, so `CORP\ada:secret@proxy` would be the proxy `corp`.
   const isCutShort = /:\/\/.*[\\/?#].*@/.test(withScheme);
   if (url !== null && !isCutShort && ["http:", "https:"].includes(url.protocol)) return url;

@@ -57,10 +57,6 @@ export function mergeAlertTexts<Alert extends AlertTexts>(alerts: readonly Alert
 export function mergeAlertsByCause<Alert extends AlertTexts & { cause?: string | undefined }>(
   alerts: readonly Alert[],
 ): Alert[] {
-  const groups = new Map<string | Alert, Alert[]>();
-  for (const alert of alerts) {
-    const cause = alert.cause ?? alert;
-    groups.set(cause, [...(groups.get(cause) ?? []), alert]);
-  }
+  const groups = Map.groupBy(alerts, (alert) => alert.cause ?? alert);
   return [...groups.values()].map((group) => mergeAlertTexts(group)).filter((alert) => alert !== undefined);
 }

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { toSafeFolderName } from "#core/backup/destinations/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
@@ -60,7 +60,7 @@ export function createEvidenceOperations(
             : await renderEvidencePage(evidence);
         return {
           fileName: formatFileName(evidence.scope, input),
-          sha256: createHash("sha256").update(content).digest("hex"),
+          sha256: hash("sha256", content),
           content,
         };
       },

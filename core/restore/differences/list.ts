@@ -66,7 +66,7 @@ export function createDifferenceGrouper(survey: DifferenceSurvey, focus: Differe
     const title = (relation === "own" && findFolder(line)) || findGroupTitle(line, survey);
     const isMeant = isPreselected(line, facts, focus);
     const name = `${action} ${isMeant} ${fate} ${relation} ${title}`;
-    const group = groups.get(name) ?? {
+    const group = groups.getOrInsert(name, {
       id: groups.size,
       action,
       kind,
@@ -74,8 +74,7 @@ export function createDifferenceGrouper(survey: DifferenceSurvey, focus: Differe
       ...(fate && { fate }),
       ...(relation && { relation }),
       title,
-    };
-    groups.set(name, group);
+    });
     id += 1;
     return { id, line, group };
   };

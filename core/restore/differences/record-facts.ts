@@ -65,7 +65,7 @@ async function readRecordFacts(a: Side, b: Side): Promise<Map<string, RecordFact
   const facts = new Map<string, RecordFacts>();
   const before = await readSideRecordsAndAddFacts(a, facts);
   const after = await readSideRecordsAndAddFacts(b, facts);
-  const links = [...after.values()].some(({ kind }) => isAclKind(kind))
+  const links = after.values().some(({ kind }) => isAclKind(kind))
     ? await readAclLinkNamesAndIds(a, b)
     : noLinks;
   const added = Map.groupBy(

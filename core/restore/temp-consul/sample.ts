@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { z } from "zod";
 import type { SampledKey } from "#core/engine/archive/identity/index.ts";
 import { hasConsulErrorText } from "#core/engine/consul/index.ts";
@@ -86,4 +86,4 @@ async function countMatchingKeysInBatch(
   return { read: keys.length, equal };
 }
 
-const hashSha256 = (bytes: Buffer): string => createHash("sha256").update(bytes).digest("hex");
+const hashSha256 = (bytes: Buffer): string => hash("sha256", bytes);

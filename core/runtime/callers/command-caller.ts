@@ -1,11 +1,11 @@
-import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
+import { hash, randomBytes, timingSafeEqual } from "node:crypto";
 import type { TicketOwner } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { parseTokenOfUser } from "#core/kernel/settings/command-access.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { tokenPrefix } from "#core/platform/tokens/contract.ts";
 
-const hashToken = (text: string): Buffer => createHash("sha256").update(text).digest();
+const hashToken = (text: string): Buffer => hash("sha256", text, "buffer");
 
 export type CommandCaller = ReturnType<typeof createCommandCaller>;
 

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import { isTakenAfterRestore } from "#core/backup/snapshots/names.ts";
 
@@ -8,7 +8,7 @@ export const toCopyId = (destinationId: string, snapshotId: string): string =>
 
 /** The ID of the row of any other file in a destination. */
 export const toFoundFileId = (destinationId: string, name: string): string =>
-  `${destinationId}/${createHash("sha256").update(name).digest("hex").slice(0, 20)}`;
+  `${destinationId}/${hash("sha256", name).slice(0, 20)}`;
 
 /** The row of a copy that has yet to be written or read. */
 export function toWaitingCopyRow(destinationId: string, snapshot: SnapshotDetail, objectName: string) {

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type DeletionService, testObjectPrefix } from "#core/backup/deletion/index.ts";
@@ -28,7 +28,7 @@ export async function testDriver(
     snapshotId: "",
     objectName,
     bytes: BigInt(content.length),
-    sha256: createHash("sha256").update(content).digest("hex"),
+    sha256: hash("sha256", content),
   };
   await driver.check?.();
   const stored = await driver.put(objectName, Readable.from([content]), {

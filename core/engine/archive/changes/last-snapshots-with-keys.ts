@@ -64,7 +64,7 @@ function groupIntoFolders(keyPaths: readonly KeyPath[]): KeyPath[] {
     const bytes = decodeKvKeyId(keyPath.keyId);
     const folder = keyPath.isFolder ? bytes : bytes.subarray(0, bytes.lastIndexOf("/") + 1);
     const id = folder.toString("base64url");
-    folders.set(id, [...(folders.get(id) ?? []), keyPath]);
+    folders.getOrInsert(id, []).push(keyPath);
   }
   return [...folders]
     .flatMap(([id, inside]) =>

@@ -1,5 +1,5 @@
 // The outer shape of an index: magic, blocks, tail (facts and directory, compressed), footer of fixed length.
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { crc32 } from "node:zlib";
 import { type IndexSource, inflateExactly, readExactly } from "./blocks.ts";
 import { ContentsIndexError, createDamagedIndexError } from "./errors.ts";
@@ -29,7 +29,7 @@ export function encodeFooter(
   footer.writeBigUInt64BE(BigInt(position), at.position);
   footer.writeBigUInt64BE(BigInt(tailStored.length), at.stored);
   footer.writeBigUInt64BE(BigInt(tailRawBytes), at.raw);
-  createHash("sha256").update(tailStored).digest().copy(footer, at.sha256);
+  hash("sha256", tailStored, "buffer").copy(footer, at.sha256);
   footer.writeUInt32BE(crc32(footer.subarray(0, at.crc)), at.crc);
   indexMagic.copy(footer, at.magic);
   return footer;
@@ -73,7 +73,7 @@ export async function readTail(source: IndexSource): Promise<Tail> {
   }
   if (rawBytes > tailRawBytesMax) throw new ContentsIndexError("TOO_LARGE", "The directory is too large.");
   const stored = await readExactly(source, position, storedBytes);
-  const digest = createHash("sha256").update(stored).digest();
+  const digest = hash("sha256", stored, "buffer");
   if (!digest.equals(footer.subarray(at.sha256, at.crc)))
     throw createDamagedIndexError("the checksum of its tail is wrong");
   return { raw: inflateExactly(stored, rawBytes), position, hasValueFingerprints: version === indexVersion };

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { shortKeyBytesMax } from "./limits.ts";
 
 /** Leaves room for the note. */
@@ -13,7 +13,7 @@ export const isLongKey = (bytes: number): boolean => bytes > shortKeyBytesMax;
  */
 export function shortenLongKey(key: Uint8Array): Uint8Array {
   if (!isLongKey(key.length)) return key;
-  const checksum = createHash("sha256").update(key).digest("hex").slice(0, 24);
+  const checksum = hash("sha256", key).slice(0, 24);
   return Buffer.concat([cutKeyHead(key), Buffer.from(`…[shortened: ${key.length} bytes, ${checksum}]`)]);
 }
 

@@ -67,11 +67,9 @@ export function createContentsIndexWriter(options: ContentsIndexWriterOptions): 
     late.add(record, fingerprint);
   };
   const other = (record: OtherRecord) => {
-    let kind = kinds.get(record.kind);
-    if (kind === undefined) {
-      kind = createKindWriter(record.kind, sink, options.computeFingerprint);
-      kinds.set(record.kind, kind);
-    }
+    const kind = kinds.getOrInsertComputed(record.kind, () =>
+      createKindWriter(record.kind, sink, options.computeFingerprint),
+    );
     kind.add(record);
   };
   const finish = (facts: ContentsFacts) => {

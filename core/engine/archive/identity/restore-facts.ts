@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { VerifyReport } from "../contract.ts";
 import { createInspector } from "../inspect/inspector.ts";
 import { findFirstVersionWithRecords } from "../loadable/index.ts";
@@ -159,7 +159,7 @@ function createSampler(sampleSize: number) {
       const value = record.value ?? new Uint8Array();
       samples.push({
         key: Buffer.from(record.key).toString("utf8"),
-        valueSha256: createHash("sha256").update(value).digest("hex"),
+        valueSha256: hash("sha256", value),
         flags: String(record.flags),
       });
       if (samples.length < sampleSize * 2) return;

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { isRecordFields, MsgpackReader, type ValueBudget } from "./msgpack-reader.ts";
 import { newFields } from "./new-fields.ts";
 import { decodeProto } from "./protobuf.ts";
@@ -33,7 +33,7 @@ export function decodeNonKvRecord(bytes: Buffer, offset: number, valuesMax: numb
 
 /** The name is unknown, so a hash is used. Records with equal bytes don't have to be distinguished. */
 function decodeUnknown(bytes: Buffer, offset: number, valuesMax: number): OtherRecord {
-  const hash = createHash("sha256").update(bytes).digest("hex").slice(0, 16);
+  const digest = hash("sha256", bytes).slice(0, 16);
   const type = bytes[0] ?? 0;
   const typeName = formatRecordType(type);
   return {
@@ -42,7 +42,7 @@ function decodeUnknown(bytes: Buffer, offset: number, valuesMax: number): OtherR
     bytes: bytes.length,
     typeName,
     kind: "unknown",
-    identity: `${typeName}/sha256:${hash}`,
+    identity: `${typeName}/sha256:${digest}`,
     fields: toFields(readWhole(bytes, "any", { valuesLeft: valuesMax }), "Value"),
   };
 }

@@ -65,7 +65,7 @@ function toSocketAddress(text: string, tidyText: string, socketPath: string): Co
 }
 
 function toUrl(text: string): URL | null {
-  return URL.canParse(text) ? new URL(text) : null;
+  return URL.parse(text);
 }
 
 function describeAddressFix(rest: string): string {

@@ -21,7 +21,7 @@ export function resolveRedirectUrl(
       code: "consul_error",
       userMessage: `${request.name} sent a redirect that Snapkeep doesn't follow: ${why}.`,
     });
-  const next = URL.canParse(location, from.href) ? new URL(location, from) : null;
+  const next = URL.parse(location, from.href);
   if (next === null || !["http:", "https:"].includes(next.protocol))
     throw createRedirectError("the target isn't an HTTP URL");
   const literal = parseIpLiteral(next.hostname);

@@ -62,9 +62,7 @@ async function listTables(client: PostgresqlConnection): Promise<Table[]> {
   );
   const tables = new Map<string, Table>();
   for (const { table: name, column, type } of rows) {
-    const table = tables.get(name) ?? { name, columns: new Map() };
-    table.columns.set(column, type);
-    tables.set(name, table);
+    tables.getOrInsert(name, { name, columns: new Map() }).columns.set(column, type);
   }
   return [...tables.values()];
 }

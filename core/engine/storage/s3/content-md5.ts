@@ -1,4 +1,4 @@
-import { createHash, getFips } from "node:crypto";
+import { getFips, hash } from "node:crypto";
 import type { S3Client } from "@aws-sdk/client-s3";
 
 const lockable = new Set(["PutObjectCommand", "UploadPartCommand", "PutObjectRetentionCommand"]);
@@ -20,7 +20,7 @@ export function addContentMd5Middleware({ middlewareStack }: S3Client): void {
         const others = Object.entries(request.headers).filter(
           ([name]) => !/^x-amz-(?:sdk-)?checksum-/i.test(name),
         );
-        const md5 = createHash("md5").update(request.body).digest("base64");
+        const md5 = hash("md5", request.body, "base64");
         const headers = { ...Object.fromEntries(others), "content-md5": md5 };
         return next({ ...args, request: Object.assign(request, { headers }) });
       },

@@ -30,14 +30,9 @@ function createWeek() {
   const historiesByGroup = new Map<string, GroupHistory>();
 
   function addToHistory([group, count]: [string, number]): GroupHistory {
-    const history = historiesByGroup.get(group);
-    if (history !== undefined) {
-      history.counts.push(count);
-      return history;
-    }
-    const newHistory = { group, counts: [count] };
-    historiesByGroup.set(group, newHistory);
-    return newHistory;
+    const history = historiesByGroup.getOrInsertComputed(group, () => ({ group, counts: [] }));
+    history.counts.push(count);
+    return history;
   }
 
   return {

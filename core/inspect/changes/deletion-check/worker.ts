@@ -61,13 +61,12 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
   let restoring: ReadonlySet<string> = new Set();
 
   function getOrCreateState(key: string): CheckState {
-    const checkState = states.get(key) ?? {
+    const checkState = states.getOrInsertComputed(key, () => ({
       memory: createCheckMemory(),
       pace: initialCheckPace,
       news: null,
       running: null,
-    };
-    states.set(key, checkState);
+    }));
     return checkState;
   }
 
@@ -140,7 +139,7 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
   /** Keeps the names of open pages longest, and drops the largest sets first. An unchanged index still avoids listing them again. */
   function evictNamesOverMemoryLimit(): void {
     const sumNameBytes = ({ memory }: CheckState) =>
-      [...memory.listings.values()].reduce((sum, { names }) => sum + (names?.bytes() ?? 0), 0);
+      memory.listings.values().reduce((sum, { names }) => sum + (names?.bytes() ?? 0), 0);
     const nowMs = clock.monotonicMs();
     const rankByWatched = ({ pace }: CheckState) => Number(pace.watchedUntilMs > nowMs);
     const idleStates = [...states.values()].filter(({ running }) => running === null);

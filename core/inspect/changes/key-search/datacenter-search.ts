@@ -102,8 +102,7 @@ export function createDatacenterSearch(
       // The matches are mostly compared with the same snapshots.
       const indexes = new Map<string, Promise<ContentsIndex | null>>();
       function openOnce(snapshot: GoodSnapshotRow): Promise<ContentsIndex | null> {
-        const index = indexes.get(snapshot.id) ?? open(snapshot);
-        indexes.set(snapshot.id, index);
+        const index = indexes.getOrInsertComputed(snapshot.id, () => open(snapshot));
         return index;
       }
       return matches && Promise.all(matches.map((match) => buildFoundKey(match, latest, openOnce)));

@@ -1,6 +1,6 @@
 // The deletion check and a snapshot are two ways to see a datacenter. The rule for losses gets both in the same form.
 
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import {
   countKeyGrowth,
   type LastingRecordCounts,
@@ -135,7 +135,7 @@ type TokenPermissions = {
 export const toLinkPermission = (kind: string, name: string): string => `${kind} ${name}`;
 
 export const hashPermissions = (permissions: readonly string[]): string =>
-  createHash("sha256").update(permissions.toSorted().join("\n")).digest("base64url");
+  hash("sha256", permissions.toSorted().join("\n"), "base64url");
 
 export function toTokenPermissions(byToken: TokenPermissions["byToken"]): TokenPermissions {
   const permittingTokens = byToken.values().filter(({ permissions }) => permissions.length > 0);

@@ -121,8 +121,7 @@ export function createLossFollowUpWorker(deps: {
   async function takeConfirmingSnapshotOrAlert(loss: StoredLoss): Promise<void> {
     const due = new Date(loss.startedAt.getTime() + secondLookMs);
     if (!isPlannedTimeDue(due, new Date(clock.nowMs()), 2 * secondLookMs)) return;
-    const sinceMs = secondLookSinceMs.get(loss.id) ?? clock.monotonicMs();
-    secondLookSinceMs.set(loss.id, sinceMs);
+    const sinceMs = secondLookSinceMs.getOrInsert(loss.id, clock.monotonicMs());
     const confirmWithoutSnapshot = () => store.confirmWithoutSecondLook(loss, clock);
     if (clock.monotonicMs() - sinceMs >= patienceMs) return confirmWithoutSnapshot();
     await takeSnapshotUnlessTakenSince(loss, due).catch(async (error: unknown) => {

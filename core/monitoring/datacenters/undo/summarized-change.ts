@@ -33,7 +33,7 @@ function createCountedTest(changes: readonly CountedChange[]) {
   const typesByName = new Map<string, ChangeType[]>();
   for (const { scope, kind, name, change } of changes) {
     const countName = `${scope} ${scope === "kind" ? kind : name}`;
-    typesByName.set(countName, [...(typesByName.get(countName) ?? []), change]);
+    typesByName.getOrInsert(countName, []).push(change);
   }
   return (kind: string, id: string, change?: ChangeType): boolean =>
     listCountNames(kind, id).some((name) =>

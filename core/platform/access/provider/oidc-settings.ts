@@ -60,7 +60,7 @@ export function readOidcSettings(env: Env): OidcSettings | null {
 
 /** Codes and keys are sent to the issuer, so plain HTTP is only allowed on the Snapkeep host itself. */
 function validateIssuer(text: string): string {
-  const url = URL.canParse(text) ? new URL(text) : null;
+  const url = URL.parse(text);
   const isLoopback = url !== null && ["localhost", "127.0.0.1", "[::1]"].includes(url.hostname);
   if (url === null || !(url.protocol === "https:" || (url.protocol === "http:" && isLoopback)))
     throw createSettingError("SNAPKEEP_OIDC_ISSUER", "must be an https address");

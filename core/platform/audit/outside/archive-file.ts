@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { open, readFile, rename } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
@@ -68,7 +68,7 @@ const archivedRow = z.tuple([
   z.string().nullable(),
 ]);
 
-export const hashSegmentBytes = (bytes: Buffer): string => createHash("sha256").update(bytes).digest("hex");
+export const hashSegmentBytes = (bytes: Buffer): string => hash("sha256", bytes);
 
 /** @throws Error when the file can't be read, or is no archive of an audit log. */
 export async function readAuditArchive(

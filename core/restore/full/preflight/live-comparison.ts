@@ -33,10 +33,7 @@ export function createArchiveChecks(deps: PreflightDeps) {
     const index = await contents.loadIndex(await snapshots.findStoredArchive(snapshotId));
     let live: ArchiveOutline | undefined;
     let servers: RaftServers = [];
-    let onOutlined: () => void;
-    const outlined = new Promise<void>((resolve) => {
-      onOutlined = resolve;
-    });
+    const { promise: outlined, resolve: onOutlined } = Promise.withResolvers<void>();
     const { id, start } = await comparisons.prepare(input, "preflight", {
       token: context.token,
       onOutline: (outline) => {

@@ -184,10 +184,7 @@ export function createPreflightChecks(deps: PreflightDeps) {
     const question = { ...target, client: await clusters.getClient(target.clusterId), token: context.token };
     const servers = targetHealth.state === "ok" ? await readAnsweringServers(question) : [];
     context.signal.throwIfAborted();
-    let onLiveData: (live: ArchiveOutline | undefined) => void = () => undefined;
-    const liveData = new Promise<ArchiveOutline | undefined>((resolve) => {
-      onLiveData = resolve;
-    });
+    const { promise: liveData, resolve: onLiveData } = Promise.withResolvers<ArchiveOutline | undefined>();
     const targetVersion =
       targetHealth.state === "ok"
         ? readTargetVersion(target, facts, liveData, context)

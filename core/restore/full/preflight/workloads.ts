@@ -58,7 +58,7 @@ export function findWorkloadImpact(
     tokens: tokens.length,
     registrations: instances.length,
     stopped: { count: stopped.length, names: getSortedNames(stopped) },
-    hasIntentionsBack: [...snapshot.intentions].some((id) => !live.intentions.has(id)),
+    hasIntentionsBack: !snapshot.intentions.isSubsetOf(live.intentions),
   };
 }
 

@@ -76,7 +76,7 @@ async function readBatch(
       for (const { key, live } of answer.results) readings.set(Buffer.from(key).toString("latin1"), live);
       for (const key of remaining) {
         const name = key.toString("latin1");
-        if (!readings.has(name)) readings.set(name, "hidden");
+        readings.getOrInsert(name, "hidden");
       }
       return;
     }

@@ -23,8 +23,7 @@ export async function checkMissingChildKeys(
     )
     .map(([parent]) => parent);
   if (parents.length === 0) return null;
-  const isUnsure =
-    unreadable.size > 0 || [...below.values()].some(({ names, count }) => names.length < count);
+  const isUnsure = unreadable.size > 0 || below.values().some(({ names, count }) => names.length < count);
   const where = `below ${parents.length === 1 ? "a selected key" : "selected keys"}`;
   const sentences = [
     `In the snapshot, ${formatQuotedNames(parents.map(formatLatin1KeyLabel))} ${parents.length === 1 ? "is also a folder" : "are also folders"}.`,

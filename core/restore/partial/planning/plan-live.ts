@@ -84,7 +84,7 @@ export async function readSelectedLiveKeys(
     });
   };
 
-  let revertedBytes = [...wanted.keys.values()].reduce((sum, { bytes }) => sum + bytes, 0);
+  let revertedBytes = wanted.keys.values().reduce((sum, { bytes }) => sum + bytes, 0);
   const addAddition = (name: string, live: LiveKvEntry): void => {
     const { additions } = liveKeys;
     additions.set(name, { index: live.index, isLock: isLock(live) });

@@ -170,8 +170,7 @@ async function compareRecordsAndDependencies(planning: Planning, wanted: Selecte
         findLostPolicies(dependency, acls.snapshot, acls.live),
       );
       for (const policy of rolePolicies) lostPolicies.add(policy);
-      for (const dependency of [...dependencies, ...rolePolicies])
-        if (!queue.has(dependency)) queue.set(dependency, label);
+      for (const dependency of [...dependencies, ...rolePolicies]) queue.getOrInsert(dependency, label);
     }
   }
   return {

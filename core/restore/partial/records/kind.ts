@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import type { AclPermission } from "#core/engine/consul/index.ts";
 import type { RestorableKind } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
@@ -71,7 +71,7 @@ export type KindEndpoint = {
 };
 
 export const hashRecordAsVersion = (body: PlainFields): number =>
-  -1 - createHash("sha256").update(JSON.stringify(body)).digest().readUIntBE(0, 6);
+  -1 - hash("sha256", JSON.stringify(body), "buffer").readUIntBE(0, 6);
 
 /** The record's ModifyIndex, or its `mark`. A later read has another version if the record has changed. */
 export const getLiveRecordVersion = ({ index, mark }: LiveRecord): number => mark ?? index;

@@ -19,7 +19,7 @@ const refuse = (text: string) => createPublicError("conflict", text);
 export async function assertRevertIsSafe(reading: PlanConnection, facts: RevertFacts): Promise<void> {
   const { revert, origin, wanted, live } = facts;
   if (origin.kind !== "same") throw refuse("This snapshot isn't known to be from this datacenter.");
-  if (!revert.isEmptyAllowed && [...wanted.keys.values()].every(({ isLock }) => isLock))
+  if (!revert.isEmptyAllowed && wanted.keys.values().every(({ isLock }) => isLock))
     throw refuse(
       "This snapshot has no keys in this folder, and wasn't taken for it, so a revert would only delete. Check the name. Before a first deploy, use take --folder.",
     );
