@@ -1,4 +1,4 @@
-// Checks the imports and CSS classes in the given folders, and prints a line for each violation.
+// Checks the imports, the browser's code and CSS classes in the given folders, and prints a line for each violation.
 //
 // The rules for single imports are in .dependency-cruiser.cjs. The two rules for chains of imports are here:
 // dependency-cruiser searches for cycles once per import, and can only ignore types by reading all files again.
@@ -6,8 +6,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { cruise } from "dependency-cruiser";
 import config from "../.dependency-cruiser.cjs";
+import { findTooNewForBrowsers } from "./lib/checks/browser-types.ts";
 import { findMissingClasses, parseClasses } from "./lib/checks/missing-classes.mjs";
 import { findUncheckedJson } from "./lib/checks/unchecked-json.mjs";
+import { toRepoPath } from "./lib/paths.mjs";
 
 const { forbidden, options } = /** @type {import("dependency-cruiser").IConfiguration} */ (config);
 const cruised = await cruise(
@@ -61,15 +63,20 @@ function isLoaded(file, { module, dependencyTypes }) {
 const onlyForServer = /^core\/(engine\/db|runtime)\/|node_modules\/(server-only|@prisma|zod)\//;
 
 /** A "use server" file is a remote call for its importers, so a chain ends there. */
-function findChainsFromClientToServer() {
-  const graph = buildGraph(({ source, dependencies }) =>
-    hasDirective(source, "use server")
-      ? []
-      : dependencies.filter((dependency) => isLoaded(source, dependency)),
-  );
-  return [...graph.keys()]
-    .filter((file) => hasDirective(file, "use client"))
-    .map((file) => findChain(graph, file, (next) => onlyForServer.test(next)));
+const loadedImports = buildGraph(({ source, dependencies }) =>
+  hasDirective(source, "use server") ? [] : dependencies.filter((dependency) => isLoaded(source, dependency)),
+);
+const clientFiles = [...loadedImports.keys()].filter((file) => hasDirective(file, "use client"));
+
+const findChainsFromClientToServer = () =>
+  clientFiles.map((file) => findChain(loadedImports, file, (next) => onlyForServer.test(next)));
+
+function listBrowserFiles() {
+  const files = new Set(clientFiles);
+  for (const file of files) for (const next of loadedImports.get(file) ?? []) files.add(next);
+  return [...files]
+    .filter((file) => /^(app|core)\/.*\.tsx?$/.test(file) && !hasDirective(file, "use server"))
+    .map((file) => path.resolve(file));
 }
 
 /** The server's JSON needs a schema. Prisma's client and tests aren't checked. */
@@ -129,6 +136,9 @@ const violations = [
   ...output.summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${to}`),
   ...formatChains("no-cycles", findCycles()),
   ...formatChains("client-never-reaches-server", findChainsFromClientToServer()),
+  ...findTooNewForBrowsers(toRepoPath("tsconfig.json"), listBrowserFiles()).map(
+    (use) => `browsers-have-it: ${use}`,
+  ),
   ...listUncheckedJson().map((call) => `json-needs-a-schema: ${call} (see core/kernel/stored-json.ts)`),
   ...listAuditLogReads().map((file) => `no-state-from-the-audit-log: ${file}`),
   ...listMissingClasses().map((use) => `css-class-exists: ${use}`),

@@ -57,6 +57,9 @@ const files = {
   "app/default.tsx": '"use client";\nimport h, { type T } from "./helper.ts"; export const d: T = h;',
   "app/form.tsx": '"use client";\nimport { act } from "./actions.ts"; export const f = act;',
   "app/actions.ts": '"use server";\nimport { helper } from "./helper.ts"; export const act = helper;',
+  "app/clock.tsx": '"use client";\nimport "./counts.ts"; export const now = Temporal.Now.instant();',
+  "app/counts.ts": "export const counts = Map.groupBy([1], String).getOrInsert('', []);",
+  "app/server-clock.ts": "export const now = Temporal.Now.instant();",
   "app/panel.module.css": ".before { margin: 0; }",
   "app/panel.ts": 'import css from "./panel.module.css"; export const p = css.renamed;',
 };
@@ -123,6 +126,13 @@ describe("the architecture checker", () => {
       "app/default.tsx → app/helper.ts → core/engine/db/index.ts",
       "app/lazy.tsx → app/again.ts → app/helper.ts → core/engine/db/index.ts",
       expect.stringMatching(/^app\/list.tsx → .*names.ts → .*zoned.ts → node_modules\/zod\//),
+    ]);
+  });
+
+  it("reports a function that the browsers lack, but only in files that they load", () => {
+    expect(violations.filter((one) => one.startsWith("browsers-have-it: ")).sort()).toEqual([
+      expect.stringMatching(/app\/clock.tsx:2 .*'Temporal'/),
+      expect.stringMatching(/app\/counts.ts:1 .*'getOrInsert'/),
     ]);
   });
 });
