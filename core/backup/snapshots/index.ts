@@ -1,4 +1,4 @@
-export type { StoredArchive } from "./checking/verify-stored.ts";
+export type { ListedArchive, StoredArchive } from "./checking/verify-stored.ts";
 export { verifyStoredArchive } from "./checking/verify-stored.ts";
 export type { CopyReader } from "./downloading/remote-archives.ts";
 export { isFoundCopy, isFoundCopySql, isUploadSql } from "./found-copy.ts";

@@ -16,6 +16,9 @@ export type StoredArchive = {
   recheck?: () => Promise<void>;
 };
 
+/** The archive of a snapshot in the history, with the checksum that its whole file had when it was verified. */
+export type ListedArchive = StoredArchive & { archiveSha256: string | null };
+
 /** Reads the stored archive once more, from the first byte to the last, and decodes every record. */
 export async function verifyStoredArchive(
   archive: StoredArchive,

@@ -3,7 +3,7 @@ import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { createIntegrityChecks } from "../checking/integrity.ts";
 import { type MountCheck, missingStoreText } from "../checking/mount-check.ts";
-import type { StoredArchive } from "../checking/verify-stored.ts";
+import type { ListedArchive, StoredArchive } from "../checking/verify-stored.ts";
 import { isArchiveMissing, statesWithArchive } from "../contract.ts";
 import { isRemoteOnly } from "../names.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
@@ -100,8 +100,9 @@ export function createArchiveOpener({
     },
 
     /** For reading an archive's contents. @throws AppError `not_found`. */
-    async findStoredArchive(id: string): Promise<StoredArchive> {
-      return toStoredArchive((await checkAndRequireArchive(id)).found);
+    async findStoredArchive(id: string): Promise<ListedArchive> {
+      const { found: row } = await checkAndRequireArchive(id);
+      return { ...toStoredArchive(row), archiveSha256: row.archiveSha256 };
     },
 
     /** Like `findStoredArchive`, for callers that only read the index. Doesn't check whether the archive still exists. */

@@ -1,4 +1,4 @@
-import type { StoredArchive } from "#core/backup/snapshots/index.ts";
+import type { ListedArchive } from "#core/backup/snapshots/index.ts";
 import type { OriginContext } from "#core/inspect/origin/index.ts";
 import { warnedNamesMax } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
@@ -23,7 +23,8 @@ export type RevertPlanDeps = {
   reading: PlanConnection;
   route: OriginContext;
   snapshotVersion: string | null;
-  findStoredArchive: (snapshotId: string) => Promise<StoredArchive>;
+  findStoredArchive: (snapshotId: string) => Promise<ListedArchive>;
+  fingerprintKey: string;
 };
 type PlanSources = { choice: PlanChoice; wanted: SelectedSnapshotData; live: LiveKeys };
 /** What a plan is made from. `heldLabels` names the keys that differ, but can't be written. */
@@ -31,7 +32,7 @@ export type NarrowedSources = PlanSources & { revert: StoredPlanFacts["revert"];
 
 async function readLaterKeys(deps: RevertPlanDeps, choice: PlanChoice, snapshotId: string) {
   const archive = await deps.findStoredArchive(snapshotId);
-  return (await readSelectedSnapshotData(archive, choice, deps.reading.signal)).keys;
+  return (await readSelectedSnapshotData({ ...deps, archive }, choice, deps.reading.signal)).keys;
 }
 
 const toFirstLabels = (names: readonly string[]): string[] =>

@@ -36,6 +36,8 @@ export type PlanChoice = {
   /** Whether a key was selected by its name. */
   isNamed: (name: string) => boolean;
   hasKeys: boolean;
+  /** Whether anything besides keys is selected. */
+  hasRecords: boolean;
   hasAcls: boolean;
   wantsKey: (name: string) => boolean;
   /** False: the key is only restored if it is missing in the datacenter. */
@@ -107,6 +109,7 @@ export function toPlanChoice(
   return {
     ...keys,
     hasKeys: keys.prefixes.length + keys.keys.size > 0,
+    hasRecords: selections.some((selection) => "kind" in selection),
     hasAcls: hasAclSelection(selections),
     wantsKey: (name) =>
       parts.some(({ selected, loss }) => selected.wantsKey(name) && loss.hasKey(latin1ToKey(name))),
