@@ -103,7 +103,7 @@ export const filterVisibleTopics = (topics: readonly ChangeTopic[], caller: Tick
   });
 
 /** Verdicts, facts and timelines depend on these topics. */
-const verdictTopics: readonly ChangeTopic[] = [
+const statusTopics: readonly ChangeTopic[] = [
   "alerts",
   "clusters",
   "copies",
@@ -125,7 +125,7 @@ export function createEvents() {
   let ownListener: Follower["onChange"] = () => undefined;
   const publish = (changed: readonly ChangeTopic[]) => {
     if (changed.length === 0) return;
-    const topics: readonly ChangeTopic[] = changed.some((topic) => verdictTopics.includes(topic))
+    const topics: readonly ChangeTopic[] = changed.some((topic) => statusTopics.includes(topic))
       ? [...changed, "verdicts"]
       : changed;
     for (const topic of topics) publishedAtMs.set(topic, performance.now());

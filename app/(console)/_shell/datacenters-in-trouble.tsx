@@ -51,7 +51,7 @@ export function DatacentersInTrouble({ onChoose = () => undefined }: { onChoose?
 
 const toTroubleLines = ({ datacenters, unreached }: FleetOverviewData): Line[] => [
   ...datacenters
-    .filter(({ verdict }) => verdict.isInTrouble)
+    .filter(({ verdict: status }) => status.isInTrouble)
     .map((row) => ({
       id: toScopeKey(row),
       href: buildDatacenterHref(row),

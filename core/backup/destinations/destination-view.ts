@@ -38,14 +38,15 @@ export function createDestinationView(deps: {
 }) {
   const { store, drivers, listingTimes, managed, backups, detectSharedLoss, findMount } = deps;
   return async (record: DestinationRecord): Promise<Destination> => {
+    // The columns with a `_` are secret, or only for Snapkeep itself.
     const {
-      sealedConfig: _,
-      sealedKeys: _keys,
-      databaseChoice: _choice,
+      sealedConfig: _sealedConfig,
+      sealedKeys: _sealedKeys,
+      databaseChoice: _databaseChoice,
       encryptionChoice: _encryptionChoice,
-      since: __,
-      createdAt: ___,
-      updatedAt: ____,
+      since: _since,
+      createdAt: _createdAt,
+      updatedAt: _updatedAt,
       placedAt: _placedAt,
       marker: _marker,
       nextMarker: _nextMarker,
@@ -53,7 +54,7 @@ export function createDestinationView(deps: {
       heldText,
       heldSince,
       failureText,
-      ...rest
+      ...shownColumns
     } = record;
     const counts = await store.countByState(record.id);
     const config = drivers.tryDecryptConfig(record);
@@ -69,7 +70,8 @@ export function createDestinationView(deps: {
       config?.kind === "folder" ? findMount(config.path) : null,
     ]);
     return {
-      ...rest,
+      ...shownColumns,
+      // `place` is the text that pages show, and `location` is what the commands take.
       place: config === null ? "unknown" : formatDestinationLocation(config),
       location: config && toRestoreLocation(config),
       placeFields: config === null ? {} : toConfigFormFields(config),

@@ -36,10 +36,8 @@ export async function tallyPeriodPerDatacenter(
   scope: ScopeFilter,
   findCurrentRpo: (dc: Datacenter) => number | null = () => null,
 ) {
-  const objectiveHistory = await store.readRpoHistory();
-  const tallies = createTallies((dc) =>
-    listRpoSpans(objectiveHistory[toScopeKey(dc)] ?? [], findCurrentRpo(dc)),
-  );
+  const rpoHistory = await store.readRpoHistory();
+  const tallies = createTallies((dc) => listRpoSpans(rpoHistory[toScopeKey(dc)] ?? [], findCurrentRpo(dc)));
   const reading = { store, span, scope, tallies };
   await countSnapshots(reading);
   const manualDeletions = createManualDeletions();
@@ -47,7 +45,7 @@ export async function tallyPeriodPerDatacenter(
   await collectDrillsAndRestores(reading);
   await countCopies(reading);
   await countDamage(reading);
-  return { tallies, deletedOthers, manualDeletions, objectiveHistory };
+  return { tallies, deletedOthers, manualDeletions, rpoHistory };
 }
 
 const isWithin = (at: string | null, { from, until }: ReportSpan): boolean =>

@@ -34,7 +34,7 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
   const { span, scope, clusters, known, clusterEntries } = reportScope;
   const readCalendarFacts = await loadCalendarFactsReader(store);
   const { getSettings, listCopies } = await readSettings(store, clusters, end);
-  const { tallies, objectiveHistory, ...deletions } = await tallyPeriodPerDatacenter(
+  const { tallies, rpoHistory, ...deletions } = await tallyPeriodPerDatacenter(
     store,
     span,
     scope,
@@ -79,7 +79,7 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
       ...covered,
       ...settings,
       copies: listCopies(tally),
-      ...judgeRpoPeriods(objectiveHistory[toScopeKey(tally)] ?? [], settings.objectiveMinutes, judged),
+      ...judgeRpoPeriods(rpoHistory[toScopeKey(tally)] ?? [], settings.objectiveMinutes, judged),
       runs: summarizeRuns(tally),
       snapshots: { ...snapshots, checked: tally.checked, corrupt: tally.corrupt },
       ...judgeCalendar(await readCalendarFacts(tally, coverage, lastEarlierSnapshot)),

@@ -40,7 +40,7 @@ export function judgeRpoPeriods(
   const sinceMs = since.getTime();
   const endMs = end.getTime();
   const changesMs = listRpoChangeTimes(records);
-  const objectives = gapsMinutes
+  const rpoPeriods = gapsMinutes
     .map((longestGapMinutes, at) => {
       const minutes = records[at]?.minutes ?? currentMinutes;
       const fromMs = Math.max(sinceMs, changesMs[at - 1] ?? sinceMs);
@@ -56,8 +56,11 @@ export function judgeRpoPeriods(
     })
     .filter((period) => period !== null);
   const recordedMs = records[0]?.sinceMs ?? endMs;
-  const isAssumed = objectives.length > 0 && recordedMs > sinceMs + firstCheckMs;
-  return { objectives, objectiveAssumedUntil: isAssumed ? new Date(recordedMs).toISOString() : null };
+  const isAssumed = rpoPeriods.length > 0 && recordedMs > sinceMs + firstCheckMs;
+  return {
+    objectives: rpoPeriods,
+    objectiveAssumedUntil: isAssumed ? new Date(recordedMs).toISOString() : null,
+  };
 }
 
 /** Counts the time for which a snapshot is within the RPO. @param sinceMs when it begins to count. */

@@ -113,14 +113,14 @@ export async function renderMetrics(
       if (value !== null) gauge.set({ cluster, datacenter }, Number(value));
     }
   }
-  const verdicts = new Gauge({
+  const statusGauge = new Gauge({
     name: "snapkeep_verdict",
     help: "1 for the status of each datacenter, by its name in the API",
     labelNames: [...datacenterLabels, "verdict"],
     registers,
   });
-  for (const { cluster, datacenter, verdict } of datacenters)
-    verdicts.set({ cluster, datacenter, verdict }, 1);
+  for (const { cluster, datacenter, verdict: statusKind } of datacenters)
+    statusGauge.set({ cluster, datacenter, verdict: statusKind }, 1);
   const addSingleGauge = (name: string, help: string, value: number | null) => {
     if (value !== null) new Gauge({ name, help, registers }).set(value);
   };

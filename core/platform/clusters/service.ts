@@ -211,10 +211,17 @@ export function createClusterService(deps: {
       const before = await requireRow(id);
       const { name, tlsServerName, tlsVerify, objectiveMinutes } = before;
       // A program that sends a new number expects it to apply.
-      const objectiveFollows =
+      const rpoFollowsSchedule =
         before.objectiveFollows && (edit.objectiveMinutes ?? objectiveMinutes) === objectiveMinutes;
       const addresses = parseClusterTextList(before.addressesJson);
-      const saved = { name, addresses, tlsServerName, tlsVerify, objectiveMinutes, objectiveFollows };
+      const saved = {
+        name,
+        addresses,
+        tlsServerName,
+        tlsVerify,
+        objectiveMinutes,
+        objectiveFollows: rpoFollowsSchedule,
+      };
       const input = completeEdit(clusterInput, saved, edit);
       managed.assertNotManaged(id);
       if (before.source === "environment") return updateWithoutConnection(before, input, tx);

@@ -35,11 +35,11 @@ const createNotWaitingError = (): AppError =>
   createConflictError("This restore is no longer waiting for approval.");
 
 /** What a requester has entered besides the row. */
-const toChoices = ({ token, tokenAfter, repairFor, saveTokenFor }: RestoreSecrets) => ({
+const toChoices = ({ token, tokenAfter, repairRequest, saveTokenRequest }: RestoreSecrets) => ({
   token,
   tokenAfter,
-  repairs: repairFor !== undefined,
-  savesToken: saveTokenFor !== undefined,
+  repairs: repairRequest !== undefined,
+  savesToken: saveTokenRequest !== undefined,
 });
 
 function toRestoreEnd({ state, endedByName, endReason }: RequestEnd): { state: RestoreState; cause: string } {

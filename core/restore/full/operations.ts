@@ -204,8 +204,8 @@ export function createRestoreOperations(
       auditAction: "restore.check",
       target: (_, input) => loadRestoreTarget(input.id),
       run: async (context, { id, token, saveToken }) => {
-        const saveTokenFor = saveToken ? context.subject : undefined;
-        const secrets = { ...toRestoreSecrets({ tokenAfter: token }), saveTokenFor };
+        const saveTokenRequest = saveToken ? context.subject : undefined;
+        const secrets = { ...toRestoreSecrets({ tokenAfter: token }), saveTokenRequest };
         return startJobAfterCommit(
           context,
           await restores.prepareRepeatedComparison(id, secrets, context.tx),

@@ -30,8 +30,8 @@ const toRequestedSecrets = (
   { subject }: Requester,
 ) => ({
   ...toRestoreSecrets(input),
-  repairFor: input.repair ? subject : undefined,
-  saveTokenFor: input.saveTokenAfter ? subject : undefined,
+  repairRequest: input.repair ? subject : undefined,
+  saveTokenRequest: input.saveTokenAfter ? subject : undefined,
 });
 
 /** Decides whether a restore, a rollback or another comparison can start, and returns the work for after the commit. */

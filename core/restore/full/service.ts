@@ -183,7 +183,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         copyRole,
         requestSource: await approvals.readRequestSource(restore),
         request: await approvals.findRequest(id),
-        tokenPlan: cluster && decideTokenPlan({ cluster, lines, secrets: jobs.typedSecrets.get(id) }),
+        tokenPlan: cluster && decideTokenPlan({ cluster, checks: lines, secrets: jobs.typedSecrets.get(id) }),
         openRepairs: await repairs.readOpenRepairs(restore),
       };
       return toRestoreDetail(restore, jobs.get(id)?.progress ?? null, parts, viewer);

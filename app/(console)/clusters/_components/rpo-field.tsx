@@ -47,7 +47,7 @@ export function RpoField(props: Props) {
 /** Four common values, or any number of minutes. */
 function RpoMinutesField({ draft, onChange, error }: Props) {
   const { objectiveMinutes: value, objectiveFollows } = draft;
-  const setRpoMinutes = (objectiveMinutes: number) => onChange({ ...draft, objectiveMinutes });
+  const setRpoMinutes = (rpoMinutes: number) => onChange({ ...draft, objectiveMinutes: rpoMinutes });
   const which = objectiveFollows ? " without a schedule" : "";
   const id = useId();
   const preset = presets.find((minutes) => minutes === value);

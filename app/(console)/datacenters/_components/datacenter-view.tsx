@@ -31,15 +31,15 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
   useFrequentDeletionChecks(dc, page !== undefined);
   if (page === undefined || isNotFoundError(error))
     return <DatacenterPagePlaceholder title={dc.datacenter} error={error} onRetry={() => void refetch()} />;
-  const { verdict } = page;
+  const { verdict: status } = page;
   return (
     <WrittenAtContext value={dataUpdatedAt}>
       <LeftOutTokensProvider>
         <Crumbs items={[{ label: "Overview", href: "/" }, { label: formatDatacenterLabel(page) }]} />
         <StatusHead
-          tone={verdict.tone}
-          headline={<PhraseText phrase={verdict.headlineParts} />}
-          sentence={verdict.sentenceParts}
+          tone={status.tone}
+          headline={<PhraseText phrase={status.headlineParts} />}
+          sentence={status.sentenceParts}
         >
           <StatusActions page={page} dc={dc} />
         </StatusHead>

@@ -12,12 +12,12 @@ import { createUnknownFiles, type UnknownFileDeps } from "./unknown-files.ts";
 const faultsMax = 5;
 /** When to read the remaining files after a folder has stopped responding. */
 const retryMs = 10 * minuteMs;
-const betweenEveryMs = 15_000;
+const breakForCopiesEveryMs = 15_000;
 /** Longer than any upload, including those of other installations. The lock of a test has ended by then. */
 const leftoverMs = 25 * hourMs;
 
 /** After encryption was turned on, waiting copies come first, and a new backup of the database takes about this long. */
-const replacingMs = 2 * minuteMs;
+const unencryptedReplacementMs = 2 * minuteMs;
 
 export type ListingDeps = ReconcileDeps &
   UnknownFileDeps & {
@@ -44,7 +44,7 @@ export function createListing(deps: ListingDeps) {
       if (faults.length === faultsMax) break;
       if (clock.monotonicMs() >= dueMs) {
         await runBetweenFiles();
-        dueMs = clock.monotonicMs() + betweenEveryMs;
+        dueMs = clock.monotonicMs() + breakForCopiesEveryMs;
       }
       await unknownFiles.importFileInTurn(destination, driver, file).catch((error: unknown) => {
         driver.signal.throwIfAborted();
@@ -85,7 +85,8 @@ export function createListing(deps: ListingDeps) {
     const before = await store.readUnencryptedFiles(id);
     if (before === null && unencrypted.length === 0) return;
     await store.noteUnencrypted(id, countUnencrypted(unencrypted, before !== null));
-    if (unencrypted.length > 0) listingTimes.scheduleEarlier(id, before === null ? replacingMs : hourMs);
+    if (unencrypted.length > 0)
+      listingTimes.scheduleEarlier(id, before === null ? unencryptedReplacementMs : hourMs);
   }
 
   return {
@@ -111,12 +112,12 @@ export function createListing(deps: ListingDeps) {
         listingTimes.noteSkipped(destination, listing.skipped);
         await noteUnencrypted(destination, listing);
       }
-      const text = hasFailed
+      const faultText = hasFailed
         ? formatFullMessage(listing)
         : await importUnknownFiles(destination, driver, listing, runBetweenFiles);
-      if (text !== null)
-        log.warn({ destination: destination.name, text }, "destination could not be scanned");
-      await foundStore.noteSearch(destination, new Date(clock.nowMs()), text);
+      if (faultText !== null)
+        log.warn({ destination: destination.name, text: faultText }, "destination could not be scanned");
+      await foundStore.noteSearch(destination, new Date(clock.nowMs()), faultText);
       if (!hasFailed) await removeUnfinishedUploads(destination, driver);
     },
   };

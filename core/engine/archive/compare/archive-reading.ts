@@ -38,27 +38,27 @@ export function readArchiveIntoSink(
   start: StartVerifier,
   signal: AbortSignal,
 ): ArchiveReading {
-  const flow = createConditionWaiter();
-  const pace = createReadThrottle();
+  const sinkWaiter = createConditionWaiter();
+  const throttle = createReadThrottle();
   let report: VerifyReport | null = null;
   const verifier = start({
     kv: (record) => {
-      pace.onDecoded(record.offset + record.bytes);
+      throttle.onDecoded(record.offset + record.bytes);
       sink.kv(record);
     },
     other: (record, raw) => {
-      pace.onDecoded(record.offset + record.bytes);
+      throttle.onDecoded(record.offset + record.bytes);
       sink.other(record, raw);
     },
     recognizes: (raw, offset) => {
-      pace.onDecoded(offset + raw.length);
+      throttle.onDecoded(offset + raw.length);
       return sink.recognizes(raw, offset);
     },
   });
   const stop = (): void => {
     verifier.abort();
     sink.discard();
-    flow.wake();
+    sinkWaiter.wake();
   };
   signal.addEventListener("abort", stop, { once: true });
   if (source instanceof Readable) {
@@ -68,12 +68,12 @@ export function readArchiveIntoSink(
   const feedArchiveToVerifier = async (): Promise<VerifyReport> => {
     for await (const chunk of source) {
       for (let at = 0; at < chunk.length;) {
-        await flow.until(() => !sink.full());
+        await sinkWaiter.until(() => !sink.full());
         signal.throwIfAborted();
-        const piece = chunk.subarray(at, at + pace.pieceBytes());
+        const piece = chunk.subarray(at, at + throttle.pieceBytes());
         at += piece.length;
         await verifier.write(piece);
-        await pace.onWritten(piece.length);
+        await throttle.onWritten(piece.length);
       }
       signal.throwIfAborted();
     }
@@ -85,22 +85,22 @@ export function readArchiveIntoSink(
   return {
     done: feedArchiveToVerifier(),
     report: () => report,
-    onRecordsTaken: flow.wake,
+    onRecordsTaken: sinkWaiter.wake,
     discard: () => {
       sink.discard();
-      flow.wake();
+      sinkWaiter.wake();
     },
   };
 }
 
 /** Lets one part of a pipeline wait for another. */
-type Flow = {
+type ConditionWaiter = {
   /** Resolves when the condition is true. It is checked now and after each `wake`. */
   readonly until: (condition: () => boolean) => Promise<void>;
   readonly wake: () => void;
 };
 
-function createConditionWaiter(): Flow {
+function createConditionWaiter(): ConditionWaiter {
   let waiting: { readonly condition: () => boolean; readonly resolve: () => void }[] = [];
   return {
     until: (condition) =>
@@ -127,7 +127,7 @@ function createConditionWaiter(): Flow {
  * without a whole record. The amount in transit is therefore estimated from the decoded records, and should stay at a
  * few MiB, however well the archive is compressed. A wrong estimate costs a millisecond or some memory, never a record.
  */
-type Pace = {
+type ReadThrottle = {
   readonly pieceBytes: () => number;
   /** Reports the position in state.bin that decoding has reached. */
   readonly onDecoded: (stateBytes: number) => void;
@@ -143,7 +143,7 @@ const ratioAtFirst = 16;
 /** A record can be longer than the data in transit, so waiting for a record must end. */
 const waitMs = 1;
 
-function createReadThrottle(): Pace {
+function createReadThrottle(): ReadThrottle {
   let writtenBytes = 0;
   let stateBytes = 0;
   let unseenBytes = 0;

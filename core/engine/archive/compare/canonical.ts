@@ -13,7 +13,7 @@ export type CanonicalRecord = {
 };
 
 /** The position of a value: the steps from the record's fields, and who chose the names next to it. */
-export type FieldPosition = { readonly path: readonly (string | number)[]; readonly names: FieldNaming };
+export type FieldPosition = { readonly path: readonly (string | number)[]; readonly naming: FieldNaming };
 
 /** The canonical text of a record's fields, without those that belong to another record (see `isRepeatedNodeField`). */
 export function toCanonicalRecord(fields: RecordFields, owner: FieldOwner): CanonicalRecord {
@@ -34,31 +34,31 @@ export function toCanonicalRecord(fields: RecordFields, owner: FieldOwner): Cano
  */
 export function toCanonicalField(
   value: DecodedFieldValue,
-  { path, names }: FieldPosition,
+  { path, naming }: FieldPosition,
   owner: FieldOwner | null,
 ): string {
   const name = path[path.length - 1];
   const writer: Writer = { owner, path: path.slice(0, -1), churn: "" };
   if (typeof name === "string") {
-    return serializeField(writer, name, value, names);
+    return serializeField(writer, name, value, naming);
   }
   writer.path.push(name ?? 0);
-  return serializeValue(writer, value, names);
+  return serializeValue(writer, value, naming);
 }
 
 type Writer = { readonly owner: FieldOwner | null; readonly path: (string | number)[]; churn: string };
 
-function serializeField(writer: Writer, name: string, value: DecodedFieldValue, names: FieldNaming): string {
-  if (isEquivalentToMissing(name, value, names)) {
+function serializeField(writer: Writer, name: string, value: DecodedFieldValue, naming: FieldNaming): string {
+  if (isEquivalentToMissing(name, value, naming)) {
     return "";
   }
   const parent = writer.path[writer.path.length - 1];
   writer.path.push(name);
   const isDerived = writer.owner !== null && isDerivedField(writer.owner, writer.path, value);
-  const text = serializeValue(writer, value, classifyNestedNames(names, name, parent));
+  const text = serializeValue(writer, value, classifyNestedNames(naming, name, parent));
   writer.path.pop();
   // All its contents are empty or written by Consul.
-  if (text === "{}" && names !== "keys" && !isOptionalBlock(name)) {
+  if (text === "{}" && naming !== "keys" && !isOptionalBlock(name)) {
     return "";
   }
   const field = `${name.length}.${name}=${text};`;
@@ -71,18 +71,18 @@ function serializeField(writer: Writer, name: string, value: DecodedFieldValue, 
 
 const goName = /^[A-Z][A-Za-z0-9]*$/;
 
-function isEquivalentToMissing(name: string, value: DecodedFieldValue, names: FieldNaming): boolean {
+function isEquivalentToMissing(name: string, value: DecodedFieldValue, naming: FieldNaming): boolean {
   if (value === null || (typeof value === "object" && isEmpty(value))) {
     return true;
   }
   return (
-    names === "fields" &&
+    naming === "fields" &&
     goName.test(name) &&
     (value === "" || value === 0 || value === false || value === zeroTime)
   );
 }
 
-function serializeValue(writer: Writer, value: DecodedFieldValue, names: FieldNaming): string {
+function serializeValue(writer: Writer, value: DecodedFieldValue, naming: FieldNaming): string {
   switch (typeof value) {
     case "string":
       return `s${value.length}.${value}`;
@@ -92,31 +92,31 @@ function serializeValue(writer: Writer, value: DecodedFieldValue, names: FieldNa
     case "boolean":
       return value ? "t" : "f";
     default:
-      return value === null ? "0" : serializeObject(writer, value, names);
+      return value === null ? "0" : serializeObject(writer, value, naming);
   }
 }
 
 function serializeObject(
   writer: Writer,
   value: Exclude<DecodedFieldValue, null>,
-  names: FieldNaming,
+  naming: FieldNaming,
 ): string {
   if (value instanceof Uint8Array) {
-    let hex = `b${value.length}.`;
+    let text = `b${value.length}.`;
     for (const byte of value) {
-      hex += String.fromCharCode(byte);
+      text += String.fromCharCode(byte);
     }
-    return hex;
+    return text;
   }
   if (isRecordFields(value)) {
     let text = "{";
     for (const name of sortFieldNames(value)) {
-      text += serializeField(writer, name, value[name] ?? null, names);
+      text += serializeField(writer, name, value[name] ?? null, naming);
     }
     return `${text}}`;
   }
   // Only maps can have keys chosen by users. A list below such a name belongs to Consul's structures.
-  const below = names === "keys" ? "fields" : names;
+  const below = naming === "keys" ? "fields" : naming;
   const items = isList(value) ? value.map((item) => serializeValue(writer, item, below)) : [];
   return `[${(isMapEncodedAsPairs(value) ? items.sort() : items).join(",")}]`;
 }

@@ -27,13 +27,13 @@ export function diffRecordFields(
   const walk: Walk = { owner, found: [] };
   const omitForeignFields = (fields: RecordFields): RecordFields =>
     Object.fromEntries(Object.entries(fields).filter(([name]) => !isRepeatedNodeField(owner, name, fields)));
-  diffMaps(walk, { path: [], names: "fields" }, omitForeignFields(before), omitForeignFields(after));
+  diffMaps(walk, { path: [], naming: "fields" }, omitForeignFields(before), omitForeignFields(after));
   return walk.found;
 }
 
 type Walk = { readonly owner: FieldOwner; readonly found: ArchiveFieldDifference[] };
 
-/** @param inside the position of the fields; `names` says who chose their names */
+/** @param inside the position of the fields; `naming` says who chose their names */
 function diffMaps(walk: Walk, inside: FieldPosition, before: RecordFields, after: RecordFields): void {
   for (const name of [...new Set([...Object.keys(before), ...Object.keys(after)])].sort()) {
     diffValues(
@@ -69,7 +69,7 @@ function diffValues(
   ) {
     diffMaps(walk, below, before, after);
   } else if (isPlainList(before) && isPlainList(after)) {
-    diffLists(walk, { ...below, names: below.names === "keys" ? "fields" : below.names }, before, after);
+    diffLists(walk, { ...below, naming: below.naming === "keys" ? "fields" : below.naming }, before, after);
   }
   // An entry with only empty fields differs from a missing one, although none of its fields does.
   if (walk.found.length === foundBefore) {
@@ -77,12 +77,12 @@ function diffValues(
   }
 }
 
-/** The same path, with the `names` that apply inside the value. Items of a list inherit them. */
-function toInnerPosition({ path, names }: FieldPosition): FieldPosition {
+/** The same path, with the `naming` that apply inside the value. Items of a list inherit them. */
+function toInnerPosition({ path, naming }: FieldPosition): FieldPosition {
   const name = path[path.length - 1];
   return {
     path,
-    names: typeof name === "string" ? classifyNestedNames(names, name, path[path.length - 2]) : names,
+    naming: typeof name === "string" ? classifyNestedNames(naming, name, path[path.length - 2]) : naming,
   };
 }
 

@@ -92,8 +92,9 @@ export function createSearchStore(db: Database) {
     },
     markSearched: (dc: Datacenter, searchedAt: Date) => putReport(dc, { searchedAt }),
     /** Notes the large loss that a snapshot shows, or the restore that explains its low counts. */
-    async linkSummaryToRemoval(id: string, removalId: string | null): Promise<void> {
-      if (removalId !== null) await prisma.snapshotChange.updateMany({ where: { id }, data: { removalId } });
+    async linkSummaryToLargeLoss(id: string, largeLossId: string | null): Promise<void> {
+      if (largeLossId !== null)
+        await prisma.snapshotChange.updateMany({ where: { id }, data: { removalId: largeLossId } });
     },
 
     /** The latest snapshot that Snapkeep took up to a running time. */
@@ -168,7 +169,8 @@ export function createSearchStore(db: Database) {
       });
       return rows
         .filter(
-          ({ removalId }, position) => removalId === null || removalId === rows[position + 1]?.removalId,
+          ({ removalId: largeLossId }, position) =>
+            largeLossId === null || largeLossId === rows[position + 1]?.removalId,
         )
         .map((row) => ({
           id: row.id,

@@ -60,11 +60,11 @@ async function moveFormerLossesToRows(deps: Deps): Promise<void> {
       await store.clearFormerReport(report, tx);
       const cluster = clusters.find(({ id }) => id === report.clusterId);
       if (cluster === undefined) continue;
-      const removals = await store.listTracked(report);
+      const largeLosses = await store.listTracked(report);
       const losses = groupFormerPartsByLoss(pieces).flatMap((group) =>
-        toLoss(group, { cluster, datacenter: report.datacenter, removals, clock }),
+        toLoss(group, { cluster, datacenter: report.datacenter, largeLosses, clock }),
       );
-      // A datacenter had one alert for the most urgent loss, beside that of an open removal.
+      // A datacenter had one alert for the most urgent loss, beside that of an open large loss.
       const [mostUrgentLoss] = losses
         .filter(({ endedAt, alertKey, level }) => endedAt === null && alertKey === null && level !== "small")
         .sort(
@@ -74,7 +74,7 @@ async function moveFormerLossesToRows(deps: Deps): Promise<void> {
       if (mostUrgentLoss !== undefined)
         mostUrgentLoss.alertKey = `${report.clusterId}/${report.datacenter}/loss`;
       await store.save(
-        removals,
+        largeLosses,
         losses.map((loss) => suppressUpgradeAlert(loss, clock)),
         tx,
       );
@@ -86,9 +86,9 @@ function groupFormerPartsByLoss(pieces: readonly Piece[]): Piece[][] {
   let startMs = Number.NEGATIVE_INFINITY;
   const groups = Map.groupBy(
     pieces.toSorted((a, b) => a.seenAtMs - b.seenAtMs),
-    ({ seenAtMs, removalId, snapshot, isIntended }) => {
+    ({ seenAtMs, removalId: largeLossId, snapshot, isIntended }) => {
       if (seenAtMs - startMs > togetherMs) startMs = seenAtMs;
-      return removalId ?? `${snapshot.snapshotId} ${startMs} ${isIntended}`;
+      return largeLossId ?? `${snapshot.snapshotId} ${startMs} ${isIntended}`;
     },
   );
   return [...groups.values()];
@@ -97,18 +97,23 @@ function groupFormerPartsByLoss(pieces: readonly Piece[]): Piece[][] {
 type Context = {
   cluster: ClusterView;
   datacenter: string;
-  removals: readonly TrackedLoss[];
+  largeLosses: readonly TrackedLoss[];
   clock: SeenClock;
 };
 
-function toLoss(pieces: readonly Piece[], { cluster, datacenter, removals, clock }: Context): TrackedLoss[] {
+function toLoss(
+  pieces: readonly Piece[],
+  { cluster, datacenter, largeLosses, clock }: Context,
+): TrackedLoss[] {
   const [first] = pieces;
   if (first === undefined) return [];
-  const { snapshot, missingIn, seenAtMs, removalId, isIntended } = first;
+  const { snapshot, missingIn, seenAtMs, removalId: largeLossId, isIntended } = first;
   const parts = pieces.map((piece) => missingPart.parse(piece)).sort(compareMissingParts);
   const formerId = `${snapshot.snapshotId}-${seenAtMs.toString(36)}`;
-  if (removalId !== null)
-    return removals.filter(({ id }) => id === removalId).map((removal) => ({ ...removal, parts, formerId }));
+  if (largeLossId !== null)
+    return largeLosses
+      .filter(({ id }) => id === largeLossId)
+      .map((largeLoss) => ({ ...largeLoss, parts, formerId }));
   const level = judgeFormerLevel(pieces, cluster);
   const dc = { clusterId: cluster.id, clusterName: cluster.name, datacenter };
   const loss: TrackedLoss = {

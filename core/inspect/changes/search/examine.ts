@@ -45,7 +45,7 @@ export async function updateLossesFromObservation(
 
   const openLosses = losses.filter(isLossOpen);
   if (snapshot === null) return openLosses;
-  await store.linkSummaryToRemoval(snapshot.id, openLosses.find(isLargeLoss)?.id ?? additions.restoreId);
+  await store.linkSummaryToLargeLoss(snapshot.id, openLosses.find(isLargeLoss)?.id ?? additions.restoreId);
   const isWipe = losses.some((loss) => isLargeLoss(loss) && loss.missingInId === snapshot.id);
   await store.ages.saveRecordAges(observation, snapshot, isWipe ? {} : additions.lesson);
   return openLosses;

@@ -18,7 +18,8 @@ function describeDatabaseExposure({ name, use, isRefused, fault }: DatabaseUseSt
       action: decideAction,
       canWait: true,
     };
-  if (use !== "left") return null;
+  const hasLeftoverBackups = use === "left";
+  if (!hasLeftoverBackups) return null;
   const title = `${name} still has backups of Snapkeep's database.`;
   if (!isRefused) {
     const detail = `The destination is no longer for all clusters, so it gets no new backups. ${databaseContentsText} Decide whether to delete the backups.`;

@@ -51,7 +51,7 @@ export const createResolveWhenRule = (
 /** An outage is over when the datacenter has a leader and its data. Empty new servers have a leader, too. */
 export const createOutageRule = (past: string): AlertOutcomeRule =>
   createDatacenterRule(async (dc, { key, severity, since }, { ask, nowMs }) => {
-    const { health, removal } = dc;
+    const { health, removal: largeLoss } = dc;
     // The remedy for the outage, such as a stale snapshot, no longer fits.
     const actionJson = JSON.stringify(createLinkAction("Open", buildDatacenterHref(dc)));
     const keepOpen = (detail: string) => ({
@@ -68,10 +68,10 @@ export const createOutageRule = (past: string): AlertOutcomeRule =>
     const backMs = Date.parse(health.since ?? "");
     const { check, losses, large, isRead, hasSnapshot } = await readLossesSince(dc, backMs, ask);
     const lossTimes = [
-      removal?.before,
+      largeLoss?.before,
       ...losses.filter((loss) => loss.severity === "critical").map((loss) => loss.firstSeenAt),
     ];
-    const isLargeLossNew = large !== null && large.id !== removal?.id;
+    const isLargeLossNew = large !== null && large.id !== largeLoss?.id;
     if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
       return keepOpen("It has a leader again, but records are missing.");
     const { offers, isInDoubt, ...left } = await ask.outages.readAftermath(dc, since);

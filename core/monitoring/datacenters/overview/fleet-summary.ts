@@ -16,9 +16,9 @@ export const compareByStatus = (a: Ranked, b: Ranked): number =>
   statusTones.indexOf(b.tone) - statusTones.indexOf(a.tone) ||
   datacenterStatusKinds.indexOf(a.kind) - datacenterStatusKinds.indexOf(b.kind);
 
-export function countTones(verdicts: readonly Ranked[]): Counts {
+export function countTones(statuses: readonly Ranked[]): Counts {
   const counts = { good: 0, neutral: 0, warning: 0, bad: 0 };
-  for (const { tone } of verdicts) counts[tone] += 1;
+  for (const { tone } of statuses) counts[tone] += 1;
   return counts;
 }
 

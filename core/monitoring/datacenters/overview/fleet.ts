@@ -56,7 +56,7 @@ export function buildFleetOverview(
       (a, b) =>
         compareByStatus(a.verdict, b.verdict) || countMissingSafeguards(b) - countMissingSafeguards(a),
     );
-  const counts = countTones(rows.map(({ verdict }) => verdict));
+  const counts = countTones(rows.map(({ verdict: status }) => status));
   const unsilencedAlerts = alerts.filter(({ silence }) => silence === null);
   const situationsByKey = new Map(situations.map((situation) => [toScopeKey(situation.health), situation]));
   const current = unsilencedAlerts.filter(

@@ -21,12 +21,12 @@ const milderKinds: readonly DatacenterStatusKind[] = ["gap", "unknown", "protect
  * Adds the snapshot with writes that the datacenter may have lost. Applications can write again by now, and a full restore would discard
  * that, so the main button leads to the differences.
  */
-export function addLostWritesOffer(verdict: StatusDraft, situation: DatacenterSituation): StatusDraft {
+export function addLostWritesOffer(status: StatusDraft, situation: DatacenterSituation): StatusDraft {
   const { offer, nextOffer, health, live, name, newerStale } = situation;
-  if (offer === undefined || findRestoreObstacle(health) !== null) return verdict;
+  if (offer === undefined || findRestoreObstacle(health) !== null) return status;
   const { kind, snapshotId, takenAt, proof } = offer;
   // While the new servers are empty, their own status offers the snapshot.
-  if (isOfferForNewServers(situation) && findRebuildPreferringStale(situation) !== null) return verdict;
+  if (isOfferForNewServers(situation) && findRebuildPreferringStale(situation) !== null) return status;
   const snapshot = `the ${formatStatusTime(takenAt, situation)} snapshot`;
   // The timeline's entry has the proof and its possible causes.
   const { headline, label, statements } =
@@ -45,7 +45,7 @@ export function addLostWritesOffer(verdict: StatusDraft, situation: DatacenterSi
           ],
         };
   // Only the first statement is certain to be shown.
-  const order =
+  const reviewOrderText =
     nextOffer &&
     `Old values and revoked tokens may be back, so review ${snapshot} first, and dismiss it to get to another, older snapshot.`;
   const fullLabel = newerStale?.id === snapshotId ? restoreOntoNewServersLabel : "Restore everything…";
@@ -57,28 +57,28 @@ export function addLostWritesOffer(verdict: StatusDraft, situation: DatacenterSi
   // The buttons of such a loss would bring back the deleted records, but not the changed ones.
   const beforeLoss = live.large?.snapshot ?? findLossForHeadline(live)?.snapshot;
   const isLossOfOutage =
-    ["loss", "removal"].includes(verdict.kind) && !!beforeLoss && beforeLoss.takenAt <= takenAt;
-  const { otherProblems = [] } = verdict;
-  if (!isLossOfOutage && !milderKinds.includes(verdict.kind))
+    ["loss", "removal"].includes(status.kind) && !!beforeLoss && beforeLoss.takenAt <= takenAt;
+  const { otherProblems = [] } = status;
+  if (!isLossOfOutage && !milderKinds.includes(status.kind))
     return {
-      ...verdict,
+      ...status,
       otherProblems: [
         ...otherProblems,
         `${name} ${proof === undefined ? "may have lost writes" : "went back in time"}, so ${dangerText}`,
         ...(nextOffer ? ["an older snapshot follows once you dismiss the offered one"] : []),
       ],
       actions: [
-        ...verdict.actions,
+        ...status.actions,
         ...actions.map((action) =>
           action.kind === "restoreAll" ? { ...action, label: "Restore the offered snapshot…" } : action,
         ),
       ],
     };
   return {
-    ...(isLossOfOutage ? verdict : { kind: "warning", tone: "warning", label }),
+    ...(isLossOfOutage ? status : { kind: "warning", tone: "warning", label }),
     headline: buildPhrase(headline),
-    statements: order ? [order] : statements,
-    otherProblems: isLossOfOutage ? [verdict.headline, ...otherProblems] : [],
+    statements: reviewOrderText ? [reviewOrderText] : statements,
+    otherProblems: isLossOfOutage ? [status.headline, ...otherProblems] : [],
     actions,
   };
 }

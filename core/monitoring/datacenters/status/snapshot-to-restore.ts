@@ -7,24 +7,24 @@ import { formatStatusTime, type StatusDraft } from "./status-rule.ts";
  * A loss knows the last snapshot with its own records, which may lack those of an earlier accident. So if the latest
  * snapshot is depleted, a status's full restore uses the complete one, or asks.
  */
-export function preferCompleteSnapshot(verdict: StatusDraft, situation: DatacenterSituation): StatusDraft {
+export function preferCompleteSnapshot(status: StatusDraft, situation: DatacenterSituation): StatusDraft {
   const { toRestore, health } = situation;
-  const full = verdict.actions.find((action) => action.kind === "restoreAll");
+  const full = status.actions.find((action) => action.kind === "restoreAll");
   if (full === undefined || !toRestore?.complete || full.snapshotId === situation.newerStale?.id)
-    return verdict;
+    return status;
   const replaceFullRestore = (by: DatacenterAction) =>
-    verdict.actions.map((action) => (action === full ? by : action));
+    status.actions.map((action) => (action === full ? by : action));
   if (toRestore.pick === "none")
     return {
-      ...verdict,
+      ...status,
       actions: replaceFullRestore({ kind: "link", label: full.label, href: buildNewRestoreHref(health) }),
     };
   const { id, takenAt } = toRestore.complete;
-  if (id === full.snapshotId) return verdict;
+  if (id === full.snapshotId) return status;
   const text = `A full restore uses the last complete snapshot (${formatStatusTime(takenAt, situation)}).`;
   return {
-    ...verdict,
-    statements: verdict.statements.filter(({ length }) => length > 0).toSpliced(1, 0, text),
+    ...status,
+    statements: status.statements.filter(({ length }) => length > 0).toSpliced(1, 0, text),
     actions: replaceFullRestore({ ...full, snapshotId: id }),
   };
 }

@@ -58,7 +58,7 @@ const describeSettings = (dc: ReportDatacenter, marks: EvidenceReport["notNeeded
 function describeSnapshots({
   snapshots,
   runs,
-  objectives,
+  objectives: rpoPeriods,
   objectiveAssumedUntil,
   addedAt,
   removedAt,
@@ -67,7 +67,7 @@ function describeSnapshots({
     .filter((state) => runs[state] > 0)
     .map((state) => `${formatCount(runs[state])} ${state}`);
   const days = snapshots.daysWithout.map(({ from, to }) => (from === to ? from : `${from} to ${to}`));
-  const [rpo, otherRpo] = objectives;
+  const [rpo, otherRpo] = rpoPeriods;
   return [
     addedAt !== null && `The cluster was added on ${formatReportDay(addedAt)}.`,
     removedAt !== null && `It was removed on ${formatReportDay(removedAt)}.`,
@@ -197,13 +197,19 @@ const describeDeleted = (deleted: ReportDatacenter["deleted"]): Sentence[] =>
         renderWithDetail(`${formatCount(deletion.count)} by ${deletion.byName}.`, formatDeletedIds(deletion)),
       );
 
-function renderTables({ objectives, runs, drills, restores, partialRestores }: ReportDatacenter): Markup[] {
+function renderTables({
+  objectives: rpoPeriods,
+  runs,
+  drills,
+  restores,
+  partialRestores,
+}: ReportDatacenter): Markup[] {
   const restoreHeads = ["Time", "ID", "Result", "Records", "Duration", "By", "Approved by", "Reason"];
   const tables: [title: string, heads: string[], rows: ReportCell[][]][] = [
     [
       "RPOs in this period",
       ["From", "Until", "RPO", "Longest time without a good snapshot", "Result"],
-      (objectives.length > 1 ? objectives : []).map(({ from, until, minutes, longestGapMinutes, isMet }) => [
+      (rpoPeriods.length > 1 ? rpoPeriods : []).map(({ from, until, minutes, longestGapMinutes, isMet }) => [
         renderTimeCell(from),
         renderTimeCell(until),
         formatReportMinutes(minutes),

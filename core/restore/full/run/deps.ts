@@ -50,9 +50,9 @@ export type RestoreSecrets = {
   tokenAfter: string | undefined;
   areLost?: boolean;
   /** The request that has asked for the repairs. They run with the permissions of its caller, not of an approver. */
-  repairFor?: AuditSubject | undefined;
+  repairRequest?: AuditSubject | undefined;
   /** The same for the request that has asked to save `tokenAfter` as the cluster's token. */
-  saveTokenFor?: AuditSubject | undefined;
+  saveTokenRequest?: AuditSubject | undefined;
 };
 
 /** For a restore of an earlier process. */

@@ -6,7 +6,7 @@ import { getPlainList, isPlainFields, type PlainFields, type PlainJsonValue } fr
 export function findDifferingFields(a: PlainFields, b: PlainFields): string[] {
   const [left, right] = toComparable(a, b);
   const toCanonicalValue = (name: string, record: PlainFields): string =>
-    toCanonicalField(record[name] ?? null, { path: ["Entry", name], names: "fields" }, null);
+    toCanonicalField(record[name] ?? null, { path: ["Entry", name], naming: "fields" }, null);
   return Object.keys({ ...left, ...right })
     .filter((name) => toCanonicalValue(name, left) !== toCanonicalValue(name, right))
     .sort();

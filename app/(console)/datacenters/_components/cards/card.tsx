@@ -38,20 +38,20 @@ type Props = {
  */
 export function DatacenterOverviewCard({ row, card, href, lines }: Props) {
   const dc = { clusterId: row.clusterId, datacenter: row.datacenter };
-  const { verdict, facts } = card ?? row;
+  const { verdict: status, facts } = card ?? row;
   const label = formatDatacenterLabel(row);
-  const otherLines = lines.filter((line) => !isAlertCoveredByStatus(verdict.kind, line));
+  const otherLines = lines.filter((line) => !isAlertCoveredByStatus(status.kind, line));
   // A safeguard can be missing for months, and a loss has to stand out among such cards.
-  const fill = verdict.kind === "gap" ? undefined : verdict.tone;
+  const fill = status.kind === "gap" ? undefined : status.tone;
   return (
     <Panel aria-label={label} className={css.card} data-status={fill}>
       <header className={css.head}>
-        <StatusGlyph tone={verdict.tone} />
+        <StatusGlyph tone={status.tone} />
         <h2 aria-live="polite">
           <Link href={href}>
             {/* An alert of the cluster or of Snapkeep doesn't name the datacenter. */}
-            {!` ${verdict.headline} `.includes(` ${label} `) && `${label}: `}
-            <PhraseText phrase={verdict.headlineParts} />
+            {!` ${status.headline} `.includes(` ${label} `) && `${label}: `}
+            <PhraseText phrase={status.headlineParts} />
             <IconChevronRight size={14} aria-hidden />
           </Link>
         </h2>

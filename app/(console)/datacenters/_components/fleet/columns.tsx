@@ -40,7 +40,7 @@ export const buildFleetColumns = (
     phone: "side",
     sortFirst: "descending",
     // Within a tone, the rows keep the server's order.
-    sortBy: ({ verdict }) => statusTones.indexOf(verdict.tone),
+    sortBy: ({ verdict: status }) => statusTones.indexOf(status.tone),
     cell: ({ verdict: { kind, tone, label, headline } }) => (
       <span className={css.state} data-tone={tone} title={headline}>
         <StateIcon state={stateNameByStatusTone[tone]} />

@@ -84,10 +84,10 @@ function DraftRpoNote({ target, table }: { target: ScheduleSettingsTarget; table
   const scheduleGapMinutes = useSchedulePreview(table)?.gapMinutes;
   if (cluster === undefined || scheduleGapMinutes === undefined) return null;
   if (cluster.objectiveFollows) {
-    const objective = formatRpo(scheduleGapMinutes + runAllowanceMinutes);
+    const rpo = formatRpo(scheduleGapMinutes + runAllowanceMinutes);
     return (
       <p>
-        <b>RPO: {objective}</b>, based on this schedule
+        <b>RPO: {rpo}</b>, based on this schedule
       </p>
     );
   }

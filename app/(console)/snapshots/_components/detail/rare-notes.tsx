@@ -52,13 +52,13 @@ function LossNote({ row }: { row: SnapshotDetail }) {
   const dc = data?.datacenters.find(
     (candidate) => candidate.clusterId === row.clusterId && candidate.datacenter === row.datacenter,
   );
-  const removal = dc?.removal ?? null;
-  const isFull = removal?.lastFull?.id === row.id;
-  if (dc === undefined || removal === null || (!isFull && row.takenAt < removal.before)) return null;
+  const largeLoss = dc?.removal ?? null;
+  const isFull = largeLoss?.lastFull?.id === row.id;
+  if (dc === undefined || largeLoss === null || (!isFull && row.takenAt < largeLoss.before)) return null;
   return (
     <Note
       tone="bad"
-      title={`${formatDatacenterLabel(dc)} has lost ${removal.lost}.`}
+      title={`${formatDatacenterLabel(dc)} has lost ${largeLoss.lost}.`}
       action={
         <Button size="xs" component={Link} href={buildDatacenterHref(dc)}>
           Restore or mark as intended
@@ -68,9 +68,9 @@ function LossNote({ row }: { row: SnapshotDetail }) {
       {isFull
         ? "This is the last snapshot that contains those records."
         : "This snapshot doesn't contain those records. "}
-      {!isFull && removal.lastFull !== null && (
-        <Link className="link" href={`/snapshots/${removal.lastFull.id}`}>
-          They were last seen in the <Time at={removal.lastFull.takenAt} as="short" /> snapshot.
+      {!isFull && largeLoss.lastFull !== null && (
+        <Link className="link" href={`/snapshots/${largeLoss.lastFull.id}`}>
+          They were last seen in the <Time at={largeLoss.lastFull.takenAt} as="short" /> snapshot.
         </Link>
       )}
     </Note>
