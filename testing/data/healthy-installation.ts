@@ -24,9 +24,15 @@ export const disk = {
 const foreignAlert = { key: "c-2/dc1/no-leader", since: new Date(ago(0.5)) };
 
 /** The differences from a healthy installation. Rows have only the fields that their condition reads. */
-export type Change = { facts?: object; health?: object; own?: object; ask?: object; datacenters?: object[] };
+export type Change = {
+  facts?: object;
+  health?: object;
+  snapkeep?: object;
+  sources?: object;
+  datacenters?: object[];
+};
 
-export function knownWith({ facts, health, own, ask, datacenters }: Change): ConditionContext {
+export function knownWith({ facts, health, snapkeep, sources, datacenters }: Change): ConditionContext {
   const well = {
     ...dc,
     ...good(0),
@@ -44,32 +50,38 @@ export function knownWith({ facts, health, own, ask, datacenters }: Change): Con
   const known = {
     nowMs,
     datacenters: datacenters ?? [{ ...well, ...facts }],
-    own: { store: { state: "ok", freeBytes: 1e12 }, recordsFault: null, unlisted: 0, ...lists, ...own },
-    ask: {
+    snapkeep: {
+      store: { state: "ok", freeBytes: 1e12 },
+      recordsFault: null,
+      unlisted: 0,
+      ...lists,
+      ...snapkeep,
+    },
+    sources: {
       ...nobodyAsked,
       alertStore: { ...nobodyAsked.alertStore, findLastActor: gives("ada") },
       clusters: { list: gives([{ id: "c-1" }]) },
       copyStore: { listDestinations: gives([disk]) },
       backups: gives([{ ...disk, ageMs: 0, lastAt: ago(0), fault: null }]),
-      ...ask,
+      ...sources,
     },
   } as ConditionContext;
-  const { alertStore } = known.ask;
+  const { alertStore } = known.sources;
   const listOpenAlerts = async () => [foreignAlert, ...(await alertStore.listOpenAlerts())];
   return {
     ...known,
-    ask: { ...known.ask, alertStore: { ...alertStore, listOpenAlerts } },
+    sources: { ...known.sources, alertStore: { ...alertStore, listOpenAlerts } },
   } as ConditionContext;
 }
 
-type Sources = ConditionContext["ask"];
+type Sources = ConditionContext["sources"];
 
 /** Only the names of the answers are typed, so that a renamed method can't leave its answer behind. */
 export const asked = <Source extends keyof Sources>(
   source: Source,
   answers: { [Name in keyof Sources[Source]]?: unknown },
 ): Change => ({
-  ask: { [source]: { ...nobodyAsked[source], ...answers } },
+  sources: { [source]: { ...nobodyAsked[source], ...answers } },
 });
 
 /** A proof that the datacenter went back in an outage an hour ago. */

@@ -60,14 +60,14 @@ export async function saveAlertChanges(
     isChanged(alert, words) ? store.updateAlert(alert.id, words, tx) : alert;
   const before = new Map((await store.listOpenAlerts(tx)).map((alert) => [alert.key, alert]));
   const open: SendableAlert[] = [];
-  for (const { action, canWait, ...condition } of conditions) {
+  for (const { action, isDeferrable, ...condition } of conditions) {
     const existingAlert = before.get(condition.key);
     before.delete(condition.key);
     const row = { ...condition, actionJson: JSON.stringify(action) };
     if (existingAlert === undefined) {
       log[row.severity === "notice" ? "info" : "warn"]({ alarm: row.key, detail: row.detail }, row.title);
       open.push(await store.createAlert({ ...row, id: newAlertId(), since: now }, tx));
-    } else if (canWait) {
+    } else if (isDeferrable) {
       const isOld = now.getTime() - existingAlert.since.getTime() >= dayMs;
       const saved = await update(existingAlert, isOld ? { ...row, severity: "notice" } : row);
       // A channel that has missed it, as during a silence, still gets it with its first severity.

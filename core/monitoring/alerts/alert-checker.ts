@@ -37,7 +37,7 @@ export type WatchDeps = {
   } & Pick<DeliveryQueue, "idle" | "startSendingQueued" | "stop">;
   heartbeats: Pick<Heartbeats, "startAllPings" | "idle">;
   facts: () => Promise<SystemStatus>;
-  ask: ConditionContext["ask"];
+  sources: ConditionContext["sources"];
   /** The URL of the alerts page. */
   link: string;
   clock: SeenClock;
@@ -67,15 +67,15 @@ export function createAlertChecker(deps: WatchDeps) {
     const now = new Date(clock.nowMs());
     // A loss's warning closes after three days. That period doesn't start until a channel has received the warning.
     for (const { key } of await listUndeliveredLossAlerts(store, now))
-      await deps.ask.losses.postpone(key, now);
+      await deps.sources.losses.postpone(key, now);
     const facts = await deps.facts();
-    const context = { ...facts, ask: deps.ask, nowMs: now.getTime() };
+    const context = { ...facts, sources: deps.sources, nowMs: now.getTime() };
     const foundConditions = await findConditions(context, (condition, error) => {
       noteFailure();
       log.warn({ err: error, condition }, failure);
     });
     const outcomes = await judgeAlertsNoLongerFound(deps, foundConditions, context);
-    formatLabel = createDatacenterLabeler([...facts.datacenters, ...facts.own.unreached]);
+    formatLabel = createDatacenterLabeler([...facts.datacenters, ...facts.snapkeep.unreached]);
     await store.transaction(async (tx) => {
       await queueForAllChannels(
         await saveAlertChanges(deps, { ...foundConditions, outcomes, now }, tx),
@@ -98,7 +98,7 @@ export function createAlertChecker(deps: WatchDeps) {
 
   /** A check that hangs or fails can't report itself. This needs neither its turn nor its facts. */
   async function reportStalledCheck(): Promise<void> {
-    const stalled = findStalledAlertCheck(deps.ask.supervisor.listWorkerStates());
+    const stalled = findStalledAlertCheck(deps.sources.supervisor.listWorkerStates());
     if (stalled === null) return;
     const now = new Date(clock.nowMs());
     await store.transaction(async (tx) => {

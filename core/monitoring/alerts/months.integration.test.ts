@@ -16,7 +16,7 @@ import { createAlertStore } from "./store.ts";
 const stepMs = 6 * hourMs;
 const begin = Date.parse("2027-01-01T00:00:00Z");
 const end = begin + 100 * 24 * hourMs;
-const own: SnapkeepStatus = {
+const snapkeep: SnapkeepStatus = {
   store: { state: "ok", freeBytes: 1e12 },
   recordsFault: null,
   unlisted: 0,
@@ -53,8 +53,8 @@ const createTestChecker = (
       stop: async () => undefined,
     },
     heartbeats: { startAllPings: async () => undefined, idle: async () => undefined },
-    facts: async () => ({ datacenters: datacenters(), own }),
-    ask: nobodyAsked,
+    facts: async () => ({ datacenters: datacenters(), snapkeep }),
+    sources: nobodyAsked,
     link: "https://snapkeep.test",
     clock: { nowMs, monotonicMs: nowMs, seenMs: nowMs },
     log: createLogger("silent"),

@@ -153,7 +153,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     log,
     store: alertStore,
     facts: services.facts.gatherAndCacheStatus,
-    ask: {
+    sources: {
       alertStore,
       copyStore,
       drillStore,

@@ -42,16 +42,16 @@ export async function findAddressAlerts(context: ConditionContext): Promise<Aler
       const content = {
         ...describeAddressAlert(
           clusterName,
-          describeConflictingAddresses(context.ask.health.getAddressSides(cluster)),
+          describeConflictingAddresses(context.sources.health.getAddressSides(cluster)),
         ),
         title,
       };
       return [{ clusterId, clusterName, content }];
     }
-    return context.ask.health.hasCompared(cluster) ? [] : [{ clusterId, content: "as before" }];
+    return context.sources.health.hasCompared(cluster) ? [] : [{ clusterId, content: "as before" }];
   };
   return [
-    ...(await context.ask.clusters.list()).flatMap(findClusterAlerts),
+    ...(await context.sources.clusters.list()).flatMap(findClusterAlerts),
     ...findDatacenterAddressAlerts(context),
   ];
 }
@@ -59,7 +59,7 @@ export async function findAddressAlerts(context: ConditionContext): Promise<Aler
 export const judgeAddressOutcome: AlertOutcomeRule = async (alert, context) => {
   const { clusterId, datacenter, since } = alert;
   if (datacenter === null) return { why: "Snapkeep no longer sets any of the cluster's addresses aside." };
-  const who = await context.ask.alertStore.findLastActor(["cluster.accept_servers"], since, {
+  const who = await context.sources.alertStore.findLastActor(["cluster.accept_servers"], since, {
     clusterId,
     datacenter,
   });

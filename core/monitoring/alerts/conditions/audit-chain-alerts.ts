@@ -5,8 +5,8 @@ import { createLinkAction, formatUtcTimestamp } from "./condition-text.ts";
 /** Putting the entry back must not end the alert, and a break that can't be repaired must not keep it forever. */
 export const chainAlertDays = 30;
 
-export async function findChainBreaks({ ask, nowMs }: ConditionContext): Promise<AlertFinding[]> {
-  return (await ask.audit.listChainBreaks())
+export async function findChainBreaks({ sources, nowMs }: ConditionContext): Promise<AlertFinding[]> {
+  return (await sources.audit.listChainBreaks())
     .filter(({ foundAt }) => nowMs - Date.parse(foundAt) < chainAlertDays * dayMs)
     .map(({ entry, kind, words, foundAt }) => ({
       key: `audit-chain/${entry}/${kind}`,

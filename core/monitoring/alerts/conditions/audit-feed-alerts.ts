@@ -6,8 +6,8 @@ import { createLinkAction, formatUtcTimestamp } from "./condition-text.ts";
 const feedPatienceMs = 15 * minuteMs;
 
 /** Finds receivers of the audit log that have stopped accepting entries. */
-export const findAuditFeedProblems = ({ ask, nowMs }: ConditionContext): AlertFinding[] =>
-  ask.audit.feeds.listFailures().map(({ name, fault }): AlertFinding => {
+export const findAuditFeedProblems = ({ sources, nowMs }: ConditionContext): AlertFinding[] =>
+  sources.audit.feeds.listFailures().map(({ name, fault }): AlertFinding => {
     const key = `audit-feed/${name}`;
     if (fault === null || nowMs - Date.parse(fault.since) < feedPatienceMs)
       return { key, content: "as before" };

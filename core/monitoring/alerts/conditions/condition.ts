@@ -41,7 +41,7 @@ export type OutageAftermath = {
 export type ConditionContext = SystemStatus & {
   nowMs: number;
   /** Sources for data that only one entry needs. */
-  ask: {
+  sources: {
     alertStore: {
       listOpenAlerts: () => Promise<readonly { key: string; since: Date }[]>;
       findLastActor: (
@@ -112,7 +112,7 @@ export type AlertContent = {
   reasons?: string | null;
   action: ConditionAction;
   /** It asks for a decision that can wait. Channels get it once, and after a day it is a notice. */
-  canWait?: true;
+  isDeferrable?: true;
 };
 export type AlertWording = Pick<AlertContent, "title" | "detail" | "reasons">;
 

@@ -58,8 +58,8 @@ function facts(change: Partial<MonitoredDatacenter> = {}): MonitoredDatacenter {
 const fail = (_condition: string, error: unknown): never => {
   throw error;
 };
-async function found(datacenters: MonitoredDatacenter[], own: Partial<SnapkeepStatus> = {}) {
-  const known = { datacenters, own: { ...well, ...own }, ask: nobodyAsked, nowMs: now };
+async function found(datacenters: MonitoredDatacenter[], snapkeep: Partial<SnapkeepStatus> = {}) {
+  const known = { datacenters, snapkeep: { ...well, ...snapkeep }, sources: nobodyAsked, nowMs: now };
   const all = await findConditions(known, fail);
   // The *Alerts* page selects channels by the highest possible severity of each condition.
   for (const { condition, severity } of all.conditions)
@@ -68,8 +68,8 @@ async function found(datacenters: MonitoredDatacenter[], own: Partial<SnapkeepSt
     );
   return all;
 }
-const listAlertLines = async (change: Partial<MonitoredDatacenter>, own: Partial<SnapkeepStatus> = {}) =>
-  (await found([facts(change)], own)).conditions.map(
+const listAlertLines = async (change: Partial<MonitoredDatacenter>, snapkeep: Partial<SnapkeepStatus> = {}) =>
+  (await found([facts(change)], snapkeep)).conditions.map(
     ({ condition, severity, title }) => `${severity} ${condition}: ${title}`,
   );
 
@@ -250,13 +250,13 @@ describe("the alerts for a datacenter", () => {
       condition,
       since: new Date(0),
     }));
-    const ask = {
+    const sources = {
       ...nobodyAsked,
       alertStore: { ...nobodyAsked.alertStore, listOpenAlerts: async () => open },
     };
     const datacenters = [facts({ health: health("unknown", 1) })];
     const { conditions, isAsBefore } = await findConditions(
-      { datacenters, own: well, ask, nowMs: now },
+      { datacenters, snapkeep: well, sources, nowMs: now },
       fail,
     );
     expect(conditions).toEqual([]);
@@ -269,7 +269,7 @@ describe("the alerts for a datacenter", () => {
 });
 
 it("Snapkeep itself is watched, too", async () => {
-  const own = {
+  const snapkeep = {
     store: { state: "full" as const, freeBytes: 1e6 },
     recordsFault: "broken",
     certificates: [{ clusterId: "c-1", clusterName: "prod", validUntil: ago(-48) }],
@@ -279,7 +279,7 @@ it("Snapkeep itself is watched, too", async () => {
       { clusterId: "c-3", clusterName: "dev", validUntil: ago(-24 * 31) },
     ],
   };
-  expect((await listAlertLines({}, own)).map((line) => line.split(":")[0])).toEqual([
+  expect((await listAlertLines({}, snapkeep)).map((line) => line.split(":")[0])).toEqual([
     "critical store",
     "critical records",
     "warning certificate",
@@ -332,9 +332,9 @@ it("no alert ends after a start before its condition was checked", async () => {
   const { conditions, isAsBefore } = await findConditions(
     {
       datacenters: [facts()],
-      own: { ...well, unlisted: null, tokens: [{ ...dc, validUntil: "unknown" }] },
+      snapkeep: { ...well, unlisted: null, tokens: [{ ...dc, validUntil: "unknown" }] },
       nowMs: now,
-      ask: { ...nobodyAsked, isChecked: () => false, clusters: { list: async () => [cluster] } },
+      sources: { ...nobodyAsked, isChecked: () => false, clusters: { list: async () => [cluster] } },
     },
     fail,
   );
@@ -349,7 +349,7 @@ it("two restores of one datacenter are two alerts, and one that can't be checked
     [
       { id: "r-1", ...row },
       { id: "r-2", ...row },
-    ] as Awaited<ReturnType<ConditionContext["ask"]["restoreStore"]["listWaiting"]>>;
+    ] as Awaited<ReturnType<ConditionContext["sources"]["restoreStore"]["listWaiting"]>>;
   const broken = async () => {
     throw new Error("the table is damaged");
   };
@@ -357,9 +357,9 @@ it("two restores of one datacenter are two alerts, and one that can't be checked
   const { conditions, isAsBefore } = await findConditions(
     {
       datacenters: [facts()],
-      own: well,
+      snapkeep: well,
       nowMs: now,
-      ask: {
+      sources: {
         ...nobodyAsked,
         drillStore: { ...nobodyAsked.drillStore, findLatestFinished: broken },
         restoreStore: { ...nobodyAsked.restoreStore, listUnsettled: listWaiting, listWaiting },

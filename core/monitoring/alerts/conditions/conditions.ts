@@ -133,18 +133,24 @@ export const alertConditions = {
     label: "Unreachable",
     worst: "critical",
     find: async (context) => {
-      const { datacenters, own, nowMs, ask } = context;
-      const neverReached = own.unreached.map(({ clusterId, clusterName, problem, since }): AlertFinding => {
-        const content = {
-          severity: nowMs - Date.parse(since) < electionPatienceMs ? "notice" : "critical",
-          title: `Snapkeep has never connected to ${clusterName}.`,
-          detail: `${ensureFullStop(problem)} Check the address.`,
-          action: createLinkAction("Check address…", "/clusters"),
-        } as const;
-        return { clusterId, clusterName, content };
-      });
-      const checkedClusterIds = new Set([...datacenters, ...own.unreached].map(({ clusterId }) => clusterId));
-      const uncheckedClusters = (await ask.clusters.list()).filter(({ id }) => !checkedClusterIds.has(id));
+      const { datacenters, snapkeep, nowMs, sources } = context;
+      const neverReached = snapkeep.unreached.map(
+        ({ clusterId, clusterName, problem, since }): AlertFinding => {
+          const content = {
+            severity: nowMs - Date.parse(since) < electionPatienceMs ? "notice" : "critical",
+            title: `Snapkeep has never connected to ${clusterName}.`,
+            detail: `${ensureFullStop(problem)} Check the address.`,
+            action: createLinkAction("Check address…", "/clusters"),
+          } as const;
+          return { clusterId, clusterName, content };
+        },
+      );
+      const checkedClusterIds = new Set(
+        [...datacenters, ...snapkeep.unreached].map(({ clusterId }) => clusterId),
+      );
+      const uncheckedClusters = (await sources.clusters.list()).filter(
+        ({ id }) => !checkedClusterIds.has(id),
+      );
       return [
         ...(await findOutageAlerts("unreachable", context)),
         ...neverReached,
@@ -199,10 +205,10 @@ export const alertConditions = {
   },
   drill: {
     label: "Restore drill failed",
-    find: async ({ datacenters, ask }) => {
+    find: async ({ datacenters, sources }) => {
       const pendingFindings = datacenters.map(
         async ({ clusterId, clusterName, datacenter }): Promise<AlertFinding[]> => {
-          const last = await ask.drillStore.findLatestFinished({ clusterId, datacenter });
+          const last = await sources.drillStore.findLatestFinished({ clusterId, datacenter });
           if (last === null || last.state === "passed") return [];
           const name = formatDatacenterInCluster({ clusterName, datacenter });
           const failed = isMemoryRefusal(last.outcomeText) ? "could not start for lack of memory" : "failed";
@@ -227,8 +233,8 @@ export const alertConditions = {
     label: "Restore outcome unknown",
     worst: "critical",
     seenWith: "restore.read",
-    find: async ({ ask, nowMs }) =>
-      (await ask.restoreStore.listUnsettled(new Date(nowMs - restoreDays * dayMs))).map(
+    find: async ({ sources, nowMs }) =>
+      (await sources.restoreStore.listUnsettled(new Date(nowMs - restoreDays * dayMs))).map(
         ({ id, clusterId, clusterName, datacenter, state, returnOf }): AlertFinding => {
           const what = `a ${returnOf === null ? "restore" : "rollback"} of ${formatDatacenterInCluster({ clusterName, datacenter })}`;
           const words =
@@ -256,11 +262,11 @@ export const alertConditions = {
   approval: {
     label: "Waiting for approval",
     worst: "notice",
-    find: async ({ ask }) => {
-      const names = new Map((await ask.clusters.list()).map(({ id, name }) => [id, name]));
-      const changes = await ask.approvals.listOpenChanges();
+    find: async ({ sources }) => {
+      const names = new Map((await sources.clusters.list()).map(({ id, name }) => [id, name]));
+      const changes = await sources.approvals.listOpenChanges();
       return [
-        ...(await ask.restoreStore.listWaiting()).map(
+        ...(await sources.restoreStore.listWaiting()).map(
           ({ id, clusterId, clusterName, datacenter, byName }): AlertFinding => {
             const content = {
               severity: "notice",
@@ -301,7 +307,7 @@ export const alertConditions = {
     label: "Archive disk space",
     worst: "critical",
     isShared: true,
-    find: ({ own: { store } }) => {
+    find: ({ snapkeep: { store } }) => {
       const diskSpace = store.freeBytes === null ? "" : `${formatByteSize(store.freeBytes)} left.`;
       const words = {
         ok: null,
@@ -329,28 +335,28 @@ export const alertConditions = {
     label: "Snapkeep database",
     worst: "critical",
     isShared: true,
-    find: async ({ own: { recordsFault, unlisted }, ask }) => {
+    find: async ({ snapkeep: { recordsFault, unlisted }, sources }) => {
       const findings: AlertFinding[] =
-        recordsFault === null && !ask.isChecked() ? [{ content: "as before" }] : [];
+        recordsFault === null && !sources.isChecked() ? [{ content: "as before" }] : [];
       if (recordsFault !== null) {
         const title = "Snapkeep's database is damaged.";
         const action = createLinkAction("Download archives…", "/snapshots");
         findings.push({ content: { severity: "critical", title, detail: recordsFault, action } });
       }
-      const unreadable = ask.unreadableValues();
+      const unreadable = sources.unreadableValues();
       if (unreadable.length > 0) {
         const title = "Snapkeep can't read some of its stored data.";
         const detail = `It can't read ${formatAndList([...unreadable])}. Save that setting again, or restore the database from a backup.`;
         const action = createLinkAction("What to do", "/manual/troubleshooting-snapkeep#unreadable-values");
         findings.push({ key: "unreadable", content: { severity: "warning", title, detail, action } });
       }
-      const old = await ask.oldDatabase.readView();
+      const old = await sources.oldDatabase.readView();
       if (old !== null) {
         const title = `${formatCountWithNoun(old.snapshots, "earlier snapshot is", "earlier snapshots are")} exempt from retention.`;
         const detail = `${old.text} This database may be missing later pins or rules, so nothing from before ${formatUtcTimestamp(old.since)} is deleted automatically. Pin what you need, then release the rest, unless this is a test instance.`;
         findings.push({
           key: "old",
-          content: { severity: "warning", title, detail, action: releaseLinkAction, canWait: true },
+          content: { severity: "warning", title, detail, action: releaseLinkAction, isDeferrable: true },
         });
       }
       if (unlisted === 0) return findings;
@@ -361,7 +367,7 @@ export const alertConditions = {
         detail:
           "They are newer than Snapkeep's database. Run `snapkeep import` on the archive folder to add them.",
         action: createLinkAction("Snapshots", "/snapshots"),
-        canWait: true,
+        isDeferrable: true,
       } as const;
       return [...findings, { key: "unlisted", content }];
     },
@@ -389,9 +395,9 @@ export const alertConditions = {
   },
   certificate: {
     label: "CA certificate expiring",
-    find: ({ own, nowMs }) =>
+    find: ({ snapkeep, nowMs }) =>
       findExpiryAlerts(
-        own.certificates,
+        snapkeep.certificates,
         nowMs,
         "CA certificate",
         "Snapkeep can't connect to Consul over TLS without a valid CA certificate.",
@@ -410,8 +416,8 @@ export const alertConditions = {
     label: "Untrusted proxy",
     worst: "notice",
     seenWith: "access.manage",
-    find: async ({ ask }) => {
-      const detail = await ask.proxyFault();
+    find: async ({ sources }) => {
+      const detail = await sources.proxyFault();
       const content = {
         severity: "notice",
         title: "No proxy is trusted.",
@@ -424,6 +430,6 @@ export const alertConditions = {
     label: "Background work stopped",
     isShared: true,
     hasSpread: hasMoreStalledTasks,
-    find: ({ ask }) => findStalledWork(ask.supervisor.listWorkerStates()),
+    find: ({ sources }) => findStalledWork(sources.supervisor.listWorkerStates()),
   },
 } as const satisfies Record<string, ConditionKind>;

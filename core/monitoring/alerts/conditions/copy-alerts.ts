@@ -29,9 +29,9 @@ const createBadCopiesFinder = (openKeys: ReadonlySet<string>) =>
 
 /** The problems of copies, by datacenter, and those of whole destinations. */
 export async function findCopyProblems(context: ConditionContext): Promise<AlertFinding[]> {
-  const openKeys = new Set((await context.ask.alertStore.listOpenAlerts()).map(({ key }) => key));
+  const openKeys = new Set((await context.sources.alertStore.listOpenAlerts()).map(({ key }) => key));
   const findings = [...createBadCopiesFinder(openKeys)(context)];
-  for (const { id, name, held, failingSince, text } of context.own.destinations) {
+  for (const { id, name, held, failingSince, text } of context.snapkeep.destinations) {
     const words =
       held === null
         ? {
@@ -44,7 +44,7 @@ export async function findCopyProblems(context: ConditionContext): Promise<Alert
           };
     findings.push(createWarning(`destination/${id}`, words));
   }
-  for (const { id, name, unaccepted, fault, unchecked } of context.own.listings) {
+  for (const { id, name, unaccepted, fault, unchecked } of context.snapkeep.listings) {
     if (fault !== null) {
       const detail = `${fault} Copying continues, but Snapkeep deletes nothing there until it can list the files.`;
       findings.push(
@@ -65,7 +65,7 @@ export async function findCopyProblems(context: ConditionContext): Promise<Alert
     };
     findings.push({
       key: `unaccepted/${id}`,
-      content: { severity: "warning", ...words, action: releaseLinkAction, canWait: true },
+      content: { severity: "warning", ...words, action: releaseLinkAction, isDeferrable: true },
     });
   }
   return findings;

@@ -7,8 +7,8 @@ import { findNoDatabaseBackupNotice } from "./exposure-alerts.ts";
 const backupPatienceMs = 60 * minuteMs;
 
 /** Finds late backups of Snapkeep's database, and an instance key that only this host has. */
-export async function findBackupProblems({ ask, nowMs }: ConditionContext): Promise<AlertFinding[]> {
-  const backups = await ask.backups();
+export async function findBackupProblems({ sources, nowMs }: ConditionContext): Promise<AlertFinding[]> {
+  const backups = await sources.backups();
   const findings = backups
     .map(({ id, name, lastAt, ageMs, fault }): AlertFinding | null => {
       const key = `backup/${id}`;
@@ -23,7 +23,7 @@ export async function findBackupProblems({ ask, nowMs }: ConditionContext): Prom
       return { key, content: { severity: "warning", title, detail, action: destinationsLinkAction } };
     })
     .filter((finding) => finding !== null);
-  if (backups.length === 0) return findNoDatabaseBackupNotice(ask);
+  if (backups.length === 0) return findNoDatabaseBackupNotice(sources);
   if (backups.some(({ needs }) => needs !== "key")) return findings;
   const content = {
     severity: "notice",
@@ -31,7 +31,7 @@ export async function findBackupProblems({ ask, nowMs }: ConditionContext): Prom
     detail:
       "Their encryption key exists only on that host. To back up the key, turn on encryption for a destination and keep its recovery kit.",
     action: createLinkAction("Encrypt…", "/destinations"),
-    canWait: true,
+    isDeferrable: true,
   } as const;
   return [...findings, { key: "key", content }];
 }

@@ -18,7 +18,7 @@ export type ActiveCondition = {
   detail: string;
   reasons?: string | null;
   action: ConditionAction;
-  canWait?: true;
+  isDeferrable?: true;
 };
 
 export type FoundConditions = {

@@ -24,7 +24,7 @@ export const lossUrgentMs = dayMs;
 /** Both conditions of one check read the same list, because a loss that becomes large in between would be in neither. */
 const lossListsByCheck = new WeakMap<
   ConditionContext,
-  ReturnType<ConditionContext["ask"]["losses"]["listAlerting"]>
+  ReturnType<ConditionContext["sources"]["losses"]["listAlerting"]>
 >();
 
 /** One alert for each loss: `removal` if it is large, otherwise `loss`. It never names keys, because channels get it. */
@@ -33,7 +33,7 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
   remindsForMs: lossUrgentMs,
 
   async find(context) {
-    const list = lossListsByCheck.getOrInsertComputed(context, () => context.ask.losses.listAlerting());
+    const list = lossListsByCheck.getOrInsertComputed(context, () => context.sources.losses.listAlerting());
     const datacenters = new Map(context.datacenters.map((status) => [toScopeKey(status), status]));
     return (await list)
       .map((loss): AlertFinding | null => {
@@ -62,7 +62,7 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
 });
 
 export const judgeLossOutcome: AlertOutcomeRule = async (alert, context) => {
-  const loss = await context.ask.losses.findByAlertKey(alert.key);
+  const loss = await context.sources.losses.findByAlertKey(alert.key);
   // It was forgotten after 30 days, and its records may still be missing.
   if (loss === null) return { why: null };
   // The severity falls as records come back, but a receiver that routes by it has to close the incident that it opened.

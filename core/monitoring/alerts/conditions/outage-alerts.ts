@@ -58,7 +58,7 @@ export async function findOutageAlerts(
   const datacenters = context.datacenters.filter(
     (monitored) => monitored.health.state === form || isOutageStateUnknown(monitored),
   );
-  const open = datacenters.length > 0 ? await context.ask.alertStore.listOpenAlerts() : [];
+  const open = datacenters.length > 0 ? await context.sources.alertStore.listOpenAlerts() : [];
   return datacenters.flatMap((monitored): AlertFinding[] => {
     if (isOutageStateUnknown(monitored))
       return filterOutageAlerts(monitored, open).map(({ key }) => ({ key, content: "as before" }));
@@ -119,8 +119,11 @@ export function findOfferAlertKey(offer: AlertOffer, open: OpenAlerts): string |
 }
 
 /** One alert for each time that a datacenter went back. An outage's alert was sent before anyone knew of lost writes. */
-export async function findLostWritesAlerts({ datacenters, ask }: ConditionContext): Promise<AlertFinding[]> {
-  const proven = (await ask.outages.listOffers()).filter(({ proofText }) => proofText !== null);
+export async function findLostWritesAlerts({
+  datacenters,
+  sources,
+}: ConditionContext): Promise<AlertFinding[]> {
+  const proven = (await sources.outages.listOffers()).filter(({ proofText }) => proofText !== null);
   const oldestFirst = proven.toSorted((a, b) => Date.parse(a.takenAt) - Date.parse(b.takenAt));
   // The message names the oldest snapshot, because the others show an accident, and someone may restore it.
   return [...Map.groupBy(oldestFirst, toLostWritesAlertKey)]

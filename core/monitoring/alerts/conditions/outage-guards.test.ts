@@ -26,7 +26,7 @@ function beside(open: Open, change: Change) {
   const alerts = Object.entries(open).map(([key, hours]) => ({ key, since: new Date(ago(hours)) }));
   return knownWith({
     ...change,
-    ask: { ...change.ask, ...asked("alertStore", { listOpenAlerts: gives(alerts) }).ask },
+    sources: { ...change.sources, ...asked("alertStore", { listOpenAlerts: gives(alerts) }).sources },
   });
 }
 const find = (open: Open, change: Change) => findConditions(beside(open, change), () => expect.unreachable());

@@ -8,7 +8,7 @@ import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from 
 export async function findOverdueDrills({
   datacenters,
   nowMs,
-  ask,
+  sources,
 }: ConditionContext): Promise<AlertFinding[]> {
   const findings: AlertFinding[] = [];
   for (const { clusterId, clusterName, datacenter, lastProven } of datacenters) {
@@ -17,11 +17,11 @@ export async function findOverdueDrills({
     // A schedule can only extend the limit, so a recent proof needs no query.
     if (ageDays <= computeProofLimitDays(null)) continue;
     const dc = { clusterId, clusterName, datacenter };
-    const schedule = await ask.drillStore.findEnabledSchedule(dc);
+    const schedule = await sources.drillStore.findEnabledSchedule(dc);
     const limitDays = computeProofLimitDays(schedule);
     if (schedule === null || ageDays <= limitDays) continue;
     // The refused drill has its own warning, and another drill would be refused, too.
-    if (isMemoryRefusal((await ask.drillStore.findLatestFinished(dc))?.outcomeText ?? null)) continue;
+    if (isMemoryRefusal((await sources.drillStore.findLatestFinished(dc))?.outcomeText ?? null)) continue;
     const content = {
       severity: "warning",
       title: `No restore or drill of ${formatDatacenterInCluster(dc)} has succeeded since ${formatUtcTimestamp(lastProven.at)}.`,

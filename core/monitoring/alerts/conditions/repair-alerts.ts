@@ -33,8 +33,8 @@ function describeRepairAlert(row: RestoreRecord): AlertContent {
   };
 }
 
-export async function findRepairAlerts({ ask }: ConditionContext): Promise<AlertFinding[]> {
-  return (await ask.restoreStore.listWithOpenRepairs()).map((row) => {
+export async function findRepairAlerts({ sources }: ConditionContext): Promise<AlertFinding[]> {
+  return (await sources.restoreStore.listWithOpenRepairs()).map((row) => {
     const { id, clusterId, clusterName, datacenter } = row;
     return { id, clusterId, clusterName, datacenter, content: describeRepairAlert(row) };
   });

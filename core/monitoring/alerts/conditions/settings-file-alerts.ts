@@ -2,7 +2,7 @@ import type { AlertFinding, ConditionContext } from "./condition.ts";
 import { createLinkAction, destinationsLinkAction } from "./condition-text.ts";
 
 /** Finds what the settings file says, but isn't in effect, and the other way round. */
-export function findSettingsFileAlerts({ ask: { managed } }: ConditionContext): AlertFinding[] {
+export function findSettingsFileAlerts({ sources: { managed } }: ConditionContext): AlertFinding[] {
   const doubt = managed.getSettingsFileWarning();
   const { keptFields, refusedMoves, leftovers } = managed.getDeviations();
   const findings: AlertFinding[] = [];
@@ -13,7 +13,7 @@ export function findSettingsFileAlerts({ ask: { managed } }: ConditionContext): 
         title: "Part of the settings file has no effect.",
         detail: `${doubt} Fix this when you next edit the file, or Snapkeep won't start.`,
         action: createLinkAction("Schedules", "/schedules"),
-        canWait: true,
+        isDeferrable: true,
       },
     });
   if (refusedMoves.length > 0)
@@ -24,7 +24,7 @@ export function findSettingsFileAlerts({ ask: { managed } }: ConditionContext): 
         title: "A new location in the settings file wasn't applied.",
         detail: refusedMoves.join(" "),
         action: destinationsLinkAction,
-        canWait: true,
+        isDeferrable: true,
       },
     });
   if (keptFields.length > 0)
@@ -35,7 +35,7 @@ export function findSettingsFileAlerts({ ask: { managed } }: ConditionContext): 
         title: "Some saved settings aren't in the settings file.",
         detail: `These fields differ from their defaults. ${keptFields.join("; ")}. Add each field to its entry, with the value that you want.`,
         action: createLinkAction("What to do", "/manual/settings#settings-from-a-file"),
-        canWait: true,
+        isDeferrable: true,
       },
     });
   if (leftovers.length > 0)
@@ -46,7 +46,7 @@ export function findSettingsFileAlerts({ ask: { managed } }: ConditionContext): 
         title: "Former entries of the settings file override its current ones.",
         detail: `These are no longer in the file, but still apply instead of their cluster's entry: ${leftovers.join("; ")}. Remove each of them in the console, or put it back into the file.`,
         action: createLinkAction("Schedules", "/schedules"),
-        canWait: true,
+        isDeferrable: true,
       },
     });
   return findings;

@@ -7,7 +7,7 @@ import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from 
 /** Finds archives that jumped in size or grow steadily. `removal` covers those that shrink. */
 export async function findSizeProblems({
   datacenters,
-  ask: { growth },
+  sources: { growth },
 }: ConditionContext): Promise<AlertFinding[]> {
   const findings: AlertFinding[] = [];
   for (const { clusterId, clusterName, datacenter, lastGood, unloadable, sizes } of datacenters) {

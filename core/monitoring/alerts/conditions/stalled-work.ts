@@ -73,8 +73,8 @@ export function findStalledAlertCheck(workers: readonly WorkerState[]) {
 }
 
 /** A restart forgets which workers had stopped, but the alert still names their tasks. */
-export const judgeStallOutcome: AlertOutcomeRule = (alert, { ask }) => {
-  const unproven = ask.supervisor
+export const judgeStallOutcome: AlertOutcomeRule = (alert, { sources }) => {
+  const unproven = sources.supervisor
     .listWorkerStates()
     .filter(({ name, state }) => state !== "works" && extractWorkerNames(alert).includes(name));
   if (unproven.length === 0) return "works";

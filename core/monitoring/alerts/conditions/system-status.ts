@@ -113,7 +113,7 @@ type Validity = { validUntil: string; lifetimeMs?: number };
 /** When a token or certificate of a cluster expires. */
 export type CredentialExpiry = { clusterId: string; clusterName: string } & Validity;
 
-export type SystemStatus = { datacenters: MonitoredDatacenter[]; own: SnapkeepStatus };
+export type SystemStatus = { datacenters: MonitoredDatacenter[]; snapkeep: SnapkeepStatus };
 
 /** Collects the data for alerts and metrics: the current state of each datacenter that Consul or the history knows. */
 export function createSystemStatusReader(deps: {
@@ -163,7 +163,9 @@ export function createSystemStatusReader(deps: {
   }
 
   /** Destinations on hold, folders that hang, and those that stored nothing for a day although copies were waiting. */
-  async function listTroubledDestinations(yesterday: Date): Promise<SystemStatus["own"]["destinations"]> {
+  async function listTroubledDestinations(
+    yesterday: Date,
+  ): Promise<SystemStatus["snapkeep"]["destinations"]> {
     const enabledDestinations = (await copyStore.listDestinations()).filter(({ enabled }) => enabled);
     const troubled = enabledDestinations.map(async (destination) => {
       const { id, name, heldFor, heldText, failingSince } = destination;
@@ -178,7 +180,7 @@ export function createSystemStatusReader(deps: {
     return (await Promise.all(troubled)).flat();
   }
 
-  async function readListingStatuses(): Promise<SystemStatus["own"]["listings"]> {
+  async function readListingStatuses(): Promise<SystemStatus["snapkeep"]["listings"]> {
     const pendingStatuses = (await copyStore.listDestinations()).map(async (destination) => {
       const { id, name, enabled, heldFor } = destination;
       const isInUse = enabled && heldFor === null && deps.drivers.describeUnresponsive(destination) === null;
@@ -279,7 +281,7 @@ export function createSystemStatusReader(deps: {
     });
     return {
       datacenters: await Promise.all(datacenters),
-      own: {
+      snapkeep: {
         store: latest.store,
         recordsFault: latest.recordsFault,
         destinations,

@@ -10,16 +10,16 @@ const renewalMs = 30_000;
 
 /** Finds the datacenters that reject their cluster's ACL token, and the tokens that expire. */
 export async function findTokenProblems(context: ConditionContext): Promise<AlertFinding[]> {
-  const { ask, own, nowMs } = context;
+  const { sources, snapkeep, nowMs } = context;
   // A restore replaces all tokens, and has its own alert if it leaves Snapkeep without one.
   const restored = new Set([
-    ...(await ask.restoreStore.listBusyDatacenters()),
-    ...(await ask.restoreStore.listWithOpenRepairs())
+    ...(await sources.restoreStore.listBusyDatacenters()),
+    ...(await sources.restoreStore.listWithOpenRepairs())
       .filter((row) => !parseOpenRepairs(row)?.hasOtherServers)
       .map(toScopeKey),
   ]);
   const open = new Map(
-    (await ask.alertStore.listOpenAlerts()).map(({ key, since }) => [key, since.getTime()]),
+    (await sources.alertStore.listOpenAlerts()).map(({ key, since }) => [key, since.getTime()]),
   );
   const rejected = createPerDatacenterFinder(({ health: { tokenProblem }, ...dc }, name) => {
     if (tokenProblem === undefined) return null;
@@ -34,6 +34,11 @@ export async function findTokenProblems(context: ConditionContext): Promise<Aler
   });
   return [
     ...rejected(context),
-    ...findExpiryAlerts(own.tokens, nowMs, "ACL token", "Snapshots can't be taken without a valid token."),
+    ...findExpiryAlerts(
+      snapkeep.tokens,
+      nowMs,
+      "ACL token",
+      "Snapshots can't be taken without a valid token.",
+    ),
   ];
 }

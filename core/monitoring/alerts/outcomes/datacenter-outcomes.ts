@@ -50,7 +50,7 @@ export const createResolveWhenRule = (
 
 /** An outage is over when the datacenter has a leader and its data. Empty new servers have a leader, too. */
 export const createOutageRule = (past: string): AlertOutcomeRule =>
-  createDatacenterRule(async (dc, { key, severity, since }, { ask, nowMs }) => {
+  createDatacenterRule(async (dc, { key, severity, since }, { sources, nowMs }) => {
     const { health, removal: largeLoss } = dc;
     // The remedy for the outage, such as a stale snapshot, no longer fits.
     const actionJson = JSON.stringify(createLinkAction("Open", buildDatacenterHref(dc)));
@@ -66,7 +66,7 @@ export const createOutageRule = (past: string): AlertOutcomeRule =>
     if (health.tokenProblem !== undefined)
       return keepOpen("It has a leader again, but rejects Snapkeep's ACL token. Its data may be gone.");
     const backMs = Date.parse(health.since ?? "");
-    const { check, losses, large, isRead, hasSnapshot } = await readLossesSince(dc, backMs, ask);
+    const { check, losses, large, isRead, hasSnapshot } = await readLossesSince(dc, backMs, sources);
     const lossTimes = [
       largeLoss?.before,
       ...losses.filter((loss) => loss.severity === "critical").map((loss) => loss.firstSeenAt),
@@ -74,8 +74,8 @@ export const createOutageRule = (past: string): AlertOutcomeRule =>
     const isLargeLossNew = large !== null && large.id !== largeLoss?.id;
     if (isLargeLossNew || lossTimes.some((at) => at !== undefined && new Date(at) >= since))
       return keepOpen("It has a leader again, but records are missing.");
-    const { offers, isInDoubt, ...left } = await ask.outages.readAftermath(dc, since);
-    const open = await ask.alertStore.listOpenAlerts();
+    const { offers, isInDoubt, ...left } = await sources.outages.readAftermath(dc, since);
+    const open = await sources.alertStore.listOpenAlerts();
     const offer = offers.find((candidate) => (findOfferAlertKey(candidate, open) ?? key) === key);
     if (offer !== undefined) {
       const detail = `It has a leader again, but may be missing writes that the snapshot from ${formatUtcTimestamp(offer.takenAt)} has.`;
@@ -123,7 +123,7 @@ export function describeDoubtAfterOutage(health: MonitoredDatacenter["health"], 
 async function readLossesSince(
   dc: MonitoredDatacenter,
   sinceMs: number,
-  { losses }: ConditionContext["ask"],
+  { losses }: ConditionContext["sources"],
 ) {
   const isLater = (at: string | null | undefined): boolean => Date.parse(at ?? "") >= sinceMs;
   // In this order, so that the state has the losses of the snapshot.
@@ -133,11 +133,11 @@ async function readLossesSince(
 }
 
 /** A response that Snapkeep doesn't understand can be another way to reject the token. */
-export const judgeTokenOutcome = createDatacenterRule(async (dc, { since }, { ask }) => {
+export const judgeTokenOutcome = createDatacenterRule(async (dc, { since }, { sources }) => {
   const { state, unclearAnswer } = dc.health;
   const isAccepted =
     state === "ok" &&
-    (unclearAnswer === undefined || (await readLossesSince(dc, since.getTime(), ask)).isRead);
+    (unclearAnswer === undefined || (await readLossesSince(dc, since.getTime(), sources)).isRead);
   return isAccepted ? "works" : { stays: { detail: "Snapkeep can't check the token now." } };
 });
 
@@ -154,8 +154,8 @@ export const judgeFailedSnapshotOutcome = createDatacenterRule(
   },
 );
 
-export const judgeOverdueDrillOutcome = createDatacenterRule(async (dc, _, { ask, nowMs }) => {
-  const limitDays = computeProofLimitDays(await ask.drillStore.findEnabledSchedule(dc));
+export const judgeOverdueDrillOutcome = createDatacenterRule(async (dc, _, { sources, nowMs }) => {
+  const limitDays = computeProofLimitDays(await sources.drillStore.findEnabledSchedule(dc));
   const isProven = dc.lastProven !== null && nowMs - Date.parse(dc.lastProven.at) <= limitDays * dayMs;
   return isProven ? "works" : { stays: { severity: "notice" } };
 });

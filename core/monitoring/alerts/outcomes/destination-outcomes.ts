@@ -8,13 +8,13 @@ const changeActions = ["destination.set", "destination.choose_database", "destin
 const resolveIf = (isSeen: boolean): AlertOutcome => (isSeen ? "works" : { stays: {} });
 
 /** The key of a destination's alert is a topic and the destination's ID. */
-async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionContext) {
+async function loadAlertSubject({ key, since }: OpenAlert, { sources }: ConditionContext) {
   const [topic, targetId = ""] = key.split("/");
   return {
     topic,
-    destination: (await ask.copyStore.listDestinations()).find(({ id }) => id === targetId),
+    destination: (await sources.copyStore.listDestinations()).find(({ id }) => id === targetId),
     async buildOutcomeNamingActor(change: string): Promise<AlertOutcome> {
-      const who = await ask.alertStore.findLastActor(changeActions, since, { targetId });
+      const who = await sources.alertStore.findLastActor(changeActions, since, { targetId });
       return { why: `${who ?? "A settings change"} ${change}.` };
     },
   };
@@ -22,7 +22,7 @@ async function loadAlertSubject({ key, since }: OpenAlert, { ask }: ConditionCon
 
 export const judgeCopiesOutcome: AlertOutcomeRule = async (alert, context) => {
   if (alert.datacenter !== null) return judgeBadCopiesOutcome(alert, context);
-  const { alertStore, listingTimes } = context.ask;
+  const { alertStore, listingTimes } = context.sources;
   const { topic, destination, buildOutcomeNamingActor } = await loadAlertSubject(alert, context);
   if (destination === undefined) return buildOutcomeNamingActor("removed the destination");
   if (topic === "unaccepted") {
@@ -48,34 +48,37 @@ const isLocationAccepted = ({ heldFor }: DestinationRecord): boolean => heldFor 
 /** A bad copy that is being written or read again isn't good yet. */
 async function hasPendingDatacenterCopies(
   { clusterId, datacenter, since }: OpenAlert,
-  { ask }: ConditionContext,
+  { sources }: ConditionContext,
 ): Promise<boolean> {
-  for (const { id: destinationId, enabled } of await ask.copyStore.listDestinations())
-    if (enabled && (await ask.alertStore.hasPendingCopies({ destinationId, clusterId, datacenter }, since)))
+  for (const { id: destinationId, enabled } of await sources.copyStore.listDestinations())
+    if (
+      enabled &&
+      (await sources.alertStore.hasPendingCopies({ destinationId, clusterId, datacenter }, since))
+    )
       return true;
   return false;
 }
 
 async function judgeBadCopiesOutcome(alert: OpenAlert, context: ConditionContext): Promise<AlertOutcome> {
   if (await hasPendingDatacenterCopies(alert, context)) return { stays: {} };
-  const who = await context.ask.alertStore.findLastActor(["destination.remove"], alert.since);
+  const who = await context.sources.alertStore.findLastActor(["destination.remove"], alert.since);
   const removal = who === null ? "" : ` ${who} removed a destination.`;
   return { why: `Each of these copies is good again, or is no longer kept.${removal}` };
 }
 
 export const judgeLocksOutcome: AlertOutcomeRule = async (alert, context) => {
   if (await hasPendingDatacenterCopies(alert, context)) return { stays: {} };
-  const who = await context.ask.alertStore.findLastActor(changeActions, alert.since);
+  const who = await context.sources.alertStore.findLastActor(changeActions, alert.since);
   const change = who === null ? "" : ` ${who} changed or removed a destination.`;
   return { why: `Each of these locks was extended, or is no longer needed.${change}` };
 };
 
 export const judgeBackupsOutcome: AlertOutcomeRule = async (alert, context) => {
-  const backups = await context.ask.backups();
+  const backups = await context.sources.backups();
   const { topic, destination, buildOutcomeNamingActor } = await loadAlertSubject(alert, context);
   if (topic !== "backup") {
-    if ((await context.ask.copyStore.listDestinations()).length > 0) return resolveIf(backups.length > 0);
-    const who = await context.ask.alertStore.findLastActor(["destination.remove"], alert.since);
+    if ((await context.sources.copyStore.listDestinations()).length > 0) return resolveIf(backups.length > 0);
+    const who = await context.sources.alertStore.findLastActor(["destination.remove"], alert.since);
     return { why: `${who ?? "A settings change"} removed the last destination.` };
   }
   if (destination === undefined) return buildOutcomeNamingActor("removed the destination");

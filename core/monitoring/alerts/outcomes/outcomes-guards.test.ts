@@ -22,7 +22,7 @@ const workers = (states: Record<string, string>) =>
     listWorkerStates: () => Object.entries(states).map(([name, state]) => ({ name, state })),
   });
 const diskIs = (change: object): Change => ({
-  ask: { copyStore: { listDestinations: gives([{ ...disk, ...change }]) }, backups: gives([]) },
+  sources: { copyStore: { listDestinations: gives([{ ...disk, ...change }]) }, backups: gives([]) },
 });
 const noDisk = asked("copyStore", {});
 const pending = asked("alertStore", { hasPendingCopies: gives(true) });
@@ -34,7 +34,7 @@ const oldProof = { facts: { lastProven: { at: ago(900) } } };
 const noDrills = { ...oldProof, ...asked("drillStore", { findEnabledSchedule: gives(null) }) };
 const restore = [{ ...dc, id: "r-1", state: "unknown", returnOf: null, openRepairsJson: null }];
 const listed = (change: object) => ({
-  own: {
+  snapkeep: {
     listings: [
       { ...disk, unaccepted: 0, fault: null, unchecked: 0, encryption: null, unencrypted: null, ...change },
     ],
@@ -67,7 +67,7 @@ const unclearEnds: Row["ends"] = {
 };
 
 /** `ends`: a later situation, and `works`, `stays`, `no message` or a part of the reason that channels get. */
-type Row = { fault: Change; ends: Record<string, [Change, string]>; canWait?: true };
+type Row = { fault: Change; ends: Record<string, [Change, string]>; isDeferrable?: true };
 const works: Row["ends"] = { "all is well": [{}, "works"] };
 const outageEnds: Row["ends"] = {
   "the records are there": [live(ago(0)), "works"],
@@ -271,7 +271,7 @@ const table: Record<ConditionName, Row[]> = {
       ends: { "it is replaced": [{}, "good again"], "it is tried again": [pending, "stays"] },
     },
     {
-      fault: { own: { destinations: [{ ...disk, held: "It is empty." }] } },
+      fault: { snapkeep: { destinations: [{ ...disk, held: "It is empty." }] } },
       ends: {
         ...diskEnds,
         "it fails in another way": [diskIs({ failingSince: new Date(nowMs) }), "stays"],
@@ -286,7 +286,11 @@ const table: Record<ConditionName, Row[]> = {
       },
     },
     { fault: listed({ unchecked: 1 }), ends: { "it is enabled": [{}, "ada enabled"] } },
-    { fault: listed({ unaccepted: 1 }), canWait: true, ends: { "they are released": [{}, "ada released"] } },
+    {
+      fault: listed({ unaccepted: 1 }),
+      isDeferrable: true,
+      ends: { "they are released": [{}, "ada released"] },
+    },
   ],
   locks: [
     {
@@ -296,32 +300,32 @@ const table: Record<ConditionName, Row[]> = {
   ],
   store: [
     {
-      fault: { own: { store: { state: "full", freeBytes: 0 } } },
+      fault: { snapkeep: { store: { state: "full", freeBytes: 0 } } },
       ends: {
         ...works,
-        "the disk is gone": [{ own: { store: { state: "missing", freeBytes: null } } }, "stays"],
+        "the disk is gone": [{ snapkeep: { store: { state: "missing", freeBytes: null } } }, "stays"],
       },
     },
   ],
   records: [
     {
-      fault: { own: { recordsFault: "It is malformed." } },
-      ends: { ...works, "it isn't checked yet": [{ ask: { isChecked: () => false } }, "stays"] },
+      fault: { snapkeep: { recordsFault: "It is malformed." } },
+      ends: { ...works, "it isn't checked yet": [{ sources: { isChecked: () => false } }, "stays"] },
     },
     {
-      fault: { ask: { unreadableValues: () => ["the silences"] } },
+      fault: { sources: { unreadableValues: () => ["the silences"] } },
       ends: { "no value is unreadable any more": [{}, "no unreadable value"] },
     },
-    { fault: { own: { unlisted: 1 } }, canWait: true, ends: works },
+    { fault: { snapkeep: { unlisted: 1 } }, isDeferrable: true, ends: works },
     {
       fault: asked("oldDatabase", { readView: gives({ snapshots: 1, since: ago(1) }) }),
-      canWait: true,
+      isDeferrable: true,
       ends: { "they are released": [{}, "ada released"] },
     },
   ],
   backup: [
     {
-      fault: { ask: { backups: gives([{ ...disk, lastAt: ago(2), fault: "Access denied." }]) } },
+      fault: { sources: { backups: gives([{ ...disk, lastAt: ago(2), fault: "Access denied." }]) } },
       ends: diskEnds,
     },
   ],
@@ -349,20 +353,20 @@ const table: Record<ConditionName, Row[]> = {
   ],
   exposure: [
     {
-      fault: { ask: { databaseUses: gives([{ ...disk, use: "inherited" }]) } },
-      canWait: true,
+      fault: { sources: { databaseUses: gives([{ ...disk, use: "inherited" }]) } },
+      isDeferrable: true,
       ends: { "it is decided": [{}, "ada decided"], "it is removed": [noDisk, "can still be read"] },
     },
   ],
-  certificate: [{ fault: { own: { certificates: expiring(600, 365 * dayMs) } }, ends: works }],
+  certificate: [{ fault: { snapkeep: { certificates: expiring(600, 365 * dayMs) } }, ends: works }],
   token: [
-    { fault: { own: { tokens: expiring(1, dayMs) } }, ends: works },
+    { fault: { snapkeep: { tokens: expiring(1, dayMs) } }, ends: works },
     { fault: rejected, ends: { ...works, ...unclearEnds, "the servers die": [down, "stays"] } },
   ],
   settings: [
     {
       fault: asked("managed", { getSettingsFileWarning: () => "A field is unknown." }),
-      canWait: true,
+      isDeferrable: true,
       ends: works,
     },
   ],
@@ -383,7 +387,10 @@ const table: Record<ConditionName, Row[]> = {
     },
   ],
   proxy: [
-    { fault: { ask: { proxyFault: gives("Set it.") } }, ends: { "it is trusted": [{}, "is trusted now"] } },
+    {
+      fault: { sources: { proxyFault: gives("Set it.") } },
+      ends: { "it is trusted": [{}, "is trusted now"] },
+    },
   ],
 };
 
@@ -417,7 +424,7 @@ async function endOf(alert: Awaited<ReturnType<typeof raise>>, later: Change): P
 
 describe.each(conditionNames.flatMap((name) => table[name].map((row) => ({ name, ...row }))))(
   "$name",
-  ({ name, fault, ends, canWait }) => {
+  ({ name, fault, ends, isDeferrable }) => {
     it.each(Object.entries(ends))("reports the right outcome if %s", async (_, [later, outcome]) => {
       expect(await endOf(await raise(name, fault), later)).toContain(outcome);
     });
@@ -432,7 +439,7 @@ describe.each(conditionNames.flatMap((name) => table[name].map((row) => ({ name,
       );
       expect(link).not.toMatch(alert.datacenter === null ? /\/alerts$/ : /\/(alerts|clusters)$/);
       expect(alarms[0]?.title).not.toContain("dc1 in prod");
-      expect(alert.canWait).toBe(canWait);
+      expect(alert.isDeferrable).toBe(isDeferrable);
       const end = await endOf(alert, { datacenters: [], ...asked("clusters", {}) });
       expect(end.startsWith("ada removed the cluster")).toBe(alert.clusterId !== null);
     });
@@ -448,8 +455,11 @@ it.each<[string, Change]>([
   ["a daily snapshot that takes ten minutes when the clocks change", { facts: good(25.17) }],
   ["an hourly snapshot with an RPO of an hour", { facts: { ...good(1.05), objectiveMinutes: 60 } }],
   ["one manual drill long ago", noDrills],
-  ["a token for a day with four hours left", { own: { tokens: expiring(4, dayMs) } }],
-  ["a certificate for a month with five days left", { own: { certificates: expiring(120, 30 * dayMs) } }],
+  ["a token for a day with four hours left", { snapkeep: { tokens: expiring(4, dayMs) } }],
+  [
+    "a certificate for a month with five days left",
+    { snapkeep: { certificates: expiring(120, 30 * dayMs) } },
+  ],
 ])("normal operation raises no alert: %s", async (_, change) => {
   expect((await find(change)).conditions).toEqual([]);
 });

@@ -51,27 +51,27 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
   clock: () => ({ why: "No snapshot has a timestamp in the future any more." }),
   drill: resolveAlways,
   proof: judgeOverdueDrillOutcome,
-  async restore(alert, { ask }) {
+  async restore(alert, { sources }) {
     const id = getLastKeySegment(alert);
-    if ((await ask.restoreStore.listUnsettled(new Date(0))).some((restore) => restore.id === id))
+    if ((await sources.restoreStore.listUnsettled(new Date(0))).some((restore) => restore.id === id))
       return { why: null };
-    const restore = await ask.restoreStore.find(id);
+    const restore = await sources.restoreStore.find(id);
     return { why: restore && describeSettledRestore(restore) };
   },
-  async repairs(alert, { ask }) {
-    const who = await ask.alertStore.findLastActor(["restore.dismiss_repairs"], alert.since, {
+  async repairs(alert, { sources }) {
+    const who = await sources.alertStore.findLastActor(["restore.dismiss_repairs"], alert.since, {
       targetId: getLastKeySegment(alert),
     });
     return who === null ? "works" : { why: `${who} dismissed the repairs.` };
   },
-  async approval(alert, { ask }) {
+  async approval(alert, { sources }) {
     const decisions = {
       approved: ["approval.agree", "restore.approve"],
       declined: ["approval.decline", "restore.decline"],
       cancelled: ["restore.cancel"],
     };
     for (const [verb, actions] of Object.entries(decisions)) {
-      const who = await ask.alertStore.findLastActor(actions, alert.since, {
+      const who = await sources.alertStore.findLastActor(actions, alert.since, {
         targetId: getLastKeySegment(alert),
       });
       if (who !== null) return { why: `${who} ${verb} the request.` };
@@ -81,16 +81,16 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
   copies: judgeCopiesOutcome,
   locks: judgeLocksOutcome,
   store: resolveAlways,
-  async records({ key, since }, { ask }) {
+  async records({ key, since }, { sources }) {
     if (key === "unreadable")
       return { why: "Snapkeep has found no unreadable value in the last day, or since it started." };
     if (key !== "old") return "works";
-    const who = await ask.alertStore.findLastActor(releaseActions, since);
+    const who = await sources.alertStore.findLastActor(releaseActions, since);
     return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
   },
   backup: judgeBackupsOutcome,
-  "audit-feed": ({ key }, { ask }) =>
-    ask.audit.feeds.has(key.slice("audit-feed/".length))
+  "audit-feed": ({ key }, { sources }) =>
+    sources.audit.feeds.has(key.slice("audit-feed/".length))
       ? "works"
       : { why: "The receiver was removed from Snapkeep's settings." },
   "audit-chain": () => ({
@@ -126,7 +126,7 @@ export async function judgeAlertOutcome(
 async function judgeRemovedScope(alert: OpenAlert, context: ConditionContext): Promise<AlertOutcome | null> {
   const { clusterId, datacenter, since } = alert;
   if (clusterId === null || findAlertDatacenter(alert, context) !== undefined) return null;
-  const { alertStore, clusters } = context.ask;
+  const { alertStore, clusters } = context.sources;
   const rest = "from Snapkeep. The problem may still exist.";
   if (!(await clusters.list()).some(({ id }) => id === clusterId)) {
     const who = await alertStore.findLastActor(["cluster.remove"], since, { targetId: clusterId });
