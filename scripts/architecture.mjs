@@ -7,8 +7,8 @@ import path from "node:path";
 import { cruise } from "dependency-cruiser";
 import config from "../.dependency-cruiser.cjs";
 import { findTooNewForBrowsers } from "./lib/checks/browser-types.ts";
-import { findMissingClasses, parseClasses } from "./lib/checks/missing-classes.mjs";
-import { findUncheckedJson } from "./lib/checks/unchecked-json.mjs";
+import { findMissingClasses, parseClasses } from "./lib/checks/missing-classes.ts";
+import { findUncheckedJson } from "./lib/checks/unchecked-json.ts";
 import { toRepoPath } from "./lib/paths.mjs";
 
 const { forbidden, options } = /** @type {import("dependency-cruiser").IConfiguration} */ (config);

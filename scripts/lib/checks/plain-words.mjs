@@ -3,8 +3,8 @@ import path from "node:path";
 import * as ts from "typescript/ast";
 import { toRepoPath } from "../paths.mjs";
 import { createFailedResult, createPassedResult } from "../tests/test-reports.mjs";
-import { findUnclearNames } from "./ordinary-names.mjs";
-import { parseSource } from "./parse-source.mjs";
+import { findUnclearNames } from "./ordinary-names.ts";
+import { parseSource } from "./parse-source.ts";
 
 /** Phrases that readers have to decode, and the usual words. Only phrases that mean nothing else in this product. */
 const glossary = [

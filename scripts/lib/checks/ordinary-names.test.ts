@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findUnclearNames } from "./ordinary-names.mjs";
+import { findUnclearNames } from "./ordinary-names.ts";
 
 it.each([
   ["function scopeOf(row) {}", "the function scopeOf"],

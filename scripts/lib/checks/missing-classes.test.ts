@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findMissingClasses, parseClasses } from "./missing-classes.mjs";
+import { findMissingClasses, parseClasses } from "./missing-classes.ts";
 
 it("only selectors define classes", () => {
   const css = "/* .old { */ @media (width > 7.5px) { .a.b:not(:global(.link)) > .c { mask: url(d.svg); } }";

@@ -1,11 +1,7 @@
 // TypeScript accepts every name of a CSS module, so a renamed class would lose its styles without an error.
 
-/**
- * The classes in the selectors of a style sheet.
- * @param {string} css
- * @returns {Set<string>}
- */
-export function parseClasses(css) {
+/** The classes in the selectors of a style sheet. */
+export function parseClasses(css: string): Set<string> {
   const plain = css.replace(/\/\*.*?\*\/|"[^"]*"|:global\([^)]*\)/gs, "");
   const selectors = (plain.match(/[^{};]+(?=\{)/g) ?? []).join(" ");
   return new Set(selectors.match(/(?<=\.)[a-zA-Z_][\w-]*/g));
@@ -14,18 +10,18 @@ export function parseClasses(css) {
 /**
  * Finds the classes that a file uses, but that neither its CSS modules nor the global styles define. It doesn't see
  * computed names, such as `css[look]`, or global names outside of a `className`.
- * @param {string} source
- * @param {(specifier: string) => Set<string>} readModuleClasses
- * @param {Set<string>} globalClasses
- * @returns {string[]}
  */
-export function findMissingClasses(source, readModuleClasses, globalClasses) {
+export function findMissingClasses(
+  source: string,
+  readModuleClasses: (specifier: string) => Set<string>,
+  globalClasses: Set<string>,
+): string[] {
   const code = source.replace(/^import [^;]*;|^\s*(?:\/\/|\/?\*).*/gm, "");
   const imports = [...source.matchAll(/^import (\w+) from "(.+\.module\.css)"/gm)];
-  const ofModules = imports.flatMap(([, name, specifier]) => {
+  const ofModules = imports.flatMap(([, name, specifier = ""]) => {
     const defined = readModuleClasses(specifier);
     const uses = [...code.matchAll(new RegExp(`(?<![\\w./-])${name}\\.(\\w+)`, "g"))];
-    return uses.filter(([, used]) => !defined.has(used)).map(([use]) => use);
+    return uses.filter(([, used = ""]) => !defined.has(used)).map(([use]) => use);
   });
   return [...new Set([...ofModules, ...listGlobalNames(code).filter((name) => !globalClasses.has(name))])];
 }
@@ -33,11 +29,9 @@ export function findMissingClasses(source, readModuleClasses, globalClasses) {
 const classValue = /\b(?:className|columnClass)(?:=|: )("[^"]*"|`[^`]*`|\{(?:[^{}]|\{[^{}]*\})*\})/g;
 
 /**
- * @param {string} code
- * @returns {string[]}
  */
-function listGlobalNames(code) {
-  return [...code.matchAll(classValue)].flatMap(([, value]) => {
+function listGlobalNames(code: string): string[] {
+  return [...code.matchAll(classValue)].flatMap(([, value = ""]) => {
     const strings = value.replace(/[=!]== "[^"]*"/g, "").match(/"[^"]*"/g) ?? [];
     const templates = value.replace(/\$\{[^}]*\}/g, "$").match(/`[^`]*`/g) ?? [];
     const words = [...strings, ...templates].flatMap((text) => text.slice(1, -1).split(/\s+/));

@@ -3,10 +3,9 @@ const checks = /(\.parse\(|\.safeParse\(|parseConsulResponse\(\s*\w+,|String\(|:
 
 /**
  * Finds the calls of `JSON.parse` whose result gets a type without a check. It returns `any`, so that needs no `as`.
- * @param {string} source
- * @returns {number[]} their line numbers
+ * @returns their line numbers
  */
-export function findUncheckedJson(source) {
+export function findUncheckedJson(source: string): number[] {
   return [...source.matchAll(/JSON\.parse\(.*/g)].flatMap(({ 0: call, index }) => {
     const before = source.slice(0, index);
     const near = before.slice(-200);

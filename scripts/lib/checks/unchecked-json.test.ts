@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findUncheckedJson } from "./unchecked-json.mjs";
+import { findUncheckedJson } from "./unchecked-json.ts";
 
 it.each([
   "const a = JSON.parse(text) as Silence[];",
