@@ -24,3 +24,6 @@ const collectLess = [
  * @type {string[]}
  */
 export const nodeFlags = process.versions.node.startsWith("26.") ? [...optimizeLater, ...collectLess] : [];
+
+/** The run's compile cache, for a process that doesn't inherit the environment. */
+export const compileCache = { NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE };

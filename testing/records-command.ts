@@ -4,7 +4,7 @@ import { builtProgram } from "./built-program.ts";
 import { bundledProgram } from "./bundled-programs.ts";
 import { keepLog, noteSecret } from "./evidence.ts";
 import { registerChild } from "./leftovers.ts";
-import { nodeFlags } from "./node-flags.mjs";
+import { compileCache, nodeFlags } from "./node-flags.mjs";
 
 const projectFolder = fileURLToPath(new URL("..", import.meta.url));
 
@@ -42,7 +42,13 @@ function start(dataFolder: string, [command = "", ...args]: string[], env: Recor
   const child = spawn(command, args, {
     cwd: projectFolder,
     stdio: ["ignore", "pipe", "pipe"],
-    env: { PATH: process.env.PATH, NODE_ENV: "test", SNAPKEEP_DATA: dataFolder, ...env },
+    env: {
+      ...(command === process.execPath && compileCache),
+      PATH: process.env.PATH,
+      NODE_ENV: "test",
+      SNAPKEEP_DATA: dataFolder,
+      ...env,
+    },
   });
   registerChild(child);
   const result: CommandResult = { code: null, out: "", errors: "" };

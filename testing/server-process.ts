@@ -6,7 +6,7 @@ import { builtProgram } from "./built-program.ts";
 import { keepLog, noteSecret } from "./evidence.ts";
 import { reservePorts } from "./free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "./leftovers.ts";
-import { nodeFlags } from "./node-flags.mjs";
+import { compileCache, nodeFlags } from "./node-flags.mjs";
 import { StopWaiting, waitFor } from "./wait-for.ts";
 
 const projectFolder = path.join(path.dirname(fileURLToPath(import.meta.url)), "..");
@@ -40,6 +40,7 @@ export async function startServerProcess(env: Record<string, string> = {}): Prom
       cwd: projectFolder,
       stdio: ["ignore", "pipe", "pipe"],
       env: {
+        ...compileCache,
         NODE_ENV: "production",
         SNAPKEEP_DATA: dataFolder,
         SNAPKEEP_PORT: String(block.ports[0]),

@@ -1,6 +1,7 @@
 // The program of a tested server process: the runtime and the HTTP server without Next. The test that started it sends
 // its commands, and it ends with that test.
 
+import { flushCompileCache } from "node:module";
 import { readEnv } from "#core/kernel/env.ts";
 import { toAppError } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
@@ -64,6 +65,8 @@ async function main(): Promise<void> {
       },
     );
   });
+  // Node would only write it at an exit, which this process never reaches.
+  flushCompileCache();
   tell({ kind: "ready", origin: server.origin, cookie: server.cookie, user: server.user });
 }
 

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { AppError, type ErrorCode, errorTable } from "#core/kernel/errors.ts";
 import { bundledProgram } from "../bundled-programs.ts";
 import { registerChild, removeTempFolder } from "../leftovers.ts";
-import { nodeFlags } from "../node-flags.mjs";
+import { compileCache, nodeFlags } from "../node-flags.mjs";
 import { createAsk, listArchiveFiles, newDataFolder, type TestRuntimeOptions, testEnv } from "../runtime.ts";
 import type { HoldPoint } from "./hold.ts";
 import type { FromServer, ToServer } from "./killable-messages.ts";
@@ -73,6 +73,8 @@ class ServerLine {
     const [command = process.execPath, ...args] = [...(options.startedBy ?? []), ...node];
     const child: ChildProcess = spawn(command, args, {
       env: {
+        // Another user, or a process with limits, may be unable to write the cache.
+        ...(options.startedBy === undefined && compileCache),
         NODE_ENV: "test",
         PATH: process.env.PATH,
         CLOCK_AHEAD_MS: String(options.aheadMs ?? 0),
