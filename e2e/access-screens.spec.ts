@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import type { Page } from "@playwright/test";
-import { Secret, TOTP } from "otpauth";
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
@@ -197,32 +196,6 @@ test("a token for a backup script comes with the lines to paste, and they work",
   await expect
     .poll(async () => (await stored<SnapshotPage>(page, "/api/v1/snapshots")).rows[0])
     .toMatchObject({ byName: "api:screens-cron", datacenter: "dc1", state: "verified" });
-});
-
-test("an authenticator app is set up with its first code and removed with the password", async ({ page }) => {
-  await page.goto("/account");
-  await page.getByRole("button", { name: "Set up authenticator app…" }).click();
-  const dialog = page.getByRole("dialog");
-  await dialog.getByLabel("Your password").fill(admin.password);
-  await dialog.getByRole("button", { name: "Continue" }).click();
-  await expect(dialog.getByRole("img", { name: /^QR code/ })).toBeVisible();
-  const secret = noteSecret(((await dialog.locator("code").first().textContent()) ?? "").replaceAll(" ", ""));
-  await dialog
-    .getByLabel("Code from the app")
-    .fill(new TOTP({ secret: Secret.fromBase32(secret) }).generate());
-  await dialog.getByRole("button", { name: "Confirm" }).click();
-  const codes = dialog.getByRole("list", { name: "Recovery codes" }).locator("code");
-  await expect(codes).toHaveCount(10);
-  for (const code of await codes.allTextContents()) noteSecret(code);
-  await dialog.getByRole("button", { name: "I have saved them" }).click();
-  await expect(page.getByText("10 recovery codes left")).toBeVisible();
-
-  await page.getByRole("button", { name: "Remove…" }).click();
-  await page.getByRole("dialog").getByLabel("Your password").fill(admin.password);
-  await page.keyboard.press("Enter");
-  // Enter does nothing here, because the action can't be undone.
-  await page.getByRole("dialog").getByRole("button", { name: "Remove authenticator app" }).click();
-  await expect(page.getByRole("button", { name: "Set up authenticator app…" })).toBeVisible();
 });
 
 test("the reference shows every endpoint of the document, finds them by words, is accessible and fits", async ({

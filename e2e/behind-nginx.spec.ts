@@ -121,12 +121,10 @@ test.describe("behind deploy/nginx.conf", () => {
   });
 });
 
-test("a firewall that blocks the sign-in isn't reported as a lost connection", async ({ browser }) => {
-  const snapkeep = await startSnapkeep({});
-  const firewall = await startFaultProxy({ target: snapkeep.baseUrl });
+test("a firewall that blocks the sign-in isn't reported as a lost connection", async ({ browser, world }) => {
+  const firewall = await startFaultProxy({ target: world.snapkeep.baseUrl });
   const page = await browser.newPage();
   try {
-    await signUp(snapkeep);
     await firewall.use(
       { kind: "answer-at-once", status: 403, text: "<html><title>403 Forbidden</title></html>" },
       { headers: (headers) => String(headers["content-type"]).startsWith("text/plain") },
@@ -141,6 +139,5 @@ test("a firewall that blocks the sign-in isn't reported as a lost connection", a
   } finally {
     await page.close();
     await firewall.stop();
-    await snapkeep.stop();
   }
 });

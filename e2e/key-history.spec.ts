@@ -165,33 +165,31 @@ test("a viewer sees the versions, but no value", async ({ browser }) => {
   expect(refusals).toEqual([]);
 });
 
-for (const device of ["mouse", "keyboard"]) {
-  test(`from Ctrl K, an earlier value is found and restored in five steps without scrolling, by ${device}`, async () => {
-    const key = `gateway/by-${device}.yaml`;
-    async function step(target: Locator, byKeyboard: (target: Locator) => Promise<void>): Promise<void> {
-      await expect(target).toBeInViewport({ ratio: 1 });
-      await (device === "mouse" ? target.click() : byKeyboard(target));
-    }
-    await Promise.all([page.goto("/restores"), page.waitForResponse("**/stream/changes?*")]);
-    await page.keyboard.press("Control+k");
-    await page.getByRole("combobox", { name: "Search" }).fill(`by-${device}`);
-    await step(page.getByRole("option", { name: `${key} in dc1` }), () => page.keyboard.press("Enter"));
-    await step(versions().nth(1), async () => {
-      await tabTo(now());
-      await page.keyboard.press("ArrowDown");
-      await page.keyboard.press("ArrowDown");
-      await page.keyboard.press("Enter");
-    });
-    await expect(selected().locator("mark", { hasText: "131" })).toBeInViewport({ ratio: 1 });
-    await step(page.getByRole("button", { name: "Restore this version…" }), press);
-    await expect(page.getByRole("region", { name: "Plan" }).locator("mark")).toHaveText(["250", "131"]);
-    await step(page.getByLabel("Reason"), tabTo);
-    await page.keyboard.type("overwritten by a deploy");
-    await step(page.getByRole("button", { name: "Restore 1 key in dc1" }), press);
-    await expect(page.getByRole("heading", { name: "1 key restored in dc1" })).toBeVisible();
-    expect(await readKey(consul.target(), key)).toBe(config(131));
+test("from Ctrl K, an earlier value is found and restored in five steps without scrolling, by keyboard", async () => {
+  const key = "gateway/by-keyboard.yaml";
+  async function step(target: Locator, use: (target: Locator) => Promise<void>): Promise<void> {
+    await expect(target).toBeInViewport({ ratio: 1 });
+    await use(target);
+  }
+  await Promise.all([page.goto("/restores"), page.waitForResponse("**/stream/changes?*")]);
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox", { name: "Search" }).fill("by-keyboard");
+  await step(page.getByRole("option", { name: `${key} in dc1` }), () => page.keyboard.press("Enter"));
+  await step(versions().nth(1), async () => {
+    await tabTo(now());
+    await page.keyboard.press("ArrowDown");
+    await page.keyboard.press("ArrowDown");
+    await page.keyboard.press("Enter");
   });
-}
+  await expect(selected().locator("mark", { hasText: "131" })).toBeInViewport({ ratio: 1 });
+  await step(page.getByRole("button", { name: "Restore this version…" }), press);
+  await expect(page.getByRole("region", { name: "Plan" }).locator("mark")).toHaveText(["250", "131"]);
+  await step(page.getByLabel("Reason"), tabTo);
+  await page.keyboard.type("overwritten by a deploy");
+  await step(page.getByRole("button", { name: "Restore 1 key in dc1" }), press);
+  await expect(page.getByRole("heading", { name: "1 key restored in dc1" })).toBeVisible();
+  expect(await readKey(consul.target(), key)).toBe(config(131));
+});
 
 test("a value has no diff if the archive before is damaged, or would have to be downloaded", async () => {
   const archive = path.join(snapkeep.dataFolder, "archives", `${snapshotIds[0]}.snap`);

@@ -96,19 +96,14 @@ test("while the identity provider is unavailable, the button shows it and a loca
   await close();
 });
 
-for (const next of ["//evil.example", "/\\evil.example", "https://evil.example", "/%09/evil.example"]) {
-  test(`after signing in, next=${next} only leads to the start page`, async ({ browser }) => {
-    const { tab, close } = await open(
-      browser,
-      `/sign-in?next=${encodeURIComponent(decodeURIComponent(next))}`,
-    );
-    await typePassword(tab);
-    await inTheConsole(tab);
-    expect(new URL(tab.url()).origin).toBe(snapkeep.baseUrl);
-    expect(new URL(tab.url()).pathname).toBe("/");
-    await close();
-  });
-}
+// sign-in-schemas.test.ts has the other ways to name another site.
+test("after signing in, next=//evil.example only leads to the start page", async ({ browser }) => {
+  const { tab, close } = await open(browser, "/sign-in?next=%2F%2Fevil.example");
+  await typePassword(tab);
+  await inTheConsole(tab);
+  expect(tab.url()).toBe(`${snapkeep.baseUrl}/`);
+  await close();
+});
 
 test("missing code for passkeys isn't taken for a lost response", async ({ browser }) => {
   const { tab, close } = await open(browser);
@@ -165,6 +160,7 @@ test("a code is required after the password; each code and recovery code works o
   const dialog = tab.getByRole("dialog");
   await dialog.getByLabel("Your password").fill(admin.password);
   await dialog.getByRole("button", { name: "Continue" }).click();
+  await expect(dialog.getByRole("img", { name: /^QR code/ })).toBeVisible();
   const key = noteSecret(((await dialog.locator("code").first().textContent()) ?? "").replaceAll(" ", ""));
   const app = new TOTP({ secret: Secret.fromBase32(key) });
   const used = app.generate();
@@ -176,6 +172,7 @@ test("a code is required after the password; each code and recovery code works o
   // They are shown only once, so a slip of the finger must not close them.
   await dialog.getByRole("button", { name: "Download" }).press("Escape");
   await dialog.getByRole("button", { name: "I have saved them" }).click();
+  await expect(tab.getByText("10 recovery codes left")).toBeVisible();
   await signOut(tab);
 
   await typePassword(tab);
@@ -193,11 +190,13 @@ test("a code is required after the password; each code and recovery code works o
   await tab.getByRole("button", { name: "Sign in", exact: true }).click();
   await inTheConsole(tab);
 
-  // Restores the earlier state for later tests.
+  // This also restores the earlier state for later tests.
   await tab.goto("/account");
   await tab.getByRole("button", { name: "Remove…" }).click();
   await dialog.getByLabel("Your password").fill(admin.password);
-  await dialog.getByRole("button", { name: /Remove/ }).click();
+  // Enter does nothing here, because the action can't be undone.
+  await tab.keyboard.press("Enter");
+  await dialog.getByRole("button", { name: "Remove authenticator app" }).click();
   await expect(tab.getByRole("button", { name: "Set up authenticator app…" })).toBeVisible();
   expect(errors).toEqual([]);
   await close();

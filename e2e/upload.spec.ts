@@ -125,33 +125,17 @@ test("a file that is dropped on the history is offered for upload", async ({ pag
   await expect(page.getByRole("dialog").getByRole("list", { name: "Files" })).toContainText("dropped.snap");
 });
 
-const wrong: [string, (archive: Buffer) => Buffer, RegExp][] = [
-  ["garbage", () => Buffer.from("this is not a snapshot"), /gzip: invalid header/],
-  ["a cut archive", (archive) => archive.subarray(0, archive.length - 4), /unexpected EOF/],
-  [
-    "an archive with one flipped bit",
-    (archive) => {
-      const copy = Buffer.from(archive);
-      const middle = Math.floor(copy.length / 2);
-      copy[middle] = (copy[middle] ?? 0) ^ 1;
-      return copy;
-    },
-    /.+/,
-  ],
-];
-
-for (const [what, spoil, reason] of wrong) {
-  test(`${what} is refused with the reason, and nothing is stored`, async ({ page, world }) => {
-    const before = await stored<SnapshotPage>(page, uploads);
-    // The browser logs the expected error.
-    page.removeAllListeners("console");
-    await choose(page, "spoilt.snap", spoil(await fetchArchive(world.dc1)));
-    const alert = page.getByRole("dialog").getByRole("alert").filter({ hasText: "Nothing was stored." });
-    await expect(alert).toContainText(reason);
-    const after = await stored<SnapshotPage>(page, uploads);
-    expect(after.total).toBe(before.total);
-  });
-}
+// server/upload.integration.test.ts has the other kinds of damage.
+test("a cut archive is refused with the reason, and nothing is stored", async ({ page, world }) => {
+  const before = await stored<SnapshotPage>(page, uploads);
+  // The browser logs the expected error.
+  page.removeAllListeners("console");
+  await choose(page, "spoilt.snap", (await fetchArchive(world.dc1)).subarray(0, -4));
+  const alert = page.getByRole("dialog").getByRole("alert").filter({ hasText: "Nothing was stored." });
+  await expect(alert).toContainText("unexpected EOF");
+  const after = await stored<SnapshotPage>(page, uploads);
+  expect(after.total).toBe(before.total);
+});
 
 test("an upload whose session ends shows that, and its page stays open", async ({ page, world }) => {
   // The browser logs the rejected requests.

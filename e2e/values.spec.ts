@@ -1,11 +1,9 @@
 import type { Locator, Page } from "@playwright/test";
-import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { expectGoodLooks, laptop, phone } from "./support/accessible.ts";
 import { take } from "./support/acts.ts";
 import { dc1Page } from "./support/datacenter-page.ts";
 import { closeContextOf, expect, test, watchConsole } from "./support/fixtures.ts";
-import { type Snapkeep, signUp, startSnapkeep } from "./support/snapkeep.ts";
 
 test.describe.configure({ mode: "serial" });
 
@@ -15,15 +13,13 @@ const options = (timeout: number, lineEnd: string): string =>
   `${`option: true${lineEnd}`.repeat(1_200)}timeout: ${timeout}${lineEnd}`;
 /** The value of each key in two snapshots, in Latin-1. */
 const writes: Record<string, readonly [string, string]> = {
-  "shop/data": [spring(2500, "old-hunter"), spring(250, "new-hunter")],
-  "shop/windows": [options(2500, "\r\n"), options(7777, "\n")],
-  "shop/spaces": ["a b\r\nc\n", "a\tb \r\nc"],
-  "shop/latin": ["name=Mueller", "name=Müller"],
-  "shop/latin ": ["a", "a"],
+  "values/data": [spring(2500, "old-hunter"), spring(250, "new-hunter")],
+  "values/windows": [options(2500, "\r\n"), options(7777, "\n")],
+  "values/spaces": ["a b\r\nc\n", "a\tb \r\nc"],
+  "values/latin": ["name=Mueller", "name=Müller"],
+  "values/latin ": ["a", "a"],
 };
 
-let consul: SingleServer;
-let snapkeep: Snapkeep;
 let page: Page;
 let errors: string[];
 let snapshotId: string;
@@ -46,12 +42,10 @@ async function copyAll(text: Locator): Promise<string> {
   return readClipboard();
 }
 
-test.beforeAll(async ({ browser }) => {
-  consul = await startConsulServer({ dev: true });
-  snapkeep = await startSnapkeep({ CONSUL_HTTP_ADDR: consul.target().httpAddress });
+test.beforeAll(async ({ browser, world }) => {
   const context = await browser.newContext({
-    baseURL: snapkeep.baseUrl,
-    storageState: await signUp(snapkeep),
+    baseURL: world.snapkeep.baseUrl,
+    storageState: world.state,
     permissions: ["clipboard-read", "clipboard-write"],
     viewport: laptop,
   });
@@ -61,20 +55,16 @@ test.beforeAll(async ({ browser }) => {
     const operations = Object.entries(writes).map(([Key, values]) => ({
       KV: { Verb: "set", Key, Value: Buffer.from(values[version], "latin1").toString("base64") },
     }));
-    await callConsul(consul.target(), "PUT", "/v1/txn", operations);
+    await callConsul(world.dc1, "PUT", "/v1/txn", operations);
     snapshotId = await take(page, { datacenter: "dc1" });
   }
 });
 test.beforeEach(() => page.setViewportSize(laptop));
 test.afterEach(() => expect(errors).toEqual([]));
-test.afterAll(async () => {
-  await closeContextOf(page);
-  await snapkeep.stop();
-  await consul.stop();
-});
+test.afterAll(() => closeContextOf(page));
 
 test("a file shows that its password has changed, and is only copied whole after a reveal", async () => {
-  await openLatest("shop/data");
+  await openLatest("values/data");
   await expect(selected().locator("mark")).toHaveText(["2500", "250", /^•{8}redacted/, /^•{8}redacted/]);
   await expect(selected()).toContainText("2 secrets are redacted.");
   expect(await page.content()).not.toContain("hunter");
@@ -94,7 +84,7 @@ test("a file shows that its password has changed, and is only copied whole after
 });
 
 test("a file with other line ends shows its one changed line, and a click unfolds 500 lines", async () => {
-  await openLatest("shop/windows");
+  await openLatest("values/windows");
   await expect(selected()).toContainText("Line ends change from CRLF to LF.");
   await expect(selected().locator("mark")).toHaveText(["2500", "7777"]);
   await selected().getByRole("button", { name: "1,197 unchanged lines" }).click();
@@ -103,18 +93,18 @@ test("a file with other line ends shows its one changed line, and a click unfold
 });
 
 test("selected lines are copied without Snapkeep's symbols", async () => {
-  await openLatest("shop/spaces");
-  const diff = selected().getByRole("region", { name: "Diff of shop/spaces" });
+  await openLatest("values/spaces");
+  const diff = selected().getByRole("region", { name: "Diff of values/spaces" });
   await expect(diff).toContainText("a→b·␍");
   await expect(diff).toContainText("no line end");
   expect(await copyAll(diff)).toBe("a b\r\nc\na\tb \r\nc");
 });
 
 test("Latin-1 reads as text, and a space at the end of a name is visible", async () => {
-  await openLatest("shop/latin");
+  await openLatest("values/latin");
   await expect(selected()).toContainText("name=M\\xFCller");
   await selected().getByRole("button", { name: "Copy value as base64" }).click();
   await expect.poll(readClipboard).toBe(Buffer.from("name=Müller", "latin1").toString("base64"));
-  await page.goto(`/snapshots/${snapshotId}?prefix=${Buffer.from("shop/").toString("base64url")}`);
+  await page.goto(`/snapshots/${snapshotId}?prefix=${Buffer.from("values/").toString("base64url")}`);
   await expect(page.getByRole("treeitem").locator('[data-name="SP"]')).toHaveCount(1);
 });
