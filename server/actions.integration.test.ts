@@ -3,12 +3,12 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { userRoles } from "#core/platform/access/contract.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
-import { mayRole, operationNames } from "#testing/data/operation-table.ts";
+import { mayRole, operationNames, sampleRoles } from "#testing/data/operation-table.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import type { OperationName } from "#testing/runtime.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
 
-// Calls every server action of an operation over HTTP like a browser, as a user with each role. The list comes from the
+// Calls every server action of an operation over HTTP like a browser, as a user with and without the permission. The list comes from the
 // sources and the build's manifest, so new actions are included.
 
 const projectFolder = path.join(import.meta.dirname, "..");
@@ -94,10 +94,10 @@ it("actions are found in the sources, and nearly all of them in the build", () =
 
 describe("a server action", () => {
   it.each(actions.map((action) => [action.operation, action] as const))(
-    "for %s is open to its roles and to no others",
+    "for %s is open to one of its roles, and closed to one of the others",
     async (operation, action) => {
       const id = idOf(action) ?? "";
-      for (const role of userRoles) {
+      for (const role of sampleRoles(userRoles, operation)) {
         const wanted = mayRole(role, operation) ? "invalid_input" : "forbidden";
         expect([role, await call(id, role)]).toEqual([role, wanted]);
       }

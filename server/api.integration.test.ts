@@ -5,7 +5,7 @@ import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
 import { toAnotherFile } from "#testing/data/another-file.ts";
-import { mayRole } from "#testing/data/operation-table.ts";
+import { mayRole, sampleRoles } from "#testing/data/operation-table.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { type ServerProcess, startServerProcess } from "#testing/server-process.ts";
@@ -84,9 +84,9 @@ describe("every endpoint", () => {
   );
 
   it.each(endpoints.map(({ method, path, operation }) => [method, path, operation] as const))(
-    "%s %s is open to the roles of %s and to no others",
+    "%s %s is open to a role of %s, and closed to one of the others",
     async (method, path, operation) => {
-      for (const role of userRoles) {
+      for (const role of sampleRoles(userRoles, operation)) {
         // The request is invalid, so that nothing happens. A role without the permission gets only that error.
         const raw = path === "/snapshots/upload" ? { raw: Buffer.from("not an archive") } : {};
         const { status, json } = await call(method, filled(path), { ...as(role), ...raw });

@@ -117,9 +117,15 @@ describe("without a session", () => {
     );
   });
 
-  it.each(changes)(
-    "%s %s is 403 unless it comes from a page of Snapkeep, with a session, too",
-    async (method, url) => {
+  it.each(changes)("%s %s is 403 from another site, even with a session", async (method, url) => {
+    const headers = { Origin: "https://evil.example" };
+    expectProblem(await ask(method, url, { headers, signedIn: true, body: "{}" }), 403, "forbidden");
+  });
+
+  // One check comes before all routes. These are a public route and an endpoint.
+  it.each(["/api/v1/sign-in", "/api/v1/snapshots"])(
+    "POST %s is 403 unless it comes from a page of Snapkeep, with a session, too",
+    async (url) => {
       const elsewhere: Record<string, string>[] = [
         {},
         { Origin: "null" },
@@ -128,7 +134,7 @@ describe("without a session", () => {
       ];
       for (const signedIn of [false, true]) {
         for (const headers of elsewhere) {
-          expectProblem(await ask(method, url, { headers, signedIn, body: "{}" }), 403, "forbidden");
+          expectProblem(await ask("POST", url, { headers, signedIn, body: "{}" }), 403, "forbidden");
         }
       }
     },

@@ -3,7 +3,7 @@ import { isRoleOnlyForAllClusters, type Role, roles } from "#core/platform/acces
 import type { ApiEndpoint } from "#core/runtime/api/endpoints.ts";
 import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
-import { mayRole, operationTable } from "#testing/data/operation-table.ts";
+import { mayRole, operationTable, sampleRoles } from "#testing/data/operation-table.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
 import { buildAccessWorld, type ClusterWorld } from "#testing/fixtures/access-world.ts";
 import { reservePorts } from "#testing/free-ports.ts";
@@ -86,16 +86,14 @@ async function ask({ method, path, operation, bytes }: ApiEndpoint, role: Role, 
 const byName = endpoints.map(
   (endpoint) => [`${endpoint.method} ${endpoint.path}`, endpoint] as [string, ApiEndpoint],
 );
-/** One role with the permission and one without, different for each endpoint. The matrix in core/runtime covers all. */
-function sample(endpoint: ApiEndpoint): { may: Role[]; mayNot: Role[] } {
-  const turn = endpoints.indexOf(endpoint);
-  const one = (wanted: boolean) => {
-    const fitting = limitedRoles.filter((role) => mayRole(role, endpoint.operation) === wanted);
-    const role = fitting[turn % Math.max(1, fitting.length)];
-    return role === undefined ? [] : [role];
+function sample({ operation }: ApiEndpoint): { may: Role[]; mayNot: Role[] } {
+  const sampled = sampleRoles(limitedRoles, operation);
+  return {
+    may: sampled.filter((role) => mayRole(role, operation)),
+    mayNot: sampled.filter((role) => !mayRole(role, operation)),
   };
-  return { may: one(true), mayNot: one(false) };
 }
+
 const scopeOf = ({ operation }: ApiEndpoint) => operationTable[operation][3];
 
 it("there are endpoints to test", () => {
