@@ -1,4 +1,5 @@
-// The shortest story of each fault that was fixed. `npm run soak -- incidents` looks for new ones.
+// The shortest story of each fault that was fixed, unless a test next to the code tells it. `npm run soak -- incidents`
+// looks for new ones.
 import { afterAll, expect, it } from "vitest";
 import { startStoryConsul } from "./consul.ts";
 import type { Limit } from "./limits.ts";
@@ -23,7 +24,6 @@ it.each<[string, string, Limit[]]>([
   ["the next loss doesn't bring the old values back", "oldFile hour follow drop", []],
   ["retention keeps the snapshot of an offer that has expired", "oldFile day:9", ["ignoredOffer"]],
   ["the main button takes the snapshot that an alert waits for", "rebuild follow oldDisk fixByFile:8", []],
-  ["a full restore puts the keys that it removes back into their loss", "drop:4 hour rebuild defaults", []],
   ["an older disk doesn't get a folder deleted that was lost with a token", "revoke:6 drop:3 oldDisk", []],
   ["a full restore's preview shows the config entry that it reverts", "oldDisk configure:7! wipe", []],
   [
@@ -31,12 +31,8 @@ it.each<[string, string, Limit[]]>([
     "rebuild hotfix:9 fixByImport oldFile",
     [],
   ],
-  ["an application's defaults don't end a loss", "drop defaults:5", []],
-  ["three defaults before any check outlast the main button", "dropAndRestart:3! follow", []],
   ["defaults for all keys before any check are a loss", "dropAndRestart:7", ["untilNextSnapshot"]],
-  ["a neighbour's deploy excuses nothing", "dropBesideDeploy", []],
   ["a token that follows its policy works again", "dropPolicy", []],
-  ["an immediate undo reopens the loss", "drop followAndUndo", []],
   ["an undo brings the defaults back into their loss", "drop defaults:5 followAndUndo:5", []],
   ["Snapkeep's own restore is no hotfix", "oldFile hour wipe", []],
 ])("%s: %s", async (_, story, limits) => {

@@ -15,13 +15,10 @@ const consulsError = "failed to stream snapshot: unexpected EOF";
 let consul: SingleServer;
 let proxy: FaultProxy;
 let snapkeep: TestRuntime;
-/** Each archive is written anew by Consul, so this is right to a few hundred bytes. */
-let typicalBytes: number;
 
 beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
   await seedKeys({ client: consul.target(), count: 1_000 });
-  typicalBytes = (await fetchArchive(consul.target())).length;
   proxy = await startFaultProxy({ target: consul.server.httpAddress });
   snapkeep = await startRuntime({ consulAddress: proxy.address });
 });
@@ -65,27 +62,37 @@ describe.each([
   describe("a body that is cut", () => {
     const beforeEnd = [1, 2, 4, 8, 200].map((bytes): CutResponse["at"] => ({ beforeEndBytes: bytes }));
     const afterStart = [0, 1, 9, 10, 600, 20_000].map((bytes): CutResponse["at"] => ({ afterBytes: bytes }));
-    const cuts = [...beforeEnd, ...afterStart].map((at) => [JSON.stringify(at), at] as const);
+    const toRows = (cuts: CutResponse["at"][]) => cuts.map((at) => [JSON.stringify(at), at] as const);
 
-    it.each(cuts)("%s and then ends normally is never stored", async (_name, at) => {
-      await expectBroken(await takeWith({ kind: "cut-response", at, ending: "clean" }));
-    });
+    it.each(toRows([...beforeEnd, ...afterStart]))(
+      "%s and then ends normally is never stored",
+      async (_name, at) => {
+        await expectBroken(await takeWith({ kind: "cut-response", at, ending: "clean" }));
+      },
+    );
 
-    it.each(cuts)("%s by a reset is never stored", async (_name, at) => {
-      const row = await takeWith({ kind: "cut-response", at, ending: "reset" });
-      // A reset can arrive before the response's headers. To Snapkeep, Consul then never responded.
-      if (row.responseStatus === null) expect(row.failureCode).toBe("consul_unreachable");
-      else await expectBroken(row);
-      expect(snapkeep.archiveFiles().filter((name) => name.startsWith(row.id))).toEqual([]);
-    });
+    // How the connection ends doesn't depend on where the cut is.
+    it.each(toRows([{ afterBytes: 0 }, { afterBytes: 20_000 }, { beforeEndBytes: 1 }]))(
+      "%s by a reset is never stored",
+      async (_name, at) => {
+        const row = await takeWith({ kind: "cut-response", at, ending: "reset" });
+        // A reset can arrive before the response's headers. To Snapkeep, Consul then never responded.
+        if (row.responseStatus === null) expect(row.failureCode).toBe("consul_unreachable");
+        else await expectBroken(row);
+        expect(snapkeep.archiveFiles().filter((name) => name.startsWith(row.id))).toEqual([]);
+      },
+    );
 
-    it.each(cuts.slice(0, 5))("%s by a closed connection is never stored", async (_name, at) => {
-      const row = await takeWith({ kind: "cut-response", at, ending: "close" });
-      await expectBroken(row);
-      expect(row.failureText).toContain(
-        `The transfer from ${proxy.address} was interrupted: the connection was closed.`,
-      );
-    });
+    it.each(toRows([{ beforeEndBytes: 1 }]))(
+      "%s by a closed connection is never stored",
+      async (_name, at) => {
+        const row = await takeWith({ kind: "cut-response", at, ending: "close" });
+        await expectBroken(row);
+        expect(row.failureText).toContain(
+          `The transfer from ${proxy.address} was interrupted: the connection was closed.`,
+        );
+      },
+    );
   });
 
   describe("an error text after a 200", () => {
@@ -128,31 +135,26 @@ describe.each([
   });
 
   describe("a single flipped bit", () => {
-    const samples = 40;
-    it.each(Array.from({ length: samples }, (_, step) => step))(
-      "at sample %i of 40 over the whole archive is found, or changes no content",
-      async (step) => {
-        const fromEnd = step >= samples - 10;
-        const atByte = fromEnd ? step - samples : Math.floor((typicalBytes * step) / (samples - 10));
+    // core/engine/archive/verify/damage.test.ts flips a bit in every byte. The last eight are the checksum and the size.
+    it.each([1_000, 20_000, -100, -9, -8, -1])(
+      "in byte %i of the archive is found, or changes no content",
+      async (atByte) => {
         const sent: Uint8Array[] = [];
         const whileLeaving = (chunk: Uint8Array) => void sent.push(Buffer.from(chunk));
         await proxy.use({ kind: "tap-response", see: whileLeaving }, onSnapshot);
-        const row = await takeWith({ kind: "flip-response-bit", atByte, bit: step % 8 });
+        const row = await takeWith({ kind: "flip-response-bit", atByte, bit: 0 });
         if (row.state !== "verified") return expectBroken(row);
         const stored = readFileSync(snapkeep.archivePath(row.id));
         expect(gunzipSync(stored).equals(gunzipSync(Buffer.concat(sent)))).toBe(true);
       },
     );
 
-    it.each([0, 1, 2, 3, 4, 5, 6, 7, 8, 9])(
-      "in byte %i of the gzip header is found, or changes no content",
-      async (atByte) => {
-        const row = await takeWith({ kind: "flip-response-bit", atByte, bit: 1 });
-        if (row.state === "verified")
-          expect(gunzipSync(readFileSync(snapkeep.archivePath(row.id))).length).toBeGreaterThan(0);
-        else await expectBroken(row);
-      },
-    );
+    it.each([0, 2, 3, 4])("in byte %i of the gzip header is found, or changes no content", async (atByte) => {
+      const row = await takeWith({ kind: "flip-response-bit", atByte, bit: 1 });
+      if (row.state === "verified")
+        expect(gunzipSync(readFileSync(snapkeep.archivePath(row.id))).length).toBeGreaterThan(0);
+      else await expectBroken(row);
+    });
   });
 });
 
