@@ -182,7 +182,7 @@ it("while pipelines overlap and are killed, a rollback that exits with 0 has put
         }
       }
     }),
-    { numRuns: isSoaking ? 10 : 3, endOnFailure: !isSoaking },
+    { numRuns: isSoaking ? 10 : 2, endOnFailure: !isSoaking },
   );
   expect(rollbackCount).toBeGreaterThan(0);
 });

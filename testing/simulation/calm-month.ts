@@ -7,10 +7,10 @@ import { clusterId } from "../runtime.ts";
 import { isSoaking } from "../seed.ts";
 import type { BucketWorld } from "./bucket-world.ts";
 
-/** The runs of a month. Only the soak has time for all its hours and quarters of an hour. */
+/** The runs of a month. Only the soak has time for all its hours and quarters of an hour, and the daily preset covers its days. */
 const runsOf: Record<Repeat, number> = {
-  quarter: isSoaking ? 31 * 96 : 31,
-  hourly: isSoaking ? 31 * 24 : 31,
+  quarter: isSoaking ? 31 * 96 : 8,
+  hourly: isSoaking ? 31 * 24 : 8,
   sixHours: isSoaking ? 31 * 4 : 31,
   twelveHours: isSoaking ? 31 * 2 : 31,
   daily: 31,

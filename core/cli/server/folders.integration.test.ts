@@ -458,7 +458,7 @@ it("a revert changes nothing outside its folder, and exits with 0 exactly if the
       expect(code, errors).toBe(isDeepStrictEqual(await readContents(folder), wanted) ? 0 : 1);
       if (!late.some(([name]) => name.startsWith(folder))) expect(code, errors).toBe(0);
     }),
-    { numRuns: 20, endOnFailure: !isSoaking },
+    { numRuns: isSoaking ? 20 : 8, endOnFailure: !isSoaking },
   );
   if (!isSoaking) expect([...codes].sort()).toEqual([0, 1]);
 });

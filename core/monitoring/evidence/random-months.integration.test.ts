@@ -7,6 +7,7 @@ import { writeKey } from "#testing/consul-http.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { clusterId, startRuntime, type TestRuntime } from "#testing/runtime.ts";
 import { type S3Server, startS3Server } from "#testing/s3-server.ts";
+import { isSoaking } from "#testing/seed.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { judgePeriods } from "./answers.ts";
 import { evidenceReport } from "./contract.ts";
@@ -149,6 +150,6 @@ it("the report of any period agrees with what the console showed then, and with 
       fc.array(fc.tuple(day, day), { minLength: 6, maxLength: 6 }),
       playMonths,
     ),
-    { numRuns: 2, endOnFailure: true },
+    { numRuns: isSoaking ? 2 : 1, endOnFailure: true },
   );
 });

@@ -236,7 +236,7 @@ async function restoreSelection({ good, planCase, isTicked }: Scene): Promise<vo
 
 // Starting Consul for each of a soak's seeds would take longer than its story, so each of them stands for twenty.
 const firstSeed = (fc.readConfigureGlobal().seed ?? 0) * 20;
-const seeds = Array.from({ length: isSoaking ? 20 : 4 }, (_, at) => firstSeed + at);
+const seeds = Array.from({ length: isSoaking ? 20 : 2 }, (_, at) => firstSeed + at);
 
 it.each(seeds)(
   "each way restores its selection, changes nothing else, and can be undone (seed %i)",

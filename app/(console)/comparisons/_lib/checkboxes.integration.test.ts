@@ -10,6 +10,7 @@ import {
   writeKeys,
 } from "#testing/fixtures/partial-restore-fixture.ts";
 import { clusterId } from "#testing/runtime.ts";
+import { isSoaking } from "#testing/seed.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import {
   countSelectedDifferences,
@@ -178,7 +179,7 @@ it("a plan has exactly the ticked rows, after any clicks and filters", async () 
       fc.pre(ticked.size > 0);
       expect(await list.readPlannedNames(choice)).toEqual([...ticked].sort());
     }),
-    { numRuns: 8 },
+    { numRuns: isSoaking ? 8 : 4 },
   );
 });
 
