@@ -6,6 +6,7 @@
 // --fast            format, lint, types, architecture, dead code, migrations, wording, unit (npm run check)
 // --only <step>     a single step by its ID, with optional filters: --only unit core/engine/archive
 
+import path from "node:path";
 import { checkSecrets } from "./lib/checks/secrets-check.mjs";
 import { ensureGenerated, ensurePackages } from "./lib/install/bootstrap.mjs";
 import { withProcessorTime } from "./lib/processor-time.mjs";
@@ -144,7 +145,9 @@ async function main() {
     await stopAll({ graceMs: 3_000 });
     await sandbox.close(500);
   });
-  const environment = { ...sandbox.createEnvironment(), ...programs };
+  // Tests start the same bundles hundreds of times, and compiling one takes about a second.
+  const NODE_COMPILE_CACHE = path.join(sandbox.folder, "compile-cache");
+  const environment = { ...sandbox.createEnvironment(), NODE_COMPILE_CACHE, ...programs };
   const outcomes = await runAll(chosen, { environment, filters, part });
   if (args[0] === "--all") {
     const name = "no secret in logs and pages";

@@ -52,8 +52,6 @@ export class TestSandbox {
       TEST_EVIDENCE: this.evidence,
       // Consul, the S3 server and the type checker are Go programs. Fewer garbage collections save processor time.
       GOGC: "400",
-      // Tests start the same bundles hundreds of times, and compiling one takes about a second.
-      NODE_COMPILE_CACHE: path.join(this.folder, "compile-cache"),
       NO_COLOR: "1",
       NEXT_TELEMETRY_DISABLED: "1",
     };
