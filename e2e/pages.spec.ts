@@ -39,6 +39,7 @@ const pages: Record<string, Row> = {
   "destinations/copies": { address: "destinations/copies", says: "No copies yet" },
   drills: { address: "drills", says: "dc1" },
   "drills/[id]": { address: ({ drill }) => `drills/${drill}`, says: "Consul version used for the drill" },
+  folders: { address: "folders", says: "You have no folders" },
   "recoveries/[id]": {
     address: ({ recovery: partialRestore }) => `recoveries/${partialRestore}`,
     says: "read/without/scripts",

@@ -161,6 +161,19 @@ async function showFolderHistory(page: Page): Promise<void> {
   await shoot(page, "folder-history");
 }
 
+async function showTeamPage(page: Page, demo: Demo): Promise<void> {
+  await demo.signIn(page, "member");
+  await page.getByRole("button", { name: "7 d" }).click();
+  const step = page
+    .locator("ol > li")
+    .filter({ hasText: "config.yaml" })
+    .filter({ hasText: "Put this folder" })
+    .first();
+  await step.getByRole("button", { name: "1 key changed" }).click();
+  await expect(step).toContainText("timeout_ms");
+  await shoot(page, "team");
+}
+
 async function showEvidence(page: Page): Promise<void> {
   await page.goto("/audit");
   await press(page, "Evidence report…");
@@ -199,6 +212,7 @@ test("a small laptop shows twelve snapshots in one line each, a deleted folder, 
     const [pause, resume] = [await commandOf(page, "kill -STOP"), await commandOf(page, "kill -CONT")];
     await tryItOf(page).getByRole("button", { name: "Close" }).click();
     const adminCookies = await page.context().cookies();
+    await showTeamPage(page, demo);
     await restoreFolder(page, demo);
     await page.context().addCookies(adminCookies);
     await page.goto("/audit");

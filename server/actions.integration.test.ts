@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { userRoles } from "#core/platform/access/contract.ts";
+import { rolesWithoutFolder } from "#core/platform/access/contract.ts";
 import { runInProcess } from "#testing/command-in-process.ts";
 import { mayRole, operationNames, sampleRoles } from "#testing/data/operation-table.ts";
 import { noteSecret } from "#testing/evidence.ts";
@@ -49,7 +49,7 @@ beforeAll(async () => {
     CONSUL_HTTP_ADDR: "http://127.0.0.1:1",
     SNAPKEEP_TRUSTED_PROXIES: "1",
   });
-  for (const role of userRoles) cookies.set(role, await signInAs(role));
+  for (const role of rolesWithoutFolder) cookies.set(role, await signInAs(role));
 });
 afterAll(() => server?.stop());
 
@@ -97,7 +97,7 @@ describe("a server action", () => {
     "for %s is open to one of its roles, and closed to one of the others",
     async (operation, action) => {
       const id = idOf(action) ?? "";
-      for (const role of sampleRoles(userRoles, operation)) {
+      for (const role of sampleRoles(rolesWithoutFolder, operation)) {
         const wanted = mayRole(role, operation) ? "invalid_input" : "forbidden";
         expect([role, await call(id, role)]).toEqual([role, wanted]);
       }

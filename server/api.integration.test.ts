@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { userRoles } from "#core/platform/access/contract.ts";
+import { rolesWithoutFolder } from "#core/platform/access/contract.ts";
 import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { writeKey } from "#testing/consul-http.ts";
@@ -24,7 +24,8 @@ beforeAll(async () => {
   consul = await startConsulServer({ dev: true });
   await writeKey(consul.target(), "api/key", "from a program");
   server = await startServerProcess({ CONSUL_HTTP_ADDR: consul.server.httpAddress });
-  for (const role of userRoles) tokens.set(role, await createTokenInProcess(server.dataFolder, role));
+  for (const role of rolesWithoutFolder)
+    tokens.set(role, await createTokenInProcess(server.dataFolder, role));
 });
 afterAll(async () => {
   await server?.stop();
@@ -86,7 +87,7 @@ describe("every endpoint", () => {
   it.each(endpoints.map(({ method, path, operation }) => [method, path, operation] as const))(
     "%s %s is open to a role of %s, and closed to one of the others",
     async (method, path, operation) => {
-      for (const role of sampleRoles(userRoles, operation)) {
+      for (const role of sampleRoles(rolesWithoutFolder, operation)) {
         // The request is invalid, so that nothing happens. A role without the permission gets only that error.
         const raw = path === "/snapshots/upload" ? { raw: Buffer.from("not an archive") } : {};
         const { status, json } = await call(method, filled(path), { ...as(role), ...raw });

@@ -2,6 +2,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { isDeepStrictEqual } from "node:util";
 import { toAppError } from "#core/kernel/errors.ts";
 import type { RequestContext, TicketOwner } from "#core/kernel/operations/operation.ts";
+import { hasOnlyFolders } from "#core/kernel/operations/permission.ts";
 import { filterVisibleTopics, type Runtime } from "#core/runtime/index.ts";
 import { toWebHeaders } from "./request-context.ts";
 import { onResponseClosed } from "./when-closed.ts";
@@ -68,6 +69,7 @@ export function streamChangeEvents(
     if (caller === null) return void res.end();
     if (!isDeepStrictEqual(caller.grants, currentCaller.grants)) res.write("data: roles\n\n");
     currentCaller = caller;
+    if (hasOnlyFolders(caller)) res.end();
   }
 
   res.writeHead(200, {

@@ -13,29 +13,38 @@ import { readRequestNonce, readRequestTimeZone } from "#app/_server/request.ts";
 import { requireViewer } from "#app/_server/session.ts";
 import { EarlyInputScript } from "#app/early-input-script.tsx";
 import { Providers } from "#app/providers.tsx";
+import { hasOnlyFolders } from "#core/kernel/operations/permission.ts";
 import {
   computeReach,
   formatNeededRoles,
   permissionsOfRole,
   type Viewer,
 } from "#core/platform/access/contract.ts";
-import { Shell } from "./_shell/shell.tsx";
+import { MemberShell, Shell } from "./_shell/shell.tsx";
 import { VersionProvider } from "./_shell/version.tsx";
+import { accountQuery } from "./account/index.ts";
 
 /** Every page of the console: requires a signed-in user and provides their permissions and the navigation. */
 export default async function ConsoleLayout({ children }: { children: ReactNode }) {
   const viewer = await requireViewer();
   const nonce = await readRequestNonce();
-  const knownClusters = await loadClusters();
   return (
     <Providers nonce={nonce} nowMs={Date.now()} timeZone={await readRequestTimeZone()}>
       <EarlyInputScript nonce={nonce} />
       <ViewerProvider viewer={viewer} rights={buildViewerPermissions(viewer)}>
-        <Prefetch queries={[datacentersQuery, worstStatusesQuery, snapshotStatusQuery, newestRestoresQuery]}>
-          <VersionProvider version={fullVersion}>
-            <Shell {...knownClusters}>{children}</Shell>
-          </VersionProvider>
-        </Prefetch>
+        <VersionProvider version={fullVersion}>
+          {hasOnlyFolders(viewer) ? (
+            <Prefetch queries={[accountQuery]}>
+              <MemberShell>{children}</MemberShell>
+            </Prefetch>
+          ) : (
+            <Prefetch
+              queries={[datacentersQuery, worstStatusesQuery, snapshotStatusQuery, newestRestoresQuery]}
+            >
+              <Shell {...(await loadClusters())}>{children}</Shell>
+            </Prefetch>
+          )}
+        </VersionProvider>
       </ViewerProvider>
     </Providers>
   );

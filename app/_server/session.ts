@@ -6,7 +6,13 @@ import { redirect } from "next/navigation";
 import { cache } from "react";
 import { AppError } from "#core/kernel/errors.ts";
 import type { RequestContext, TicketOwner, UserCaller } from "#core/kernel/operations/operation.ts";
-import { backgroundHeader, toSafeNextPath, type Viewer } from "#core/platform/access/contract.ts";
+import { hasOnlyFolders } from "#core/kernel/operations/permission.ts";
+import {
+  backgroundHeader,
+  foldersPath,
+  toSafeNextPath,
+  type Viewer,
+} from "#core/platform/access/contract.ts";
 import type { Runtime } from "#core/runtime/index.ts";
 import { readRequestUrl } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
@@ -35,7 +41,7 @@ export const lacksTwoFactor = ({ lacks }: UserCaller): boolean =>
 export const withNextParam = (path: string, next: string): string =>
   next === "/" ? path : `${path}?next=${encodeURIComponent(next)}`;
 
-/** For every page of the console: opens the setup or the missing step of the sign-in. */
+/** For every page of the console: opens the setup or the missing step of the sign-in, or the page of a team's member. */
 export async function requireViewer(): Promise<Viewer> {
   const caller = await getCurrentCaller();
   if (caller === null) {
@@ -43,6 +49,8 @@ export async function requireViewer(): Promise<Viewer> {
     redirect(withNextParam("/sign-in", await readRequestedPath()));
   }
   if (lacksTwoFactor(caller)) redirect(withNextParam("/sign-in/two-factor", await readRequestedPath()));
+  if (hasOnlyFolders(caller) && ![foldersPath, "/account"].includes((await readRequestUrl()).pathname))
+    redirect(foldersPath);
   // Only a whole page counts, because Next also loads parts of pages without a user.
   if ((await headers()).get("accept")?.includes("text/html") === true) await recordSessionActivity(caller);
   return toViewer(caller);

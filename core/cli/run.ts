@@ -22,6 +22,7 @@ const fileCommands: CommandLoaders = {
   revert: () => import("./server/revert.ts"),
   list: () => import("./server/list.ts"),
   download: () => import("./server/download.ts"),
+  token: () => import("./generate-token.ts"),
   completion: () => import("./completion.ts"),
 };
 

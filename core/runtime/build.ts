@@ -130,9 +130,11 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     destinationService: services.destinationService,
     execute: (name, input) => execute(name, settingsFileCaller, input, createSystemRequest()),
     readConfigs: () => readSavedConfigs({ drivers, copyStore, alertStore, box }),
+    groupRoles: access.groupRoles,
+    declaredTokens: base.declaredTokens,
     together: (work) =>
-      executeAllOrNone(executing, (run) =>
-        work((name, input) => run(operations[name], settingsFileCaller, input, createSystemRequest())),
+      executeAllOrNone(executing, (run, tx) =>
+        work((name, input) => run(operations[name], settingsFileCaller, input, createSystemRequest()), tx),
       ),
   });
   await resetTwoFactorTrustOnNewIssuer({ access, db, env, log }, execute);

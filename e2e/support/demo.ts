@@ -47,7 +47,7 @@ export async function startDemo(options: SpawnOptions = {}, [command = "", ...ar
       await page.getByLabel("Username").fill(username);
       await page.getByLabel("Password", { exact: true }).fill(password);
       await page.getByRole("button", { name: "Sign in", exact: true }).click();
-      await expect(cardOf(page, "dc1")).toBeVisible();
+      await expect(cardOf(page, "dc1").or(page.getByRole("link", { name: "checkout/" }))).toBeVisible();
     },
     /** Runs a command of *Try it* in the demo's temporary folder. */
     run: (line: string) => execSync(line, { cwd: dirname(dataFolder), stdio: "ignore" }),

@@ -2,6 +2,7 @@ import type { ConditionContext } from "#core/monitoring/alerts/conditions/condit
 
 /** For tests that only need facts: all other sources are empty. */
 export const nobodyAsked: ConditionContext["sources"] = {
+  tokens: { listExpiring: async () => [] },
   alertStore: {
     listOpenAlerts: async () => [],
     findLastActor: async () => null,

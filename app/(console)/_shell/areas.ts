@@ -3,6 +3,7 @@ import {
   IconBell,
   IconBucket,
   IconCalendarTime,
+  IconFolder,
   IconLayoutDashboard,
   IconListSearch,
   IconRestore,
@@ -11,6 +12,7 @@ import {
   IconUsers,
 } from "@tabler/icons-react";
 import type { Permission } from "#core/kernel/operations/permission.ts";
+import { foldersPath } from "#core/platform/access/names.ts";
 
 export type NavigationArea = {
   href: string;
@@ -42,6 +44,9 @@ export const navigationAreas: readonly NavigationArea[] = [
   },
 ];
 
+/** Only for users with the folder role. */
+export const foldersArea: NavigationArea = { href: foldersPath, name: "Your folders", icon: IconFolder };
+
 export const settingsAreas: readonly NavigationArea[] = [
   { href: "/destinations", name: "Destinations", icon: IconBucket },
   { href: "/clusters", name: "Clusters", icon: IconServer2 },
@@ -54,5 +59,5 @@ export function isInArea(path: string, { href, holds = [] }: NavigationArea): bo
 }
 
 export function findAreaByPath(path: string): NavigationArea | undefined {
-  return [...navigationAreas, ...settingsAreas].find((area) => isInArea(path, area));
+  return [...navigationAreas, foldersArea, ...settingsAreas].find((area) => isInArea(path, area));
 }

@@ -11,7 +11,7 @@ import { useTransition } from "react";
 import { useViewer } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { signOutAndReload } from "#app/sign-in/index.ts";
-import { navigationAreas, settingsAreas } from "./areas.ts";
+import { foldersArea, navigationAreas, settingsAreas } from "./areas.ts";
 import { colorSchemeOptions } from "./color-schemes.ts";
 import { DatacentersInTrouble } from "./datacenters-in-trouble.tsx";
 import css from "./more-sheet.module.css";
@@ -22,6 +22,7 @@ type Props = { opened: boolean; onClose: () => void };
 /** The parts of the sidebar that don't fit into the phone's tabs. */
 export function MoreSheet({ opened, onClose }: Props) {
   const viewer = useViewer();
+  const folderAreas = viewer.grants.some(({ role }) => role === "folder") ? [foldersArea] : [];
   const [leaving, startLeaving] = useTransition();
   return (
     <Drawer
@@ -35,12 +36,14 @@ export function MoreSheet({ opened, onClose }: Props) {
       <div className={css.sheet}>
         <DatacentersInTrouble onChoose={onClose} />
         <nav aria-label="More pages">
-          {[...navigationAreas.filter((area) => area.underMore), ...settingsAreas].map((area) => (
-            <Link key={area.href} href={area.href} className={css.line} onClick={onClose}>
-              <area.icon aria-hidden />
-              {area.name}
-            </Link>
-          ))}
+          {[...navigationAreas.filter((area) => area.underMore), ...folderAreas, ...settingsAreas].map(
+            (area) => (
+              <Link key={area.href} href={area.href} className={css.line} onClick={onClose}>
+                <area.icon aria-hidden />
+                {area.name}
+              </Link>
+            ),
+          )}
           <a href="/manual" className={css.line}>
             <IconBook aria-hidden />
             Docs

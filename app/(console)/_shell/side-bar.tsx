@@ -1,19 +1,20 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
 import { usePathname } from "next/navigation";
-import { useCan } from "#app/_client/session/use-viewer.ts";
+import { useCan, useViewer } from "#app/_client/session/use-viewer.ts";
 import { snapshotStatusQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { BrandMark } from "#app/_ui/layout/brand.tsx";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { AlertCount } from "./alert-count.tsx";
-import { isInArea, type NavigationArea, navigationAreas, settingsAreas } from "./areas.ts";
+import { foldersArea, isInArea, type NavigationArea, navigationAreas, settingsAreas } from "./areas.ts";
 import { DatacentersInTrouble } from "./datacenters-in-trouble.tsx";
 import css from "./shell.module.css";
 import { UserMenu } from "./user-menu.tsx";
 
 export function SideBar() {
   const count = useQuery({ ...snapshotStatusQuery, select: (status) => status.storedCount });
+  const hasFolders = useViewer().grants.some(({ role }) => role === "folder");
   return (
     <aside className={css.side}>
       <Link href="/" className={css.brand} aria-label="Snapkeep">
@@ -29,6 +30,7 @@ export function SideBar() {
               {...(area.href === "/snapshots" ? { count: count.data } : {})}
             />
           ))}
+          {hasFolders && <AreaLink area={foldersArea} />}
         </nav>
         <DatacentersInTrouble />
         <h2 className={css.heading}>Settings</h2>

@@ -36,6 +36,15 @@ export function TopBar() {
   );
 }
 
+export function FolderTopBar() {
+  return (
+    <header className={css.top}>
+      <Trail />
+      <TopBarClock />
+    </header>
+  );
+}
+
 function Trail() {
   const path = usePathname();
   const trail = useBreadcrumbs();

@@ -2,16 +2,19 @@
 import { type MantineColorScheme, Menu, useMantineColorScheme } from "@mantine/core";
 import { IconBook, IconKeyboard, IconLogout, IconUserCircle } from "@tabler/icons-react";
 import { useTransition } from "react";
+import { useViewer } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { ChoiceItem } from "#app/_ui/popups/choice-item.tsx";
 import popup from "#app/_ui/popups/popup.module.css";
 import { signOutAndReload } from "#app/sign-in/index.ts";
+import { hasOnlyFolders } from "#core/kernel/operations/permission.ts";
 import { colorSchemeOptions } from "./color-schemes.ts";
 import { openShortcuts } from "./shortcut-store.ts";
 import { VersionNote } from "./version.tsx";
 
 export function UserMenuItems() {
   const [leaving, startLeaving] = useTransition();
+  const hasShortcuts = !hasOnlyFolders(useViewer());
   return (
     <>
       <Menu.Item component={Link} href="/account">
@@ -25,10 +28,12 @@ export function UserMenuItems() {
         <IconBook aria-hidden />
         Docs
       </Menu.Item>
-      <Menu.Item onClick={() => openShortcuts()}>
-        <IconKeyboard aria-hidden />
-        Keyboard shortcuts<kbd className={popup.end}>?</kbd>
-      </Menu.Item>
+      {hasShortcuts && (
+        <Menu.Item onClick={() => openShortcuts()}>
+          <IconKeyboard aria-hidden />
+          Keyboard shortcuts<kbd className={popup.end}>?</kbd>
+        </Menu.Item>
+      )}
       <Menu.Item
         closeMenuOnClick={false}
         aria-disabled={leaving}

@@ -13,6 +13,7 @@ const pageNamesByChapter = {
   Everyday: [
     "snapshots",
     "folders",
+    "teams",
     "schedules",
     "destinations",
     "clouds",

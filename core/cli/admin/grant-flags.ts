@@ -1,11 +1,21 @@
-import type { Role } from "#core/platform/access/contract.ts";
+import { roles } from "#core/platform/access/names.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
 
-type Values = { role?: string | undefined; cluster?: string | undefined; datacenter?: string | undefined };
+type Values = {
+  role?: string | undefined;
+  cluster?: string | undefined;
+  datacenter?: string | undefined;
+  folder?: string[] | undefined;
+};
 
-/** Parses `--role R [--cluster NAME [--datacenter DC]]`. @throws UsageError */
-export async function resolveGrantFlags(local: LocalRuntime, values: Values, roles: readonly Role[]) {
+/** Parses `--role R [--cluster NAME [--datacenter DC [--folder PATH/]…]]`. @throws UsageError */
+export async function resolveGrantFlags(local: LocalRuntime, values: Values) {
+  const grant = await resolveRoleAndScope(local, values);
+  return [...new Set(values.folder ?? [undefined])].map((folder) => ({ ...grant, folder }));
+}
+
+async function resolveRoleAndScope(local: LocalRuntime, values: Values) {
   const role = roles.find((name) => name === values.role);
   if (role === undefined) throw new UsageError(`--role must be one of ${roles.join(", ")}.`);
   if (values.cluster === undefined) {

@@ -1,24 +1,23 @@
 import { createLabelerForClusters } from "#core/kernel/text/datacenter-label.ts";
-import { roles } from "#core/platform/access/names.ts";
-import { lifeDaysMax, type TokenView } from "#core/platform/tokens/contract.ts";
-import { parseArguments, parseFormatFlag, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
+import type { TokenView } from "#core/platform/tokens/contract.ts";
+import { parseArguments, parseFormatFlag, requirePositionals } from "../arguments.ts";
 import { tokenCommand as command } from "../commands/database.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
+import { generateToken, parseLifeFlags } from "../generate-token.ts";
 import type { CommandIo } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { writeTable } from "../terminal/table.ts";
 import { resolveGrantFlags } from "./grant-flags.ts";
 import { withDatabase } from "./with-database.ts";
 
-const lifeDaysDefault = 90;
-
-/** snapkeep token create|list|revoke */
+/** snapkeep token create|generate|list|revoke */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const [action, ...rest] = args;
   if (action === "create") return createAndPrintToken(rest, io);
+  if (action === "generate") return generateToken(rest, io);
   if (action === "list") return printTokens(rest, io);
   if (action === "revoke") return revokeToken(rest, io);
-  throw new UsageError("Use token create, token list or token revoke.");
+  throw new UsageError("Use token create, token generate, token list or token revoke.");
 }
 
 async function createAndPrintToken(args: readonly string[], io: CommandIo): Promise<ExitCode> {
@@ -27,15 +26,9 @@ async function createAndPrintToken(args: readonly string[], io: CommandIo): Prom
   const { name } = values;
   if (name === undefined) throw new UsageError("--name is required: what the token is for.");
   const format = parseFormatFlag(values, command.actions.create.flags);
-  if (values.never === true && values.days !== undefined)
-    throw new UsageError("Use either --days or --never, not both.");
-  const lifeDays =
-    values.never === true
-      ? null
-      : (parseWholeNumberFlag("days", values.days, [1, lifeDaysMax]) ?? lifeDaysDefault);
+  const lifeDays = parseLifeFlags(values);
   return withDatabase(async (local) => {
-    const grant = await resolveGrantFlags(local, values, roles);
-    const grants = [...new Set(values.folder ?? [undefined])].map((folder) => ({ ...grant, folder }));
+    const grants = await resolveGrantFlags(local, values);
     const created = await local.execute("tokens.create", { name, grants, lifeDays });
     if (format === "json") await io.out.write(`${JSON.stringify(created)}\n`);
     else {

@@ -1,10 +1,5 @@
 import { findByIdOrName } from "#core/kernel/operations/find-by-id-or-name.ts";
-import {
-  policyMinutesMax,
-  policyMinutesMin,
-  twoFactorScopes,
-  userRoles,
-} from "#core/platform/access/names.ts";
+import { policyMinutesMax, policyMinutesMin, twoFactorScopes } from "#core/platform/access/names.ts";
 import {
   parseArguments,
   parseChoiceFlag,
@@ -86,7 +81,7 @@ async function createUserAndPrintPassword(args: readonly string[], io: CommandIo
   const format = parseFormatFlag(values, userCommand.actions.create.flags);
   const [name = ""] = requirePositionals(positionals, 1, 1, "the username");
   return withDatabase(async (local) => {
-    const grants = [await resolveGrantFlags(local, values, userRoles)];
+    const grants = await resolveGrantFlags(local, values);
     const breakGlass = values["break-glass"] === true;
     const created = await local.execute("people.create", { name, grants, breakGlass });
     if (format === "json") {

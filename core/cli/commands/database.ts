@@ -1,4 +1,4 @@
-import { type Role, roles, twoFactorScopes, userRoles } from "#core/platform/access/names.ts";
+import { roles, twoFactorScopes } from "#core/platform/access/names.ts";
 import {
   type CommandDefinition,
   defineChoiceFlag,
@@ -15,12 +15,22 @@ const notes = `Works on the database in SNAPKEEP_DATA, also while the server run
 Access to that folder is the only permission you need.
 ${exitCodesText}`;
 
-const defineGrantFlags = (choices: readonly Role[]) =>
-  ({
-    role: { ...defineChoiceFlag(choices, choices.join(", ")), value: "ROLE" },
-    cluster: defineValueFlag("NAME", "only for this cluster (default: all)"),
-    datacenter: defineValueFlag("NAME", "with --cluster: only for this datacenter"),
-  }) as const;
+const grantFlags = {
+  role: { ...defineChoiceFlag(roles, roles.join(", ")), value: "ROLE" },
+  cluster: defineValueFlag("NAME", "only for this cluster (default: all)"),
+  datacenter: defineValueFlag("NAME", "with --cluster: only for this datacenter"),
+  folder: {
+    ...defineValueFlag(
+      "PATH/",
+      "for the role folder, with --cluster and --datacenter; repeat it for more folders",
+    ),
+    multiple: true,
+  },
+} as const;
+const lifeFlags = {
+  days: defineValueFlag("N", "days until the token expires (default 90)"),
+  never: defineToggleFlag("the token never expires"),
+} as const;
 
 export const changesCommand = {
   summary: "what changed from snapshot to snapshot",
@@ -41,26 +51,24 @@ including those after the latest snapshot, and all deleted keys that the latest 
 } as const satisfies CommandDefinition;
 
 export const tokenCommand = {
-  summary: "API tokens: create, list, revoke",
-  about: "create prints the new token to stdout once, and everything else to stderr.",
+  summary: "API tokens: create, generate, list, revoke",
+  about: `create and generate print the new token to stdout once, and everything else to stderr. generate needs no database: its
+token works once the settings file has its line under a team.`,
   actions: {
     create: {
       summary: "create a token",
       usage: ["--role ROLE --name NAME"],
       flags: {
         name: defineValueFlag("NAME", "what the token is for"),
-        ...defineGrantFlags(roles),
-        folder: {
-          ...defineValueFlag(
-            "PATH/",
-            "for the role folder, with --cluster and --datacenter; repeat it for more folders",
-          ),
-          multiple: true,
-        },
-        days: defineValueFlag("N", "days until the token expires (default 90)"),
-        never: defineToggleFlag("the token never expires"),
+        ...grantFlags,
+        ...lifeFlags,
         ...defineTextOrJsonFlags("one JSON object, with the token in text"),
       },
+    },
+    generate: {
+      summary: "print a token for a team, and its line for the settings file",
+      usage: [""],
+      flags: { ...lifeFlags, ...defineTextOrJsonFlags("one JSON object with text and line") },
     },
     list: { summary: "list all tokens", usage: [""], flags: defineTextOrJsonFlags("a JSON list") },
     revoke: { summary: "revoke a token", usage: ["ID|NAME"], flags: {} },
@@ -88,7 +96,7 @@ export const userCommand = {
       summary: "create a user, and print a one-time password",
       usage: ["NAME --role ROLE"],
       flags: {
-        ...defineGrantFlags(userRoles),
+        ...grantFlags,
         "break-glass": defineToggleFlag("the user can sign in with a password even if others can't"),
         ...passwordFlags,
       },
@@ -117,6 +125,7 @@ export const userCommand = {
   },
   examples: [
     "snapkeep user create break-glass --role administrator --break-glass",
+    "snapkeep user create maria --role folder --cluster prod --datacenter dc1 --folder config/orders/",
     "snapkeep user reset ada",
   ],
   notes,

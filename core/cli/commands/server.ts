@@ -64,10 +64,11 @@ Exit codes: 0 the log was printed. 2 usage error, or the server can't be reached
 } as const satisfies CommandDefinition;
 
 export const revertCommand = {
-  summary: "put a folder of keys back to a snapshot",
-  usage: ["PATH/ --to ID|AGE|TIME"],
+  summary: "put folders of keys back to a snapshot",
+  usage: ["PATH/… --to ID|AGE|TIME"],
   about: `Makes a folder what it was in a snapshot, and changes nothing outside of it. It also deletes the keys that were added
-since. Without --yes, it prints the plan, and asks if there is a terminal. You can undo it in the console.`,
+since. Without --yes, it prints the plan, and asks if there is a terminal. Several folders get one plan.
+A restorer can undo it in the console.`,
   flags: {
     to: defineValueFlag(
       "ID|AGE|TIME",
@@ -87,6 +88,7 @@ since. Without --yes, it prints the plan, and asks if there is a terminal. You c
   },
   examples: [
     "snapkeep revert config/orders/ --to 2h",
+    "snapkeep revert config/orders/ flags/orders/ --to 2h",
     "snapkeep revert config/orders/ --to 2h --only log_level flags/new",
     'snapkeep revert config/orders/ --to "$id" --reason "smoke test failed" --yes',
   ],

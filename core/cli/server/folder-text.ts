@@ -8,11 +8,12 @@ import { escapeForTerminal } from "../terminal/escape.ts";
 export const printedKeysMax = 100;
 
 /** @throws UsageError */
-export function requireFolderArgument(positionals: readonly string[]): string {
-  const [folder = ""] = requirePositionals(positionals, 1, 1, "one folder, such as config/orders/");
-  const fault = findFolderNameFault(folder);
-  if (fault !== null) throw new UsageError(escapeForTerminal(fault));
-  return folder;
+export function requireFolderArguments(positionals: readonly string[], countMax: number): string[] {
+  const count = countMax === 1 ? "one folder" : `1 to ${countMax} folders`;
+  const folders = requirePositionals(positionals, 1, countMax, `${count}, such as config/orders/`);
+  for (const fault of folders.map(findFolderNameFault))
+    if (fault !== null) throw new UsageError(escapeForTerminal(fault));
+  return [...folders];
 }
 
 /** Always with the cluster, because a folder's token doesn't know whether there are others. */

@@ -250,13 +250,13 @@ describe("snapkeep log and revert", () => {
     for (const [args, text] of [
       [["log", "codes"], "Did you mean codes/?"],
       [["log", "codes/none/"], "No such folder"],
-      [["log", "shop/"], "This token can only"],
+      [["log", "shop/"], "The folder role can only"],
       [["log", "codes/", "--cluster", "staging"], "This cluster doesn't exist"],
       [["revert", "codes/", "--to", ""], "--to is required"],
       [["revert", "codes/", "--to", "14:30"], "a time with its zone"],
       [["revert", "codes/none/", "--to", id], "no keys in this folder"],
       [["take", "--pin"], "can't use --pin"],
-      [["take", "--datacenter", "dc2"], "This token can only"],
+      [["take", "--datacenter", "dc2"], "The folder role can only"],
     ] as const)
       expect(await run(...args), text).toMatchObject({
         code: 2,

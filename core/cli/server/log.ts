@@ -7,7 +7,7 @@ import type { CommandIo } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { chooseFolderDatacenter } from "./choose-datacenter.ts";
 import { connectToServer } from "./connect.ts";
-import { requireFolderArgument } from "./folder-text.ts";
+import { requireFolderArguments } from "./folder-text.ts";
 import { createLogFormatter, describeLogEnd } from "./log-text.ts";
 import { retryWhileBusy } from "./waiting.ts";
 
@@ -16,7 +16,7 @@ type ReadPage = (position: { step?: string; cursor?: string }) => Promise<Folder
 /** `snapkeep log`. Secrets inside values are always redacted, because a pipeline's log is widely read. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values: flags, positionals } = parseArguments(args, logCommand.flags);
-  const folder = requireFolderArgument(positionals);
+  const [folder = ""] = requireFolderArguments(positionals, 1);
   const isJson = parseFormatFlag(flags, logCommand.flags) === "json";
   const { since = "24h", values = false } = flags;
   const api = connectToServer(flags);

@@ -1,3 +1,4 @@
+import { foldersMax } from "#core/kernel/consul/key-folders.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import { parseAgeMs } from "#core/kernel/time/age.ts";
@@ -17,12 +18,12 @@ import {
   formatFolderDatacenter,
   formatKeyInFolder,
   printedKeysMax,
-  requireFolderArgument,
+  requireFolderArguments,
 } from "./folder-text.ts";
 import { pollUntilEnded, retryDuringOutage, retryWhileBusy } from "./waiting.ts";
 
 type Session = { api: ServerApi; io: CommandIo };
-type PlanRequest = { folder: string; to: string; only: string[] | undefined; needsAllKeys: boolean };
+type PlanRequest = { folders: string[]; to: string; only: string[] | undefined; needsAllKeys: boolean };
 type ApplyFlags = { reason: string; yes: boolean; accepted: string[] };
 type RevertEnd = { revert: FolderRevert; code: ExitCode; text: string };
 
@@ -34,7 +35,7 @@ const toRevertPath = (id: string): string => `/folders/reverts/${encodeURICompon
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, revertCommand.flags);
   const only = values.only && [...values.only, ...positionals.splice(1)];
-  const folder = requireFolderArgument(positionals);
+  const folders = requireFolderArguments(positionals, foldersMax);
   const isJson = parseFormatFlag(values, revertCommand.flags) === "json";
   const { to = "", reason = "", yes = false } = values;
   if (to.trim() === "")
@@ -45,7 +46,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       : [parseChoiceFlag("accept", values.accept, revertCommand.flags.accept.choices, "reverted")];
   const session = { api: connectToServer(values), io };
   const plan = await createPlan(session, values, {
-    folder,
+    folders,
     to: to.trim(),
     only,
     needsAllKeys: values.all === true,
@@ -70,7 +71,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
 function createPlan(
   session: Session,
   flags: DatacenterFlags,
-  { folder, to, only, needsAllKeys }: PlanRequest,
+  { folders, to, only, needsAllKeys }: PlanRequest,
 ): Promise<FolderRevert> {
   const { api, io } = session;
   const ageMs = parseAgeMs(to);
@@ -83,7 +84,7 @@ function createPlan(
   async function attempt(): Promise<FolderRevert> {
     const dc = await chooseFolderDatacenter(api, flags);
     const { id } = await retryWhileBusy(io, () =>
-      api<{ id: string }>("/folders/reverts", { ...dc, folder, only, to: getTarget() }),
+      api<{ id: string }>("/folders/reverts", { ...dc, folders, only, to: getTarget() }),
     );
     const plan = await waitWhileRunning(session, id, needsAllKeys);
     if (plan instanceof RequestFailed) throw new RequestFailed(plan.message, false);
@@ -120,9 +121,10 @@ function waitWhileRunning(
 }
 
 async function printPlan(
-  { rows, counts, folder, locks, lockNames }: FolderRevert,
+  { rows, counts, folders, locks, lockNames }: FolderRevert,
   io: CommandIo,
 ): Promise<void> {
+  const folder = (folders.length === 1 && folders[0]) || "";
   for (const { action, text } of rows)
     await io.out.write(`${signs[action]} ${formatKeyInFolder(text, folder)}\n`);
   const writeCount = countWrites(counts);
@@ -142,7 +144,8 @@ const formatNames = (names: readonly string[], count: number): string =>
   `${names.join(", ")}${count > names.length ? ` and ${formatCount(count - names.length)} more` : ""}`;
 
 function describeMatch(revert: FolderRevert, verb: string): string {
-  const { folder, only, snapshotId, snapshotTakenAt } = revert;
+  const { folders, only, snapshotId, snapshotTakenAt } = revert;
+  const folder = folders.length === 1 ? folders[0] : `The set of ${folders.join(", ")}`;
   const subject =
     only === null ? folder : `The selection of ${formatCountWithNoun(only.length, "key")} of ${folder}`;
   return `${subject} in ${formatFolderDatacenter(revert)} ${verb} ${snapshotId} (${formatUtcShort(snapshotTakenAt, Date.now())} UTC)`;

@@ -1,13 +1,11 @@
 import { ignoreDamagedIndex } from "#core/engine/archive/contents-index/index.ts";
 import { setRecentlyUsed } from "#core/kernel/collections/recently-used.ts";
 
-const answersMax = 20;
-
 /**
  * Keeps the latest answers that were read from indexes, because open pages repeat their requests. null stands for an
  * unreadable index, and isn't kept: it may be readable next time.
  */
-export function createAnswerCache<Answer>(isFinal = (_: Answer) => true) {
+export function createAnswerCache<Answer>(isFinal = (_: Answer) => true, answersMax = 20) {
   const answers = new Map<string, Promise<Answer | null>>();
   return (question: readonly unknown[], find: () => Promise<Answer | null>): Promise<Answer | null> => {
     const key = JSON.stringify(question);

@@ -32,3 +32,25 @@ export function findFolderNameFault(name: string): string | null {
       : "ends with a slash";
   return `The name of a folder ${rule}. Did you mean ${segments.join("/").trim().replace(/\/$/, "")}/?`;
 }
+
+/** Whether a key or a folder is one of these folders, or lies inside one. */
+export const isInFolders = (name: string, folders: readonly string[]): boolean =>
+  folders.some((folder) => name.startsWith(folder));
+
+/** Whether two lists of folders can have a key in common. */
+export const doFoldersOverlap = (folders: readonly string[], otherFolders: readonly string[]): boolean =>
+  folders.some((folder) => isInFolders(folder, otherFolders)) ||
+  otherFolders.some((folder) => isInFolders(folder, folders));
+
+/** Sorted, and without those that another one contains. */
+export const listOutermostFolders = (folders: readonly string[]): string[] =>
+  [...new Set(folders)]
+    .filter((folder) => !folders.some((other) => other !== folder && folder.startsWith(other)))
+    .sort();
+
+/** A folder, and all folders around it except the root. */
+export const listEnclosingFolders = (folder: string): string[] =>
+  [...folder.matchAll(/\//g)].map(({ index }) => folder.slice(0, index + 1));
+
+/** For a revert, a channel and a team. */
+export const foldersMax = 50;

@@ -20,11 +20,11 @@ const fixedTexts: Partial<Record<ErrorCode, string>> = {
   stopping: "Snapkeep is stopping.",
 };
 
-/** What a folder's token reads instead of an error's own text, which can name servers, users and other keys. */
+/** What a caller who is confined to folders reads instead of an error's own text, which can name servers, users and other keys. */
 export const describeErrorCode = (code: ErrorCode | null): string =>
   `${(code && fixedTexts[code]) ?? "The request failed."} An administrator finds the cause in Snapkeep's audit log.`;
 
-/** The same error for a folder's token. */
+/** The same error for such a caller. */
 export function toFixedError(error: AppError): AppError {
   if (error.isPublic) return error;
   const { code, message, retryable, retryAfterS } = error;

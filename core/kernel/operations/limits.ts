@@ -18,8 +18,8 @@ export const concurrencyLimits = {
   snapshot: { each: 200, all: 500, words: "snapshots" },
   /** Reads an archive to write all or parts of it into a datacenter. */
   restore: { each: 10, all: 20, words: "restores, preflights and plans" },
-  /** Replaces every other resource for a folder's token except snapshots, so that pipelines can't exhaust those of users. */
-  folderToken: { each: 5, all: 20, words: "requests of folder tokens" },
+  /** Replaces every other resource for the folder role except snapshots, so that teams can't exhaust those of other roles. */
+  folderRole: { each: 5, all: 20, words: "requests with the folder role" },
   /** Downloads an archive that only a destination has. */
   fetch: { each: 5, all: 20, words: "downloads from destinations" },
   /** Sends or receives data for as long as the client takes. */

@@ -2,8 +2,8 @@ import type { z } from "zod";
 import { AppError } from "../errors.ts";
 import type { AuditChanges } from "./audit-changes.ts";
 import type { LimitedResource } from "./limits.ts";
-import type { Grant, Permission } from "./permission.ts";
-import type { Datacenter, Scope } from "./scope.ts";
+import { type Grant, hasOnlyFolders, type Permission } from "./permission.ts";
+import type { Scope } from "./scope.ts";
 
 /**
  * A caller's roles. `within` has the current roles of an API token's creator. The token only has the
@@ -74,18 +74,6 @@ export function findCallerUserId(caller: Caller): string | null {
   }
 }
 
-/** An API token with the role `folder` for one or more folders of a datacenter. It has no other role. */
-export type FolderToken = Datacenter & { tokenId: string; folders: string[] };
-
-/** @returns null for all other callers. */
-export function findFolderToken(caller: Caller): FolderToken | null {
-  if (caller.kind !== "token") return null;
-  const folders = [...new Set(caller.grants.flatMap(({ folder }) => folder ?? []))];
-  if (folders.length === 0) return null;
-  const { clusterId, datacenter } = caller.grants[0] ?? {};
-  return { tokenId: caller.tokenId, clusterId: clusterId ?? "", datacenter: datacenter ?? "", folders };
-}
-
 /**
  * Why Snapkeep runs an operation itself. `slot`: a scheduled drill is due. `approval`: a change was approved;
  * `basis` is what its request was for.
@@ -95,8 +83,8 @@ export type OperationCause =
 
 /** The user or token whose rate limits apply to a call, or null for Snapkeep itself. A folder's token has its own. */
 export function getRateLimitKey(caller: Caller): string | null {
-  const userId = findFolderToken(caller) === null ? findCallerUserId(caller) : null;
-  return userId ?? (caller.kind === "token" ? caller.tokenId : null);
+  if (caller.kind !== "token") return findCallerUserId(caller);
+  return hasOnlyFolders(caller) ? caller.tokenId : (caller.makerId ?? caller.tokenId);
 }
 
 /** How and from where a request came. Every audit entry contains it. */
@@ -209,7 +197,7 @@ export type Operation<Input extends z.ZodType, Output extends z.ZodType, Context
   api?: OperationEndpoint;
   input: Input;
   output: Output;
-  /** null: every signed-in caller. */
+  /** null: every signed-in caller. Of these operations, a user who has only folders gets those of their account. */
   permission: Permission | null;
   /**
    * What a session needs, if the sign-in policy asks for it. If unset, two-factor authentication. `recent`:

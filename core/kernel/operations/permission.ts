@@ -69,3 +69,7 @@ export function isRoleValidInScope(grant: Omit<Grant, "role">, scope: Scope): bo
   if (grant.clusterId !== scope.clusterId) return false;
   return grant.datacenter === null || grant.datacenter === scope.datacenter;
 }
+
+/** Such a caller is refused everything that isn't made for folders. */
+export const hasOnlyFolders = ({ grants }: { grants: readonly Grant[] }): boolean =>
+  grants.length > 0 && grants.every(({ role }) => role === "folder");

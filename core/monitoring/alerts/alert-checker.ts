@@ -10,6 +10,7 @@ import type { ConditionContext } from "./conditions/condition.ts";
 import { findConditions } from "./conditions/find-conditions.ts";
 import { findStalledAlertCheck } from "./conditions/stalled-work.ts";
 import type { SystemStatus } from "./conditions/system-status.ts";
+import { hasFolders } from "./folders/channel-folders.ts";
 import { type Heartbeats, isHeartbeatKind } from "./heartbeats/heartbeats.ts";
 import { buildAlertMessage } from "./notifications/alert-message.ts";
 import type { DeliveryQueue } from "./notifications/deliveries.ts";
@@ -36,6 +37,7 @@ export type WatchDeps = {
     queueMessage: (...args: Parameters<DeliveryQueue["queueMessage"]>) => Promise<unknown>;
   } & Pick<DeliveryQueue, "idle" | "startSendingQueued" | "stop">;
   heartbeats: Pick<Heartbeats, "startAllPings" | "idle">;
+  queueFolderMessages: (now: Date) => Promise<void>;
   facts: () => Promise<SystemStatus>;
   sources: ConditionContext["sources"];
   /** The URL of the alerts page. */
@@ -82,6 +84,10 @@ export function createAlertChecker(deps: WatchDeps) {
         now,
         tx,
       );
+    });
+    await deps.queueFolderMessages(now).catch((error: unknown) => {
+      noteFailure();
+      log.warn({ err: error }, "messages about folders could not be checked");
     });
     tookMs = performance.now() - beganMs;
     // After the commit, so that only saved alerts are sent. Doesn't wait for the responses.
@@ -130,7 +136,7 @@ export function createAlertChecker(deps: WatchDeps) {
     now: Date,
     tx: Tx,
   ): Promise<void> {
-    if (!channel.enabled || isHeartbeatKind(channel.kind)) return;
+    if (!channel.enabled || isHeartbeatKind(channel.kind) || hasFolders(channel)) return;
     const getReceipt = await readReceipts(store, { channel, open: alerts.open, now }, tx);
     for (const { kind, alarms: messageAlerts } of selectPendingMessages(channel, alerts, getReceipt, now)) {
       await deliveries.queueMessage(

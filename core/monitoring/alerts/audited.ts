@@ -12,6 +12,7 @@ export const channelAuditFields = [
   "datacenter",
   "leastSeverity",
   "onlyJson",
+  "foldersJson",
   "repeatHours",
   "enabled",
 ];

@@ -1,5 +1,7 @@
 import { z } from "zod";
+import { foldersMax } from "#core/kernel/consul/key-folders.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
+import { folderInput } from "#core/kernel/operations/folder-input.ts";
 import { channelConfig, channelConfigEdit, channelKinds } from "#core/monitoring/channels/contract.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames } from "./conditions/find-conditions.ts";
@@ -77,6 +79,11 @@ export const saveChannelInput = z.object({
   leastSeverity: z.enum(severities).default("warning"),
   /** Only these alerts. Empty: all. */
   only: z.array(z.enum(conditionNames)).max(1_000).default([]),
+  folders: z
+    .array(folderInput)
+    .max(foldersMax)
+    .default([])
+    .describe("The channel then gets the messages about these folders of its datacenter, and no alerts."),
   repeatHours: z.number().int().min(0).max(720).default(24),
   enabled: z.boolean().default(true),
   /** Write-only. If unset, a saved channel keeps its settings. */
@@ -107,6 +114,7 @@ export const channel = z.object({
   secrets: z.array(z.string()),
   clusterId: z.string().nullable(),
   datacenter: z.string().nullable(),
+  folders: z.array(z.string()),
   leastSeverity: z.enum(severities),
   only: z.array(z.enum(conditionNames)),
   repeatHours: z.number(),

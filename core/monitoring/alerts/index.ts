@@ -5,6 +5,8 @@ export { getConditionKind } from "./conditions/find-conditions.ts";
 export { droppedConfigEntriesAdvice } from "./conditions/outage-alerts.ts";
 export { createSystemStatusReader, type MonitoredDatacenter } from "./conditions/system-status.ts";
 export { watchUnreadableValues } from "./conditions/unreadable-values.ts";
+export { hasFolders } from "./folders/channel-folders.ts";
+export { createFolderMessageQueuer } from "./folders/folder-messages.ts";
 export { createHeartbeats } from "./heartbeats/heartbeats.ts";
 export { createDeliveryQueue, tryDecryptChannelConfig } from "./notifications/deliveries.ts";
 export { listSubscribedAlerts } from "./notifications/pending-messages.ts";

@@ -1,6 +1,7 @@
 import type { z } from "zod";
 import { assertEnteredAddressAllowed, parseConsulAddress } from "#core/engine/consul/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
+import { listOutermostFolders } from "#core/kernel/consul/key-folders.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
@@ -29,6 +30,7 @@ import {
   saveChannelInput,
   type tryChannelInput,
 } from "./contract.ts";
+import { assertFitsFolders, parseChannelFolders } from "./folders/channel-folders.ts";
 import { type Heartbeats, isHeartbeatKind } from "./heartbeats/heartbeats.ts";
 import {
   type DeliveryQueue,
@@ -108,6 +110,7 @@ export function createAlertService(deps: Deps) {
       sealedConfig: box.encrypt(JSON.stringify(config), getChannelConfigContext(id)),
       leastSeverity: "warning",
       onlyJson: "[]",
+      foldersJson: "[]",
       repeatHours: 0,
       enabled: true,
       byName: "",
@@ -134,19 +137,32 @@ export function createAlertService(deps: Deps) {
     async completeChannelEdit(edit: z.output<typeof editChannelInput>) {
       const before = edit.id === undefined ? null : await requireChannel(edit.id);
       const saved =
-        before && keepDatacenterInSameCluster({ ...before, only: parseChosenAlerts(before.onlyJson) }, edit);
+        before &&
+        keepDatacenterInSameCluster(
+          { ...before, only: parseChosenAlerts(before.onlyJson), folders: parseChannelFolders(before) },
+          edit,
+        );
       const config =
         edit.config && applyChannelConfigEdit(before && tryDecryptChannelConfig(box, before), edit.config);
       return completeEdit(saveChannelInput, saved, { ...edit, config });
     },
 
     /** @throws AppError `conflict` if a new channel repeats a saved one, which would get each message twice. */
-    async assertNoEqualChannel({ id, config, only, ...settings }: z.output<typeof saveChannelInput>) {
+    async assertNoEqualChannel({
+      id,
+      config,
+      only,
+      folders,
+      ...settings
+    }: z.output<typeof saveChannelInput>) {
       if (id !== undefined) return;
       const equalChannel = (await store.listChannels()).find(
         (channel) =>
-          isAlreadySaved(channel, { ...settings, onlyJson: JSON.stringify(only) }) &&
-          JSON.stringify(tryDecryptChannelConfig(box, channel)) === JSON.stringify(config),
+          isAlreadySaved(channel, {
+            ...settings,
+            onlyJson: JSON.stringify(only),
+            foldersJson: JSON.stringify(listOutermostFolders(folders)),
+          }) && JSON.stringify(tryDecryptChannelConfig(box, channel)) === JSON.stringify(config),
       );
       if (equalChannel === undefined) return;
       throw createConflictError(
@@ -163,7 +179,7 @@ export function createAlertService(deps: Deps) {
         await clusters.get(input.clusterId);
       assertAgentAddress(input.config, deps.targets);
       const id = before?.id ?? newChannelId();
-      const { config, only, ...rest } = input;
+      const { config, only, folders, ...rest } = input;
       const sealedConfig =
         config === undefined
           ? before?.sealedConfig
@@ -178,6 +194,7 @@ export function createAlertService(deps: Deps) {
       const after: ChannelRecord = {
         ...rest,
         onlyJson: JSON.stringify(only),
+        foldersJson: JSON.stringify(listOutermostFolders(folders)),
         id,
         kind: config?.kind ?? before?.kind ?? "webhook",
         sealedConfig,
@@ -185,6 +202,7 @@ export function createAlertService(deps: Deps) {
         createdAt: before?.createdAt ?? now,
         updatedAt: now,
       };
+      assertFitsFolders(after);
       await store.putChannel(after, tx);
       await store.retryNow(id, tx);
       return { before, after };

@@ -3,6 +3,7 @@ import { extractBasicAuthHeader } from "#core/kernel/network/basic-auth.ts";
 import { type ChannelConfig, channelSecretFields } from "#core/monitoring/channels/contract.ts";
 import { formatAlertsTitle } from "#core/monitoring/channels/index.ts";
 import { type AlertView, type ChannelView, type DeliveryPage, delivery } from "./contract.ts";
+import { parseChannelFolders } from "./folders/channel-folders.ts";
 import { toCauseKey } from "./names.ts";
 import { storedAlertAction } from "./notifications/alert-message.ts";
 import { parseChosenAlerts } from "./notifications/pending-messages.ts";
@@ -23,12 +24,13 @@ type ChannelFacts = {
 
 /** A channel for its page, without secrets. */
 export function toChannelView(
-  { sealedConfig: _, onlyJson, createdAt: __, ...rest }: ChannelRecord,
+  { sealedConfig: _, onlyJson, foldersJson, createdAt: __, ...rest }: ChannelRecord,
   { config, fixed, last }: ChannelFacts,
 ): ChannelView {
   return {
     ...rest,
     only: parseChosenAlerts(onlyJson),
+    folders: parseChannelFolders({ foldersJson }),
     fixed,
     host: config === null ? lostText : formatChannelTarget(config),
     ...toVisibleSettings(config),

@@ -15,6 +15,7 @@ import {
   type ChannelRecord,
   createAlertStore,
   formatChannelTarget,
+  hasFolders,
   listSubscribedAlerts,
   tryDecryptChannelConfig,
 } from "#core/monitoring/alerts/index.ts";
@@ -60,7 +61,9 @@ export function createProtectionSettingsReader(deps: {
       // Snapkeep doesn't back up PostgreSQL.
       getsDatabase: db.dialect.database === "sqlite" && isDatabaseRecipient(row),
     })),
-    channels: (await alerts.listChannels()).map((row) => toChannel(row, tryDecryptChannelConfig(box, row))),
+    channels: (await alerts.listChannels())
+      .filter((row) => !hasFolders(row))
+      .map((row) => toChannel(row, tryDecryptChannelConfig(box, row))),
   });
 }
 

@@ -63,8 +63,9 @@ describe("permissions of roles", () => {
   });
 
   it.each(roles)("%s has exactly the permissions in its column", (role) => {
+    const grants = [role === "folder" ? { ...grant(role, "c-1", "dc1"), folder: "app/" } : grant(role)];
     for (const permission of permissions) {
-      const verdict = evaluateAccess({ grants: [grant(role)] }, permission, [everywhere]);
+      const verdict = evaluateAccess({ grants }, permission, grants);
       expect(verdict.allowed, permission).toBe(table[permission].includes(letters[role]));
     }
   });

@@ -1,13 +1,14 @@
 import type { Caller, CallerRoles } from "#core/kernel/operations/operation.ts";
 import {
   type Grant,
+  hasOnlyFolders,
   isRoleValidInScope,
   type Permission,
   permissions,
 } from "#core/kernel/operations/permission.ts";
 import { everywhere, type Scope } from "#core/kernel/operations/scope.ts";
-import { formatOrList } from "#core/kernel/text/format-text.ts";
-import { type Role, roles, userRoles } from "./names.ts";
+import { formatOrList, formatShortList } from "#core/kernel/text/format-text.ts";
+import { type Role, roles, rolesWithoutFolder } from "./names.ts";
 
 export * from "./account/account-schemas.ts";
 export * from "./names.ts";
@@ -33,7 +34,7 @@ export const oidcCallbackPath = "/api/auth/callback/oidc";
 
 /** The permissions of each role. No other code decides this. */
 export const permissionsOfRole: Record<Role, readonly Permission[]> = {
-  // For a team's pipeline. Only the operations of `core/restore/folders` use these two permissions.
+  // For a team's pipelines and members. Only the operations of `core/restore/folders` use these two permissions.
   folder: ["folder.read", "folder.restore"],
   // For backup scripts: it can't read anything or download any archive except its own new one.
   backup: ["snapshot.save"],
@@ -57,23 +58,25 @@ export const permissionsOfRole: Record<Role, readonly Permission[]> = {
 export type AccessDecision = { allowed: true } | { allowed: false; reason: string };
 
 const hasPermission = (grant: Grant, permission: Permission): boolean => {
+  // Without its folder, that role would cover the datacenter.
+  if (grant.role === "folder" && (!grant.folder || grant.datacenter === null)) return false;
   const knownRole = roles.find((role) => role === grant.role);
   return knownRole !== undefined && permissionsOfRole[knownRole].includes(permission);
 };
 
-/** A folder's token doesn't even get the operations that need no permission. */
+/** A caller who has only folders doesn't even get the operations that need no permission. */
 const isCoveredByFolderGrants = (
   grants: readonly Grant[],
   permission: Permission | null,
   scopes: readonly Scope[] | null,
 ): boolean =>
   permission !== null &&
-  grants.every((grant) => hasPermission(grant, permission)) &&
+  permissionsOfRole.folder.includes(permission) &&
   (scopes ?? []).every((scope) => grants.some((grant) => isRoleValidInScope(grant, scope)));
 
 /** "restorer or administrator". */
 export const formatNeededRoles = (permission: Permission): string =>
-  formatOrList(userRoles.filter((role) => permissionsOfRole[role].includes(permission)));
+  formatOrList(rolesWithoutFolder.filter((role) => permissionsOfRole[role].includes(permission)));
 
 /**
  * Whether these roles allow an action. A pure function, so that pages and the server give the same answer.
@@ -84,12 +87,13 @@ export function evaluateAccess(
   permission: Permission | null,
   scopes: readonly Scope[] | null = null,
 ): AccessDecision {
-  const folderGrants = rights.grants.filter(({ folder }) => folder !== undefined);
-  if (folderGrants.length > 0 && !isCoveredByFolderGrants(folderGrants, permission, scopes))
+  if (hasOnlyFolders(rights) && !isCoveredByFolderGrants(rights.grants, permission, scopes)) {
+    const folders = rights.grants.map(({ folder, datacenter }) => `${folder} in ${datacenter}`);
     return {
       allowed: false,
-      reason: `This token can only take snapshots, and read the log of ${formatOrList(folderGrants.map(({ folder }) => folder ?? ""))} in ${folderGrants[0]?.datacenter} or revert it`,
+      reason: `The folder role can only take snapshots, and read the log of its folders or revert them: ${formatShortList(folders, 5)}`,
     };
+  }
   if (permission === null) return { allowed: true };
   const lists = rights.within === undefined ? [rights.grants] : [rights.grants, rights.within];
   const permittingLists = lists.map((grants) => grants.filter((grant) => hasPermission(grant, permission)));

@@ -1,4 +1,5 @@
 export { createAccountOperations } from "./account/account-operations.ts";
+export { findConfiningFolders, findFolderCallerId, listOwnFolders } from "./folder-access.ts";
 export { createConfirmationRequiredError, findSessionPolicyError } from "./policy/session-needs.ts";
 export { readOidcSettings } from "./provider/oidc-settings.ts";
 export { type AccessService, createAccessService } from "./service.ts";

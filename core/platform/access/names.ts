@@ -1,9 +1,16 @@
 // Lists and limits, without zod: the browser imports these.
 
-/** The roles that users can have, strongest last. */
-export const userRoles = ["backup", "viewer", "operator", "restorer", "auditor", "administrator"] as const;
-/** Only API tokens can have the role `folder`. Unknown roles have no permissions. */
-export const roles = ["folder", ...userRoles] as const;
+/** Strongest last. */
+export const rolesWithoutFolder = [
+  "backup",
+  "viewer",
+  "operator",
+  "restorer",
+  "auditor",
+  "administrator",
+] as const;
+/** Unknown roles have no permissions. */
+export const roles = ["folder", ...rolesWithoutFolder] as const;
 export type Role = (typeof roles)[number];
 
 export const passwordCharsMin = 12;
@@ -55,3 +62,6 @@ export const describeUnreportedTwoFactor = (provider: string): string =>
 export const isRoleOnlyForAllClusters = (role: string): boolean => role === "auditor";
 export const limitedAuditorText =
   "An auditor can only read the audit log with a role for all clusters. Give the role for all clusters, or choose viewer";
+
+/** The page of a team's members. */
+export const foldersPath = "/folders";

@@ -13,8 +13,9 @@ import { createPasswords } from "./credentials/passwords.ts";
 import { createSecondFactor } from "./credentials/second-factor.ts";
 import { createConfirmation } from "./policy/confirmation.ts";
 import { createPolicy } from "./policy/policy.ts";
+import { createGroupRoleService, type GroupRoleChange } from "./provider/group-roles.ts";
 import type { OidcSettings } from "./provider/oidc-settings.ts";
-import { createProviderSignIn, type GroupRoles } from "./provider/provider-sign-in.ts";
+import { createProviderSignIn } from "./provider/provider-sign-in.ts";
 import { buildCookiePrefix, createAuth } from "./sign-in/auth.ts";
 import { deriveAuthLibrarySecret } from "./sign-in/key-change.ts";
 import { createSignInSessions } from "./sign-in/sessions.ts";
@@ -45,8 +46,9 @@ export type AccessDeps = {
   scryptCost?: ScryptCost;
   /** Finds a cluster by name or ID, for groups with a role in one cluster. Called at every sign-in. */
   findCluster?: (nameOrId: string) => Promise<string | null>;
+  findClusterName?: (id: string) => Promise<string | null>;
   /** Records that a user's groups at the identity provider gave them other roles. */
-  noteGroupRoles?: (change: GroupRoles, tx: Tx) => Promise<unknown>;
+  noteGroupRoles?: (change: GroupRoleChange, tx: Tx) => Promise<unknown>;
 };
 export type AccessService = ReturnType<typeof createAccessService>;
 
@@ -100,7 +102,12 @@ export function createAccessService(deps: AccessDeps) {
     provider,
     authenticate,
   });
-  const findCluster = deps.findCluster ?? (async () => null);
+  const groupRoles = createGroupRoleService({
+    store,
+    settings: oidc,
+    findCluster: deps.findCluster ?? (async () => null),
+    recordChange: deps.noteGroupRoles ?? (async () => undefined),
+  });
   const offer: SignInOffer = {
     provider,
     localSignIn: provider === null ? "all" : mode,
@@ -133,14 +140,21 @@ export function createAccessService(deps: AccessDeps) {
             policy,
             baseUrl,
             clock,
-            findCluster,
+            groupRoles,
             authenticate,
-            noteGroupRoles: deps.noteGroupRoles ?? (async () => undefined),
           }),
+    groupRoles,
     users,
     /** Functions for users' own accounts. */
     own: {
-      account: createAccount({ store, clock, secondFactor, passkeys, provider }),
+      account: createAccount({
+        store,
+        clock,
+        secondFactor,
+        passkeys,
+        provider,
+        findClusterName: deps.findClusterName ?? (async () => null),
+      }),
       secondFactor,
       passkeys,
       passwords,

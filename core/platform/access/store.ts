@@ -30,6 +30,9 @@ export type NewPasskey = {
   aaguid: string | null;
 };
 type UserChange = {
+  grantsJson?: string;
+  grantsFrom?: string;
+  groupsJson?: string;
   breakGlass?: boolean;
   disabledAt?: Date | null;
   lastSignInAt?: Date;

@@ -20,7 +20,13 @@ const storedAccess = defineStoredJson(
   z.object({
     permission: z.enum(permissions).optional(),
     scopes: z
-      .array(z.object({ clusterId: z.string().nullable(), datacenter: z.string().nullable() }))
+      .array(
+        z.object({
+          clusterId: z.string().nullable(),
+          datacenter: z.string().nullable(),
+          folder: z.string().optional(),
+        }),
+      )
       .optional(),
   }),
 );
@@ -52,6 +58,12 @@ export function parseRequesterAccess(request: ApprovalRecord) {
   });
   return { permission, scopes: scopes ?? getApprovalScopes(request) };
 }
+
+/** Empty unless it is for a revert. */
+export const listRequestedFolders = (request: ApprovalRecord): string[] =>
+  parseRequesterAccess(request)
+    .scopes.map(({ folder }) => folder)
+    .filter((folder) => folder !== undefined);
 
 /** The roles of an API token never change, so only those of its creator are checked again. */
 export async function explainLostAccess(

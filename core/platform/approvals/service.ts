@@ -67,7 +67,7 @@ export type ApprovalChangeRequest = ChangeEffect & {
   skipWithoutApprover?: boolean;
   details?: RequestDetails;
   reason?: string;
-  /** It replaces its caller's other request for that folder. */
+  /** One folder in each line. It replaces its caller's other request for the same ones. */
   revertedFolder?: string | null;
   /** Default: after a week. */
   expiresAt?: Date;
@@ -301,6 +301,7 @@ export function createApprovalService(deps: ApprovalDeps) {
     },
 
     /** The requests that can be approved, without those for full restores. */
+    findRequestState: async (id: string) => (await store.find(id))?.state ?? null,
     listOpenChanges: async (): Promise<WaitingRequest[]> =>
       (await listOpenRequests()).filter((request) => getRequestKindName(request) !== "restore"),
 

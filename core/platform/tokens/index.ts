@@ -1,3 +1,4 @@
+export { createDeclaredTokens, type DeclaredTokens } from "./declared-tokens.ts";
 export { createTokenOperations } from "./operations.ts";
 export { createTokenService, parseTokenGrants, type TokenService } from "./service.ts";
 export { createTokenStore } from "./store.ts";

@@ -7,3 +7,6 @@ export const folderTokenPrefix = `${tokenPrefix}folder_`;
 /** The prefix and this many further characters are stored unencrypted, to tell tokens apart. */
 export const shownChars = 6;
 export const lifeDaysMax = 3_650;
+export const lifeDaysDefault = 90;
+export const expiryWarningDays = 14;
+export const tokenAuditFields = ["name", "prefix", "grants", "expiresAt", "revokedAt"];

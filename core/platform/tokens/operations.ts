@@ -1,8 +1,7 @@
 import { defineOperation } from "#core/engine/db/index.ts";
 import { createdToken, createTokenInput, tokenList, tokenRef } from "./contract.ts";
+import { tokenAuditFields as auditFields } from "./names.ts";
 import type { TokenService } from "./service.ts";
-
-const auditFields = ["name", "prefix", "grants", "expiresAt", "revokedAt"];
 
 export function createTokenOperations(tokens: TokenService) {
   return {

@@ -1,6 +1,6 @@
-import { createHash, randomBytes } from "node:crypto";
 import type { z } from "zod";
 import { type Tx, toJson } from "#core/engine/db/index.ts";
+import { createTokenSecret, hashToken } from "#core/kernel/encryption/token-secret.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newTokenId } from "#core/kernel/ids.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
@@ -17,6 +17,7 @@ import {
 } from "#core/platform/access/contract.ts";
 import {
   type createTokenInput,
+  expiryWarningDays,
   folderTokenPrefix,
   shownChars,
   type TokenView,
@@ -27,12 +28,12 @@ import type { TokenRow, TokenStore } from "./store.ts";
 
 const storedGrants = defineStoredJson("the roles of an API token", grantsSchema);
 
-/** 256 random bits can't be guessed, so storing a plain SHA-256 is enough. */
-const tokenBytes = 32;
 /** The last use is only saved once per minute, because a write would take longer than the request itself. */
 const usedEveryMs = 60_000;
 /** Longer than the pause of a weekly script. */
 const unservedShownMs = 14 * dayMs;
+/** Longer than the pause of a monthly script. */
+const inUseMs = 35 * dayMs;
 
 export type TokenService = ReturnType<typeof createTokenService>;
 
@@ -118,6 +119,17 @@ export function createTokenService(deps: {
       return { id: row.id, name: `api:${row.name}`, why: refusalTexts[state] };
     },
 
+    /** The tokens that are in use, and expire soon. */
+    async listExpiring(): Promise<TokenView[]> {
+      const nowMs = clock.nowMs();
+      const rows = await store.listExpiring({
+        from: new Date(nowMs),
+        until: new Date(nowMs + expiryWarningDays * dayMs),
+        usedSince: new Date(nowMs - inUseMs),
+      });
+      return (await Promise.all(rows.map(toView))).filter(({ state }) => state === "active");
+    },
+
     /** All tokens for callers who manage access, otherwise their own. */
     async list(caller: Caller): Promise<TokenView[]> {
       const canSeeAll =
@@ -145,7 +157,7 @@ export function createTokenService(deps: {
         });
       }
       const prefix = input.grants[0]?.role === "folder" ? folderTokenPrefix : tokenPrefix;
-      const text = `${prefix}${randomBytes(tokenBytes).toString("base64url")}`;
+      const text = createTokenSecret(prefix);
       const nowMs = clock.nowMs();
       const row: TokenRow = {
         id: newTokenId(),
@@ -192,8 +204,6 @@ const refusalTexts: Record<TokenView["state"], string> = {
   "maker gone": "The user who created this API token was removed or disabled.",
   active: "This API token was rejected.",
 };
-
-const hashToken = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 /** A damaged row gives no permissions. */
 export function parseTokenGrants(json: string) {

@@ -15,6 +15,14 @@ export function createTokenStore(db: Database) {
         where: makerId === null ? {} : { makerId },
         orderBy: [{ revokedAt: { sort: "asc", nulls: "first" } }, { createdAt: "desc" }],
       }),
+    listExpiring: ({ from, until, usedSince }: Record<"from" | "until" | "usedSince", Date>) =>
+      prisma.apiToken.findMany({
+        where: { revokedAt: null, expiresAt: { gt: from, lte: until }, lastUsedAt: { gte: usedSince } },
+        orderBy: [{ name: "asc" }, { id: "asc" }],
+      }),
+    listDeclared: (makerName: string, tx: Tx) =>
+      tx.apiToken.findMany({ where: { makerId: null, makerName, revokedAt: null } }),
+    changeHash: (id: string, hash: string, tx: Tx) => tx.apiToken.update({ where: { id }, data: { hash } }),
     revoke: (id: string, revokedAt: Date, tx: Tx) =>
       tx.apiToken.update({ where: { id }, data: { revokedAt } }),
     recordUse: (id: string, lastUsedAt: Date, lastUsedBy: string) =>

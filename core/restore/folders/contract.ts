@@ -3,6 +3,7 @@ import { snapshotSources, snapshotStates } from "#core/backup/snapshots/contract
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
 import { ageOrTime } from "#core/inspect/changes/contract.ts";
 import { keyNameSchema, maskedInput } from "#core/inspect/contents/contract.ts";
+import { foldersMax } from "#core/kernel/consul/key-folders.ts";
 import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
 import { folderInput } from "#core/kernel/operations/folder-input.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
@@ -21,7 +22,7 @@ import { folderKeyChanges } from "./names.ts";
 
 export * from "./names.ts";
 
-// A folder's token gets these answers. So they have nothing about the rest of the datacenter, and no schema of another
+// The folder role gets these answers. So they have nothing about the rest of the datacenter, and no schema of another
 // feature is used as a whole if it could grow.
 
 const datacenterInput = z.object({
@@ -107,13 +108,13 @@ const snapshotRow = folderChanges.extend({
   /** The snapshot that it is compared with. null: no earlier one could be read, so its changes are unknown. */
   before: snapshotMoment.nullable(),
   follows: followedSnapshot,
-  /** Whether it was taken for this folder, or for a folder around it. A folder's token only learns that of its own. */
+  /** Whether it was taken for this folder, or for a folder around it. A confined caller only learns that of their own folders. */
   isForFolder: z.boolean(),
   /** How many keys the folder has in it, including locks. */
   keyCount: z.number(),
   /** Whether the live folder is known to be the same. Only the first page knows that. */
   isSameAsNow: z.boolean(),
-  /** These three are null if it was only taken for other folders. A folder's token only gets those of its own snapshots. */
+  /** These three are null if it was only taken for other folders. A confined caller only gets those for their own folders. */
   note: z.string().nullable(),
   byName: z.string().nullable(),
   source: z.enum(snapshotSources).nullable(),
@@ -124,7 +125,7 @@ export type FolderSnapshotRow = z.infer<typeof snapshotRow>;
 const restoreRow = z.object({
   type: z.literal("restore"),
   kind: z.enum(["full", "partial", "revert", "undo"]),
-  /** For /restores if it is a full one, and otherwise for /recoveries. A folder's token only gets those of reverts. */
+  /** For /restores if it is a full one, and otherwise for /recoveries. A confined caller only gets those of reverts in their folders. */
   id: z.string().nullable(),
   at: z.string(),
   /** The time of the snapshot that it restored. */
@@ -133,7 +134,7 @@ const restoreRow = z.object({
   keyCount: z.number().nullable(),
   /** False: it is still running, did only a part of its work, or its result is unknown. */
   isComplete: z.boolean(),
-  /** These two are null for a folder's token, unless it applied the revert. */
+  /** For a confined caller, these two are null unless the folder role has reverted a folder of theirs. */
   byName: z.string().nullable(),
   reason: z.string().nullable(),
 });
@@ -167,7 +168,13 @@ export const folderLog = z.object({
 export type FolderLog = z.infer<typeof folderLog>;
 
 export const revertInput = datacenterInput.extend({
-  folder: folderInput,
+  folder: folderInput.optional(),
+  folders: z
+    .array(folderInput)
+    .min(1)
+    .max(foldersMax)
+    .optional()
+    .describe("Instead of folder. They get one plan and one approval."),
   to: z
     .string()
     .trim()
@@ -220,7 +227,9 @@ export const folderRevert = z.object({
   id: z.string(),
   /** `applied`: all of its keys matched the snapshot afterwards. `partial`: some differed. `interrupted`: that is unknown. */
   state: partialRestore.shape.state,
+  /** The first of `folders`. */
   folder: z.string(),
+  folders: z.array(z.string()),
   ...datacenterNames,
   snapshotId: z.string(),
   snapshotTakenAt: z.string().nullable(),
@@ -256,7 +265,7 @@ export const folderSnapshotInput = datacenterInput.extend({
   folder: folderInput
     .optional()
     .describe(
-      "The folder that it is for, which can then be reverted to it even if it has no keys yet. Default: that of a folder's token.",
+      "The folder that it is for, which can then be reverted to it even if it has no keys yet. Default: the caller's own folders.",
     ),
 });
 export const folderSnapshot = z.object({

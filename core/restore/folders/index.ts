@@ -1,2 +1,2 @@
 export { createFolderOperations } from "./operations.ts";
-export { createFolderService } from "./service.ts";
+export { createFolderService, type FolderService } from "./service.ts";

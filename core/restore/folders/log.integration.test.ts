@@ -167,8 +167,11 @@ it("says which of the folder's notes a step follows, also from before since, and
     expect(JSON.stringify(log)).not.toContain("payments");
     expect(listSteps(await fixture.readLog({ folder, since: "1h" }, caller))).toMatchObject(steps);
   }
-  const stranger = await fixture.createFolderToken(folder);
-  expect(JSON.stringify(await fixture.readLog({ folder, since: "1h" }, stranger))).not.toContain("orders 4");
+  const subfolder = `${folder}db/`;
+  await fixture.write({ [`${subfolder}url`]: "1" });
+  const stranger = await fixture.createFolderToken(subfolder);
+  await fixture.take(await fixture.createFolderToken(folder), "orders 49");
+  expect(JSON.stringify(await fixture.readLog({ folder: subfolder }, stranger))).not.toContain("orders 4");
 });
 
 it("tells a folder that never had keys from a deleted one, and from one that is newer than the latest snapshot", async () => {

@@ -1,5 +1,7 @@
 // Lists and limits, without zod: the browser imports these.
 
+import { foldersPath } from "#core/platform/access/names.ts";
+
 /** `written`: an index has no fingerprint of the value, so it is unknown whether the write has changed it. */
 export const folderKeyChanges = ["added", "changed", "written", "removed"] as const;
 export type FolderKeyChange = (typeof folderKeyChanges)[number];
@@ -43,11 +45,16 @@ export const stepsWithValuesMax = 5;
 /** How many keys a step names in a page of the log, and how many if it is requested alone. */
 export const keysPerStep = { inLog: 100, alone: 1_000 } as const;
 
-/** Once a folder's token has asked for this many snapshots within an hour, it shares the next one. */
+/** Once a caller with the folder role has asked for this many snapshots within an hour, it shares the next one. */
 export const snapshotsPerTokenHour = 12;
-/** Once API tokens have taken this many snapshots of a datacenter within an hour, folder tokens share the next one. */
+/** Once API tokens have taken this many snapshots of a datacenter within an hour, these callers share the next one. */
 export const unsharedSnapshotsPerHour = 100;
 /** They also share one while this many are in progress, because a datacenter's snapshots run one after the other. */
 export const unsharedSnapshotsAtOnce = 10;
 /** How long a shared snapshot waits for other callers. The manual promises its start within 30 seconds. */
 export const sharedSnapshotWaitMs = 25_000;
+
+type OwnFolder = { clusterId: string; datacenter: string; folder: string };
+
+export const buildFolderHref = ({ clusterId, datacenter, folder }: OwnFolder): string =>
+  `${foldersPath}?${new URLSearchParams({ cluster: clusterId, datacenter, folder })}`;

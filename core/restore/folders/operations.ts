@@ -2,10 +2,10 @@ import { defineOperation, type OperationRunContext } from "#core/engine/db/index
 import { chooseSecretDisclosure, toAuditOutcomeIfDisclosed } from "#core/inspect/contents/index.ts";
 import { createPublicError } from "#core/kernel/errors.ts";
 import { describeErrorCode } from "#core/kernel/operations/fixed-error.ts";
-import { findFolderToken } from "#core/kernel/operations/operation.ts";
 import { pickScope } from "#core/kernel/operations/scope.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
+import { findConfiningFolders } from "#core/platform/access/index.ts";
 import { startJobAfterCommit } from "#core/platform/jobs/index.ts";
 import { formatPartialRestoreLabel } from "#core/restore/partial/index.ts";
 import {
@@ -22,14 +22,14 @@ import {
   planRevertInput,
   revertPageInput,
 } from "./contract.ts";
-import { createReverts, type RevertDeps } from "./reverts.ts";
+import { createReverts, type RevertDeps, requireRevertedFolders } from "./reverts.ts";
 import { createFolderTargetLoaders, type FolderTargetDeps } from "./targets.ts";
 
 const formatDatacenterLabel = ({ datacenter, clusterName }: NamedDatacenter): string =>
   `${datacenter} in ${clusterName}`;
 
-const formatRevertLabel = (dc: NamedDatacenter, folder: string, snapshotId: string): string =>
-  formatPartialRestoreLabel({ ...dc, snapshotId, selections: [{ folder }] });
+const formatRevertLabel = (dc: NamedDatacenter, folders: readonly string[], snapshotId: string): string =>
+  formatPartialRestoreLabel({ ...dc, snapshotId, selections: folders.map((folder) => ({ folder })) });
 
 /** Reading names leaves no entry, and neither do values that are all redacted. */
 function judgeDisclosedValues({ now, rows }: FolderLog) {
@@ -51,7 +51,7 @@ function assertMayReadValues({ caller, subject }: OperationRunContext): void {
   if (!access.allowed) throw createPublicError("forbidden", `${access.reason}.`);
 }
 
-/** All that a folder's token can do. No other operation may use the permissions `folder.read` and `folder.restore`. */
+/** All that the folder role can do. No other operation may use the permissions `folder.read` and `folder.restore`. */
 export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
   const { folders, clusters, snapshots } = deps;
   const { resolveDatacenter, loadDatacenterTarget, loadRevertTarget, loadSnapshotTarget } =
@@ -70,7 +70,12 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
       audit: "read",
       auditAction: "folder.log",
       target: ({ caller }, input) =>
-        loadDatacenterTarget(caller, input, (dc) => `${input.folder} of ${formatDatacenterLabel(dc)}`),
+        loadDatacenterTarget(
+          caller,
+          input,
+          [input.folder],
+          (dc) => `${input.folder} of ${formatDatacenterLabel(dc)}`,
+        ),
       judge: judgeDisclosedValues,
       run: async (context, input) => {
         const { caller, subject } = context;
@@ -80,13 +85,14 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
         }
         const disclosure = input.values ? chooseSecretDisclosure(caller, input.masked) : null;
         const dc = await resolveDatacenter(caller, input);
-        return folders.readLog({ dc, folder: input.folder, disclosure, caller, subject }, input);
+        const ownFolders = findConfiningFolders(caller, dc);
+        return folders.readLog({ dc, folder: input.folder, disclosure, ownFolders, subject }, input);
       },
     }),
     "folders.planRevert": defineOperation({
       api: [
         "POST /folders/reverts",
-        "Plan to put a folder back to a snapshot; nothing is written without `apply`",
+        "Plan to put folders back to a snapshot; nothing is written without `apply`",
         { status: 202, waitsWith: "folders.getRevert" },
       ],
       ...restoring,
@@ -95,12 +101,14 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
       output: folderObjectRef,
       audit: "long-act",
       auditAction: "recovery.plan",
-      target: ({ caller }, input) =>
-        loadDatacenterTarget(caller, input, (dc) => formatRevertLabel(dc, input.folder, input.to)),
+      target: ({ caller }, input) => {
+        const names = requireRevertedFolders(input);
+        return loadDatacenterTarget(caller, input, names, (dc) => formatRevertLabel(dc, names, input.to));
+      },
       run: async (context, input) => {
         const dc = await resolveDatacenter(context.caller, input);
         const { snapshotId, job } = await reverts.plan(context, pickScope(dc), input);
-        const label = formatRevertLabel(dc, input.folder, snapshotId);
+        const label = formatRevertLabel(dc, requireRevertedFolders(input), snapshotId);
         context.subject.target = { ...context.subject.target, label, snapshotId };
         return startJobAfterCommit(context, job);
       },
@@ -149,7 +157,13 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
       output: folderObjectRef,
       audit: "long-act",
       auditAction: "snapshot.take",
-      target: ({ caller }, input) => loadDatacenterTarget(caller, input, formatDatacenterLabel),
+      target: ({ caller }, input) =>
+        loadDatacenterTarget(
+          caller,
+          input,
+          input.folder === undefined ? [] : [input.folder],
+          formatDatacenterLabel,
+        ),
       run: async (context, input) => {
         const dc = pickScope(await resolveDatacenter(context.caller, input));
         const job = await folders.prepareTake(dc, input, context);
@@ -175,8 +189,9 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
           const { name: clusterName } = await clusters.get(dc.clusterId);
           return { id, state: "waiting" as const, ...dc, clusterName, takenAt: null, failureText: null };
         }
-        const { state, clusterName, datacenter, takenAt, failureCode, failureText } = await snapshots.get(id);
-        const isFixed = failureText !== null && findFolderToken(caller) !== null;
+        const snapshot = await snapshots.get(id);
+        const { state, clusterName, datacenter, takenAt, failureCode, failureText } = snapshot;
+        const isFixed = failureText !== null && findConfiningFolders(caller, snapshot) !== null;
         const text = isFixed ? describeErrorCode(failureCode) : failureText;
         return { id, state, clusterName, datacenter: datacenter ?? "", takenAt, failureText: text };
       },

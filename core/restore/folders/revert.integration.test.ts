@@ -491,17 +491,13 @@ describe("a revert is refused", () => {
 describe("with approvals", () => {
   const listRequests = async () => (await fixture.snapkeep.execute("approvals.list", {})).waiting;
 
-  it.each(["another token's snapshot", "its own snapshot after a day", "a user's own snapshot"])(
+  it.each(["its own snapshot after a day", "a user's own snapshot"])(
     "deletions wait for a revert to %s, and the approval applies it",
     async (situation) => {
       const folder = `${crypto.randomUUID()}/`;
       const { token, id, before, deployed } = await deploy(folder);
       if (situation.endsWith("a day")) fixture.jumpAhead(dayMs + 1_000);
-      const caller = situation.startsWith("another")
-        ? await fixture.createFolderToken(folder)
-        : situation.startsWith("its")
-          ? token
-          : administrator;
+      const caller = situation.startsWith("its") ? token : administrator;
       await fixture.snapkeep.storeUsers(administrator);
       const plan = await fixture.plan(folder, id, caller);
       expect(plan.approvalText).toContain("deletes keys");
@@ -526,6 +522,7 @@ describe("with approvals", () => {
 
   it("a token's new request replaces its earlier one, its approval ends those of others, and the token's log names it", async () => {
     const { id } = await deploy("twice/");
+    fixture.jumpAhead(dayMs + 1_000);
     const token = await fixture.createFolderToken("twice/");
     const requestRevert = async (caller: typeof token) => {
       const plan = await fixture.plan("twice/", id, caller);

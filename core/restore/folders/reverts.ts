@@ -2,17 +2,20 @@ import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { OperationRunContext } from "#core/engine/db/index.ts";
 import { parseSince } from "#core/inspect/changes/index.ts";
-import { createPublicError, nullIfNotFound } from "#core/kernel/errors.ts";
+import { listOutermostFolders } from "#core/kernel/consul/key-folders.ts";
+import { AppError, createPublicError, nullIfNotFound } from "#core/kernel/errors.ts";
 import { describeErrorCode } from "#core/kernel/operations/fixed-error.ts";
-import { type Caller, findCallerUserId, findFolderToken } from "#core/kernel/operations/operation.ts";
+import { findCallerUserId } from "#core/kernel/operations/operation.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
+import { findConfiningFolders, findFolderCallerId } from "#core/platform/access/index.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import type { PartialRestore, PartialRestoreState } from "#core/restore/partial/contract.ts";
 import {
   describeComparison,
-  findRevertSelection,
+  listRevertedFolders,
+  listRevertSelections,
   type PartialRestoreService,
   type PlanApplier,
   parseStoredPlanFacts,
@@ -35,7 +38,7 @@ export type RevertDeps = {
 const runningStates: readonly PartialRestoreState[] = ["planning", "applying", "undoing"];
 
 /** The stored texts can have Consul's words. */
-function describeOutcomeForToken({ state, selections }: PartialRestore): string | null {
+function describeOutcomeWithFixedText({ state, selections }: PartialRestore): string | null {
   const comparison = describeComparison(selections);
   const texts: Partial<Record<PartialRestoreState, string>> = {
     ...comparison,
@@ -48,18 +51,41 @@ function describeOutcomeForToken({ state, selections }: PartialRestore): string 
 const toFullNames = (folder: string, names: readonly string[]): string[] =>
   [...new Set(names.map((name) => (name.startsWith(folder) ? name : folder + name)))].sort();
 
+/** @throws AppError `invalid_input` */
+export function requireRevertedFolders({
+  folder,
+  folders,
+  only,
+  change,
+}: z.output<typeof revertInput>): string[] {
+  const refuse = (field: string, userMessage: string) =>
+    new AppError({ code: "invalid_input", field, userMessage });
+  if (folders === undefined) {
+    if (folder === undefined) throw refuse("folder", '"folder" is required.');
+    return [folder];
+  }
+  if (folder !== undefined) throw refuse("folders", 'Use either "folder" or "folders".');
+  if (folders.length > 1 && (only ?? change) !== undefined)
+    throw refuse("folders", '"only" and "change" need a single folder.');
+  return listOutermostFolders(folders);
+}
+
 /** Plans, shows and applies reverts. The partial restore does the work. */
 export function createReverts(deps: RevertDeps) {
   const { folders, snapshots, partialRestores, approvals, clock } = deps;
 
-  async function readApplier(caller: Caller, snapshotId: string): Promise<PlanApplier> {
-    const token = findFolderToken(caller);
+  async function readApplier(
+    { caller, subject }: OperationRunContext,
+    snapshotId: string,
+  ): Promise<PlanApplier> {
+    const { scopes = [] } = subject.target;
+    const id = findFolderCallerId(caller, "folder.restore", scopes);
     return {
       userId: findCallerUserId(caller),
-      folderToken: token && {
-        id: token.tokenId,
-        isOwnSnapshot: await folders.isOwnRecentSnapshot(caller, snapshotId),
-      },
+      folderToken:
+        id === null
+          ? null
+          : { id, isOwnSnapshot: await folders.isOwnRecentSnapshot(caller, scopes, snapshotId) },
     };
   }
 
@@ -91,28 +117,27 @@ export function createReverts(deps: RevertDeps) {
 
   return {
     async plan(context: OperationRunContext, dc: Datacenter, input: z.output<typeof revertInput>) {
-      const { folder } = input;
+      const names = requireRevertedFolders(input);
       const snapshotId = await requireSnapshotId(dc, input.to);
-      const only = input.only && toFullNames(folder, input.only);
+      const only = input.only && toFullNames(names[0] ?? "", input.only);
       const change = input.change && (await requireLaterSnapshotId(dc, input.change, snapshotId));
-      const selection = { folder, only, change };
-      const isEmptyAllowed =
-        only !== undefined || change !== undefined || (await folders.isTakenForFolder(snapshotId, folder));
-      const isRepeated = await partialRestores.hasApplied(snapshotId, [selection]);
+      const selections = names.map((folder) => ({ folder, only, change }));
+      const requestedFolders = await folders.listRequestedFolders(snapshotId);
+      const isWhole = only === undefined && change === undefined;
+      const foldersNeedingKeys = names.filter((folder) => isWhole && !requestedFolders.includes(folder));
+      const isRepeated = await partialRestores.hasApplied(snapshotId, selections);
       const request = {
         ...dc,
         snapshotId,
-        selections: [selection],
-        choose: async () => toRevertChoice({ ...selection, isEmptyAllowed, isRepeated }),
+        selections,
+        choose: async () => toRevertChoice({ folders: names, only, change, foldersNeedingKeys, isRepeated }),
       };
-      const by = { ...toStartedBy(context), ...(await readApplier(context.caller, snapshotId)) };
+      const by = { ...toStartedBy(context), ...(await readApplier(context, snapshotId)) };
       return { snapshotId, job: await partialRestores.preparePlan(request, by, context.tx) };
     },
 
-    async get(
-      { caller }: OperationRunContext,
-      input: z.output<typeof revertPageInput>,
-    ): Promise<FolderRevert> {
+    async get(context: OperationRunContext, input: z.output<typeof revertPageInput>): Promise<FolderRevert> {
+      const { caller } = context;
       const plan = await partialRestores.get(input.id);
       const record = await partialRestores.loadRecord(input.id);
       const { revert, fixedFailureText, isOutage } = parseStoredPlanFacts(record);
@@ -120,11 +145,12 @@ export function createReverts(deps: RevertDeps) {
       const page = runningStates.includes(state)
         ? { rows: [], nextCursor: null }
         : await partialRestores.listItems({ ...input, show: "create,update,delete" });
-      const textForTokens = fixedFailureText || describeOutcomeForToken(plan);
-      const { folder = "", only = null, change = null } = findRevertSelection(plan.selections) ?? {};
+      const fixedText = fixedFailureText || describeOutcomeWithFixedText(plan);
+      const { folder = "", only = null, change = null } = listRevertSelections(plan.selections)[0] ?? {};
       return {
         ...plan,
         folder,
+        folders: listRevertedFolders(plan.selections),
         only,
         change,
         leftOut: revert?.leftOut ?? { count: 0, names: [] },
@@ -132,10 +158,10 @@ export function createReverts(deps: RevertDeps) {
         lockNames: revert?.lockNames ?? [],
         approvalText:
           state === "planned"
-            ? await partialRestores.explainApprovalNeed(record, await readApplier(caller, plan.snapshotId))
+            ? await partialRestores.explainApprovalNeed(record, await readApplier(context, plan.snapshotId))
             : null,
         requestState: (await readApprovalRequests(approvals, [plan], caller))(plan)?.state,
-        outcomeText: findFolderToken(caller) === null ? plan.outcomeText : textForTokens,
+        outcomeText: findConfiningFolders(caller, plan) === null ? plan.outcomeText : fixedText,
         refusalText: revert?.refusal?.text ?? null,
         earlierSnapshotId: revert?.refusal?.earlierSnapshotId ?? null,
         isOutage,
@@ -163,7 +189,7 @@ export function createReverts(deps: RevertDeps) {
           "conflict",
           `${refusalText} To apply it anyway, add "reverted" to "accepted".`,
         );
-      const applier = await readApplier(context.caller, plan.snapshotId);
+      const applier = await readApplier(context, plan.snapshotId);
       const approvalText = await partialRestores.explainApprovalNeed(record, applier);
       if ((await requestPlanApproval(approvals, context, { ...plan, approvalText }, input)) !== null)
         return { id, waiting: true };

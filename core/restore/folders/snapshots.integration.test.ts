@@ -47,7 +47,7 @@ it("a folder's token takes consistent, unpinned snapshots, shares those beyond t
 });
 
 it("if more tokens ask at once than can have a request in progress, none is refused, and the later ones share a snapshot", async () => {
-  const tokens = await Array.fromAsync({ length: concurrencyLimits.folderToken.all + 1 }, () =>
+  const tokens = await Array.fromAsync({ length: concurrencyLimits.folderRole.all + 1 }, () =>
     fixture.createFolderToken("a/"),
   );
   const allAsked = Promise.withResolvers<void>();
@@ -121,14 +121,14 @@ it("after a hundred snapshots from tokens in an hour, callers share the next one
 
 it("a token reads its own note from the snapshot's request, which the upgrade takes from the audit log", async () => {
   fixture.jumpAhead(hourMs);
-  const [token, stranger] = [await fixture.createFolderToken("a/"), await fixture.createFolderToken("a/")];
-  await fixture.write({ "a/x": "7" });
+  const [token, stranger] = [await fixture.createFolderToken("a/"), await fixture.createFolderToken("a/b/")];
+  await fixture.write({ "a/b/x": "7" });
   const { id } = await fixture.snapkeep.execute("folders.takeSnapshot", { note: "deploy 7" }, token);
   await fixture.waitForSnapshot(id, token);
   const readLogs = async () =>
     Promise.all(
       [token, stranger].map(async (caller) =>
-        JSON.stringify(await fixture.readLog({ folder: "a/" }, caller)).includes("deploy 7"),
+        JSON.stringify(await fixture.readLog({ folder: "a/b/" }, caller)).includes("deploy 7"),
       ),
     );
   expect(await readLogs()).toEqual([true, false]);

@@ -60,12 +60,9 @@ export function createFolderStore({ prisma }: Database) {
     findSnapshot: (dc: Datacenter, id: string) =>
       prisma.snapshot.findFirst({ where: { id, ...toLoggedFilter(dc) }, select }),
     /** The latest snapshot from before a time that was requested for one of these folders. */
-    async findRequestedSnapshot(
-      dc: Datacenter,
-      { folders, callerId, before }: { folders: string[]; callerId: string | undefined; before: Date },
-    ) {
+    async findRequestedSnapshot(dc: Datacenter, { folders, before }: { folders: string[]; before: Date }) {
       const requests = await prisma.snapshotRequest.findMany({
-        where: { folder: { in: folders }, at: { lte: before }, ...(callerId !== undefined && { callerId }) },
+        where: { folder: { in: folders }, at: { lte: before } },
         orderBy: { at: "desc" },
         take: searchedRequestsMax,
       });
@@ -117,8 +114,6 @@ export function createFolderStore({ prisma }: Database) {
     async addSnapshotRequests(requests: SnapshotRequest[], tx: Tx): Promise<void> {
       for (const data of requests) await tx.snapshotRequest.create({ data });
     },
-    isTakenForFolder: async (snapshotId: string, folder: string): Promise<boolean> =>
-      (await prisma.snapshotRequest.count({ where: { snapshotId, folder } })) > 0,
     removeSnapshotRequests: (snapshotId: string) =>
       prisma.snapshotRequest.deleteMany({ where: { snapshotId } }),
     /** Oldest first. */

@@ -1,11 +1,13 @@
 import { formatSnapshotAuditLabel, type SnapshotService } from "#core/backup/snapshots/index.ts";
 import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
-import { type Caller, findFolderToken, type OperationTarget } from "#core/kernel/operations/operation.ts";
-import { pickScope } from "#core/kernel/operations/scope.ts";
+import type { Caller, OperationTarget } from "#core/kernel/operations/operation.ts";
+import { hasOnlyFolders } from "#core/kernel/operations/permission.ts";
+import { pickScope, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
+import { listOwnFolders } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import {
-  findRevertedFolder,
   formatPartialRestoreLabel,
+  listRevertedFolders,
   type PartialRestoreService,
   parseSelections,
   parseStoredPlanFacts,
@@ -23,60 +25,72 @@ export type FolderTargetDeps = {
 const createRequiredFieldError = (field: string): AppError =>
   new AppError({ code: "invalid_input", field, userMessage: `"${field}" is required.` });
 
-/** Every target has a scope with its folder, which is what limits a folder's token. */
+/** A caller whose only roles are for folders of one datacenter needn't name it. */
+function findOnlyDatacenter(caller: Caller): Scope | undefined {
+  if (caller.kind === "system" || !hasOnlyFolders(caller)) return undefined;
+  return new Set(caller.grants.map(toScopeKey)).size === 1 ? caller.grants[0] : undefined;
+}
+
+/** For a snapshot, which has no folder, the folder role needs access to one of its own. */
+const toScopeOfAnyFolder = (caller: Caller, dc: Scope): Scope => ({
+  ...pickScope(dc),
+  folder: listOwnFolders(caller, dc)[0],
+});
+
+/** Every target has a scope for each of its folders, which is what limits the folder role. */
 export function createFolderTargetLoaders({
   folders,
   clusters,
   snapshots,
   partialRestores,
 }: FolderTargetDeps) {
-  /** A folder's token can't tell another cluster from an unknown one. */
   async function resolveDatacenter(caller: Caller, input: DatacenterInput): Promise<NamedDatacenter> {
-    const token = findFolderToken(caller);
-    const { clusterId: cluster = token?.clusterId, datacenter = token?.datacenter } = input;
-    if (cluster === undefined) throw createRequiredFieldError("clusterId");
-    if (datacenter === undefined) throw createRequiredFieldError("datacenter");
+    const onlyDc = findOnlyDatacenter(caller);
+    const { clusterId: cluster = onlyDc?.clusterId, datacenter = onlyDc?.datacenter } = input;
+    if (!cluster) throw createRequiredFieldError("clusterId");
+    if (!datacenter) throw createRequiredFieldError("datacenter");
     const clusterId = await clusters.findIdByNameOrId(cluster);
-    if (clusterId === null || (token !== null && clusterId !== token.clusterId))
-      throw createNotFoundError("cluster");
+    if (clusterId === null) throw createNotFoundError("cluster");
     return { clusterId, datacenter, clusterName: (await clusters.get(clusterId)).name };
   }
 
   return {
     resolveDatacenter,
 
-    /** Without a folder in the input, as for a snapshot, a folder's token needs access to one of its own. */
     async loadDatacenterTarget(
       caller: Caller,
-      input: DatacenterInput & { folder?: string },
+      input: DatacenterInput,
+      folderNames: readonly string[],
       formatLabel: (dc: NamedDatacenter) => string,
     ): Promise<OperationTarget> {
       const dc = await resolveDatacenter(caller, input);
-      const folder = input.folder ?? findFolderToken(caller)?.folders[0];
-      return { kind: "cluster", id: null, label: formatLabel(dc), scopes: [{ ...pickScope(dc), folder }] };
+      const scopes =
+        folderNames.length === 0
+          ? [toScopeOfAnyFolder(caller, dc)]
+          : folderNames.map((folder) => ({ ...pickScope(dc), folder }));
+      return { kind: "cluster", id: null, label: formatLabel(dc), scopes };
     },
 
     /** Other partial restores aren't found here. */
     async loadRevertTarget(id: string): Promise<OperationTarget> {
       const plan = await partialRestores.loadRecord(id);
       const selections = parseSelections(plan);
-      const folder = findRevertedFolder(selections);
-      if (folder === null) throw createNotFoundError("recovery");
+      const scopes = listRevertedFolders(selections).map((folder) => ({ ...pickScope(plan), folder }));
+      if (scopes.length === 0) throw createNotFoundError("recovery");
       const label = formatPartialRestoreLabel({ ...plan, selections, writes: parseStoredPlanFacts(plan) });
       return {
         kind: "recovery",
         id,
         label,
         snapshotId: plan.snapshotId,
-        scopes: [{ ...pickScope(plan), folder }],
+        scopes,
       };
     },
 
     async loadSnapshotTarget(caller: Caller, id: string): Promise<OperationTarget> {
       const scope = folders.findWaitingSnapshot(id) ?? (await snapshots.readScope(id));
       const label = formatSnapshotAuditLabel(scope.datacenter, id);
-      const folder = findFolderToken(caller)?.folders[0];
-      return { kind: "snapshot", id, label, scopes: [{ ...scope, folder }] };
+      return { kind: "snapshot", id, label, scopes: [toScopeOfAnyFolder(caller, scope)] };
     },
   };
 }

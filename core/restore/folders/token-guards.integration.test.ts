@@ -5,7 +5,8 @@ import { createLogger } from "#core/kernel/logger.ts";
 import { concurrencyLimits } from "#core/kernel/operations/limits.ts";
 import { type Caller, getRateLimitKey } from "#core/kernel/operations/operation.ts";
 import { permissions } from "#core/kernel/operations/permission.ts";
-import { permissionsOfRole } from "#core/platform/access/contract.ts";
+import { evaluateAccess, permissionsOfRole, recommendedPolicy } from "#core/platform/access/contract.ts";
+import { needsTwoFactor } from "#core/platform/access/policy/policy.ts";
 import { createExecute } from "#core/runtime/execution/execute.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { operationNames } from "#testing/data/operation-table.ts";
@@ -19,6 +20,7 @@ import {
   systemCaller,
   type TestRuntime,
   testRequest,
+  type UserCaller,
   userWith,
 } from "#testing/runtime.ts";
 
@@ -27,6 +29,7 @@ let world: { own: ClusterWorld; foreign: ClusterWorld };
 let release: () => void;
 /** For `app/`, which is the folder of the world's inputs and of its revert. */
 let token: Caller;
+let member: UserCaller;
 
 async function createToken(folder: string, datacenter = "dc1"): Promise<Caller> {
   const grants = [{ role: "folder" as const, clusterId: world.own.clusterId, datacenter, folder }];
@@ -41,6 +44,7 @@ beforeAll(async () => {
   snapkeep = await startRuntime({ consulAddress: "" });
   world = await buildAccessWorld(snapkeep, `http://127.0.0.1:${block.ports[0]}`);
   token = await createToken("app/");
+  member = userWith("folder", { clusterId: world.own.clusterId, datacenter: "dc1", folder: "app/" });
 });
 afterAll(async () => {
   await snapkeep?.remove();
@@ -55,7 +59,7 @@ const folderOperations = [
   "folders.takeSnapshot",
   "folders.getSnapshot",
 ] as const;
-const refused = /^forbidden: This token can only take snapshots, and read the log of/;
+const refused = /^forbidden: The folder role can only take snapshots, and read the log of/;
 
 describe("a folder's token", () => {
   it("has permissions that only six operations use", () => {
@@ -65,9 +69,13 @@ describe("a folder's token", () => {
     expect(names).toEqual(folderOperations);
   });
 
-  it.each(operationNames.filter((name) => !name.startsWith("folders.")))("can't call %s", async (name) => {
-    expect(await refusal(snapkeep.execute(name, inputsFor(world.own)[name], token))).toMatch(refused);
-  });
+  it.each(operationNames.filter((name) => !name.startsWith("folders.")))(
+    "can't call %s, nor can a member",
+    async (name) => {
+      for (const caller of name.startsWith("account.") ? [token] : [token, member])
+        expect(await refusal(snapkeep.execute(name, inputsFor(world.own)[name], caller))).toMatch(refused);
+    },
+  );
 
   it.each([null, ...permissions.filter((permission) => !permission.startsWith("folder."))])(
     "can't call a new operation with the permission %s",
@@ -90,7 +98,8 @@ describe("a folder's token", () => {
       });
       const call = (caller: Caller) =>
         refusal(execute({ ...operation, name: "new.read" }, caller, {}, testRequest()));
-      expect([await call(administrator), await call(token)]).toEqual(["ok", expect.stringMatching(refused)]);
+      expect(await call(administrator)).toBe("ok");
+      for (const caller of [token, member]) expect(await call(caller)).toMatch(refused);
     },
   );
 
@@ -101,9 +110,11 @@ describe("a folder's token", () => {
       snapshotId: "s-nothing",
       revertId: "v-nothing",
     };
-    const answer = await refusal(snapkeep.execute(name, inputsFor(world.foreign)[name], token));
-    expect(answer).toMatch(/^not_found/);
-    expect(answer).toBe(await refusal(snapkeep.execute(name, inputsFor(unknown)[name], token)));
+    for (const caller of [token, member]) {
+      const answer = await refusal(snapkeep.execute(name, inputsFor(world.foreign)[name], caller));
+      expect(answer).toMatch(/^not_found/);
+      expect(answer).toBe(await refusal(snapkeep.execute(name, inputsFor(unknown)[name], caller)));
+    }
   });
 
   it.each(folderOperations)("of another datacenter gets nothing from %s", async (name) => {
@@ -126,9 +137,11 @@ describe("a folder's token", () => {
     ["/", /below the root/],
     ["", /below the root/],
   ])("for app/ reads and reverts %j: %s", async (folder, answer) => {
-    expect(await refusal(snapkeep.execute("folders.log", { folder }, token))).toMatch(answer);
-    const input = { folder, to: world.own.snapshotId };
-    expect(await refusal(snapkeep.execute("folders.planRevert", input, token))).toMatch(answer);
+    for (const caller of [token, member]) {
+      expect(await refusal(snapkeep.execute("folders.log", { folder }, caller))).toMatch(answer);
+      const input = { folders: ["app/", folder], to: world.own.snapshotId };
+      expect(await refusal(snapkeep.execute("folders.planRevert", input, caller))).toMatch(answer);
+    }
   });
 
   it("only sees the reverts inside its folder", async () => {
@@ -161,8 +174,8 @@ describe("a folder's token", () => {
 
   it("has its own limit, which is neither its creator's nor that of restores", async () => {
     const busy = { ...(await createToken("app/")), makerId: administrator.userId } as Caller;
-    const releases = Array.from({ length: concurrencyLimits.folderToken.each }, () =>
-      snapkeep.runtime.limits.acquireSlot("folderToken", getRateLimitKey(busy)),
+    const releases = Array.from({ length: concurrencyLimits.folderRole.each }, () =>
+      snapkeep.runtime.limits.acquireSlot("folderRole", getRateLimitKey(busy)),
     );
     const plan = (caller: Caller) =>
       refusal(snapkeep.execute("folders.planRevert", inputsFor(world.own)["folders.planRevert"], caller));
@@ -172,7 +185,7 @@ describe("a folder's token", () => {
       await plan({ ...busy, tokenId: "k-other" } as Caller),
     ];
     for (const releaseSlot of releases) releaseSlot();
-    expect(answers).toEqual([expect.stringContaining("5 requests of folder tokens"), "ok", "ok"]);
+    expect(answers).toEqual([expect.stringContaining("5 requests with the folder role"), "ok", "ok"]);
   });
 
   it("stops working if its creator is no longer a restorer", async () => {
@@ -216,8 +229,41 @@ describe("the folder role", () => {
     expect(await refusal(created)).toMatch(answer);
   });
 
-  it("can't be given to a user", async () => {
-    const created = snapkeep.execute("people.create", { name: "maria", grants: [toGrant({})] });
-    expect(await refusal(created)).toContain("Only API tokens");
+  it("is stored with its folder for a user, who can have it anywhere and beside other roles", async () => {
+    const viewer = { role: "viewer" as const, clusterId: null, datacenter: null };
+    const grants = [toGrant({}), toGrant({ datacenter: "dc2", folder: "flags/" }), viewer];
+    noteSecret((await snapkeep.execute("people.create", { name: "maria", grants })).password);
+    const { people } = await snapkeep.execute("people.list", {});
+    expect(people.find(({ name }) => name === "maria")?.grants).toEqual(grants);
+  });
+
+  it.each<[string, object, boolean]>([
+    ["with its folder", {}, true],
+    ["without a folder", { folder: undefined }, false],
+    ["without a datacenter", { datacenter: null }, false],
+  ])("%s reads values: %j", (_, fields, isAllowed) => {
+    const grants = [toGrant(fields), { role: "viewer", clusterId: null, datacenter: null }];
+    expect(evaluateAccess({ grants }, "folder.restore", [toGrant({})]).allowed).toBe(isAllowed);
+  });
+
+  it("leaves a viewer every operation of a viewer, and adds values only in its folder", async () => {
+    const viewer = userWith("viewer");
+    const both = { ...viewer, grants: [...viewer.grants, ...member.grants] };
+    const dc = { clusterId: world.own.clusterId, datacenter: "dc1" };
+    for (const permission of permissions)
+      expect(evaluateAccess(both, permission, [dc]).allowed, permission).toBe(
+        evaluateAccess(viewer, permission, [dc]).allowed,
+      );
+    const readLog = (folder: string, values: boolean) =>
+      refusal(snapkeep.execute("folders.log", { ...dc, folder, values }, both));
+    expect([
+      await readLog("app/", true),
+      await readLog("other/", false),
+      await readLog("other/", true),
+    ]).toEqual(["ok", "ok", expect.stringMatching(/^forbidden/)]);
+  });
+
+  it("counts as a role with access to secrets in the sign-in policy", () => {
+    expect(needsTwoFactor({ ...recommendedPolicy }, member.grants)).toBe(true);
   });
 });

@@ -8,7 +8,7 @@ import { assertPlanReadable, parseSelections, parseStoredPlanFacts, type StoredP
 import { hasAclSelection } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
-/** Who applies a plan. A folder's token doesn't count as its creator here, so that each pipeline has its own share. */
+/** Who applies a plan. `folderToken`: only the folder role allows it. Each such token or user has their own share. */
 export type PlanApplier = { userId: string | null; folderToken?: StoredPlanFacts["folderToken"] };
 
 /** Whether a partial restore needs approval like a full one: if it deletes, or changes permissions or many keys. */

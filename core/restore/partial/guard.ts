@@ -1,7 +1,7 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import { AppError, createConflictError, createPublicError } from "#core/kernel/errors.ts";
 import { areAllAddressesNew, type ClusterService } from "#core/platform/clusters/index.ts";
-import { findRevertedFolder } from "./names.ts";
+import { isRevertPlan } from "./names.ts";
 import { parseSelections } from "./rows.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
@@ -68,8 +68,7 @@ export function createPartialRestoreGuard({
 
     /** A pipeline that runs again requests its revert again, and the first approval settles both. */
     async findRevertSincePlan(plan: PartialRestoreRecord): Promise<string | null> {
-      const isRevert = findRevertedFolder(parseSelections(plan)) !== null;
-      return isRevert && (await store.hasAppliedSameSelection(plan))
+      return isRevertPlan(parseSelections(plan)) && (await store.hasAppliedSameSelection(plan))
         ? "The folder has been reverted since this plan was created."
         : null;
     },

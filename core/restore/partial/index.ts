@@ -2,7 +2,7 @@ export type { PlanApplier } from "./approval.ts";
 export { createHiddenKeysError, streamLiveKeys } from "./keys/list-keys.ts";
 export { isLock } from "./keys/locks.ts";
 export { type LiveKeyResult, type PlanConnection, readLiveKeys } from "./keys/read-keys.ts";
-export { findRevertedFolder, findRevertSelection, findWhollyRevertedFolder } from "./names.ts";
+export { listRevertedFolders, listRevertSelections, listWhollyRevertedFolders } from "./names.ts";
 export { createPartialRestoreOperations } from "./operations.ts";
 export { estimateRemovedByUndo } from "./outcome/removed-by-undo.ts";
 export { takeSnapshotsAfterRestores } from "./outcome/snapshot-after.ts";

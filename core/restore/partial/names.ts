@@ -86,15 +86,18 @@ export const canShowItemValues = ({ kind, action }: { kind: string; action: stri
 
 export type RevertSelection = { folder: string; only?: string[] | undefined; change?: string | undefined };
 
-/** @returns null if the plan isn't a revert. */
-export const findRevertSelection = (selections: readonly object[]): RevertSelection | null =>
-  selections.find((selection): selection is RevertSelection => "folder" in selection) ?? null;
+/** A revert has one selection for each folder. `only` and `change` need a single one. Other plans have none. */
+export const listRevertSelections = (selections: readonly object[]): RevertSelection[] =>
+  selections.filter((selection): selection is RevertSelection => "folder" in selection);
 
-export const findRevertedFolder = (selections: readonly object[]): string | null =>
-  findRevertSelection(selections)?.folder ?? null;
+export const listRevertedFolders = (selections: readonly object[]): string[] =>
+  listRevertSelections(selections).map(({ folder }) => folder);
 
-/** @returns null also for a revert of only some keys. */
-export function findWhollyRevertedFolder(selections: readonly object[]): string | null {
-  const revert = findRevertSelection(selections);
-  return revert === null || revert.only !== undefined || revert.change !== undefined ? null : revert.folder;
-}
+export const isRevertPlan = (selections: readonly object[]): boolean =>
+  listRevertSelections(selections).length > 0;
+
+/** Empty also for a revert of only some keys. */
+export const listWhollyRevertedFolders = (selections: readonly object[]): string[] =>
+  listRevertedFolders(
+    listRevertSelections(selections).filter(({ only, change }) => only === undefined && change === undefined),
+  );

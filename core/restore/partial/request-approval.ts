@@ -12,7 +12,7 @@ import {
   type requestInput,
 } from "./contract.ts";
 import { assertPlanNotStarted } from "./guard.ts";
-import { findRevertedFolder, findWhollyRevertedFolder } from "./names.ts";
+import { listRevertedFolders, listWhollyRevertedFolders } from "./names.ts";
 import { hasAclSelection } from "./selection/selection.ts";
 
 /** The approver may only see this sentence. */
@@ -20,8 +20,8 @@ function describeRequestedPlan(plan: PartialRestore): string {
   const { counts, snapshotId, snapshotTakenAt: takenAt } = plan;
   const writeCount = countWrites(counts);
   const changes = writeCount === 1 ? "1 key or record" : `${writeCount} keys and records`;
-  const folder = findRevertedFolder(plan.selections);
-  const where = folder === null ? "" : ` in ${toShortPrintableLine(folder, 120)}`;
+  const folders = listRevertedFolders(plan.selections).map((folder) => toShortPrintableLine(folder, 120));
+  const where = folders.length === 0 ? "" : ` in ${folders.join(", ")}`;
   const acls = hasAclSelection(plan.selections) ? ", including ACL records" : "";
   const deleted = counts.delete > 0 ? `, deleting ${counts.delete} of them` : "";
   const titles = plan.warnings.map(({ title }) => `"${title}"`).join(" and ");
@@ -44,6 +44,7 @@ export async function requestPlanApproval(
   if (clusterId === null || !plan.canApply)
     throw createConflictError("This plan can no longer be applied. Create a new one.");
   checkWarningsAccepted(plan.warnings, input);
+  const scopes = listRevertedFolders(plan.selections).map((folder) => ({ clusterId, datacenter, folder }));
   return approvals.requestApprovalIfRequired(context, {
     operation: requestedOperations.plan,
     input,
@@ -52,7 +53,8 @@ export async function requestPlanApproval(
     text: plan.approvalText === null ? null : describeRequestedPlan(plan),
     basis: input.id,
     reason: input.reason,
-    revertedFolder: findWhollyRevertedFolder(plan.selections),
+    revertedFolder: listWhollyRevertedFolders(plan.selections).join("\n") || null,
+    access: scopes.length === 0 ? undefined : { permission: "folder.restore", scopes },
     expiresAt: new Date(plan.valuesKeptUntil),
   });
 }

@@ -6,7 +6,7 @@ import { createLossFollowUpWorker } from "#core/inspect/changes/index.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
-import { createAlertChecker } from "#core/monitoring/alerts/index.ts";
+import { createAlertChecker, createFolderMessageQueuer } from "#core/monitoring/alerts/index.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import { createDrillSchedule } from "#core/restore/drills/index.ts";
 import { takeSnapshotsAfterRestores } from "#core/restore/partial/index.ts";
@@ -152,8 +152,19 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     clock,
     log,
     store: alertStore,
+    queueFolderMessages: createFolderMessageQueuer({
+      store: alertStore,
+      deliveries,
+      losses,
+      clusters,
+      link,
+      approvals: services.approvals,
+      folders: services.folders,
+      tokens: services.tokens,
+    }),
     facts: services.facts.gatherAndCacheStatus,
     sources: {
+      tokens: services.tokens,
       alertStore,
       copyStore,
       drillStore,

@@ -16,7 +16,7 @@ import {
   getRequestKindName,
   requestValidMs,
 } from "#core/platform/approvals/index.ts";
-import { computeValuesExpiryMs, findRevertedFolder, parseSelections } from "#core/restore/partial/index.ts";
+import { computeValuesExpiryMs, listRevertedFolders, parseSelections } from "#core/restore/partial/index.ts";
 import { createOldRequestStore } from "./old-request-store.ts";
 
 export type OldRequestDeps = {
@@ -103,7 +103,7 @@ export async function convertOldRequests({ db, box, clock, readSettings }: OldRe
     return {
       reason: knownFields.safeParse(input).data?.reason ?? "",
       accessJson: await readAccessJson(request),
-      revertedFolder: findRevertedFolder(parseSelections(plan)),
+      revertedFolder: listRevertedFolders(parseSelections(plan))[0] ?? null,
       expiresAt: new Date(computeValuesExpiryMs(plan)),
       // Up to 1.10, a plan could have several requests.
       ...((await store.hasNewerRequest(request)) && {

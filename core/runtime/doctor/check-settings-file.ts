@@ -3,6 +3,7 @@ import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { LocalRuntime } from "../commands/local.ts";
 import { checkEntries, findUnknownClusters } from "../settings-file/check-entries.ts";
 import { tryReadSettingsFile } from "../settings-file/read-settings-file.ts";
+import { describeSharedFolders } from "../settings-file/team-entries.ts";
 import { isBeforeFirstStart } from "./check-settings.ts";
 import type { DoctorFinding } from "./finding.ts";
 
@@ -18,9 +19,17 @@ export async function checkSettingsFile(env: Env): Promise<DoctorFinding[]> {
     ...("faults" in read ? read.faults : read.doubts),
     ...(await checkEntries(read.rawSettings, env, isBeforeFirstStart(env))),
   ];
-  return faults.length === 0
-    ? [{ name: "settings file", result: "pass", text: file }]
-    : toFindings("block", faults);
+  if ("faults" in read || faults.length > 0) return toFindings("block", faults);
+  const hasUnusedGroups =
+    env.SNAPKEEP_OIDC_ISSUER === undefined && read.teams.some(({ groups }) => groups.length > 0);
+  return [
+    { name: "settings file", result: "pass", text: file },
+    ...toFindings("warning", describeSharedFolders(read.teams)),
+    ...toFindings(
+      "warning",
+      hasUnusedGroups ? ["The groups of teams need single sign-on, which isn't set up"] : [],
+    ),
+  ];
 }
 
 export async function compareSettingsFileWithDatabase(

@@ -1,4 +1,4 @@
-import type { Database } from "#core/engine/db/index.ts";
+import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import { createExecute } from "./execute.ts";
 
@@ -10,7 +10,7 @@ type Deps = Parameters<typeof createExecute>[0];
  */
 export async function executeAllOrNone<T>(
   { db, audit, ...rest }: Deps,
-  work: (run: ReturnType<typeof createExecute>) => Promise<T>,
+  work: (run: ReturnType<typeof createExecute>, tx: Tx) => Promise<T>,
 ): Promise<T> {
   const afterCommit: (() => unknown)[] = [];
   const refusals: (() => Promise<unknown>)[] = [];
@@ -30,6 +30,7 @@ export async function executeAllOrNone<T>(
           audit: { ...audit, write: writeOrDeferAuditEntry },
           later: deferUntilCommit,
         }),
+        tx,
       );
     });
     for (const done of afterCommit) done();

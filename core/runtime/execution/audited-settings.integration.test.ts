@@ -148,8 +148,10 @@ const settings: (readonly [OperationName, kind: string, Chosen])[] = [
 
 it.each(settings)("the entry of %s %s has each changed field, and no secret", async (name, kind, choose) => {
   const schema = z.toJSONSchema(operations[name].input, { io: "input" }) as Schema;
-  // `signIn` can't change without the key, so it has its own test.
-  const schemaFields = listSchemaFields(schema, kind).filter(([at]) => at.at(-1) !== "signIn");
+  // `signIn` and `folders` depend on other fields, so they have their own tests.
+  const schemaFields = listSchemaFields(schema, kind).filter(
+    ([at]) => !["signIn", "folders"].includes(at.at(-1) ?? ""),
+  );
   const chosen = await choose(buildInput(schemaFields));
   // `placeChanges` is another way to enter `config`.
   const fields = schemaFields.filter(
@@ -202,6 +204,16 @@ it("an entry says where a destination is, and that Object Lock was turned off", 
   expect(entry?.sentence.map(({ text }) => text).join("")).toBe(
     `test removed the destination offsite (s3://vault/snapkeep/ at 127.0.0.1:${one.port})`,
   );
+});
+
+it("an entry says that a channel now has folders", async () => {
+  const { id } = await save("alerts.saveChannel", {
+    name: "team",
+    ...datacenter,
+    config: { kind: "slack", url: one.url },
+  });
+  await save("alerts.saveChannel", { id, folders: ["config/"] });
+  expect((await latestEdits()).map(formatAuditEdit).join()).toMatch(/^folders: .* → config\/$/i);
 });
 
 it("an entry says that a container now uses the host's identity", async () => {

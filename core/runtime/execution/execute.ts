@@ -15,7 +15,6 @@ import type { ConcurrencyLimiter } from "#core/kernel/operations/limits.ts";
 import {
   type AuditedAction,
   type Caller,
-  findFolderToken,
   getRateLimitKey,
   isSafeToPrefetch,
   type Operation,
@@ -31,9 +30,14 @@ import {
   canReadExternalErrorTexts,
   computeReach,
   evaluateAccess,
+  permissionsOfRole,
   type Reach,
 } from "#core/platform/access/contract.ts";
-import { findSessionPolicyError } from "#core/platform/access/index.ts";
+import {
+  findConfiningFolders,
+  findFolderCallerId,
+  findSessionPolicyError,
+} from "#core/platform/access/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { LogFailure } from "./failure-log.ts";
 import type { RefusalSummarizer, RefusedRequest } from "./refusal-summarizer.ts";
@@ -159,6 +163,18 @@ function getCallerReach(caller: Caller, permission: Permission | null): Reach {
 const isFromApi = ({ door, cause }: RequestContext): boolean =>
   (door === "route" || door === "stream") && cause === undefined;
 
+const isForOwnAccount = ({ name, permission }: AnyOperation, { kind }: Caller): boolean =>
+  kind === "person" && permission === null && name.startsWith("account.");
+
+const isForFolders = ({ permission }: AnyOperation): boolean =>
+  permission !== null && permissionsOfRole.folder.includes(permission);
+
+function chooseLimitedResource({ uses, permission }: AnyOperation, caller: Caller) {
+  if (uses === undefined || findFolderCallerId(caller, permission) === null) return uses;
+  // Beyond their limits, these callers share a snapshot, so none is refused.
+  return uses === "snapshot" ? undefined : "folderRole";
+}
+
 /** A call of an operation, passed to each of its steps. */
 type Call = {
   operation: AnyOperation;
@@ -192,26 +208,25 @@ async function authorizeAndRunOperation(
   if (policyError?.code === "unauthenticated") return auditAndThrowRefusal(deps, call, raw, policyError);
   // A caller without the permission anywhere learns nothing else, not even whether the input is valid.
   const accessInAnyScope = decideAccess(caller, operation.permission, null);
-  if (!accessInAnyScope.allowed)
+  if (!accessInAnyScope.allowed && !isForOwnAccount(operation, caller))
     return auditAndThrowRefusal(deps, call, raw, createForbiddenError(accessInAnyScope.reason));
 
   if (isFromApi(request)) refuseUnknownFields(listUnknownFields(operation.input, raw));
   const input: unknown = parseInput(operation.input, raw);
   subject.reason = operation.reason?.(input) ?? null;
-  const isFolderToken = findFolderToken(caller) !== null;
-  // Beyond their limits, folder tokens share a snapshot, so none is refused.
-  const tokenResource = operation.uses === "snapshot" ? undefined : "folderToken";
-  const resource = operation.uses && (isFolderToken ? tokenResource : operation.uses);
+  const resource = chooseLimitedResource(operation, caller);
   const releaseLimit =
     resource === undefined ? null : deps.limits.acquireSlot(resource, getRateLimitKey(caller));
   const runningWork: unknown[] = [];
   try {
     const target = await loadTarget(deps, call, input);
     await assertTargetAccess(deps, call, target);
+    const isConfined =
+      isForFolders(operation) && target.scopes?.some((scope) => findConfiningFolders(caller, scope) !== null);
     // Last, so that users only confirm an action that they are allowed to perform.
     if (policyError !== null) return await auditAndThrowRefusal(deps, call, raw, policyError);
     const output = await runAudited(deps, call, input).catch((error: unknown) => {
-      throw isFolderToken ? toFixedError(toAppError(error)) : error;
+      throw isConfined ? toFixedError(toAppError(error)) : error;
     });
     for (const work of later) deps.later === undefined ? runningWork.push(work()) : deps.later(work);
     return operation.output.parse(output);
@@ -273,10 +288,16 @@ async function assertTargetAccess(
   const verdict = decideAccess(caller, operation.permission, target.scopes);
   if (verdict.allowed) return;
   await writeRefusal(deps, { subject, outcome: "denied", detail: `${verdict.reason}.` });
-  // A folder's token has named such a target itself, so the refusal tells it nothing new.
-  const isNamedByFolderToken = target.id === null && findFolderToken(caller) !== null;
+  // The caller has named another folder of their cluster, so the refusal tells them nothing new.
+  const isOtherFolder =
+    isForFolders(operation) &&
+    target.id === null &&
+    caller.kind !== "system" &&
+    caller.grants.some(
+      ({ role, clusterId }) => role === "folder" && clusterId === target.scopes?.[0]?.clusterId,
+    );
   const hidden =
-    !isNamedByFolderToken &&
+    !isOtherFolder &&
     operation.seenWith !== undefined &&
     !decideAccess(caller, operation.seenWith, target.scopes).allowed;
   throw hidden ? createNotFoundError(target.kind) : createForbiddenError(verdict.reason);

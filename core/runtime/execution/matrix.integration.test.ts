@@ -9,7 +9,7 @@ import type {
   TicketOwner,
 } from "#core/kernel/operations/operation.ts";
 import type { Grant } from "#core/kernel/operations/permission.ts";
-import { evaluateAccess, roles } from "#core/platform/access/contract.ts";
+import { evaluateAccess, rolesWithoutFolder } from "#core/platform/access/contract.ts";
 import { inputsFor } from "#testing/data/operation-inputs.ts";
 import { mayRole, operationNames, operationTable } from "#testing/data/operation-table.ts";
 import { noteSecret } from "#testing/evidence.ts";
@@ -120,7 +120,7 @@ describe.each(holders)("a role for one cluster, held by %s", (_who, holderOf) =>
   it.each(operationNames)("%s: in that cluster alone", async (name) => {
     for (const side of ["own", "foreign"] as const) {
       const input = inputsFor(world[side], userId)[name];
-      for (const role of roles) {
+      for (const role of rolesWithoutFolder) {
         const result = await verdict(name, holderOf(role), input);
         const about = `${role}, ${side}`;
         if (wanted(name, role, side) === "runs") expect(result, about).toMatch(runs);
@@ -151,7 +151,8 @@ describe("a role for one cluster", () => {
     "%s: an object in another cluster gets the same response as a missing one",
     async (name) => {
       // A user with the permission in one scope, for an object in another scope and for a missing one.
-      const role = roles.find((candidateRole) => mayRole(candidateRole, name)) ?? "administrator";
+      const role =
+        rolesWithoutFolder.find((candidateRole) => mayRole(candidateRole, name)) ?? "administrator";
       const user: TicketOwner = { ...userWith(role), grants: [inOwn(role)] };
       const nothing: ClusterWorld = {
         clusterId: "c-nothing",
@@ -191,7 +192,7 @@ it.each(operationNames.filter((name) => operationTable[name][3] === "target"))(
 
 describe("a role for all clusters", () => {
   it.each(operationNames)("%s: everywhere", async (name) => {
-    for (const role of roles) {
+    for (const role of rolesWithoutFolder) {
       for (const side of ["own", "foreign"] as const) {
         const result = await verdict(name, userWith(role), inputsFor(world[side], userId)[name]);
         if (mayRole(role, name)) expect(result, role).toMatch(runs);

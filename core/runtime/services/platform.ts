@@ -4,6 +4,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import { createLossStore } from "#core/inspect/changes/index.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { createSecretFileReader } from "#core/kernel/env.ts";
+import { nullIfNotFound } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { readNonConsulProxies, readProxies } from "#core/kernel/network/proxies.ts";
 import { createTargetPolicy } from "#core/kernel/network/target-policy.ts";
@@ -21,7 +22,7 @@ import {
   createClusterStore,
   createSavedDatacenters,
 } from "#core/platform/clusters/index.ts";
-import { createTokenService, createTokenStore } from "#core/platform/tokens/index.ts";
+import { createDeclaredTokens, createTokenService, createTokenStore } from "#core/platform/tokens/index.ts";
 import {
   assertKeyringIsCurrent,
   chainKeysOf,
@@ -94,17 +95,16 @@ export function createPlatformServices({
     readClientSecret: createSecretFileReader(env, "SNAPKEEP_OIDC_CLIENT_SECRET"),
     localSignIn: env.SNAPKEEP_LOCAL_SIGN_IN,
     findCluster: clusters.findIdByNameOrId,
-    noteGroupRoles: ({ provider, userId, name, from, before, after }, tx) => {
+    findClusterName: async (id) => (await clusters.get(id).catch(nullIfNotFound))?.name ?? null,
+    noteGroupRoles: ({ byName, userId, name, from, before, after }, tx) => {
       const target = { id: userId, label: name };
-      const subject = createSystemSubject({ action: "person.grants", by: provider, target });
+      const subject = createSystemSubject({ action: "person.grants", by: byName, target });
       return audit.write({ ...subject, changes: { before, after } }, "ok", from, tx);
     },
   });
-  const tokens = createTokenService({
-    store: createTokenStore(db),
-    clock,
-    readUserGrants: access.readUserGrants,
-  });
+  const tokenStore = createTokenStore(db);
+  const tokens = createTokenService({ store: tokenStore, clock, readUserGrants: access.readUserGrants });
+  const declaredTokens = createDeclaredTokens({ store: tokenStore, audit, clock });
   const evidence = {
     store: createEvidenceStore(db),
     clusters,
@@ -132,6 +132,7 @@ export function createPlatformServices({
     clusters,
     access,
     tokens,
+    declaredTokens,
     evidence,
   };
 }

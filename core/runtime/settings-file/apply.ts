@@ -1,13 +1,14 @@
 import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
-import { type Database, readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import { getSettingsEntryName } from "./ambiguities.ts";
+import { applyTeams, type TeamDeps } from "./apply-teams.ts";
 import { addDefaults, listDifferingFields } from "./entry-fields.ts";
 import {
   type LastApplied,
@@ -31,26 +32,30 @@ const storedMarks = defineStoredJson("which entries of the settings file were ap
 
 const marksSettingKey = "settings-file";
 
-type Deps = Omit<PlanDeps, "configs"> & {
-  db: Database;
-  managed: ManagedSettings;
-  box: Keyring;
-  log: Logger;
-  readConfigs: () => Promise<SavedItemDeps["configs"]>;
-  /** Runs all of the changes or none. */
-  together: (work: (execute: ExecuteSetting) => Promise<void>) => Promise<void>;
-};
+type Deps = Omit<PlanDeps, "configs"> &
+  TeamDeps & {
+    db: Database;
+    managed: ManagedSettings;
+    box: Keyring;
+    log: Logger;
+    readConfigs: () => Promise<SavedItemDeps["configs"]>;
+    /** Runs all of the changes or none. */
+    together: (work: (execute: ExecuteSetting, tx: Tx) => Promise<void>) => Promise<void>;
+  };
 type AppliedEntry = Omit<PlannedEdit, "edit"> & { id: string };
 
 /**
  * Applies the settings file and blocks changes to these settings. Unchanged entries aren't saved again, because saving
  * a schedule or retention restarts its period. Entries removed from the file stay and can be changed on the pages, so
- * that a deleted line doesn't end backups.
+ * that a deleted line doesn't end backups. Only teams end with their entries.
  */
 export async function applySettingsFile(file: string | null, deps: Deps): Promise<void> {
   const { db, managed, clusters, log } = deps;
   const before = await readSetting(db.prisma, marksSettingKey);
   if (file === null) {
+    await deps.together(async (execute, tx) => {
+      await applyTeams({ teams: [], fileFields: [] }, { ...deps, execute, tx, configs: new Map() });
+    });
     if (before === null) return;
     await writeSetting(db.prisma, marksSettingKey, "");
     await writeLastAppliedSettingsFile(db.prisma, null);
@@ -67,17 +72,19 @@ export async function applySettingsFile(file: string | null, deps: Deps): Promis
     deps.box,
   );
   const plannedEdits = await planEdits(read, applied, { ...deps, configs: await deps.readConfigs() });
-  await deps.together(async (execute) => {
+  await deps.together(async (execute, tx) => {
     const edits = plannedEdits.map((planned) =>
       isUnchanged(planned) ? { ...planned, edit: null } : planned,
     );
     const { savedEntries, refusals } = await saveEntries(edits, { clusters, execute });
+    const configs = await deps.readConfigs();
+    const teams = await applyTeams(read, { ...deps, execute, tx, configs });
     const faults = [
       ...(hasRun ? [] : doubts),
       ...refusals.map(({ position, error }) => `${position}: ${error.userMessage}`),
+      ...teams.faults,
     ];
     if (faults.length > 0) throw createInvalidSettingsError(file, faults);
-    const configs = await deps.readConfigs();
     const leftovers = await removeOrNameLeftovers(savedEntries, applied?.ids ?? [], { execute, configs });
     const ids = savedEntries.map(({ id }) => id);
     const fields = Object.fromEntries(savedEntries.map((saved) => [saved.id, listFieldsInEffect(saved)]));
@@ -89,8 +96,8 @@ export async function applySettingsFile(file: string | null, deps: Deps): Promis
       fields,
     });
     await writeSetting(db.prisma, marksSettingKey, JSON.stringify(listMarks(savedEntries)));
-    managed.markAsManaged(file, ids, doubts);
-    managed.followCredentials(followCredentials(read, mapIdsByName(savedEntries)));
+    managed.markAsManaged(file, [...ids, ...teams.channelIds.values()], doubts);
+    managed.followCredentials(followCredentials(read, mapIdsByName(savedEntries), teams.channelIds));
     managed.setDeviations({
       keptFields: await describeKeptFields(savedEntries, { execute, configs }),
       leftovers,

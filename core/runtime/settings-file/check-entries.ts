@@ -66,7 +66,7 @@ export async function findUnknownClusters(
 ): Promise<string[]> {
   const declaredNames = listRawEntries(rawSettings, "clusters").map(({ name }) => String(name).trim());
   const faults: string[] = [];
-  for (const kind of entryKinds)
+  for (const kind of [...entryKinds, "teams"] as const)
     for (const [index, { cluster }] of listRawEntries(rawSettings, kind).entries())
       if (
         typeof cluster === "string" &&

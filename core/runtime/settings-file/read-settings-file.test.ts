@@ -3,7 +3,7 @@ import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { z } from "zod";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { declaredSettings, readSettingsFile } from "./read-settings-file.ts";
+import { readSettingsFile, settingsFileSchema } from "./read-settings-file.ts";
 
 let folder: string;
 beforeEach(() => {
@@ -70,7 +70,7 @@ it("an HCL file is refused with an error that says it is HCL", () => {
 it("the manual lists every field", () => {
   const manual = readFileSync("docs/settings.md", "utf8").split("### The fields of the file")[1] ?? "";
   const names = new Set<string>();
-  JSON.stringify(z.toJSONSchema(declaredSettings, { io: "input" }), (key, value) => {
+  JSON.stringify(z.toJSONSchema(settingsFileSchema, { io: "input" }), (key, value) => {
     if (key === "properties") for (const name of Object.keys(value)) names.add(name);
     return value;
   });

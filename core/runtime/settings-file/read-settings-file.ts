@@ -14,6 +14,7 @@ import { saveDrillScheduleInput } from "#core/restore/drills/contract.ts";
 import { describeRepeatedEntries } from "./ambiguities.ts";
 import { omitRefusedNulls } from "./omit-nulls.ts";
 import { type JsonFile, readJsonSettingsFile } from "./read-json.ts";
+import { type TeamEntry, teamEntries } from "./team-entries.ts";
 
 /** The settings file identifies clusters by name, because Snapkeep creates the IDs. */
 const cluster = z.string().trim().min(1).max(60);
@@ -50,6 +51,8 @@ export const declaredSettings = z.strictObject({
     )
     .default([]),
 });
+/** Teams are applied in another way than the other entries. */
+export const settingsFileSchema = declaredSettings.extend({ teams: teamEntries });
 export type DeclaredSettings = z.output<typeof declaredSettings>;
 export type EntryKind = keyof DeclaredSettings;
 
@@ -63,7 +66,7 @@ export const entryKinds = [
   "channels",
 ] as const satisfies readonly EntryKind[];
 
-export function listRawEntries(rawSettings: unknown, kind: EntryKind): Record<string, unknown>[] {
+export function listRawEntries(rawSettings: unknown, kind: EntryKind | "teams"): Record<string, unknown>[] {
   const entries = isRecord(rawSettings) ? rawSettings[kind] : undefined;
   return Array.isArray(entries) ? entries.map((entry) => (isRecord(entry) ? entry : {})) : [];
 }
@@ -76,12 +79,13 @@ export type FileField = { setting: string; field: string; file: string; isEmpty:
 
 export const filterEntryFileFields = (
   allFileFields: readonly FileField[],
-  kind: EntryKind,
+  kind: EntryKind | "teams",
   index: number,
 ): FileField[] => allFileFields.filter(({ setting }) => setting.startsWith(`${kind}.${index}.`));
 
 export type SettingsFile = {
   settings: DeclaredSettings;
+  teams: TeamEntry[];
   /** The same without defaults. */
   rawSettings: unknown;
   /** `written` is the file's own text. `text` is its JSON, with the secrets from their files. */
@@ -119,20 +123,23 @@ export function tryReadSettingsFile(file: string): SettingsFile | InvalidSetting
   const notes: FileNotes = { doubts: [...repeats], fileFields: [], unreadFields: new Map() };
   // Only editors read this field.
   if (isRecord(value)) delete value.$schema;
-  const rawSettings = omitRefusedNulls(declaredSettings, resolveFileFields(value, notes));
+  const rawSettings = omitRefusedNulls(settingsFileSchema, resolveFileFields(value, notes));
   const { doubts, fileFields, unreadFields } = notes;
   // The schema itself refuses the unknown fields of the file and of its entries.
-  for (const path of listUnknownFields(declaredSettings, rawSettings).filter(
+  for (const path of listUnknownFields(settingsFileSchema, rawSettings).filter(
     (path) => path.split(".").length > 3,
   )) {
     const writtenPath = lines.has(path) ? path : `${path}File`;
     doubts.push(`${writtenPath} in line ${lines.get(writtenPath)} is an unknown field`);
   }
-  const { data: settings } = declaredSettings.safeParse(rawSettings);
-  if (settings !== undefined) doubts.push(...describeRepeatedEntries(settings, lines));
-  if (settings !== undefined && unreadFields.size === 0)
-    return { settings, rawSettings, written, text: JSON.stringify(rawSettings), doubts, fileFields };
-  const schemaFaults = listInputFaults(declaredSettings, rawSettings)
+  const { data } = settingsFileSchema.safeParse(rawSettings);
+  if (data !== undefined) {
+    const { teams, ...settings } = data;
+    doubts.push(...describeRepeatedEntries(settings, lines));
+    if (unreadFields.size === 0)
+      return { settings, teams, rawSettings, written, text: JSON.stringify(rawSettings), doubts, fileFields };
+  }
+  const schemaFaults = listInputFaults(settingsFileSchema, rawSettings)
     .filter(({ path }) => !unreadFields.has(path.join(".")))
     .map(({ path, words }) => `${path.join(".") || "the file"}: ${words}`);
   return { rawSettings, faults: [...unreadFields.values(), ...schemaFaults, ...doubts] };

@@ -23,10 +23,12 @@ type FieldTexts = Readonly<Record<string, string>>;
 /**
  * Follows the files with credentials that the settings file names. The settings file itself isn't read again.
  * @param ids the IDs of the entries by their names
+ * @param teamChannelIds by the position of their team
  */
 export function followCredentials(
-  { settings, fileFields }: SettingsFile,
+  { settings, teams, fileFields }: SettingsFile,
   ids: Partial<Record<EntryKind, ReadonlyMap<string, string>>>,
+  teamChannelIds: ReadonlyMap<number, string> = new Map(),
 ): Map<string, FileCredentials> {
   const followed = new Map<string, FileCredentials>();
   function followEntryCredentials(
@@ -54,6 +56,15 @@ export function followCredentials(
     followEntryCredentials("channels", index, name, (texts) =>
       parseOrThrow(channelConfig, { ...config, ...texts }),
     );
+  for (const [index, id] of teamChannelIds) {
+    const fields = filterEntryFileFields(fileFields, "teams", index).filter(({ field }) =>
+      credentialFields.channels.includes(field),
+    );
+    followed.set(
+      id,
+      followFields(fields, (texts) => parseOrThrow(channelConfig, { ...teams[index]?.channel, ...texts })),
+    );
+  }
   return followed;
 }
 

@@ -11,7 +11,7 @@ export function GrantList({ grants }: { grants: readonly Grant[] }) {
   return (
     <span className={css.grants}>
       {grants.map((grant) => (
-        <span key={`${grant.role} ${encodeScopeOption(grant)}`}>
+        <span key={`${grant.role} ${encodeScopeOption(grant)} ${grant.folder}`}>
           <span className="med">{grant.role}</span>{" "}
           <span className="t3">{describeGrantScope(grant, clusters)}</span>
         </span>

@@ -14,11 +14,11 @@ import css from "./access.module.css";
 /** A row of the editor. `key` distinguishes rows with equal values. Only the role `folder` uses `folder`. */
 export type GrantDraft = { key: number; role: Role; scope: string; folder: string };
 
-export const createGrantDraftRow = (role: Role, scope = ""): GrantDraft => ({
+export const createGrantDraftRow = (role: Role, scope = "", folder = ""): GrantDraft => ({
   key: allocateDraftKey(),
   role,
   scope,
-  folder: "",
+  folder,
 });
 
 let lastKey = 0;
@@ -40,7 +40,7 @@ export function toGrants(drafts: readonly GrantDraft[]) {
 type Props = {
   value: readonly GrantDraft[];
   onChange: (value: GrantDraft[]) => void;
-  /** The roles that the user can give to a token. If unset, the roles are for a user, who can have all but `folder`. */
+  /** The roles that the user can give to a token. If unset, the roles are for a user. */
   grantable?: GrantableScopesByRole;
   error?: string | undefined;
 };
@@ -58,7 +58,7 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
     onChange(value.filter((draft) => draft.key !== key));
     add.current?.focus();
   };
-  const folderDraft = value.find(({ role }) => role === "folder");
+  const folderDraft = value.at(-1)?.role === "folder" ? value.at(-1) : undefined;
   const createNextDraft = (): GrantDraft =>
     folderDraft === undefined
       ? createDefaultGrantDraft(grantable)
@@ -101,7 +101,10 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
           {draft.role === "folder" && (
             <TextInput
               label={value.length === 1 ? "Folder" : `Folder ${index + 1}`}
-              description="With its final slash. The token can read the values in this folder, and revert it."
+              description={
+                value[index - 1]?.role !== "folder" &&
+                "With its final slash. The role can read the values in this folder, and revert it."
+              }
               placeholder="config/orders/"
               value={draft.folder}
               required
@@ -180,13 +183,11 @@ function RoleSelect({ draft, number, grantable, onChange }: RoleProps) {
     <Select
       aria-label={`Role ${number}`}
       value={draft.role}
-      data={roleNames
-        .filter((role) => role !== "folder" || grantable !== undefined)
-        .map((role) => ({
-          value: role,
-          label: role,
-          disabled: grantable?.[role]?.length === 0,
-        }))}
+      data={roleNames.map((role) => ({
+        value: role,
+        label: role,
+        disabled: grantable?.[role]?.length === 0,
+      }))}
       comboboxProps={{ width: 320, position: "bottom-start" }}
       renderOption={({ option }) => (
         <span>

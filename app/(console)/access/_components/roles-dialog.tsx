@@ -22,8 +22,8 @@ type Props = { user: UserView; opened: boolean; onClose: () => void };
 export function RolesDialog({ user, ...common }: Props) {
   const [grants, setDrafts] = useState(() => ensureAtLeastOneDraft(toGrantDrafts(user)));
   const clusters = useClustersWithDatacenters();
-  const describeGrant = ({ role, scope }: GrantDraft): string =>
-    `${role} for ${describeGrantScope(parseScopeOption(scope), clusters)}`;
+  const describeGrant = ({ role, scope, folder }: GrantDraft): string =>
+    `${role} for ${describeGrantScope({ ...parseScopeOption(scope), folder: role === "folder" ? folder : undefined }, clusters)}`;
   const { mergeAndThrowOnConflict } = useConflictCheck(user, {
     fetchCurrent: async () => (await fetchFreshBeforeSave(listUsers)).people.find(({ id }) => id === user.id),
     toFormValues: (saved) => ({ roles: toGrantDrafts(saved).map(describeGrant).sort() }),
@@ -61,7 +61,7 @@ function toGrantDrafts(user: UserView): GrantDraft[] {
   return user.grants
     .map((grant) => {
       const role = roleNames.find((name) => name === grant.role);
-      return role === undefined ? null : createGrantDraftRow(role, encodeScopeOption(grant));
+      return role === undefined ? null : createGrantDraftRow(role, encodeScopeOption(grant), grant.folder);
     })
     .filter((row) => row !== null);
 }

@@ -8,7 +8,7 @@ export const roleTexts = {
   auditor: "has a viewer's permissions, and can read the audit log",
   administrator: "can do everything",
   backup: "can only take a snapshot and receive its archive, for backup scripts",
-  folder: "can only take snapshots, and read the log of its folders or revert them, for pipelines",
+  folder: "can only take snapshots, and read the log of its folders or revert them, for teams",
 } as const satisfies Record<Role, string>;
 
 export const roleNames = Object.keys(roleTexts) as readonly Role[];

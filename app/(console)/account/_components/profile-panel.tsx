@@ -4,18 +4,26 @@ import { FactList } from "#app/_ui/layout/facts.tsx";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { Tag } from "#app/_ui/status/state-badge.tsx";
 import { GrantList } from "#app/(console)/access/index.ts";
+import { hasOnlyFolders } from "#core/kernel/operations/permission.ts";
 import type { OwnAccountView } from "#core/platform/access/contract.ts";
 
 /** The user's name and roles, and where the roles come from. */
 export function ProfilePanel({ account }: { account: OwnAccountView }) {
+  const otherGrants = account.grants.filter(({ role }) => role !== "folder");
+  // Their user may not be allowed to list the clusters.
+  const folders = account.folders.map(
+    ({ folder, clusterName, datacenter }) => `${folder} in ${clusterName}/${datacenter}`,
+  );
   return (
     <Panel>
       <PanelHeader
         title="Profile"
         actions={
-          <Link className="link fs12" href="/access?tab=roles">
-            Role permissions
-          </Link>
+          !hasOnlyFolders(account) && (
+            <Link className="link fs12" href="/access?tab=roles">
+              Role permissions
+            </Link>
+          )
         }
       />
       <PanelBody>
@@ -31,7 +39,10 @@ export function ProfilePanel({ account }: { account: OwnAccountView }) {
                 </span>
               ),
             },
-            { label: "Roles", value: <GrantList grants={account.grants} /> },
+            ...(hasOnlyFolders(account)
+              ? []
+              : [{ label: "Roles", value: <GrantList grants={otherGrants} /> }]),
+            ...(folders.length === 0 ? [] : [{ label: "Folders", value: folders.join(", ") }]),
             { label: "Roles assigned by", value: describeRoleSource(account) },
             { label: "Signed in with", value: account.signedInWith },
           ]}
@@ -43,7 +54,7 @@ export function ProfilePanel({ account }: { account: OwnAccountView }) {
 
 /** Describes `grantsFrom`: "groups sre, dba" comes from the provider, "console" from an administrator. */
 function describeRoleSource({ grantsFrom, ways }: OwnAccountView): string {
-  if (grantsFrom.startsWith("groups ")) {
+  if (/^groups? /.test(grantsFrom)) {
     return `your ${grantsFrom} in ${ways.provider ?? "the identity provider"}, updated at every sign-in`;
   }
   switch (grantsFrom) {

@@ -1,5 +1,5 @@
 "use client";
-import { Button, Checkbox, Select, Switch, TextInput } from "@mantine/core";
+import { Button, Checkbox, Select, Switch, Textarea, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
@@ -53,13 +53,19 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
   const isTyped = saved === null || isChanged(saved.settings, typed);
   const missing = isTyped ? (saved?.secrets ?? []).filter((name) => isSecretMissing(name, typed)) : [];
   const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
+  const canHaveFolders = scope.datacenter !== null && !isHeartbeatChannelKind(kind);
+  const folders = draft.folders
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => line !== "");
+  const getsAlerts = !isHeartbeatChannelKind(kind) && folders.length === 0;
   const { save, hasFailedTest } = useSaveAndTestChannel(
     {
       ...(saved === null ? {} : { id: saved.id }),
       name,
       ...scope,
-      leastSeverity,
-      only: [...only],
+      ...(folders.length === 0 ? { leastSeverity, only: [...only] } : { leastSeverity: "warning", only: [] }),
+      folders,
       enabled,
       ...(isTyped ? { config: replaceChannelSettings(toChannelConfig(kind, typed)) } : {}),
     },
@@ -67,7 +73,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
     check,
   );
   // The server reads an empty list as all alerts.
-  const hasNoAlerts = draft.only.length === 0 && !isHeartbeatChannelKind(kind);
+  const hasNoAlerts = draft.only.length === 0 && getsAlerts;
   const tests = (isTyped || hasFailedTest) && enabled;
   return (
     <ActionDialog
@@ -132,7 +138,19 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
         onChange={(choice) => updateDraft({ scope: choice })}
         none="All datacenters"
       />
-      {!isHeartbeatChannelKind(kind) && (
+      {(canHaveFolders || folders.length > 0) && (
+        <Textarea
+          label="Only for these folders"
+          description="One in each line, for a team. The channel then gets their losses, restores and requests, and no alerts."
+          placeholder="config/orders/"
+          rows={2}
+          resize="vertical"
+          spellCheck={false}
+          value={draft.folders}
+          onChange={(event) => updateDraft({ folders: event.currentTarget.value })}
+        />
+      )}
+      {getsAlerts && (
         <Select
           label="Severity"
           value={leastSeverity}
@@ -145,7 +163,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
           }
         />
       )}
-      {!isHeartbeatChannelKind(kind) && (
+      {getsAlerts && (
         <AlertFilterFields
           conditions={conditions}
           only={draft.only}

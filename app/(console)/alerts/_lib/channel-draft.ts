@@ -11,6 +11,8 @@ export type ChannelDraft = {
   scope: DatacenterChoice | null;
   leastSeverity: Severity;
   only: readonly ConditionName[] | "all";
+  /** One in each line. */
+  folders: string;
   enabled: boolean;
 };
 
@@ -21,6 +23,7 @@ export const toChannelDraft = (saved: ChannelView | null): ChannelDraft => ({
   scope: toDatacenterChoice(saved),
   leastSeverity: saved?.leastSeverity ?? "warning",
   only: saved?.only.length ? saved.only : "all",
+  folders: saved?.folders.join("\n") ?? "",
   enabled: saved?.enabled ?? true,
 });
 

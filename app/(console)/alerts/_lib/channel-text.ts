@@ -1,7 +1,7 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { BadgeSpec, StateName } from "#app/_ui/status/states.ts";
 import { states } from "#app/_ui/status/states.ts";
-import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
 import { type ChannelKind, severities } from "#core/monitoring/channels/names.ts";
@@ -64,20 +64,24 @@ export const isHeartbeatChannelKind = (kind: ChannelKind): boolean =>
 
 /** Whether a channel is notified of a condition at its highest severity. */
 export const doesChannelReceiveAlert = (
-  { leastSeverity, only }: Pick<ChannelView, "leastSeverity" | "only">,
+  { leastSeverity, only, folders }: Pick<ChannelView, "leastSeverity" | "only" | "folders">,
   { name, severity }: Pick<ChannelList["conditions"][number], "name" | "severity">,
 ): boolean =>
-  severities.indexOf(severity) >= severities.indexOf(leastSeverity) && isConditionChosen(only, name);
+  folders.length === 0 &&
+  severities.indexOf(severity) >= severities.indexOf(leastSeverity) &&
+  isConditionChosen(only, name);
 
 /** A short description of a channel's alerts. */
 export function describeChannelAlerts({
   kind,
   leastSeverity,
   only,
+  folders,
   clusterId,
   datacenter,
 }: ChannelView): string {
   const scopeText = datacenter === null ? "" : ` for ${formatDatacenterLabel({ clusterId, datacenter })}`;
+  if (folders.length > 0) return `messages about ${formatShortList(folders, 3)}${scopeText}`;
   if (kind === "heartbeat") return `pinged every minute while the RPO is met${scopeText}`;
   if (kind === "consul") return `updated every minute${scopeText}`;
   const severityText = {

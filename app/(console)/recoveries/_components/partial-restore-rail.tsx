@@ -18,7 +18,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { restoreReasonCharsMax } from "#core/restore/full/names.ts";
 import type { PartialRestoreWithApproval } from "#core/restore/partial/contract.ts";
-import { countWrites, findRevertedFolder } from "#core/restore/partial/names.ts";
+import { countWrites, isRevertPlan } from "#core/restore/partial/names.ts";
 import { describeDeletions, formatPartialRestoreButton } from "../_lib/partial-restore-text.ts";
 import { applyPartialRestore, requestPartialRestore } from "../actions.ts";
 
@@ -107,7 +107,7 @@ export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval })
         </div>
         <p className="fs12 t3">
           {describeDeletions(row)} You can undo the restore afterwards.{" "}
-          {findRevertedFolder(row.selections) === null
+          {!isRevertPlan(row.selections)
             ? "Locks are only restored if you select them by name."
             : "Keys that a session holds are left alone."}
         </p>

@@ -12,7 +12,7 @@ import type {
   PlannedSelection,
   UnrestoredItems,
 } from "#core/restore/partial/contract.ts";
-import { countWrites, findRevertedFolder } from "#core/restore/partial/names.ts";
+import { countWrites, isRevertPlan } from "#core/restore/partial/names.ts";
 import { formatMoreSuffix } from "#core/restore/partial/sentence.ts";
 
 const stateNames = {
@@ -142,7 +142,7 @@ export function findUnrestoredItems({ state, missing }: Row): UnrestoredItems | 
 
 /** Its `missing` has the keys that differed afterwards, also those that the plan didn't have. */
 const isDifferingRevert = ({ state, selections }: Row): boolean =>
-  state === "partial" && findRevertedFolder(selections) !== null;
+  state === "partial" && isRevertPlan(selections);
 
 const titleNamesMax = 2;
 

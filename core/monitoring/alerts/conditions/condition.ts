@@ -11,6 +11,7 @@ import type { Severity } from "#core/monitoring/channels/names.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
 import type { AuditService } from "#core/platform/audit/index.ts";
 import type { ClusterService, HealthMonitor } from "#core/platform/clusters/index.ts";
+import type { TokenService } from "#core/platform/tokens/index.ts";
 import type { DrillStore } from "#core/restore/drills/index.ts";
 import type { RestoreRecord, RestoreStore } from "#core/restore/full/index.ts";
 import type { SystemStatus } from "./system-status.ts";
@@ -86,6 +87,7 @@ export type ConditionContext = SystemStatus & {
       readonly { id: string; name: string; use: DatabaseUse; isRefused: boolean; fault: string | null }[]
     >;
     managed: Pick<ManagedSettings, "getDeviations" | "getManagedReason" | "getSettingsFileWarning">;
+    tokens: Pick<TokenService, "listExpiring">;
     supervisor: Pick<Supervisor, "listWorkerStates">;
     proxyFault: () => Promise<string | null>;
     /** Whether the database was checked since the start. */

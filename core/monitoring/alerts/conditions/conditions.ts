@@ -3,7 +3,7 @@ import { formatAndList, formatByteSize, formatCountWithNoun } from "#core/kernel
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatRpo } from "#core/kernel/text/time-text.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
-import { describeRequestPublicly } from "#core/platform/approvals/index.ts";
+import { describeRequestPublicly, listRequestedFolders } from "#core/platform/approvals/index.ts";
 import {
   assessDatacenterCondition,
   buildDatacenterHref,
@@ -14,6 +14,7 @@ import {
 import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
 import { buildPendingChangeHref } from "../names.ts";
 import { findAddressAlerts } from "./address-alerts.ts";
+import { findExpiringApiTokens } from "./api-token-alerts.ts";
 import { findChainBreaks } from "./audit-chain-alerts.ts";
 import { findAuditFeedProblems } from "./audit-feed-alerts.ts";
 import type { AlertFinding, ConditionKind } from "./condition.ts";
@@ -261,7 +262,6 @@ export const alertConditions = {
   },
   approval: {
     label: "Waiting for approval",
-    worst: "notice",
     find: async ({ sources }) => {
       const names = new Map((await sources.clusters.list()).map(({ id, name }) => [id, name]));
       const changes = await sources.approvals.listOpenChanges();
@@ -277,11 +277,14 @@ export const alertConditions = {
             return { id, clusterId, clusterName, datacenter, content };
           },
         ),
-        ...changes.map(({ id, clusterId, datacenter, byName, ...asked }): AlertFinding => {
+        ...changes.map((request): AlertFinding => {
+          const { id, clusterId, datacenter, byName } = request;
+          // A team waits with a bad deploy, and can't reach a restorer through Snapkeep in any other way.
+          const isRevert = listRequestedFolders(request).length > 0;
           const content = {
-            severity: "notice",
-            title: "A change is waiting for approval.",
-            detail: `Requested by ${byName}: ${ensureFullStop(describeRequestPublicly(asked))}`,
+            severity: isRevert ? "warning" : "notice",
+            title: `A ${isRevert ? "revert" : "change"} is waiting for approval.`,
+            detail: `Requested by ${byName}: ${ensureFullStop(describeRequestPublicly(request))}`,
             action: createLinkAction("View", buildPendingChangeHref(id)),
           } as const;
           return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, content };
@@ -407,6 +410,7 @@ export const alertConditions = {
     label: "ACL token rejected or expiring",
     find: findTokenProblems,
   },
+  "api-token": { label: "API token expiring", seenWith: "access.manage", find: findExpiringApiTokens },
   settings: {
     label: "Settings file",
     seenWith: "cluster.manage",

@@ -2,7 +2,14 @@ import { expect, it } from "vitest";
 import type { AlertRecord, ChannelRecord } from "../store.ts";
 import { selectPendingMessages } from "./pending-messages.ts";
 
-const channel = { id: "n-1", clusterId: null, datacenter: null, leastSeverity: "warning", onlyJson: "[]" };
+const channel = {
+  id: "n-1",
+  clusterId: null,
+  datacenter: null,
+  leastSeverity: "warning",
+  onlyJson: "[]",
+  foldersJson: "[]",
+};
 const every24h = { ...channel, repeatHours: 24 } as ChannelRecord;
 const told = (at: string) =>
   ({

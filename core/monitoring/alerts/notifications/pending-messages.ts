@@ -4,6 +4,7 @@ import { hourMs } from "#core/kernel/time/durations.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import { isMoreSevere, severities } from "#core/monitoring/channels/names.ts";
 import { conditionNames, getConditionKind } from "../conditions/find-conditions.ts";
+import { hasFolders } from "../folders/channel-folders.ts";
 import { isHeartbeatKind } from "../heartbeats/heartbeats.ts";
 import { isConditionChosen, mergeAlertTexts, toCauseKey } from "../names.ts";
 import type { AlertRecord, ChannelRecord } from "../store.ts";
@@ -21,9 +22,11 @@ export const parseChosenAlerts = (onlyJson: string) => storedChoice.readOr(onlyJ
 
 /** Whether a channel's settings include an alert. */
 export function isSubscribedTo(
-  { clusterId, datacenter, leastSeverity, onlyJson }: ChannelRecord,
+  channel: ChannelRecord,
   alert: Pick<AlertRecord, "clusterId" | "condition" | "datacenter" | "severity">,
 ): boolean {
+  if (hasFolders(channel)) return false;
+  const { clusterId, datacenter, leastSeverity, onlyJson } = channel;
   const only = parseChosenAlerts(onlyJson);
   // A channel that is saved with warnings and names losses has asked for their notices, too.
   const isNamedLoss = alert.condition === "loss" && only.includes("loss") && leastSeverity === "warning";

@@ -7,6 +7,7 @@ import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { RestoreAnnouncement } from "#core/restore/full/index.ts";
 import { removedUnknownText } from "#core/restore/full/names.ts";
+import { hasFolders } from "../folders/channel-folders.ts";
 import type { AlertStore, ChannelRecord } from "../store.ts";
 import type { DeliveryQueue } from "./deliveries.ts";
 import { parseChosenAlerts } from "./pending-messages.ts";
@@ -29,6 +30,7 @@ const isRestoreRecipient = (
   channel: ChannelRecord,
 ): boolean =>
   channel.enabled &&
+  !hasFolders(channel) &&
   getsRestoreMessages[channel.kind] &&
   channel.leastSeverity !== "critical" &&
   parseChosenAlerts(channel.onlyJson).length === 0 &&

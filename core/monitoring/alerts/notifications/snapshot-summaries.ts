@@ -4,6 +4,7 @@ import { formatChangeCounts } from "#core/kernel/text/change-text.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { hasFolders } from "../folders/channel-folders.ts";
 import type { AlertStore, ChannelRecord } from "../store.ts";
 import type { DeliveryQueue } from "./deliveries.ts";
 
@@ -21,7 +22,7 @@ export function createSnapshotSummaryNotifier(deps: {
 }) {
   const { store, deliveries, link, clock } = deps;
   const wantsSnapshotSummaries = (channel: ChannelRecord): boolean => {
-    if (!channel.enabled || channel.kind !== "webhook") return false;
+    if (!channel.enabled || hasFolders(channel) || channel.kind !== "webhook") return false;
     const config = deliveries.readChannelConfig(channel);
     return config.kind === "webhook" && config.summaries === "on";
   };

@@ -329,6 +329,18 @@ const table: Record<ConditionName, Row[]> = {
       ends: diskEnds,
     },
   ],
+  "api-token": [
+    {
+      fault: asked("tokens", { listExpiring: gives([{ name: "ci", expiresAt: ago(-48) }]) }),
+      ends: { "it is revoked": [{}, "No token that is in use expires"] },
+      isDeferrable: true,
+    },
+    {
+      fault: asked("tokens", { listExpiring: gives([{ name: "ci", expiresAt: ago(0) }]) }),
+      ends: { "it has expired": [{}, "no message"] },
+      isDeferrable: true,
+    },
+  ],
   "audit-chain": [
     {
       fault: asked("audit", {

@@ -99,6 +99,11 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
   exposure: judgeExposureOutcome,
   certificate: resolveAlways,
   token: judgeTokenOutcome,
+  // Tokens that have expired are no resolution.
+  "api-token": (alert, { nowMs }) => ({
+    why:
+      Date.parse(getLastKeySegment(alert)) <= nowMs ? null : "No token that is in use expires then any more.",
+  }),
   settings: resolveAlways,
   workers: judgeStallOutcome,
   proxy: () => ({ why: "A proxy is trusted now, or no request has come through one for a day." }),

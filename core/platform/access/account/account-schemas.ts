@@ -15,6 +15,10 @@ export const accountView = z.object({
   name: z.string(),
   role: z.string(),
   grants: z.array(grantView),
+  /** Those of the folder role, unless their cluster was removed. */
+  folders: z.array(
+    z.object({ clusterId: z.string(), clusterName: z.string(), datacenter: z.string(), folder: z.string() }),
+  ),
   grantsFrom: z.string(),
   breakGlass: z.boolean(),
   /** How this session started. */

@@ -14,17 +14,25 @@ export function createAccount(deps: {
   secondFactor: SecondFactor;
   passkeys: Passkeys;
   provider: string | null;
+  findClusterName: (id: string) => Promise<string | null>;
 }) {
   const { store, clock } = deps;
   return {
     async get(caller: UserCaller): Promise<OwnAccountView> {
       const user = await store.findUser(caller.userId);
       if (user === null) throw createNotFoundError("person");
+      const folders: OwnAccountView["folders"] = [];
+      for (const { clusterId, datacenter, folder } of caller.grants) {
+        if (clusterId === null || datacenter === null || folder === undefined) continue;
+        const clusterName = await deps.findClusterName(clusterId);
+        if (clusterName !== null) folders.push({ clusterId, clusterName, datacenter, folder });
+      }
       return {
         id: user.id,
         name: caller.name,
         role: caller.role,
         grants: [...caller.grants],
+        folders,
         grantsFrom: user.grantsFrom,
         breakGlass: user.breakGlass,
         signedInWith: caller.signedInWith,

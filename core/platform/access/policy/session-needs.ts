@@ -35,4 +35,5 @@ export const createConfirmationRequiredError = (): AppError =>
   new AppError({
     code: "confirmation_required",
     userMessage: "This action requires a recent sign-in. Confirm your identity to continue.",
+    isPublic: true,
   });

@@ -57,9 +57,12 @@ describe("the identity provider's settings", () => {
     ],
     [
       { SNAPKEEP_OIDC_ROLES: "sre=root" },
-      /SNAPKEEP_OIDC_ROLES has an unknown role "root"\. Use backup, viewer/,
+      /SNAPKEEP_OIDC_ROLES has an unknown role "root"\. Use folder, backup/,
     ],
     [{ SNAPKEEP_OIDC_ROLES: "audit=auditor@prod" }, /has audit=auditor@prod\. An auditor can only read/],
+    [{ SNAPKEEP_OIDC_ROLES: "team=folder@prod/dc1" }, /Use group=folder@cluster\/datacenter\/path\//],
+    [{ SNAPKEEP_OIDC_ROLES: "team=folder@prod/dc1/app" }, /Did you mean app\/\?$/],
+    [{ SNAPKEEP_OIDC_DEFAULT_ROLE: "folder" }, /unknown role "folder"/],
     [{ SNAPKEEP_OIDC_DEFAULT_ROLE: "Viewer" }, /SNAPKEEP_OIDC_DEFAULT_ROLE has an unknown role/],
   ])("%j is refused at the start, by the variable's name", (more, words) => {
     expect(refusal(more)).toMatch(words);

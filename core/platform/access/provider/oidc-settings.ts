@@ -1,6 +1,14 @@
+import { findFolderNameFault } from "#core/kernel/consul/key-folders.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { isRoleOnlyForAllClusters, limitedAuditorText, type Role, userRoles } from "../contract.ts";
+import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import {
+  isRoleOnlyForAllClusters,
+  limitedAuditorText,
+  type Role,
+  roles,
+  rolesWithoutFolder,
+} from "../contract.ts";
 
 /** The role for a group of the identity provider. */
 export type GroupRole = {
@@ -9,6 +17,7 @@ export type GroupRole = {
   /** A cluster's name or ID as configured; null: all clusters. */
   cluster: string | null;
   datacenter: string | null;
+  folder?: string | undefined;
 };
 
 export type OidcSettings = {
@@ -49,7 +58,10 @@ export function readOidcSettings(env: Env): OidcSettings | null {
     scopes: (env.SNAPKEEP_OIDC_SCOPES ?? "openid profile email").split(/[\s,]+/).filter(Boolean),
     groupsClaim: env.SNAPKEEP_OIDC_GROUPS_CLAIM ?? "groups",
     groupRoles: splitCommaList(env.SNAPKEEP_OIDC_ROLES).map(parseGroupRole),
-    defaultRole: defaultRole === undefined ? null : parseRole(defaultRole, "SNAPKEEP_OIDC_DEFAULT_ROLE"),
+    defaultRole:
+      defaultRole === undefined
+        ? null
+        : parseRole(defaultRole, rolesWithoutFolder, "SNAPKEEP_OIDC_DEFAULT_ROLE"),
     allowedDomains: splitCommaList(env.SNAPKEEP_OIDC_ALLOWED_DOMAINS).map((domain) =>
       domain.replace(/^@/, "").toLowerCase(),
     ),
@@ -69,7 +81,10 @@ function validateIssuer(text: string): string {
   return text;
 }
 
-/** `group=role`, `group=role@cluster` or `group=role@cluster/datacenter`. The group's name can contain `=`. */
+/**
+ * `group=role`, `group=role@cluster`, `group=role@cluster/datacenter` or `group=folder@cluster/datacenter/path/`. The
+ * group's name can contain `=`.
+ */
 function parseGroupRole(text: string): GroupRole {
   const at = text.lastIndexOf("=");
   const group = text.slice(0, Math.max(0, at)).trim();
@@ -79,7 +94,15 @@ function parseGroupRole(text: string): GroupRole {
   if (scope !== undefined && isRoleOnlyForAllClusters(role))
     throw createSettingError("SNAPKEEP_OIDC_ROLES", `has ${text}. ${limitedAuditorText}`);
   const [cluster = null, datacenter = null] = scope === undefined ? [] : splitOnce(scope, "/");
-  return { group, role: parseRole(role, "SNAPKEEP_OIDC_ROLES"), cluster, datacenter };
+  if (role !== "folder")
+    return { group, role: parseRole(role, roles, "SNAPKEEP_OIDC_ROLES"), cluster, datacenter };
+  const [folderDatacenter, folder] = splitOnce(datacenter ?? "", "/");
+  const fault =
+    folderDatacenter === "" || folder === undefined
+      ? "Use group=folder@cluster/datacenter/path/"
+      : findFolderNameFault(folder);
+  if (fault !== null) throw createSettingError("SNAPKEEP_OIDC_ROLES", `has ${text}. ${fault}`);
+  return { group, role, cluster, datacenter: folderDatacenter, folder };
 }
 
 function splitOnce(text: string, mark: string): [string, string | undefined] {
@@ -87,10 +110,10 @@ function splitOnce(text: string, mark: string): [string, string | undefined] {
   return at < 0 ? [text.trim(), undefined] : [text.slice(0, at).trim(), text.slice(at + 1).trim()];
 }
 
-function parseRole(text: string, variable: string): Role {
-  const matchedRole = userRoles.find((role) => role === text.trim());
+function parseRole(text: string, allowedRoles: readonly Role[], variable: string): Role {
+  const matchedRole = allowedRoles.find((role) => role === text.trim());
   if (matchedRole !== undefined) return matchedRole;
-  throw createSettingError(variable, `has an unknown role "${text}". Use ${userRoles.join(", ")}`);
+  throw createSettingError(variable, `has an unknown role "${text}". Use ${allowedRoles.join(", ")}`);
 }
 
 function splitCommaList(text: string | undefined): string[] {
@@ -101,5 +124,9 @@ function splitCommaList(text: string | undefined): string[] {
 }
 
 function createSettingError(variable: string, problem: string, cause?: unknown): AppError {
-  return new AppError({ code: "invalid_input", userMessage: `${variable} ${problem}.`, cause });
+  return new AppError({
+    code: "invalid_input",
+    userMessage: ensureFullStop(`${variable} ${problem}`),
+    cause,
+  });
 }

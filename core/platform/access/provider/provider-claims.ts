@@ -78,6 +78,9 @@ export function deriveProviderUserName(claims: Claims, issuer: string): string {
   return safeName.includes("@") ? safeName : `${safeName}@${new URL(issuer).hostname}`;
 }
 
+/** `groups`: those that give a role. `from`: the same for people. */
+export type GroupGrants = { grants: Grant[]; groups: string[]; from: string };
+
 /**
  * The roles of the groups. Unknown clusters are ignored.
  * @returns null if neither a group nor the default role applies.
@@ -86,7 +89,7 @@ export async function resolveGroupGrants(
   groups: readonly string[],
   settings: Pick<OidcSettings, "groupRoles" | "defaultRole">,
   findCluster: (nameOrId: string) => Promise<string | null>,
-): Promise<{ grants: Grant[]; from: string } | null> {
+): Promise<GroupGrants | null> {
   const granted: { group: string; grant: Grant }[] = [];
   for (const entry of settings.groupRoles.filter(({ group }) => groups.includes(group))) {
     const grant = await toGrant(entry, findCluster);
@@ -95,11 +98,16 @@ export async function resolveGroupGrants(
   if (granted.length > 0) {
     const names = [...new Set(granted.map(({ group }) => group))];
     const from = `${names.length === 1 ? "group" : "groups"} ${names.join(", ")}`;
-    return { grants: deduplicateGrants(granted.map(({ grant }) => grant)), from: from.slice(0, 300) };
+    return {
+      grants: deduplicateGrants(granted.map(({ grant }) => grant)),
+      groups: names,
+      from: from.slice(0, 300),
+    };
   }
   if (settings.defaultRole === null) return null;
   return {
     grants: [{ role: settings.defaultRole, clusterId: null, datacenter: null }],
+    groups: [],
     from: "default role",
   };
 }
@@ -108,10 +116,10 @@ async function toGrant(
   entry: GroupRole,
   findCluster: (nameOrId: string) => Promise<string | null>,
 ): Promise<Grant | null> {
-  const { role, cluster, datacenter } = entry;
+  const { role, cluster, datacenter, folder } = entry;
   if (cluster === null) return { role, clusterId: null, datacenter: null };
   const clusterId = await findCluster(cluster);
-  return clusterId === null ? null : { role, clusterId, datacenter };
+  return clusterId === null ? null : { role, clusterId, datacenter, ...(folder !== undefined && { folder }) };
 }
 
 function deduplicateGrants(grants: Grant[]): Grant[] {

@@ -1,20 +1,18 @@
 import { getOAuthState } from "better-auth/api";
 import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
-import type { Database, Tx } from "#core/engine/db/index.ts";
+import type { Database } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Proxies } from "#core/kernel/network/proxies.ts";
 import type { UserCaller } from "#core/kernel/operations/operation.ts";
-import type { Grant } from "#core/kernel/operations/permission.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { describeProviderProblem, type ProviderProblem, toSafeNextPath } from "../contract.ts";
 import type { SignInPolicyService } from "../policy/policy.ts";
 import { getCurrentSignInAttempt, type SignInAttempt, withSignInAttempt } from "../sign-in/attempt.ts";
 import { type Auth, providerCallbackPath, providerId } from "../sign-in/auth.ts";
 import { toAuthLibraryHeaders, toCookieHeader } from "../sign-in/request-headers.ts";
-import { type AccessStore, type UserRow, userKeys } from "../store.ts";
+import { type AccessStore, userKeys } from "../store.ts";
 import { isLocalUser } from "../users/administrators.ts";
-import { toGrantsJson } from "../users/grants.ts";
-import { type AuditedUser, getUserDisplayName, toAuditedUser } from "../users/users.ts";
+import type { GroupRoleService } from "./group-roles.ts";
 import type { OidcSettings } from "./oidc-settings.ts";
 import { fetchDiscoveryDocument, toProviderAccountId, toProviderConfig } from "./provider.ts";
 import {
@@ -23,28 +21,18 @@ import {
   didProviderOmitGroups,
   extractGroups,
   findUndecidedChecks,
+  type GroupGrants,
   isAllowedDomain,
-  resolveGroupGrants,
 } from "./provider-claims.ts";
 import { describeProviderError } from "./provider-error.ts";
 import { buildProviderAuthParams, hasTwoFactorClaim, resolveAuthTime } from "./provider-proof.ts";
 
 /** A sign-in with the provider in progress. `granted`: the roles of the user's groups, until the account is known. */
 type ProviderAttempt = SignInAttempt & {
-  granted: { grants: Grant[]; from: string } | null;
+  granted: GroupGrants | null;
   problem: ProviderProblem | null;
   /** The name that the provider gave, for the log. */
   who: string | null;
-};
-
-/** A change of a user's roles at a sign-in. `from`: the groups that gave the new ones. */
-export type GroupRoles = {
-  provider: string;
-  userId: string;
-  name: string;
-  from: string;
-  before: AuditedUser;
-  after: AuditedUser;
 };
 
 /** Timeout for the whole exchange with the provider. */
@@ -66,11 +54,10 @@ export function createProviderSignIn(deps: {
   createAuth: (provider: GenericOAuthConfig) => Auth;
   policy: SignInPolicyService;
   baseUrl: string;
-  findCluster: (nameOrId: string) => Promise<string | null>;
+  groupRoles: GroupRoleService;
   authenticate: (headers: Headers) => Promise<UserCaller | null>;
-  noteGroupRoles: (change: GroupRoles, tx: Tx) => Promise<unknown>;
 }) {
-  const { store, settings } = deps;
+  const { store, settings, groupRoles } = deps;
   let created: { auth: Auth; clientSecret: string | null } | null = null;
 
   /**
@@ -95,12 +82,10 @@ export function createProviderSignIn(deps: {
     const attempt = getCurrentSignInAttempt() as ProviderAttempt | null;
     if (attempt === null) return false;
     attempt.who = deriveProviderUserName(claims, settings.issuer);
-    const undecided = isPartial ? findUndecidedChecks(claims, settings) : {};
-    const granted = await resolveGroupGrants(
-      extractGroups(claims, settings.groupsClaim),
-      settings,
-      deps.findCluster,
-    );
+    const undecided = isPartial
+      ? findUndecidedChecks(claims, { ...settings, groupRoles: groupRoles.list() })
+      : {};
+    const granted = await groupRoles.resolve(extractGroups(claims, settings.groupsClaim));
     const areGroupsOmitted = didProviderOmitGroups(claims, settings.groupsClaim);
     if (!undecided.domain && !isAllowedDomain(claims, settings)) attempt.problem = "domain";
     else if (!undecided.groups && granted === null)
@@ -123,20 +108,6 @@ export function createProviderSignIn(deps: {
     return true;
   }
 
-  /** The log has the change in the same transaction, so that it always shows who had which role. */
-  async function setRoles(user: UserRow, grants: readonly Grant[], from: string, tx: Tx): Promise<void> {
-    const grantsJson = toGrantsJson(grants);
-    const before = toAuditedUser(user);
-    await store.setGrants(user.id, grantsJson, from, tx);
-    if (toGrantsJson(before.grants) === grantsJson) return;
-    const after = toAuditedUser({ ...user, grantsJson });
-    const { name: provider } = settings;
-    await deps.noteGroupRoles(
-      { provider, userId: user.id, name: getUserDisplayName(user), from, before, after },
-      tx,
-    );
-  }
-
   /**
    * If the provider no longer confirms a user, removes the roles of earlier sign-ins, which API tokens depend on, and
    * ends all sessions. The next accepted sign-in restores the roles.
@@ -145,7 +116,7 @@ export function createProviderSignIn(deps: {
     const user = await store.findUserByAccount(providerId, toProviderAccountId(settings, claims));
     if (user === null || isLocalUser(user)) return;
     await deps.db.transaction(async (tx) => {
-      await setRoles(user, [], "no group", tx);
+      await groupRoles.assign(user, null, settings.name, tx);
       await store.endSessions(user.id, null, tx);
     });
   }
@@ -157,9 +128,9 @@ export function createProviderSignIn(deps: {
       const userMessage = describeProviderProblem(this.problem, settings.name);
       return new AppError({ code: "forbidden", userMessage });
     }
-    const { grants, from } = this.granted;
+    const { granted } = this;
     await deps.db.transaction(async (tx) => {
-      await setRoles(user, grants, from, tx);
+      await groupRoles.assign(user, granted, settings.name, tx);
       await store.writeSetting(userKeys.reportedTwoFactor(userId), String(this.proof.twoFactor), tx);
       await store.changeUser(userId, { lastSignInAt: new Date(deps.clock.nowMs()) }, tx);
     });

@@ -31,7 +31,15 @@ export const grantsSchema = z
         ({ role, datacenter, folder }) => role !== "folder" || (datacenter !== null && folder !== undefined),
       ),
     { message: "The folder role needs a cluster, a datacenter and a folder" },
-  )
+  );
+
+/** The roles that a user can be given. */
+export const newUserGrantsSchema = grantsSchema.refine(
+  (grants) => grants.every(({ role, clusterId }) => clusterId === null || !isRoleOnlyForAllClusters(role)),
+  { message: limitedAuditorText },
+);
+/** A token's commands need no flags for the datacenter of its folders. */
+export const newTokenGrantsSchema = newUserGrantsSchema
   .refine((grants) => new Set(grants.map(({ role }) => role === "folder")).size <= 1, {
     message: "A token with the folder role can't have other roles",
   })
@@ -43,18 +51,6 @@ export const grantsSchema = z
       ),
     { message: "A token's folders must be in one datacenter. Create a token for each datacenter" },
   );
-
-/** The roles that an API token can be given. */
-export const newGrantsSchema = grantsSchema.refine(
-  (grants) => grants.every(({ role, clusterId }) => clusterId === null || !isRoleOnlyForAllClusters(role)),
-  { message: limitedAuditorText },
-);
-export const newUserGrantsSchema = newGrantsSchema.refine(
-  (grants) => grants.every(({ role }) => role !== "folder"),
-  {
-    message: "Only API tokens can have the folder role",
-  },
-);
 
 export const usernameSchema = z
   .string()

@@ -15,7 +15,9 @@ export function parseGrants(json: string | null | undefined): Grant[] {
 }
 
 export function toGrantsJson(grants: readonly Grant[]): string {
-  return JSON.stringify(grants.map(({ role, clusterId, datacenter }) => ({ role, clusterId, datacenter })));
+  return JSON.stringify(
+    grants.map(({ role, clusterId, datacenter, folder }) => ({ role, clusterId, datacenter, folder })),
+  );
 }
 
 /** The role with all permissions everywhere. */

@@ -7,6 +7,7 @@ export const grantView = z.object({
   role: z.string(),
   clusterId: z.string().nullable(),
   datacenter: z.string().nullable(),
+  folder: z.string().optional(),
 });
 
 /** The user's sign-in methods. */

@@ -3,7 +3,6 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import type { ContentsService, Disclosure } from "#core/inspect/contents/index.ts";
 import { errorTable, toAppError } from "#core/kernel/errors.ts";
 import { toFixedError } from "#core/kernel/operations/fixed-error.ts";
-import { type Caller, findFolderToken } from "#core/kernel/operations/operation.ts";
 import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
 import type { NamedDatacenter } from "../contract.ts";
 import type { LoggedSnapshot } from "../store.ts";
@@ -14,7 +13,8 @@ export type LogRequest = {
   folder: string;
   /** null: the page has no values. */
   disclosure: Disclosure | null;
-  caller: Caller;
+  /** The caller only learns what belongs to these. null: they can read the whole datacenter. */
+  ownFolders: readonly string[] | null;
   subject: AuditSubject;
 };
 export type IndexDeps = {
@@ -33,17 +33,17 @@ export const openLoggedIndex = (
   contents.openExisting(snapshots.toStoredArchive(snapshot), indexCacheBytes);
 
 /**
- * The text for a part of the log that could not be read. A folder's token gets a fixed one, and the audit log the cause.
+ * The text for a part of the log that could not be read. A confined caller gets a fixed one, and the audit log the cause.
  * @throws a bug, and the request to confirm the user's identity.
  */
 export async function reportLogProblem(
   audit: AuditService,
-  { caller, subject }: LogRequest,
+  { ownFolders, subject }: LogRequest,
   error: unknown,
 ): Promise<string> {
   const failure = toAppError(error);
   if (!errorTable[failure.code].expected || failure.code === "confirmation_required") throw error;
-  if (findFolderToken(caller) === null || failure.isPublic) return failure.userMessage;
+  if (ownFolders === null || failure.isPublic) return failure.userMessage;
   await audit.write(subject, "failed", failure.userMessage);
   return toFixedError(failure).userMessage;
 }

@@ -1,8 +1,9 @@
-import { findFolderToken } from "#core/kernel/operations/operation.ts";
+import { isInFolders } from "#core/kernel/consul/key-folders.ts";
+import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import {
-  findRevertedFolder,
-  findWhollyRevertedFolder,
+  listRevertedFolders,
   listUndos,
+  listWhollyRevertedFolders,
   type PartialRestoreRecord,
   type PartialRestoreService,
   parseSelections,
@@ -16,78 +17,92 @@ export type RestoreRowDeps = {
   store: FolderStore;
   partialRestores: Pick<PartialRestoreService, "countWritesInFolder" | "loadApprovals">;
 };
+type Reader = Pick<LogRequest, "folder" | "ownFolders">;
+type Restores = Awaited<ReturnType<typeof listRestores>>;
 
 const anonymous = { byName: null, reason: null };
 
-async function readFullRestoreRows({ store }: RestoreRowDeps, { dc, caller }: LogRequest, period: LogPeriod) {
-  const isToken = findFolderToken(caller) !== null;
-  return (await store.listFullRestores(dc, period)).map(
-    ({ id, state, firstByteSentAt, snapshotTakenAt, byName, reason }): FolderRestoreRow => ({
-      type: "restore",
-      kind: "full",
-      at: firstByteSentAt?.toISOString() ?? "",
-      snapshotTakenAt: snapshotTakenAt?.toISOString() ?? null,
-      keyCount: null,
-      isComplete: state === "succeeded",
-      ...(isToken ? { id: null, ...anonymous } : { id, byName, reason }),
-    }),
-  );
-}
+const listRestores = async (store: FolderStore, dc: Datacenter, period: LogPeriod) => ({
+  full: await store.listFullRestores(dc, period),
+  applied: await store.listPartialRestores(dc, "appliedAt", period),
+  undone: await store.listPartialRestores(dc, "undoneAt", period),
+});
+
+const toFullRestoreRow = (
+  { ownFolders }: Reader,
+  { id, state, firstByteSentAt, snapshotTakenAt, byName, reason }: Restores["full"][number],
+): FolderRestoreRow => ({
+  type: "restore",
+  kind: "full",
+  at: firstByteSentAt?.toISOString() ?? "",
+  snapshotTakenAt: snapshotTakenAt?.toISOString() ?? null,
+  keyCount: null,
+  isComplete: state === "succeeded",
+  ...(ownFolders === null ? { id, byName, reason } : { id: null, ...anonymous }),
+});
 
 /** What the rows of a partial restore and of its undo have in common. */
-function toSharedFields({ caller }: LogRequest, plan: PartialRestoreRecord) {
-  const token = findFolderToken(caller);
-  const revertedFolder = token && findRevertedFolder(parseSelections(plan));
-  const isVisible = token === null || token.folders.some((folder) => revertedFolder?.startsWith(folder));
+function toSharedFields({ ownFolders }: Reader, plan: PartialRestoreRecord) {
+  const folders = listRevertedFolders(parseSelections(plan));
+  const isVisible =
+    ownFolders === null || (folders.length > 0 && folders.every((folder) => isInFolders(folder, ownFolders)));
   const { snapshotTakenAt } = parseStoredPlanFacts(plan);
   return { type: "restore" as const, id: isVisible ? plan.id : null, snapshotTakenAt };
 }
 
-async function readPartialRestoreRows(deps: RestoreRowDeps, request: LogRequest, period: LogPeriod) {
-  const { dc, folder, caller } = request;
-  const token = findFolderToken(caller);
-  const rows: FolderRestoreRow[] = [];
-  for (const plan of await deps.store.listPartialRestores(dc, "appliedAt", period)) {
-    const { written: keyCount } = await deps.partialRestores.countWritesInFolder(plan, folder);
-    if (keyCount === 0) continue;
-    const { folderToken, missing } = parseStoredPlanFacts(plan);
-    const approval = (await deps.partialRestores.loadApprovals([plan.id]))(plan.id);
-    const byName = approval?.byName ?? plan.byName;
-    // Someone else can request approval for a token's plan.
-    const isNamed = token === null || (folderToken?.id === token.tokenId && byName === caller.name);
-    const revertedFolder = findWhollyRevertedFolder(parseSelections(plan));
-    rows.push({
-      ...toSharedFields(request, plan),
-      // A revert of a subfolder or of some keys hasn't put this folder back.
-      kind: revertedFolder !== null && folder.startsWith(revertedFolder) ? "revert" : "partial",
-      at: plan.appliedAt?.toISOString() ?? "",
-      keyCount,
-      isComplete: missing.count === 0 && plan.state !== "applying" && plan.state !== "interrupted",
-      ...(isNamed ? { byName, reason: plan.reason } : anonymous),
-    });
-  }
-  return rows;
+async function readPartialRestoreRow(
+  { partialRestores }: RestoreRowDeps,
+  reader: Reader,
+  plan: PartialRestoreRecord,
+): Promise<FolderRestoreRow | null> {
+  const { folder, ownFolders } = reader;
+  const { written: keyCount } = await partialRestores.countWritesInFolder(plan, folder);
+  if (keyCount === 0) return null;
+  const { folderToken, missing } = parseStoredPlanFacts(plan);
+  const selections = parseSelections(plan);
+  const approval = (await partialRestores.loadApprovals([plan.id]))(plan.id);
+  // A restorer can request approval for a team's plan.
+  const isByFolderRole =
+    folderToken !== null &&
+    (approval === null || (approval.byTokenId ?? approval.byUserId) === folderToken.id);
+  const isNamed =
+    ownFolders === null ||
+    (isByFolderRole && listRevertedFolders(selections).some((name) => isInFolders(name, ownFolders)));
+  return {
+    ...toSharedFields(reader, plan),
+    // A revert of a subfolder or of some keys hasn't put this folder back.
+    kind: isInFolders(folder, listWhollyRevertedFolders(selections)) ? "revert" : "partial",
+    at: plan.appliedAt?.toISOString() ?? "",
+    keyCount,
+    isComplete: missing.count === 0 && plan.state !== "applying" && plan.state !== "interrupted",
+    ...(isNamed ? { byName: approval?.byName ?? plan.byName, reason: plan.reason } : anonymous),
+  };
 }
 
-async function readUndoRows(deps: RestoreRowDeps, request: LogRequest, period: LogPeriod) {
-  const rows: FolderRestoreRow[] = [];
-  for (const plan of await deps.store.listPartialRestores(request.dc, "undoneAt", period)) {
-    const { undone: keyCount } = await deps.partialRestores.countWritesInFolder(plan, request.folder);
-    if (keyCount === 0) continue;
-    const undos = findFolderToken(request.caller) === null ? listUndos(plan) : [];
-    const { byName, reason } = undos.at(-1) ?? anonymous;
-    const at = plan.undoneAt?.toISOString() ?? "";
-    rows.push({
-      ...toSharedFields(request, plan),
-      kind: "undo",
-      at,
-      keyCount,
-      isComplete: plan.state === "undone",
-      byName,
-      reason,
-    });
-  }
-  return rows;
+async function readUndoRow(
+  { partialRestores }: RestoreRowDeps,
+  reader: Reader,
+  plan: PartialRestoreRecord,
+): Promise<FolderRestoreRow | null> {
+  const { undone: keyCount } = await partialRestores.countWritesInFolder(plan, reader.folder);
+  if (keyCount === 0) return null;
+  const { byName, reason } = (reader.ownFolders === null ? listUndos(plan) : []).at(-1) ?? anonymous;
+  return {
+    ...toSharedFields(reader, plan),
+    kind: "undo",
+    at: plan.undoneAt?.toISOString() ?? "",
+    keyCount,
+    isComplete: plan.state === "undone",
+    byName,
+    reason,
+  };
+}
+
+async function readRows(deps: RestoreRowDeps, reader: Reader, { full, applied, undone }: Restores) {
+  const rows: (FolderRestoreRow | null)[] = full.map((restore) => toFullRestoreRow(reader, restore));
+  for (const plan of applied) rows.push(await readPartialRestoreRow(deps, reader, plan));
+  for (const plan of undone) rows.push(await readUndoRow(deps, reader, plan));
+  return rows.filter((row) => row !== null);
 }
 
 /** The restores that stand between the steps of a log. */
@@ -95,8 +110,31 @@ export const readRestoreRows = async (
   deps: RestoreRowDeps,
   request: LogRequest,
   period: LogPeriod,
-): Promise<FolderRestoreRow[]> => [
-  ...(await readFullRestoreRows(deps, request, period)),
-  ...(await readPartialRestoreRows(deps, request, period)),
-  ...(await readUndoRows(deps, request, period)),
-];
+): Promise<FolderRestoreRow[]> => readRows(deps, request, await listRestores(deps.store, request.dc, period));
+
+/**
+ * The restores that began after a time, as the members of these folders see them. One restore writes to a datacenter at
+ * a time, so none is skipped if the next call continues with `until`. While one is running, there are none.
+ */
+export async function readEndedRestores(
+  deps: RestoreRowDeps,
+  dc: Datacenter,
+  ownFolders: readonly string[],
+  from: Date,
+): Promise<{ rows: (FolderRestoreRow & { folder: string })[]; until: Date }> {
+  const restores = await listRestores(deps.store, dc, { from, until: null });
+  const { full, applied, undone } = restores;
+  if (
+    [...full, ...applied, ...undone].some(({ state }) => ["running", "applying", "undoing"].includes(state))
+  )
+    return { rows: [], until: from };
+  const rows = [];
+  for (const folder of ownFolders)
+    for (const row of await readRows(deps, { folder, ownFolders }, restores)) rows.push({ ...row, folder });
+  const startTimes = [
+    ...full.map(({ firstByteSentAt }) => firstByteSentAt),
+    ...applied.map(({ appliedAt }) => appliedAt),
+    ...undone.map(({ undoneAt }) => undoneAt),
+  ];
+  return { rows, until: new Date(Math.max(from.getTime(), ...startTimes.map((at) => at?.getTime() ?? 0))) };
+}

@@ -2,7 +2,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { findRevertedFolder, planKeptDays, planReplacedAfterMs } from "../names.ts";
+import { listRevertedFolders, planKeptDays, planReplacedAfterMs } from "../names.ts";
 import { noUnrestoredItems } from "../outcome/missing.ts";
 import { parseSelections, parseStoredPlanFacts, toFactsJson } from "../rows.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
@@ -43,8 +43,8 @@ export async function replaceUnusedPlans({ db, store, files, clock }: ReplacePla
 /** Tokens can have the same name and creator. */
 function toCallerAndFolderKey(plan: PartialRestoreRecord): string {
   const tokenId = parseStoredPlanFacts(plan).folderToken?.id;
-  const folder = findRevertedFolder(parseSelections(plan)) ?? plan.id;
-  return JSON.stringify([plan.byUserId, plan.byName, tokenId, toScopeKey(plan), folder]);
+  const folders = listRevertedFolders(parseSelections(plan));
+  return JSON.stringify([plan.byUserId, plan.byName, tokenId, toScopeKey(plan), folders]);
 }
 
 /** The row then looks like that of any plan that could not be created. */

@@ -2,7 +2,7 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { streamLiveKeys } from "../keys/list-keys.ts";
 import { isLock } from "../keys/locks.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
-import { differingNamesMax, findWhollyRevertedFolder } from "../names.ts";
+import { differingNamesMax, listWhollyRevertedFolders } from "../names.ts";
 import { toUnrestoredItems } from "../outcome/missing.ts";
 import type { PartialRestoreOutcome } from "../outcome/outcome.ts";
 import { hashPlanValue } from "../planning/plan-archive.ts";
@@ -13,23 +13,23 @@ import { absentVersion, formatKeyVersion, type RevertManifest } from "./manifest
 type Ended = { outcome: PartialRestoreOutcome; facts: StoredPlanFacts };
 
 /**
- * Lists the folder again, and compares its names, values and flags with those of the snapshot. An added lock doesn't count.
+ * Lists the folders again, and compares their names, values and flags with those of the snapshot. An added lock doesn't count.
  * @returns the names of the keys that differ.
  */
 export async function findFolderDifferences(
   reading: PlanConnection,
-  folder: string,
+  folders: readonly string[],
   manifest: RevertManifest,
 ): Promise<string[]> {
   const differingNames: string[] = [];
   const listedNames = new Set<string>();
-  const prefix = textToLatin1(folder);
-  for await (const { name, live } of streamLiveKeys(reading, prefix, { needsAllKeys: true })) {
-    listedNames.add(name);
-    const version = manifest.findVersion(name);
-    if (version === null || (version === absentVersion && isLock(live))) continue;
-    if (version !== formatKeyVersion(hashPlanValue(live.value), live.flags)) differingNames.push(name);
-  }
+  for (const prefix of folders.map(textToLatin1))
+    for await (const { name, live } of streamLiveKeys(reading, prefix, { needsAllKeys: true })) {
+      listedNames.add(name);
+      const version = manifest.findVersion(name);
+      if (version === null || (version === absentVersion && isLock(live))) continue;
+      if (version !== formatKeyVersion(hashPlanValue(live.value), live.flags)) differingNames.push(name);
+    }
   for (const [name, version] of manifest.versions)
     if (version !== null && version !== absentVersion && !listedNames.has(name)) differingNames.push(name);
   return differingNames.sort();
@@ -37,11 +37,13 @@ export async function findFolderDifferences(
 
 /** A sentence for each result. A revert of some keys says nothing about the others. */
 export function describeComparison(selections: readonly object[]) {
-  const isWhole = findWhollyRevertedFolder(selections) !== null;
-  const match = isWhole ? "folder matches the snapshot." : "selected keys match the snapshot.";
+  const folderCount = listWhollyRevertedFolders(selections).length;
+  const isWhole = folderCount > 0;
+  const subject = folderCount === 1 ? "folder matches" : isWhole ? "folders match" : "selected keys match";
+  const match = `${subject} the snapshot.`;
   return {
     applied: isWhole ? `The ${match}` : `The ${match} The folder's other keys weren't compared.`,
-    partial: isWhole ? "The folder differs from the snapshot." : "Selected keys differ from the snapshot.",
+    partial: `${folderCount === 1 ? "The folder differs" : isWhole ? "The folders differ" : "Selected keys differ"} from the snapshot.`,
     interrupted: `It is unknown whether the ${match}`,
   };
 }

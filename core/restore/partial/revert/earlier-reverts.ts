@@ -2,10 +2,11 @@
 // rollback of the second one would then write those values again. That also holds for a key that the second deploy had
 // overwritten, and the second deploy can have written a bad value again itself. So what counts is whether the two snapshots
 // differ in a key, and not what either revert finds there.
+import { doFoldersOverlap, isInFolders } from "#core/kernel/consul/key-folders.ts";
 import { nullIfNotFound } from "#core/kernel/errors.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { PlanWarning } from "../contract.ts";
-import { findRevertedFolder, findWhollyRevertedFolder } from "../names.ts";
+import { listRevertedFolders, listWhollyRevertedFolders } from "../names.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
 import { needsWrite, parsePlanItem } from "../plan-files/plan-item.ts";
 import { formatQuotedNames } from "../planning/plan-notes.ts";
@@ -19,15 +20,13 @@ type Conflict = { earlier: PartialRestoreRecord; names: string[] };
 
 const readSnapshotTimeMs = (plan: PartialRestoreRecord): number =>
   Date.parse(parseStoredPlanFacts(plan).snapshotTakenAt ?? "");
-const readFolder = (plan: PartialRestoreRecord): string | null => findRevertedFolder(parseSelections(plan));
+const readFolders = (plan: PartialRestoreRecord): string[] => listRevertedFolders(parseSelections(plan));
 
-/** The reverts in or around the folder that went back past the plan's snapshot, the farthest first. */
-async function listEarlierReverts({ store }: Deps, plan: PartialRestoreRecord, folder: string) {
+/** The reverts in or around its folders that went back past the plan's snapshot, the farthest first. */
+async function listEarlierReverts({ store }: Deps, plan: PartialRestoreRecord) {
   const takenAtMs = readSnapshotTimeMs(plan);
   function isAroundSnapshot(other: PartialRestoreRecord): boolean {
-    const otherFolder = readFolder(other);
-    if (otherFolder === null || !(otherFolder.startsWith(folder) || folder.startsWith(otherFolder)))
-      return false;
+    if (!doFoldersOverlap(readFolders(other), readFolders(plan))) return false;
     const endedAtMs = parseStoredPlanFacts(other).revert?.endedAtMs ?? other.appliedAt?.getTime() ?? 0;
     return readSnapshotTimeMs(other) < takenAtMs && takenAtMs <= endedAtMs;
   }
@@ -52,32 +51,28 @@ function listDifferingNames(earlier: RevertManifest, later: RevertManifest): str
   });
 }
 
-async function* findConflicts(
-  deps: Deps,
-  plan: PartialRestoreRecord,
-  folder: string,
-): AsyncGenerator<Conflict> {
-  const earlierReverts = await listEarlierReverts(deps, plan, folder);
+async function* findConflicts(deps: Deps, plan: PartialRestoreRecord): AsyncGenerator<Conflict> {
+  const earlierReverts = await listEarlierReverts(deps, plan);
   if (earlierReverts.length === 0) return;
   const manifest = await readManifest(deps.files, plan);
   for (const earlier of earlierReverts) {
     const earlierManifest = await readManifest(deps.files, earlier).catch(nullIfNotFound);
-    const prefix = textToLatin1(readFolder(earlier) ?? "");
+    const prefixes = readFolders(earlier).map(textToLatin1);
     // Once its values have expired, it may have undone any write in its folder.
     const names =
       earlierManifest === null
-        ? (await readWrittenNames(deps.files, plan.id)).filter((name) => name.startsWith(prefix))
+        ? (await readWrittenNames(deps.files, plan.id)).filter((name) => isInFolders(name, prefixes))
         : listDifferingNames(earlierManifest, manifest);
     if (names.length > 0) yield { earlier, names };
   }
 }
 
 /** Otherwise, going back to its snapshot would revert keys that nobody wanted to go back that far. */
-function coversPlan(earlier: PartialRestoreRecord, plan: PartialRestoreRecord, folder: string): boolean {
-  const earlierFolder = findWhollyRevertedFolder(parseSelections(earlier));
-  return earlierFolder === null
+function coversPlan(earlier: PartialRestoreRecord, plan: PartialRestoreRecord): boolean {
+  const earlierFolders = listWhollyRevertedFolders(parseSelections(earlier));
+  return earlierFolders.length === 0
     ? earlier.selectionJson === plan.selectionJson
-    : folder.startsWith(earlierFolder);
+    : readFolders(plan).every((folder) => isInFolders(folder, earlierFolders));
 }
 
 /**
@@ -89,11 +84,10 @@ export async function checkEarlierReverts(
   row: PartialRestoreRecord,
   facts: StoredPlanFacts,
 ): Promise<StoredPlanFacts> {
-  const folder = readFolder(row);
-  if (folder === null || facts.revert === null) return facts;
+  if (facts.revert === null) return facts;
   const plan = { ...row, countsJson: toFactsJson(facts) };
-  const conflicts = await Array.fromAsync(findConflicts(deps, plan, folder));
-  const covering = conflicts.find(({ earlier }) => coversPlan(earlier, plan, folder));
+  const conflicts = await Array.fromAsync(findConflicts(deps, plan));
+  const covering = conflicts.find(({ earlier }) => coversPlan(earlier, plan));
   const conflict = covering ?? conflicts[0];
   if (conflict === undefined) return facts;
   const { snapshotId } = conflict.earlier;

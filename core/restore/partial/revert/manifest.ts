@@ -1,8 +1,9 @@
 // The manifest of a revert says what each of its keys is in the snapshot, so that the comparison afterwards needs
 // no second pass over the archive.
 import { z } from "zod";
+import { isInFolders } from "#core/kernel/consul/key-folders.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
-import { findWhollyRevertedFolder } from "../names.ts";
+import { listWhollyRevertedFolders } from "../names.ts";
 import type { PartialRestoreFiles, PlanValueSink } from "../plan-files/files.ts";
 import type { PlanFileRange } from "../plan-files/plan-item.ts";
 import type { SelectedSnapshotData } from "../planning/plan-archive.ts";
@@ -62,12 +63,11 @@ export async function readManifest(
   for (const range of parseStoredPlanFacts(plan).revert?.manifestAt ?? [])
     for (const [name, version] of storedPart.read((await values.read(range)).toString()))
       versions.set(name, version);
-  const folder = findWhollyRevertedFolder(parseSelections(plan));
-  const prefix = folder === null ? null : textToLatin1(folder);
+  const prefixes = listWhollyRevertedFolders(parseSelections(plan)).map(textToLatin1);
   function findVersion(name: string): string | null {
     const version = versions.get(name);
     if (version !== undefined) return version;
-    return prefix !== null && name.startsWith(prefix) ? absentVersion : null;
+    return isInFolders(name, prefixes) ? absentVersion : null;
   }
   return { versions, findVersion };
 }

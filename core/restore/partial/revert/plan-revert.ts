@@ -89,7 +89,7 @@ export async function prepareRevert(
 ): Promise<NarrowedSources> {
   const { choice, wanted, live } = sources;
   await assertRevertIsSafe(deps.reading, { revert, origin: deps.route.origin, wanted, live });
-  await assertNoKeyIsHidden(deps.reading, revert.folder, deps.snapshotVersion);
+  for (const folder of revert.folders) await assertNoKeyIsHidden(deps.reading, folder, deps.snapshotVersion);
   const later = revert.change === undefined ? null : await readLaterKeys(deps, choice, revert.change);
   const scope = findRevertScope(revert, { wanted, live, later });
   return {

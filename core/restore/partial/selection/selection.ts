@@ -69,13 +69,14 @@ export type PlanChoice = {
   listedIndexes: ReadonlyMap<string, number>;
   /** Each key and record that the user has selected in that list. null: the plan isn't from a list. */
   listed: readonly PartialRestoreSelection[] | null;
-  /** Its folder is the plan's only prefix. null: the plan isn't a revert. */
+  /** Its folders are the plan's only prefixes. null: the plan isn't a revert. */
   revert: RevertChoice | null;
 };
 
-export type RevertChoice = RevertSelection & {
-  /** It is no mistake if the snapshot has no keys in the folder. */
-  isEmptyAllowed: boolean;
+export type RevertChoice = Omit<RevertSelection, "folder"> & {
+  folders: readonly string[];
+  /** It is a mistake if the snapshot has no keys in one of these. */
+  foldersNeedingKeys: readonly string[];
   /** The same revert was applied before, and may have deleted keys of `only`. */
   isRepeated: boolean;
 };
@@ -143,7 +144,7 @@ export function toPlanChoice(
 }
 
 export const toRevertChoice = (revert: RevertChoice): PlanChoice => ({
-  ...toPlanChoice([{ prefix: revert.folder }]),
+  ...toPlanChoice(revert.folders.map((prefix) => ({ prefix }))),
   revert,
 });
 

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import type { Caller, UserCaller } from "#core/kernel/operations/operation.ts";
 import type { Role } from "#core/platform/access/names.ts";
-import { newRequest, type Stage } from "./stage.ts";
+import { dc1, newRequest, type Stage } from "./stage.ts";
 
 export type Account = { username: string; role: Role; password: string };
 export type Team = Awaited<ReturnType<typeof createTeam>>;
@@ -12,7 +12,7 @@ const newAccount = (username: string, role: Role): Account => ({
   password: randomBytes(12).toString("base64url"),
 });
 
-/** Creates the administrator, two more users and the token of a deploy pipeline. */
+/** Creates the administrator, three more users and the token of a deploy pipeline. */
 export async function createTeam({ runtime, act }: Stage) {
   const { sessions } = runtime;
   const first = newAccount("admin", "administrator");
@@ -21,10 +21,13 @@ export async function createTeam({ runtime, act }: Stage) {
   const accounts = [first];
 
   /** @returns the user's first sign-in, which replaces the one-time password. */
-  async function invite(username: string, role: Role) {
+  async function invite(username: string, role: Role, scopes: object[] = [{}]) {
     const account = newAccount(username, role);
     accounts.push(account);
-    const { password } = await act(admin, "people.create", { name: username, grants: [{ role }] });
+    const { password } = await act(admin, "people.create", {
+      name: username,
+      grants: scopes.map((scope) => ({ role, ...scope })),
+    });
     return async (): Promise<UserCaller> => {
       const input = { username, password, newPassword: account.password };
       const { caller } = await sessions.signIn(input, new Headers(), newRequest());
@@ -35,6 +38,9 @@ export async function createTeam({ runtime, act }: Stage) {
 
   const signInOnCall = await invite("on-call", "restorer");
   const signInDeveloper = await invite("developer", "viewer");
+  const folders = ["checkout/", "shop/"].map((folder) => ({ ...dc1, folder }));
+  const signInMember = await invite("member", "folder", folders);
+  await signInMember();
   const { text } = await act(admin, "tokens.create", { name: "deploy", grants: [{ role: "operator" }] });
 
   async function identifyPipeline(): Promise<Caller> {

@@ -19,17 +19,19 @@ import { formatPeriod, PeriodButtons } from "../period-buttons.tsx";
 import split from "../split.module.css";
 import css from "./folder.module.css";
 import { FolderSteps } from "./folder-steps.tsx";
+import type { FolderView } from "./step-changes.tsx";
 
 type Props = {
   dc: Datacenter;
   folder: string;
   period: TimelineUrlPeriod;
   /** The folder is still that of the previous search. */
-  isOutdated: boolean;
+  isOutdated?: boolean;
   /** Whether the folder exists, and which snapshot last had it. */
-  presence: ReactNode;
-  search: ReactNode;
-  onClear: () => void;
+  presence?: ReactNode;
+  search?: ReactNode;
+  onClear?: () => void;
+  onPlan?: FolderView["onPlan"];
   onPeriod: (period: TimelineUrlPeriod) => void;
 };
 
@@ -42,13 +44,14 @@ export function FolderHistoryPanel({
   presence,
   search,
   onClear,
+  onPlan,
   onPeriod,
 }: Props) {
   const times = useTimeFormatters();
   const [unlimitedFolder, setUnlimitedFolder] = useState<string | null>(null);
   const since = unlimitedFolder === folder ? null : period;
   const log = useInfiniteQuery(folderLogQuery(dc, folder, since));
-  const canRestore = useCan("folder.restore", dc).allowed;
+  const canRestore = useCan("folder.restore", { ...dc, folder }).allowed;
   // While another period loads, the previous one stays. Another folder's steps must not.
   const pages = log.data?.pages.filter((page) => page.folder === folder) ?? [];
   const snapshots = pages.reduce((sum, page) => sum + page.snapshots, 0);
@@ -69,15 +72,17 @@ export function FolderHistoryPanel({
             onPeriod(pressed);
           }}
         />
-        <ActionIcon variant="ghost" aria-label="Back to the timeline" onClick={onClear}>
-          <IconX size={14} aria-hidden />
-        </ActionIcon>
+        {onClear && (
+          <ActionIcon variant="ghost" aria-label="Back to the timeline" onClick={onClear}>
+            <IconX size={14} aria-hidden />
+          </ActionIcon>
+        )}
       </header>
       {pages.length > 0 && (
         <div inert={isOutdated}>
           <FolderSteps
             key={folder}
-            view={{ dc, folder, canRestore }}
+            view={{ dc, folder, canRestore, onPlan }}
             now={pages[0]?.now ?? null}
             rows={pages.flatMap((page) => page.rows)}
           />

@@ -59,7 +59,7 @@ export function FolderSteps({ view, now, rows }: Props) {
           />
         );
       case "restore":
-        return <RestoreStep row={line} />;
+        return <RestoreStep row={line} hasLink={view.onPlan === undefined} />;
       case "unread":
         return (
           <>
@@ -217,7 +217,7 @@ function SnapshotStep({ view, row, restores, renderButton }: SnapshotProps) {
   );
 }
 
-function RestoreStep({ row }: { row: FolderRestoreRow }) {
+function RestoreStep({ row, hasLink }: { row: FolderRestoreRow; hasLink: boolean }) {
   const { id, kind, reason } = row;
   return (
     <>
@@ -228,7 +228,7 @@ function RestoreStep({ row }: { row: FolderRestoreRow }) {
         <span className="t2">{describeRestore(row, useTimeFormatters().short)}</span>{" "}
         {reason && <span className="t3">“{reason}”</span>}
       </span>
-      {id !== null && (
+      {id !== null && hasLink && (
         <Link
           className={`link fs12 ${css.last}`}
           href={`/${kind === "full" ? "restores" : "recoveries"}/${id}`}

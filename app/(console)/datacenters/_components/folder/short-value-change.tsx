@@ -3,53 +3,48 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { compareValues } from "#app/_ui/values/compare-values.ts";
 import { chooseValueForm, toDisplayText } from "#app/_ui/values/display-text.ts";
-import type { TextDiffLine } from "#app/_ui/values/text-diff-rows.ts";
 import { type DisplayedKeyValue, findRedactionRule, type ValuePair } from "#app/_ui/values/value-pair.ts";
-import { ValueText } from "#app/_ui/values/value-text.tsx";
+import { ChangedLines, ChangedRow, type Line } from "./changed-lines.tsx";
 import css from "./folder.module.css";
 
 const lineCharsMax = 200;
 
-type Line = Pick<TextDiffLine, "kind" | "parts" | "showsSpaces">;
-
-/** The whole value of an added or deleted key. null: it isn't one line of text. */
-function toOnlyLine(kind: Line["kind"], { value }: DisplayedKeyValue): Line[] | null {
+/** The whole value of an added or deleted key. null: it isn't text. */
+function toAllLines(kind: Line["kind"], { value }: DisplayedKeyValue): Line[] | null {
   if (value.state === "closed" || value.isCut || chooseValueForm(value) === "binary") return null;
   const text = toDisplayText(value).replace(/\r?\n$/, "");
-  return text.includes("\n") ? null : [{ kind, parts: [{ text, marked: true }] }];
+  return text
+    .split(/\r?\n/)
+    .map((line) => ({ kind, beforeLine: null, afterLine: null, parts: [{ text: line, marked: true }] }));
 }
 
 /** At most one short line of each side has changed. Otherwise null. */
-function findShortLines({ before, after }: ValuePair, compared: readonly Line[] | null): Line[] | null {
-  const lines =
-    before === null || after === null
-      ? ((after && toOnlyLine("added", after)) ?? (before && toOnlyLine("removed", before)))
-      : (compared?.filter(({ kind }) => kind !== "same") ?? null);
+function findShortLines(allLines: readonly Line[] | null): Line[] | null {
+  const lines = allLines?.filter(({ kind }) => kind !== "same") ?? null;
   const isShort = ({ parts }: Line) =>
     parts.reduce((chars, { text }) => chars + text.length, 0) <= lineCharsMax;
   return lines?.every(isShort) && new Set(lines.map(({ kind }) => kind)).size === lines.length ? lines : null;
 }
 
-/** A key's change in one line. @param href shows the whole values */
+/** A key's change in one line. @param href shows the whole values. Without it, all changed lines are shown here. */
 export function ShortValueChange({ values, href }: { values: ValuePair; href: string | null }) {
   const { notes, lines: compared } = compareValues(values);
   const isRedacted = findRedactionRule(values) !== null;
-  const lines = isRedacted ? null : findShortLines(values, compared);
+  const { before, after } = values;
+  const allLines =
+    before === null || after === null
+      ? ((after && toAllLines("added", after)) ?? (before && toAllLines("removed", before)))
+      : compared;
+  const lines = isRedacted ? null : findShortLines(allLines);
   const isExcerpt = lines === null || (compared?.length ?? 0) > lines.length;
+  if (isExcerpt && href === null && allLines !== null && !isRedacted)
+    return <ChangedLines lines={allLines} notes={notes} />;
   const sizes = [values.before, values.after]
     .filter((side) => side !== null)
     .map(({ entry }) => formatBytes(entry.valueBytes));
   return (
     <span className={css.value}>
-      {lines?.map((line, at) => (
-        <span key={line.kind}>
-          {at > 0 && <span className={css.arrow}> → </span>}
-          <ChangedLine
-            line={line}
-            isAllMarked={!lines.some(({ parts }) => parts.some(({ marked }) => marked))}
-          />
-        </span>
-      ))}
+      {lines && <ChangedRow lines={lines} />}
       {isRedacted && (
         <>
           <IconLock size={12} aria-hidden /> Redacted.
@@ -62,30 +57,5 @@ export function ShortValueChange({ values, href }: { values: ValuePair; href: st
         </Link>
       )}
     </span>
-  );
-}
-
-/** @param isAllMarked the comparison marks nothing in lines that have nothing in common. */
-function ChangedLine({
-  line: { kind, parts, showsSpaces },
-  isAllMarked,
-}: {
-  line: Line;
-  isAllMarked: boolean;
-}) {
-  const Marked = kind === "added" ? "ins" : "del";
-  if (parts.every(({ text }) => text === "")) return <span className="t3">empty</span>;
-  return (
-    <bdi className="mono">
-      {parts.map(({ text, marked }, at) => {
-        const Part = marked || isAllMarked ? Marked : "span";
-        return (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a line have no identity
-          <Part key={at}>
-            <ValueText text={text} showsSpaces={showsSpaces} />
-          </Part>
-        );
-      })}
-    </bdi>
   );
 }

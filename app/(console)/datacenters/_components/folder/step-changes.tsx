@@ -17,8 +17,14 @@ import css from "./folder.module.css";
 import { formatStepCounts } from "./folder-rows.ts";
 import { ShortValueChange } from "./short-value-change.tsx";
 
-/** `canRestore` also allows values. */
-export type FolderView = { dc: Datacenter; folder: string; canRestore: boolean };
+export type FolderView = {
+  dc: Datacenter;
+  folder: string;
+  /** It also allows values. */
+  canRestore: boolean;
+  /** Shows a new plan. If it is set, nothing links to the console, which a team's members can't open. */
+  onPlan?: ((id: string) => void) | undefined;
+};
 type Props = {
   view: FolderView;
   stepId: string;
@@ -32,7 +38,7 @@ type Props = {
 };
 
 const firstKeysMax = 4;
-const symbols = {
+export const keyChangeSymbols = {
   added: { sign: "+", tone: "good", word: "Added" },
   changed: { sign: "~", tone: "idle", word: "Changed" },
   written: { sign: "~", tone: "idle", word: "Written" },
@@ -111,15 +117,19 @@ export function StepChanges({ view, stepId, step, revision = "", remark, belowVa
 
 type KeyProps = { view: FolderView; stepId: string; changedKey: ChangedFolderKey };
 
-function KeyLine({ view: { dc, folder }, stepId, changedKey: { text, isUtf8, change, values } }: KeyProps) {
+function KeyLine({
+  view: { dc, folder, onPlan },
+  stepId,
+  changedKey: { text, isUtf8, change, values },
+}: KeyProps) {
   const name = (
     <>
-      <ChangeSymbol {...symbols[change]} />
+      <ChangeSymbol {...keyChangeSymbols[change]} />
       <KeyNameText text={text.slice(folder.length) || text} isUtf8={isUtf8} className="" />
     </>
   );
   // The search can't tell such a name from another key's or from a folder.
-  const hasHistory = isUtf8 && !text.endsWith("/");
+  const hasHistory = isUtf8 && !text.endsWith("/") && onPlan === undefined;
   return (
     <li>
       {hasHistory ? (

@@ -1,0 +1,5 @@
+"use server";
+
+import { createServerAction } from "#app/_server/action.ts";
+
+export const applyRevert = createServerAction("folders.applyRevert");
