@@ -16,6 +16,9 @@ const everyColumn = /[\s,.]\*/;
 /** A page uses about twenty different statements; lists of IDs cause one for each length. */
 const cacheSizeMax = 200;
 
+/** SQLite plans a statement again whenever a plain `LIMIT ?` gets a value, and Prisma has one in nearly every read. */
+const hideLimits = (sql: string): string => sql.replaceAll(" LIMIT ?", " LIMIT +?");
+
 /**
  * Caches prepared statements. SQLite parses and plans a statement whenever it is prepared, which takes twenty times as
  * long as finding a row.
@@ -35,7 +38,7 @@ function cacheStatements(connection: Sqlite.Database): void {
   const cache = new Map<string, CachedStatement>();
 
   function prepareCached(sql: string): CachedStatement {
-    const cached = cache.get(sql) ?? { statement: prepare<unknown[]>(sql), columns: null };
+    const cached = cache.get(sql) ?? { statement: prepare<unknown[]>(hideLimits(sql)), columns: null };
     if (everyColumn.test(sql)) return cached;
     setRecentlyUsed(cache, sql, cached, cacheSizeMax);
     return cached;
