@@ -1,4 +1,4 @@
-import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
+import { formatVirtualIp } from "#core/engine/archive/contract.ts";
 import type { ComparedField } from "#core/inspect/comparisons/contract.ts";
 import type { RedactedValueView } from "#core/inspect/contents/contract.ts";
 import { formatBytes, formatDigest } from "../text/format.ts";
@@ -54,13 +54,14 @@ function formatFieldValue(value: Value): string {
 
 const digestBytesMax = 64;
 
-/** A virtual IP as its address, a digest by its first and last digits; of anything longer only the length. */
+/** A virtual IP as its offset, a digest by its first and last digits; of anything longer only the length. */
 function describeBinaryValue(base64: string): string {
   const bytes = fromBase64(base64);
   if (bytes.length > digestBytesMax) return `${formatBytes(bytes.length)} of binary data`;
-  const address = decodeVirtualIp(bytes);
-  if (address !== null) return address;
-  return formatDigest([...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join(""));
+  return (
+    formatVirtualIp(bytes) ??
+    formatDigest([...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join(""))
+  );
 }
 
 function isRedacted(value: Value): value is RedactedValueView {

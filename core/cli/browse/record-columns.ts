@@ -1,5 +1,5 @@
 import { isCutValue } from "#core/engine/archive/contents-index/index.ts";
-import { decodeVirtualIp, formatServicePorts, type RecordKind } from "#core/engine/archive/contract.ts";
+import { formatServicePorts, formatVirtualIp, type RecordKind } from "#core/engine/archive/contract.ts";
 import {
   type DecodedFieldValue,
   isRecordFields,
@@ -61,7 +61,10 @@ function getColumnValue(fields: DecodedFieldValue, path: string): DecodedFieldVa
   return getNestedField(fields, path.split("."));
 }
 
-function getNestedField(fields: DecodedFieldValue, path: readonly string[]): DecodedFieldValue | undefined {
+export function getNestedField(
+  fields: DecodedFieldValue,
+  path: readonly string[],
+): DecodedFieldValue | undefined {
   let value: DecodedFieldValue | undefined = fields;
   for (const name of path) value = isRecordFields(value) ? value[name] : undefined;
   return value;
@@ -78,7 +81,7 @@ function toCell(value: DecodedFieldValue | undefined, charsMax = cellCharsMax): 
 /** Lists of policies and tags as their names. */
 function toText(value: DecodedFieldValue): string {
   if (typeof value === "string") return value;
-  if (value instanceof Uint8Array) return decodeVirtualIp(value) ?? JSON.stringify(toPlainJson(value));
+  if (value instanceof Uint8Array) return formatVirtualIp(value) ?? JSON.stringify(toPlainJson(value));
   if (Array.isArray(value) && value.length > 0) {
     const items = value.map((item: DecodedFieldValue) =>
       isRecordFields(item) ? (item.Name ?? item.ID) : item,

@@ -17,6 +17,7 @@ import { printArchiveFindings } from "../terminal/findings-text.ts";
 import { createJsonList } from "../terminal/json-list.ts";
 import { createTable } from "../terminal/table.ts";
 import { type ShownRecord, toColumnHeadings, toRecordCells } from "./record-columns.ts";
+import { createVirtualIpResolver } from "./virtual-ips.ts";
 
 export type RecordListOptions = {
   readonly kind: RecordKind;
@@ -38,12 +39,14 @@ export async function printRecords(
   const printer = createRecordPrinter(options, io.out.write);
   const fingerprint = createRunFingerprinter();
   const redact = (fields: RecordFields) => redactTextsWithSecrets(fields, fingerprint);
-  let after: string | undefined;
-  do {
-    const page = await index.records(options.kind, { limit: 1000, budgetMs: 60_000, after, redact });
-    for (const record of page.items) await printer.add(record);
-    after = page.next ?? undefined;
-  } while (after !== undefined);
+  for (const kind of printer.kinds) {
+    let after: string | undefined;
+    do {
+      const page = await index.records(kind, { limit: 1000, budgetMs: 60_000, after, redact });
+      for (const record of page.items) await printer.add(record, kind);
+      after = page.next ?? undefined;
+    } while (after !== undefined);
+  }
   await printer.end();
   return exitCodes.fine;
 }
@@ -55,7 +58,7 @@ async function printFromArchive(
 ): Promise<ExitCode> {
   const bufferedOutput = createBufferedOutput(io.out);
   const printer = createRecordPrinter(options, bufferedOutput.write);
-  const report = await readRecords(archive, options, printer.add);
+  const report = await readRecords(archive, options, printer);
   io.progress.hide();
   if (!report.ok) {
     bufferedOutput.drop();
@@ -70,15 +73,15 @@ async function printFromArchive(
 /** Reads and verifies the archive, and passes its records on after each piece. */
 async function readRecords(
   archive: ArchiveFile,
-  { kind, reveal }: RecordListOptions,
-  add: (record: ShownRecord) => Promise<void> | undefined,
+  { reveal }: RecordListOptions,
+  { kinds, add }: RecordPrinter,
 ): Promise<VerifyReport> {
   const fingerprint = createRunFingerprinter();
-  let pendingRecords: ShownRecord[] = [];
+  let pendingRecords: (ShownRecord & { kind: RecordKind })[] = [];
   const verifier = createArchiveVerifier({
     visitor: {
       other: (record) => {
-        if (record.kind !== kind) return;
+        if (!kinds.includes(record.kind)) return;
         const { identity, fields } = reveal ? record : redactRecord(record, fingerprint);
         pendingRecords.push({
           ...record,
@@ -91,7 +94,7 @@ async function readRecords(
   const flushRecords = async (): Promise<void> => {
     const records = pendingRecords;
     pendingRecords = [];
-    for (const record of records) await add(record);
+    for (const record of records) await add(record, record.kind);
   };
   for await (const chunk of archive.open()) {
     await verifier.write(chunk);
@@ -103,7 +106,9 @@ async function readRecords(
 }
 
 type RecordPrinter = {
-  readonly add: (record: ShownRecord) => Promise<void> | undefined;
+  /** The kinds of the records that it needs. */
+  readonly kinds: readonly RecordKind[];
+  readonly add: (record: ShownRecord, kind: RecordKind) => Promise<void> | undefined;
   readonly end: () => Promise<void>;
 };
 
@@ -114,14 +119,39 @@ function createRecordPrinter(
   if (format === "json") {
     const list = createJsonList(write, { kind }, "records");
     return {
+      kinds: [kind],
       add: ({ identity, typeName, bytes, fields }) =>
         list.add({ identity, typeName, bytes, fields: toPlainJson(fields) }),
       end: async () => void (await list.end({})),
     };
   }
+  const printer = createTablePrinter(kind, write);
+  return kind === "service-virtual-ip" ? addVirtualIpAddresses(printer) : printer;
+}
+
+/** An archive has its virtual IPs before its services, so they are printed at the end. */
+function addVirtualIpAddresses(printer: RecordPrinter): RecordPrinter {
+  const resolver = createVirtualIpResolver();
+  const virtualIps: ShownRecord[] = [];
+  return {
+    kinds: [...printer.kinds, "service"],
+    add: (record, kind) => void (kind === "service" ? resolver.addService(record) : virtualIps.push(record)),
+    end: async () => {
+      for (const record of resolver.resolveAddresses(virtualIps))
+        await printer.add(record, "service-virtual-ip");
+      await printer.end();
+    },
+  };
+}
+
+function createTablePrinter(
+  kind: RecordKind,
+  write: (text: string) => Promise<void> | undefined,
+): RecordPrinter {
   const table = createTable(write, toColumnHeadings(kind));
   let count = 0;
   return {
+    kinds: [kind],
     add: (record) => {
       count += 1;
       return table.add(toRecordCells(kind, record));

@@ -6,7 +6,7 @@ import {
   diffTexts,
   type TextDiffResult,
 } from "#core/engine/archive/compare/index.ts";
-import { decodeVirtualIp, toPlainJson } from "#core/engine/archive/index.ts";
+import { formatVirtualIp, toPlainJson } from "#core/engine/archive/index.ts";
 import { isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import { escapeForTerminal, escapeKeepingTabs } from "../terminal/escape.ts";
 import { formatBinaryBytes } from "../terminal/numbers.ts";
@@ -66,8 +66,8 @@ function formatFieldValue(
   if (value === undefined) return "none";
   if (isRedactedValue(value))
     return `redacted (${formatBinaryBytes(value.bytes)}, fingerprint ${value.fingerprint})`;
-  const address = value instanceof Uint8Array ? decodeVirtualIp(value) : null;
-  const text = address ?? escapeForTerminal(JSON.stringify(filterJson(toPlainJson(value))));
+  const virtualIp = value instanceof Uint8Array ? formatVirtualIp(value) : null;
+  const text = virtualIp ?? escapeForTerminal(JSON.stringify(filterJson(toPlainJson(value))));
   return text.length <= fieldCharsMax ? text : `${text.slice(0, fieldCharsMax)}… (${text.length} characters)`;
 }
 

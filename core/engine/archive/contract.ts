@@ -7,7 +7,7 @@ export { diffTexts } from "./compare/text-differences.ts";
 export type * from "./inspect/contract.ts";
 export type * from "./loadable/contract.ts";
 export * from "./records/visitor.ts";
-export { decodeVirtualIp, formatServicePorts } from "./service-address.ts";
+export { formatServicePorts, formatVirtualIp } from "./service-address.ts";
 
 /**
  * All possible problems of an archive, in the order in which a report lists them: outer layers first, because their

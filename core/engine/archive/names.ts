@@ -20,6 +20,8 @@ const kindLabels: Partial<Record<RecordKind, KindLabels>> = {
   "config-entry": { title: "Config entries", one: "config entry", many: "config entries" },
   "prepared-query": { title: "Prepared queries", one: "prepared query", many: "prepared queries" },
   intention: { title: "Intentions", one: "intention", many: "intentions" },
+  "service-virtual-ip": { title: "Virtual IPs", one: "virtual IP", many: "virtual IPs" },
+  "free-virtual-ip": { title: "Free virtual IPs", one: "free virtual IP", many: "free virtual IPs" },
   index: { title: "Indexes", one: "index", many: "indexes" },
 };
 

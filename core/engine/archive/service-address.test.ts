@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { decodeVirtualIp, formatServicePorts } from "./service-address.ts";
+import { formatServicePorts, formatVirtualIp } from "./service-address.ts";
 
 describe("the ports of a service", () => {
   it.each([
@@ -22,9 +22,9 @@ describe("the ports of a service", () => {
   });
 });
 
-it("a virtual IP reads as the address that Consul gives out", () => {
+it("a virtual IP reads as its offset, because the range is unknown", () => {
   const stored = (...last: number[]) => Uint8Array.from([...Array(10).fill(0), 255, 255, ...last]);
-  expect(decodeVirtualIp(stored(0, 0, 1, 7))).toBe("240.0.1.7");
-  expect(decodeVirtualIp(new Uint8Array(16))).toBeNull();
-  expect(decodeVirtualIp(Uint8Array.from([0, 0, 0, 1]))).toBeNull();
+  expect(formatVirtualIp(stored(0, 0, 1, 7))).toBe("offset 263");
+  expect(formatVirtualIp(new Uint8Array(16))).toBeNull();
+  expect(formatVirtualIp(Uint8Array.from([0, 0, 0, 1]))).toBeNull();
 });

@@ -24,21 +24,22 @@ function isNamedPort(value: unknown): value is NamedPort {
   return typeof Port === "number" && (Name === undefined || Name === null || typeof Name === "string");
 }
 
-/** The first byte of 240.0.0.0/4, Consul's default range for virtual addresses of services. */
-const virtualRangeStart = 240;
-
 /**
- * The address behind the 16 bytes of a virtual IP. Consul stores the offset into the range as an IPv4 address within
- * IPv6 (`::ffff:0.0.0.1` for 240.0.0.1). Since 2.1, the range can be changed. A snapshot doesn't contain it.
- * @returns null for bytes in another form.
+ * Consul stores a virtual IP as its offset into a range, in the form of an IPv4 address within IPv6 (`::ffff:0.0.0.1`).
+ * A snapshot doesn't contain the range, which is another one with IPv6, and can be configured since 2.1.
+ * @returns the offset's four bytes, or null for bytes in another form.
  */
-export function decodeVirtualIp(bytes: Uint8Array): string | null {
+export function decodeVirtualIpOffset(bytes: Uint8Array): number[] | null {
   const isMapped =
     bytes.length === 16 &&
     bytes.subarray(0, 10).every((byte) => byte === 0) &&
     bytes[10] === 255 &&
     bytes[11] === 255;
-  if (!isMapped) return null;
-  const [first = 0, ...rest] = bytes.subarray(12);
-  return [virtualRangeStart + first, ...rest].join(".");
+  return isMapped ? [...bytes.subarray(12)] : null;
+}
+
+/** `offset 263`, or null for bytes that are no virtual IP. */
+export function formatVirtualIp(bytes: Uint8Array): string | null {
+  const offset = decodeVirtualIpOffset(bytes)?.reduce((sum, byte) => sum * 256 + byte, 0);
+  return offset === undefined ? null : `offset ${offset}`;
 }

@@ -7,7 +7,7 @@ import { markInvisibleCharactersInLine } from "#app/_ui/values/invisible-charact
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
 import { VisibleText } from "#app/_ui/values/visible-text.tsx";
-import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
+import { formatVirtualIp } from "#core/engine/archive/contract.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import {
   type BrowsedRecordField,
@@ -136,8 +136,8 @@ function Whole({ value }: { value: { [name: string]: BrowsedRecordField } }) {
   if (cut !== null) return <span className="t3">{formatBytes(cut)}, too large to show here</span>;
   const base64 = getBase64Text(value);
   if (base64 === null) return <span className="t3">no fields</span>;
-  const address = base64.length === virtualIpChars ? decodeVirtualIp(fromBase64(base64)) : null;
-  if (address !== null) return <span className="mono">{address}</span>;
+  const virtualIp = base64.length === virtualIpChars ? formatVirtualIp(fromBase64(base64)) : null;
+  if (virtualIp !== null) return <span className="mono">{virtualIp}</span>;
   const length = Math.floor((base64.replace(/=+$/, "").length * 3) / 4);
   return (
     <span className={css.text}>

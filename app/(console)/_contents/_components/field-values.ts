@@ -1,5 +1,5 @@
 import { fromBase64 } from "#app/_ui/values/value-view-text.ts";
-import { decodeVirtualIp } from "#core/engine/archive/contract.ts";
+import { formatVirtualIp } from "#core/engine/archive/contract.ts";
 import type { RecordRow, RedactedValueView } from "#core/inspect/contents/contract.ts";
 import { maskText } from "#core/inspect/contents/names.ts";
 
@@ -58,10 +58,10 @@ export function getBase64Text(value: BrowsedRecordField): string | null {
     : null;
 }
 
-/** The address of a virtual IP, or an empty text for other bytes. */
+/** The offset of a virtual IP, or an empty text for other bytes. */
 export function getVirtualIpField(fields: BrowsedRecordFields, ...path: readonly string[]): string {
   const base64 = getBase64Text(getField(fields, ...path) ?? null);
-  return base64 === null ? "" : (decodeVirtualIp(fromBase64(base64)) ?? "");
+  return base64 === null ? "" : (formatVirtualIp(fromBase64(base64)) ?? "");
 }
 
 /** The length of a value that was too large for the index. */

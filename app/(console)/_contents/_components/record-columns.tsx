@@ -223,12 +223,12 @@ const columns: Partial<Record<TableKind, readonly RecordColumn[]>> = {
   ],
   "service-virtual-ip": [
     identity,
-    { head: "Address", cell: (fields) => renderKeyNameText(getVirtualIpField(fields, "IP")) },
+    { head: "Position in the range", cell: (fields) => renderKeyNameText(getVirtualIpField(fields, "IP")) },
     createNamesColumn("Manual", "ManualIPs"),
     modified,
   ],
   "free-virtual-ip": [
-    { head: "Address", cell: (fields) => renderKeyNameText(getVirtualIpField(fields, "IP")) },
+    { head: "Position in the range", cell: (fields) => renderKeyNameText(getVirtualIpField(fields, "IP")) },
     createYesNoColumn("Next to assign", "IsCounter"),
   ],
   tombstone: [createMonoColumn("Key", "Key"), modified],

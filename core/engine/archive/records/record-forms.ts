@@ -1,4 +1,4 @@
-import { decodeVirtualIp } from "../service-address.ts";
+import { decodeVirtualIpOffset } from "../service-address.ts";
 import { getListField, getMapField, getTextField, toIdentity } from "./identity.ts";
 import { isRecordFields } from "./msgpack-reader.ts";
 import { newFields } from "./new-fields.ts";
@@ -139,9 +139,11 @@ function identifyVirtualIp(fields: RecordFields): ReturnType<RecordForm["describ
   return { kind: "service-virtual-ip", identity: toIdentity(parts, name, service, qualifiers) };
 }
 
+/** Indexes store this identity, so it stays the address in the default range 240.0.0.0/4. */
 function identifyFreeIp(fields: RecordFields): ReturnType<RecordForm["describe"]> {
   const suffix = fields.IsCounter === true ? ["counter"] : [];
-  const address = fields.IP instanceof Uint8Array ? decodeVirtualIp(fields.IP) : null;
+  const offset = fields.IP instanceof Uint8Array ? decodeVirtualIpOffset(fields.IP) : null;
+  const address = offset?.map((byte, at) => (at === 0 ? 240 + byte : byte)).join(".");
   return { kind: "free-virtual-ip", identity: [address ?? getTextField(fields, "IP"), ...suffix].join("/") };
 }
 
