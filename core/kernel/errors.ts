@@ -74,7 +74,8 @@ export type ErrorReason =
   | "no_response"
   | "response_too_large"
   | "consul_too_old"
-  | "copy_differs";
+  | "copy_differs"
+  | "no_matching_key";
 
 export type AppErrorInit = {
   code: ErrorCode;

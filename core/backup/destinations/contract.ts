@@ -45,6 +45,11 @@ export const saveDestinationInput = z.object({
   encryption: z
     .string()
     .trim()
+    // Bech32 has no 1 in its data, so a second one ends the name of another type, as in age1pq1… and age1yubikey1….
+    .regex(
+      /^(?!age1[a-z][a-z0-9-]{0,20}1|ssh-)/,
+      "This is a post-quantum, plugin or SSH key, which Snapkeep can't use. Create a key with age-keygen, without -pq",
+    )
     .max(200)
     .regex(/^(?:none|age1[a-z0-9]{58})$/, 'Enter "none" or an age public key, which starts with age1')
     .nullable()

@@ -75,7 +75,12 @@ export async function prepareSeriesRestore(
     describeSkippedNewerBackups,
   } = selectCandidateSeries(allSeries, criteria);
   const faults: string[] = [];
+  let otherKitCount = 0;
   const createNoUsableBackupError = (): AppError => {
+    if (otherKitCount > 0 && otherKitCount === faults.length)
+      return createInvalidInputError(
+        `This recovery kit doesn't fit the backups in ${where}. Use the kit of this destination. If its keys were changed, put the keys of all its kits into the file.`,
+      );
     const installationText = wantedInstallation === null ? "" : ` of installation ${wantedInstallation}`;
     const timeText = until === undefined ? "" : ` up to ${formatBackupTime(until)}`;
     const title =
@@ -109,6 +114,7 @@ export async function prepareSeriesRestore(
       );
     } catch (error) {
       if (isDiskFull(error) || (isAppError(error) && error.code === "storage_failed")) throw error;
+      if (isAppError(error) && error.reason === "no_matching_key") otherKitCount += 1;
       faults.push(
         `${name} ${error instanceof BadSignatureError ? otherKeyText : `can't be used: ${describeRestoreError(error)}`}`,
       );

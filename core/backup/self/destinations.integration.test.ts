@@ -134,7 +134,9 @@ describe("the host is lost, and all that is left is a destination", () => {
     });
     const kit = path.join(fixture, `${name}-kit`);
     if (isEncrypted) await encrypt(snapkeep, id, kit);
-    const ids = [await liveOn(snapkeep, "1"), await liveOn(snapkeep, "2")];
+    const ids = [await liveOn(snapkeep, "1")];
+    const earlierBackupAt = (await stateOf(snapkeep))?.lastAt;
+    ids.push(await liveOn(snapkeep, "2"));
     expect(await stateOf(snapkeep)).toEqual({ lastAt: expect.any(String), fault: null, needs });
     await snapkeep.execute("snapshots.note", { id: ids[0] ?? "", note: "after the last backup" });
     const key = hasSecret ? null : readFileSync(path.join(lost, "secret.key"));
@@ -157,6 +159,9 @@ describe("the host is lost, and all that is left is a destination", () => {
       writeFileSync(path.join(dataFolder, "secret.key"), key ?? "", { mode: 0o600 });
     }
     const after = await start(dataFolder, env);
+    expect(Date.parse((await stateOf(after))?.lastAt ?? "")).toBeGreaterThan(
+      Date.parse(earlierBackupAt ?? ""),
+    );
     const rows = await after.listRows();
     expect(rows.map((row) => [row.id, row.state, row.note])).toEqual([
       [ids[1], "verified", ""],

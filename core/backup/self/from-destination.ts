@@ -1,4 +1,5 @@
-import { parseCopyName } from "#core/backup/destinations/index.ts";
+import { parseCopyName, readMarker } from "#core/backup/destinations/index.ts";
+import { toBackupSettingKey } from "#core/backup/destinations/names.ts";
 import { writeSettingToCopy } from "#core/engine/db/index.ts";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
 import type { ListedObject } from "#core/engine/storage/index.ts";
@@ -39,12 +40,20 @@ export async function restoreFromDestination(options: Options): Promise<Destinat
   );
   const { where } = contents;
   const chosen = await prepareSeriesRestore(contents, options);
+  const marker = await readMarker(contents.opened);
   const { dataFolder, names, backup, replaced } = await restoreIntoDataFolder(
     { env, withArchives: false },
     async (newFiles) => {
       const restored = await chosen.restore(newFiles);
       const note = serializeRestoredNote({ from: where, at: restored.backup.at, withoutArchives: true });
       writeSettingToCopy(newFiles.temporaryPath(databaseName), databaseRestoredKey, note);
+      // A backup is written before its own time is recorded, so the database has the time of the one before.
+      if (marker !== null && marker !== "unreadable")
+        writeSettingToCopy(
+          newFiles.temporaryPath(databaseName),
+          toBackupSettingKey(marker.destination),
+          restored.backup.at,
+        );
       return restored;
     },
   );

@@ -1,10 +1,14 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, utimesSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
+import { generateIdentity, identityToRecipient } from "age-encryption";
 import Sqlite from "better-sqlite3";
 import { expect, it } from "vitest";
 import { markerName } from "#core/backup/destinations/ownership/marker.ts";
+import { encrypt } from "#core/engine/storage/age.ts";
 import { createFolderDriver } from "#core/engine/storage/folder-driver.ts";
 import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { readEnv } from "#core/kernel/env.ts";
@@ -52,6 +56,9 @@ const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex
 const sumOf = (bytes: Buffer) => sha256(Buffer.from(sha256(bytes), "hex"));
 const database = new Sqlite(":memory:").exec(`CREATE TABLE "Setting" ("key", "value")`).serialize();
 const other = Buffer.from("other bytes");
+const encryptedForOtherKit = await buffer(
+  encrypt(Readable.from([other]), [await identityToRecipient(await generateIdentity())]),
+);
 
 function pack(part: number, { about, files, replaced, signedAs, signedBy = key }: PartChange) {
   const facts: PartDescription = {
@@ -246,6 +253,15 @@ it.each<[string, string, BackupChange]>([
     "a later series needs the recovery kit",
     "--recovery-key",
     { objects: { [toPartObjectName(laterId, 0, true)]: other } },
+  ],
+  [
+    "the kit is another destination's",
+    "This recovery kit doesn't fit",
+    {
+      parts: [],
+      objects: { [toPartObjectName(laterId, 0, true)]: encryptedForOtherKit },
+      choice: { identities: [await generateIdentity()] },
+    },
   ],
   ["the storage fails", "storage_failed", { writeFault: [databaseName, "storage_failed"] }],
   [

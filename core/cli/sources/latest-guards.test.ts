@@ -169,6 +169,8 @@ it.each<[string, Files, string[], string]>([
     "no archive of this datacenter",
   ],
   ["a mistyped key", { a: secret, kit: key.slice(0, -1) }, withKit, "mistyped or incomplete"],
+  ["a post-quantum key", { a: secret, kit: key.replace("KEY-1", "KEY-PQ-1") }, withKit, "of another type"],
+  ["a plugin's key", { a: secret, kit: "AGE-PLUGIN-YUBIKEY-1QQQQQQQQ" }, withKit, "of another type"],
   ["a key instead of its file", { a: secret }, ["--recovery-key", key], "takes the name of a file"],
 ])("nothing is chosen with %s", async (_, files, flags, words) => {
   const { code, out, errors } = await runWith(files, [...latest, ...flags]);

@@ -7,6 +7,7 @@ import { escapeForTerminal } from "../terminal/escape.ts";
 import { type ArchiveFile, asBuffers } from "./archive-file.ts";
 
 const ageStart = "age-encryption.org/";
+const otherKeyPattern = /AGE-SECRET-KEY-PQ-1|AGE-PLUGIN-[A-Z\d-]+1[A-Z\d]{6}|BEGIN [A-Z ]*PRIVATE KEY/i;
 
 export const isEncrypted = (start: Buffer): boolean =>
   start.toString("latin1", 0, ageStart.length) === ageStart;
@@ -19,9 +20,14 @@ export function readRecoveryKeys(file: string | undefined): string[] {
   if (file === undefined) return [];
   const pattern = /AGE-SECRET-KEY-1[0-9A-Z]+/g;
   // The error for a missing file would print the key.
-  if (file.toUpperCase().match(pattern) !== null)
+  if (file.toUpperCase().match(pattern) !== null || otherKeyPattern.test(file))
     throw new UsageError("--recovery-key takes the name of a file. Save the key to one first.");
-  const keys = readSecretFile("--recovery-key", file).toUpperCase().match(pattern) ?? [];
+  const text = readSecretFile("--recovery-key", file);
+  const keys = text.toUpperCase().match(pattern) ?? [];
+  if (keys.length === 0 && otherKeyPattern.test(text))
+    throw new UsageError(
+      `${file} contains a key of another type, such as a post-quantum, plugin or SSH key. Snapkeep only uses age keys that start with AGE-SECRET-KEY-1. If the file was encrypted for this key, decrypt it with "age -d" first.`,
+    );
   if (keys.length === 0)
     throw new UsageError(`${file} contains no recovery kit key. The key starts with AGE-SECRET-KEY-1.`);
   return keys;

@@ -148,6 +148,7 @@ async function decryptFileKey(header: Buffer, identities: readonly string[]): Pr
   return decrypter.decryptHeader(header).catch((cause: unknown) => {
     throw new AppError({
       code: "conflict",
+      reason: "no_matching_key",
       userMessage: "Can't decrypt the copy: no matching key.",
       cause,
     });
