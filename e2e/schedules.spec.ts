@@ -41,8 +41,7 @@ test("a schedule is previewed before it is saved, refused if it is invalid, chan
   await page.getByRole("button", { name: "Save" }).click();
   await expect(list).toContainText("Every 15 minutes");
 
-  await list.getByRole("link", { name: "Edit dc1" }).click();
-  await page.getByRole("tab", { name: "Retention" }).click();
+  await list.getByRole("link", { name: "Off, keeps everything" }).first().click();
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
   await expect(page.getByLabel("Time zone")).toHaveValue("Asia/Kolkata");
   await expect(page.getByText(/of 35,0\d\d snapshots/)).toBeVisible();
@@ -58,6 +57,22 @@ test("a schedule is previewed before it is saved, refused if it is invalid, chan
   await expect(row).toContainText("Keeps 12 monthly +5 rules");
   expect((await row.boundingBox())?.height, "a row has two lines").toBeLessThan(60);
   await expect(page.getByRole("region", { name: "Runs with problems" })).toHaveCount(0);
+
+  await row.getByRole("link", { name: /^Keeps 12 monthly/ }).click();
+  await page.getByRole("combobox", { name: "Schedule and retention apply to" }).click();
+  await page.getByRole("option", { name: "Only dc1" }).click();
+  await expect(page.getByText("Saving won't delete anything.")).toBeVisible();
+  await page.getByRole("button", { name: "Save" }).click();
+  const readRuleScopes = async () =>
+    (await stored<RetentionList>(page, "/api/v1/retention")).retentions.map(({ datacenter }) => datacenter);
+  await expect.poll(readRuleScopes, "a change of only the scope").toContain("dc1");
+  // The row looks the same with its own rules, so nothing shows when it has them.
+  await page.goto("/schedules");
+  await page.getByRole("button", { name: "Actions for dc1" }).click();
+  await page.getByRole("menuitem", { name: "Remove retention rules…" }).click();
+  await page.getByRole("button", { name: "Remove rules" }).click();
+  await expect.poll(readRuleScopes).toEqual([null]);
+  await expect(page.getByRole("dialog")).toHaveCount(0);
 
   await page.getByRole("button", { name: "Actions for dc1" }).click();
   await page.getByRole("menuitem", { name: "Remove schedule…" }).click();

@@ -9,3 +9,4 @@ export const declineChange = createServerAction("approvals.decline");
 export const removeSchedule = createServerAction("schedules.remove");
 export const releaseSnapshots = createServerAction("retention.releaseKept");
 export const saveDrillSchedule = createServerAction("drills.saveSchedule");
+export const removeRetention = createServerAction("retention.remove");

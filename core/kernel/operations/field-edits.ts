@@ -12,6 +12,7 @@ const labels = new Map([
   ["checkDays", "days between checks"],
   ["clientCertPem", "client certificate"],
   ["clientKeyPem", "client key"],
+  ["clusterId", "cluster"],
   ["config", ""],
   ["giveUpDays", "days until local archives are removed"],
   ["grants", "roles"],
@@ -23,13 +24,19 @@ const labels = new Map([
   ["lockBy", "Object Lock by"],
   ["lockDays", "Object Lock days"],
   ["lockMode", "Object Lock mode"],
+  ["maxStaleMs", "maximum staleness in ms"],
   ["objectiveFollows", "RPO follows the schedule"],
   ["objectiveMinutes", "RPO in minutes"],
   ["only", "alerts"],
   ["outliveDays", "days that copies outlive snapshots"],
   ["providerEnforcesTwoFactor", "the provider enforces two-factor authentication"],
+  ["removalPercent", "alert below this percentage of records"],
+  ["restoreApproval", "approval for restores"],
+  ["spreadSeconds", "stagger over seconds"],
+  ["staleWithoutLeader", "stale snapshot if there is no leader"],
   ["tlsServerName", "TLS server name"],
   ["tlsVerify", "verify TLS"],
+  ["url", "URL"],
 ]);
 
 /** The fields that were changed, with old and new values in words. Empty if their object was added or removed. */
@@ -50,7 +57,7 @@ export function listFieldEdits({ changes }: { changes: AuditChanges | null }): E
     .filter((edit) => edit !== null);
 }
 
-const toFieldLabel = (name: string): string =>
+export const toFieldLabel = (name: string): string =>
   labels.get(name) ?? name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 
 function flatten(fields: Record<string, unknown>, path: readonly string[]): [string, unknown][] {
@@ -72,6 +79,7 @@ function parseJsonOrKeep(text: unknown): unknown {
 
 function formatValue(value: unknown): string {
   if (typeof value === "boolean") return value ? "yes" : "no";
+  if (value === "second-person") return "required";
   if (Array.isArray(value)) return value.map(formatValue).join(", ") || "none";
   if (isRecord(value))
     return Object.values(value)

@@ -95,7 +95,7 @@ export async function gatherEvidence(
     ...counted,
     ...(await gatherAlerts(sources, span, scope)),
     manualDeletions: await manualDeletions.list(store, names),
-    changes: changes.map((row) => toChange(row, findApproval)),
+    changes: changes.map((row) => toChange(row, findApproval, names.clusters)),
     ...access,
     chain: { state, archivesElsewhere, lastEntry, head, checkedAt, breaks },
   };
@@ -192,9 +192,15 @@ function summarizeAccess(accounts: Accounts, span: ReportSpan) {
 const isRepeatedRevocation = ({ action, changesJson }: AuditRow): boolean =>
   action === "token.revoke" && parseChanges(changesJson)?.before?.revokedAt != null;
 
-function toChange(row: AuditRow, findApproval: ApprovalLookup): EvidenceReport["changes"][number] {
+function toChange(
+  row: AuditRow,
+  findApproval: ApprovalLookup,
+  clusterNames: ReadonlyMap<string, string>,
+): EvidenceReport["changes"][number] {
   const { entry, at, actorName: byName, action, target } = row;
   const actorKind = actorKinds.find((kind) => kind === row.actorKind) ?? "unknown";
+  const replaceClusterIds = (text: string): string =>
+    text.replace(/\bc-[a-z0-9]+/g, (id) => clusterNames.get(id) ?? id);
   const auditEntry: SentenceFacts = {
     ...row,
     actorKind,
@@ -212,7 +218,11 @@ function toChange(row: AuditRow, findApproval: ApprovalLookup): EvidenceReport["
       formatDatacenter: formatReportLabel,
       approval: findApproval(row),
     }),
-    edits: listFieldEdits(auditEntry),
+    edits: listFieldEdits(auditEntry).map((edit) => ({
+      ...edit,
+      before: edit.before && replaceClusterIds(edit.before),
+      after: replaceClusterIds(edit.after),
+    })),
     reason: row.reason ?? "",
     silenced: action.startsWith("silence.") ? extractSilencePeriod(auditEntry) : null,
   };

@@ -5,29 +5,15 @@ import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
-import { RetentionEffectNote } from "#app/_ui/retention/effect-note.tsx";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import type { KeepRules } from "#core/backup/retention/contract.ts";
-import { noRules } from "#core/backup/retention/names.ts";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
 import { describeScheduleScope } from "../_lib/run-text.ts";
 import { findEffectiveSetting } from "../_lib/settings-draft.ts";
 import { removeSchedule } from "../actions.ts";
-import { retentionPreviewQuery, retentionsQuery } from "../queries.ts";
+import { retentionsQuery } from "../queries.ts";
+import { InheritedRulesEffect, useInheritedRules } from "./inherited-rules.tsx";
 
 type Props = { schedule: Schedule; opened: boolean; onClose: () => void };
 type Choice = "keep" | "remove";
-
-const toKeepRules = ({
-  last,
-  hourly,
-  daily,
-  weekly,
-  monthly,
-  yearly,
-  leastDays,
-  timeZone,
-}: KeepRules): KeepRules => ({ last, hourly, daily, weekly, monthly, yearly, leastDays, timeZone });
 
 /** Also asks whether to remove the retention rules of the same datacenter or cluster. */
 export function RemoveScheduleDialog({ schedule, ...common }: Props) {
@@ -35,10 +21,6 @@ export function RemoveScheduleDialog({ schedule, ...common }: Props) {
   const { data } = useQuery(retentionsQuery);
   const rules = findEffectiveSetting(data?.retentions ?? [], schedule);
   const hasRules = rules !== null && rules.datacenter === datacenter;
-  const ofCluster =
-    datacenter === null
-      ? null
-      : findEffectiveSetting(data?.retentions ?? [], { clusterId, datacenter: null });
   const { data: list } = useQuery(schedulesQuery);
   const goesOn =
     datacenter !== null &&
@@ -46,12 +28,7 @@ export function RemoveScheduleDialog({ schedule, ...common }: Props) {
       (candidate) => candidate.clusterId === clusterId && candidate.datacenter === null && candidate.enabled,
     );
   const [choice, setChoice] = useState<Choice | null>(null);
-  const inherits = hasRules && choice === "remove" && ofCluster?.enabled === true;
-  const preview = useQuery({
-    ...retentionPreviewQuery({ clusterId, datacenter }, toKeepRules(ofCluster ?? noRules)),
-    enabled: inherits,
-  });
-  const effect = inherits && !preview.isPlaceholderData ? preview.data?.now : undefined;
+  const inheritedRules = useInheritedRules(schedule, hasRules && choice === "remove");
   const remove = useActionAndRefresh(removeSchedule, common.onClose);
   const sentence = `Remove schedule for ${describeScheduleScope(schedule)}`;
   return (
@@ -65,9 +42,7 @@ export function RemoveScheduleDialog({ schedule, ...common }: Props) {
       blocked={
         (hasRules || data === undefined) && choice === null
           ? "Choose what happens to the retention rules"
-          : inherits && effect === undefined
-            ? "Waiting for the retention preview"
-            : null
+          : inheritedRules.blocked
       }
       onAct={() => remove.mutate({ id, retention: choice ?? "keep" })}
     >
@@ -90,24 +65,11 @@ export function RemoveScheduleDialog({ schedule, ...common }: Props) {
                 rules.enabled ? "Old snapshots are still deleted automatically." : "The rules stay disabled."
               }
             />
-            <Radio
-              value="remove"
-              label="Remove the rules"
-              description={
-                ofCluster?.enabled
-                  ? `The rules for cluster ${clusterName} will apply instead.`
-                  : "Snapshots are no longer deleted automatically."
-              }
-            />
+            <Radio value="remove" label="Remove the rules" description={inheritedRules.text} />
           </div>
         </Radio.Group>
       )}
-      {effect !== undefined && (
-        <RetentionEffectNote effect={effect} isChanged words={["snapshot", "snapshots"]} />
-      )}
-      {inherits && preview.error !== null && (
-        <ErrorNote title="Could not preview the rules." error={preview.error} />
-      )}
+      <InheritedRulesEffect {...inheritedRules} />
     </ActionDialog>
   );
 }

@@ -4,7 +4,12 @@ import { copyRetentionPreviewQuery } from "#app/_client/shared-data/copy-queries
 import { FactList } from "#app/_ui/layout/facts.tsx";
 import type { RetentionEffect } from "#core/backup/retention/contract.ts";
 import type { ShownChange } from "#core/platform/approvals/contract.ts";
-import { describeRequestedDeletions, formatSettingName, formatSettingValue } from "../_lib/request-text.ts";
+import {
+  describeRequestedDeletions,
+  formatSettingName,
+  formatSettingValue,
+  isSecretChange,
+} from "../_lib/request-text.ts";
 import { retentionPreviewQuery } from "../queries.ts";
 import css from "./requested-change.module.css";
 
@@ -25,7 +30,9 @@ export function RequestedChange({ change: { fields, snapshotRules, copyRules } }
           facts={fields.map(({ field, before, after }) => ({
             key: field,
             label: formatSettingName(field),
-            value: (
+            value: isSecretChange({ field, before, after }) ? (
+              <span className="med">changed</span>
+            ) : (
               <>
                 <bdi className="t2">{formatSettingValue(field, before)}</bdi> →{" "}
                 <bdi className="med">{formatSettingValue(field, after)}</bdi>

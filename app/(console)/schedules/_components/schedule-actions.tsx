@@ -1,5 +1,6 @@
 "use client";
 import { Button } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { buildScheduleSettingsHref } from "#app/_client/url/settings-url.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -8,13 +9,19 @@ import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import { RemoveDrillScheduleDialog } from "#app/(console)/drills/index.ts";
+import type { Retention } from "#core/backup/retention/contract.ts";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
+import { findEffectiveSetting } from "../_lib/settings-draft.ts";
+import { retentionsQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
 
 const RemoveScheduleDialog = lazyDialog(() =>
   import("./remove-schedule-dialog.tsx").then((module) => module.RemoveScheduleDialog),
+);
+const RemoveRetentionDialog = lazyDialog(() =>
+  import("./remove-retention-dialog.tsx").then((module) => module.RemoveRetentionDialog),
 );
 
 type Props = { name: string; dc: Datacenter | null; schedule: Schedule | null; drill: DrillSchedule | null };
@@ -28,6 +35,16 @@ export function ScheduleActions({ name, dc, schedule, drill }: Props) {
     danger: true,
     disabledReason: may.allowed ? saved.fixed : may.reason,
     onSelect: () => removing.open(saved),
+  });
+  const retentions = useQuery(retentionsQuery).data?.retentions ?? [];
+  const rules = dc && findEffectiveSetting(retentions, dc);
+  const mayRemoveRules = useCan("schedule.manage", rules ?? undefined);
+  const removingRules = useDialog<Retention>();
+  const createRemoveRulesItem = (saved: Retention) => ({
+    label: "Remove retention rules…",
+    danger: true,
+    disabledReason: mayRemoveRules.allowed ? saved.fixed : mayRemoveRules.reason,
+    onSelect: () => removingRules.open(saved),
   });
   const mayRemoveDrill = useCan("drill.run", drill ?? undefined);
   const removingDrill = useDialog<DrillSchedule>();
@@ -53,11 +70,15 @@ export function ScheduleActions({ name, dc, schedule, drill }: Props) {
         actions={[
           ...(dc === null ? [] : buildMenuLinks(dc, schedule)),
           ...(schedule === null ? [] : [createRemoveScheduleItem(schedule)]),
+          ...(rules === null ? [] : [createRemoveRulesItem(rules)]),
           ...(drill === null ? [] : [createRemoveDrillItem(drill)]),
         ]}
       />
       <DialogSlot dialog={removing}>
         {(common, scheduleToRemove) => <RemoveScheduleDialog schedule={scheduleToRemove} {...common} />}
+      </DialogSlot>
+      <DialogSlot dialog={removingRules}>
+        {(common, rulesToRemove) => <RemoveRetentionDialog rules={rulesToRemove} {...common} />}
       </DialogSlot>
       <DialogSlot dialog={removingDrill}>
         {(common, scheduleToRemove) => <RemoveDrillScheduleDialog schedule={scheduleToRemove} {...common} />}

@@ -1,40 +1,43 @@
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { describeCronRepeat } from "#app/_ui/timetable/repeats.ts";
 import type { RetentionEffect } from "#core/backup/retention/contract.ts";
+import { changedSecretText } from "#core/kernel/operations/audit-changes.ts";
+import { toFieldLabel } from "#core/kernel/operations/field-edits.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import type { FieldChange } from "#core/platform/approvals/contract.ts";
 
-/** The fields whose names in the API don't say what their forms call them. */
+/** The fields that their forms call something else than the audit log does. */
 const settingNames: Readonly<Record<string, string>> = {
   adopts: "import snapshots found here",
-  checkDays: "days between checks",
-  clusterId: "cluster",
   cron: "schedule",
   giveUpDays: "remove local archives after days",
-  leastDays: "minimum age in days",
+  last: "last",
   leastSeverity: "severity",
   liveCheck: "check for deletions between snapshots",
-  objectiveFollows: "RPO follows the schedule",
-  objectiveMinutes: "RPO in minutes",
   only: "only these alerts",
   outliveDays: "keep copies of deleted snapshots for days",
-  removalPercent: "alert below this percentage of records",
-  spreadSeconds: "stagger over seconds",
 };
 
 /** `retention.leastDays` is "Retention: minimum age in days". */
 export function formatSettingName(field: string): string {
   const name = field
     .split(".")
-    .map((part) => settingNames[part] ?? part.replace(/[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`))
+    .map((part) => settingNames[part] ?? toFieldLabel(part))
+    .filter((label) => label !== "")
     .join(": ");
   return `${name.charAt(0).toUpperCase()}${name.slice(1)}`;
 }
 
 export function formatSettingValue(field: string, value: string | null): string {
   if (value === null) return "not set";
+  if (field === "restoreApproval") return value === "none" ? "not required" : "required";
   if (field.endsWith("cron")) return describeCronRepeat(value, value);
   return value === "true" ? "on" : value === "false" ? "off" : value;
 }
+
+/** A request has neither the old nor the new value of a secret. */
+export const isSecretChange = ({ before, after }: FieldChange): boolean =>
+  before === null && after === changedSecretText;
 
 export function describeRequestedDeletions(
   { deleted, freedBytes, kept, held, expiring = 0 }: RetentionEffect & { expiring?: number },

@@ -45,7 +45,10 @@ export function toRunStripCells(runs: readonly RunMark[]): StripCell[] {
 }
 
 /** What a schedule is for: `prod/dc1`, or `all datacenters in prod`. */
-export const describeScheduleScope = ({ datacenter, ...cluster }: Schedule): string =>
+export const describeScheduleScope = ({
+  datacenter,
+  ...cluster
+}: Pick<Schedule, "clusterId" | "clusterName" | "datacenter">): string =>
   datacenter === null
     ? `all datacenters in ${cluster.clusterName}`
     : formatDatacenterLabel({ ...cluster, datacenter });

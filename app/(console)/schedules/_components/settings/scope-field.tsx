@@ -41,6 +41,7 @@ export function ScopeField({ dc: { clusterId, datacenter }, isForDrills, isWhole
       }
       data={options}
       value={isCluster ? "cluster" : "datacenter"}
+      allowDeselect={false}
       onChange={(value) => onWhole(value === "cluster")}
     />
   );

@@ -46,12 +46,15 @@ type Props = SettingsRequest & SavedLists & { dc: ScheduleSettingsTarget };
 /** The only form for the schedule, the retention and the drills of a datacenter. */
 export function SettingsForm({ dc, part, schedules, retentions, drills, onClose, ...request }: Props) {
   const mayEditCluster = useCan("schedule.manage", { clusterId: dc.clusterId, datacenter: null }).allowed;
-  const isInherited =
-    findEffectiveSetting<ScheduleSettingsTarget>(part === "retention" ? retentions : schedules, dc)
-      ?.datacenter === null;
+  const schedule = findEffectiveSetting(schedules, dc);
+  // A row without rules stands for its schedule. A button that turns retention on is about its own datacenter.
+  const rules = findEffectiveSetting(retentions, dc) ?? (request.turnsOn ? null : schedule);
+  const isInherited = (part === "retention" ? rules : schedule)?.datacenter === null;
   const parts = settingsParts.filter((settingsPart) => settingsPart !== "drill" || dc.datacenter !== null);
   const [tab, setTab] = useState(parts.includes(part) ? part : "schedule");
   const [isWhole, setWhole] = useState(mayEditCluster && (request.isWhole ?? isInherited));
+  // The tab in which the user has chosen the other scope.
+  const [movedPart, setMovedPart] = useState<SettingsPart | null>(null);
   const [typed, setTyped] = useState<Partial<SettingsDraft>>({});
   const [typedZone, setTypedZone] = useState<string | null>(null);
   // The form follows the saved settings until the first input. From then on, saving compares with those.
@@ -61,20 +64,30 @@ export function SettingsForm({ dc, part, schedules, retentions, drills, onClose,
 
   const target = isWhole ? { ...dc, datacenter: null } : dc;
   const browserZone = useZoneChoice().own ?? "UTC";
-  const toSavedDraft = (saved: SavedLists) =>
+  const toSavedDraft = (saved: SavedLists, scope = target) =>
     toSettingsDraft(
       {
-        schedule: findEffectiveSetting(saved.schedules, target),
-        retention: findEffectiveSetting(saved.retentions, target),
+        schedule: findEffectiveSetting(saved.schedules, scope),
+        retention: findEffectiveSetting(saved.retentions, scope),
         drill: findEffectiveSetting(saved.drills, dc),
       },
       browserZone,
     );
   const before = toSavedDraft(lists);
-  const hasSchedule = findEffectiveSetting(lists.schedules, target)?.datacenter === target.datacenter;
-  const editsSavedSchedule = request.addsSchedule === true && hasSchedule;
+  const hasOwnEntry = (settingsPart: SettingsPart) =>
+    findEffectiveSetting<ScheduleSettingsTarget>(
+      settingsPart === "retention" ? lists.retentions : lists.schedules,
+      target,
+    )?.datacenter === target.datacenter;
+  const editsSavedSchedule = request.addsSchedule === true && hasOwnEntry("schedule");
   const turnsOn = request.turnsOn && !editsSavedSchedule;
-  const suggested = turnsOn ? { ...before, [part]: { ...before[part], enabled: true } } : before;
+  // The new scope gets the values that the datacenter has now, unless it has its own.
+  const copiedPart = movedPart === null || hasOwnEntry(movedPart) ? null : movedPart;
+  const suggested = {
+    ...before,
+    ...(copiedPart !== null && { [copiedPart]: toSavedDraft(lists, dc)[copiedPart] }),
+    ...(turnsOn && { [part]: { ...before[part], enabled: true } }),
+  };
   const whyLocked = {
     schedule: useSettingsLockReason("schedule.manage", target, schedules),
     retention: useSettingsLockReason("schedule.manage", target, retentions),
@@ -85,7 +98,7 @@ export function SettingsForm({ dc, part, schedules, retentions, drills, onClose,
   const zone = savedZone === null ? null : (typedZone ?? savedZone);
   const edited: SettingsDraft = { ...suggested, ...typed };
   const draft = zone === null ? edited : withSharedTimeZone(edited, editable, zone);
-  const changes = pickChangedParts(before, draft, turnsOn ? part : null);
+  const changes = pickChangedParts(before, draft, turnsOn ? part : copiedPart);
 
   const preview = useRetentionPreview(target, draft);
   const hasNewRules = changes.retention?.enabled === true;
@@ -114,6 +127,11 @@ export function SettingsForm({ dc, part, schedules, retentions, drills, onClose,
     onSettled: () => void client.invalidateQueries(),
   });
   const setPart = (change: Partial<SettingsDraft>) => setTyped({ ...typed, ...change });
+  function changeScope(isCluster: boolean) {
+    if (isCluster === isWhole) return;
+    setWhole(isCluster);
+    setMovedPart(movedPart === null ? tab : null);
+  }
   const sharesZone = zone !== null && editable.includes(tab);
   return (
     <ActionForm
@@ -180,7 +198,7 @@ export function SettingsForm({ dc, part, schedules, retentions, drills, onClose,
         </PartFields>
       </PartTabs>
       <div className={css.shared}>
-        <ScopeField dc={dc} isForDrills={tab === "drill"} isWhole={isWhole} onWhole={setWhole} />
+        <ScopeField dc={dc} isForDrills={tab === "drill"} isWhole={isWhole} onWhole={changeScope} />
         <TimeZoneField
           value={draft[tab].timeZone}
           description={
