@@ -16,6 +16,7 @@ import type { ConnectionReport, testConnectionInput } from "./contract.ts";
 import type { Credentials } from "./credentials.ts";
 import type { createEnvironmentCluster } from "./environment-cluster.ts";
 import { assertSecretsReenteredIfNewAddress, assertValidClusterInput } from "./input-checks.ts";
+import type { KnownServers } from "./servers/known.ts";
 import type { ClusterRow } from "./store.ts";
 import { parseClusterTextList } from "./view.ts";
 
@@ -34,6 +35,7 @@ export function createConnectionTester(deps: {
   async function runTest(
     connection: ConsulConnection,
     findClusterName: ClusterNameFinder,
+    ownServers: readonly KnownServers[],
   ): Promise<ConnectionReport> {
     const { addresses, tlsVerify, token, forceTls } = connection;
     const tlsText = tlsVerify ? "TLS verified" : "TLS not verified";
@@ -51,6 +53,7 @@ export function createConnectionTester(deps: {
       describeTls: (address) => (parseConsulAddress(address, forceTls).tls ? tlsText : "without TLS"),
       nowMs: clock.nowMs,
       findClusterName,
+      ownServers,
     });
   }
 
@@ -87,11 +90,15 @@ export function createConnectionTester(deps: {
         environment.findRenewedConnection(clusterRow)?.read() ??
           managed.applyRenewedCredentials(id, readConnection(clusterRow)),
         () => null,
+        [],
       );
     },
 
-    test: async (input: z.output<typeof testConnectionInput>, findClusterName: ClusterNameFinder) =>
-      runTest(await resolveConnection(input), findClusterName),
+    test: async (
+      input: z.output<typeof testConnectionInput>,
+      findClusterName: ClusterNameFinder,
+      ownServers: readonly KnownServers[],
+    ) => runTest(await resolveConnection(input), findClusterName, ownServers),
 
     /** Asks the Consul of a cluster that isn't saved. */
     async askUnsaved<Answer>(

@@ -243,11 +243,13 @@ export function createClusterOperations(deps: {
           : { outcome: "failed", detail: failedCheck.title };
       },
       run: async (_, input) => {
+        const knownServers = await health.listKnownServers();
         // A saved cluster isn't reported as a duplicate again with each change.
-        const connected = input.id === undefined ? await health.listKnownServers() : [];
+        const connected = input.id === undefined ? knownServers : [];
         return clusters.test(
           input,
           (servers) => connected.find((dc) => haveSameServer(dc.servers, servers))?.clusterName ?? null,
+          knownServers.filter(({ clusterId }) => clusterId === input.id),
         );
       },
     }),

@@ -11,6 +11,7 @@ import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { toFailedHealthReading } from "../read-health.ts";
 import { readAnsweringServers, readServersIfLeaderExists } from "../servers/answering.ts";
+import type { KnownServers } from "../servers/known.ts";
 import { createRoutingCheck } from "../servers/misrouting.ts";
 import { createConnectionPass, createConnectionWarning } from "./check.ts";
 import type { DeadlineWaiter } from "./deadline.ts";
@@ -97,6 +98,23 @@ export function checkOtherAddresses(
         )
       : createConnectionPass("address", "Also connected", address);
   });
+}
+
+/** A datacenter with a known name can be another Consul, whose data would then count as a loss. */
+export async function checkKnownServers(
+  client: ConsulClient,
+  address: string,
+  { datacenter, servers }: KnownServers,
+): Promise<ConnectionCheck[]> {
+  const answeringServers = await readAnsweringServers({ client, datacenter, address });
+  if (!areKnownToShareNoServer(servers, answeringServers)) return [];
+  return [
+    createConnectionWarning(
+      "address",
+      `None of the known servers of ${datacenter} is at ${address}`,
+      "That is expected after rebuilding the cluster. If this is another cluster, add it separately.",
+    ),
+  ];
 }
 
 /** Only a warning, because backups work without writes. */

@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { type Federation, startConsulFederation } from "#testing/consul-wan.ts";
@@ -60,6 +60,23 @@ it("warns about an address of another cluster, whatever its datacenter is called
   const address = stranger.server.httpAddress;
   expect(await warningsOf([dc1, address])).toEqual(containing(`${address} leads to other servers`));
   expect(await warningsOf([dc2, address])).toEqual(containing(`${address} doesn't know dc2`));
+});
+
+it("warns if an edited cluster's address leads to none of its servers", async () => {
+  const connection = { name: "edited", addresses: [dc1], token: federation.managementToken ?? "" };
+  const { id } = await snapkeep.execute("clusters.create", connection);
+  onTestFinished(async () => void (await snapkeep.execute("clusters.remove", { id })));
+  await waitFor("the health check to find dc1", () =>
+    snapkeep.execute("datacenters.check", { clusterId: id, datacenter: "dc1" }).catch(() => null),
+  );
+  const readTitles = async (address: string) =>
+    (await snapkeep.execute("clusters.test", { ...connection, id, addresses: [address] })).checks
+      .map(({ title }) => title)
+      .join();
+  await expect
+    .poll(() => readTitles(stranger.server.httpAddress))
+    .toContain("None of the known servers of dc1");
+  expect(await readTitles(proxy.address)).not.toContain("None of the known servers");
 });
 
 it("doesn't assume that unknown servers are the same ones", async () => {

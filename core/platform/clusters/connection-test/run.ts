@@ -2,9 +2,11 @@ import { type ConsulClient, pickMoreUsefulError, readAgentSelf } from "#core/eng
 import { type AppError, type ErrorCode, isAppError } from "#core/kernel/errors.ts";
 import type { ConnectionCheck, ConnectionReport } from "../contract.ts";
 import { toFailedHealthReading } from "../read-health.ts";
+import type { KnownServers } from "../servers/known.ts";
 import { findServiceAddressWarning } from "../service-address.ts";
 import {
   checkAddressAllowsWrites,
+  checkKnownServers,
   checkOtherAddresses,
   checkRouting,
   findFirstReachable,
@@ -37,6 +39,8 @@ type TestOptions = {
   describeTls: (address: string) => string;
   nowMs: () => number;
   findClusterName: ClusterNameFinder;
+  /** The servers of the saved cluster that is being edited. */
+  ownServers: readonly KnownServers[];
 };
 type Findings = Omit<ConnectionReport, "durationMs" | "ok">;
 
@@ -66,6 +70,7 @@ async function runChecks({
   describeTls,
   nowMs,
   findClusterName,
+  ownServers,
 }: TestOptions): Promise<Findings> {
   const awaitInTime = createDeadlineWaiter(limitMs);
   const prober = connect([...addresses]);
@@ -97,6 +102,9 @@ async function runChecks({
       datacenter: ownDatacenter,
       awaitInTime,
     }),
+    ...ownServers
+      .filter(({ datacenter }) => datacenter === ownDatacenter)
+      .map((dc) => awaitChecksOrWarn("servers", checkKnownServers(client, address, dc))),
     ...probes.map((probe) => checkAddressAllowsWrites(prober, probe, awaitInTime)),
     awaitChecksOrWarn("datacenters", checkRouting(client, reached)),
     awaitChecksOrWarn("leader", checkLeader(client, ownDatacenter)),
