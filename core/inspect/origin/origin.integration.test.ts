@@ -306,8 +306,19 @@ describe("onto new servers", { tags: ["linux"] }, () => {
     ["taken", "same", null, "command"],
     ["rightly labelled", "same", null, "command"],
     ["wrongly labelled", "staging", "same_cluster", null],
-    ["unlabelled", "unknown", "origin", "list"],
+    ["unlabelled", "same", null, "command"],
   ])("the %s snapshot has the origin %s", (...row) => expectOrigin(production, servers.rebuilt, row));
+
+  it("the unlabelled file has an unknown origin if no snapshot of the target has its servers", async () => {
+    const replaceServerAddress = (from: string, to: string) =>
+      askRecords(
+        snapkeep.dataFolder,
+        `UPDATE "Snapshot" SET "metaJson" = replace("metaJson", '${from}', '${to}') WHERE "mode" <> 'file'`,
+      );
+    await replaceServerAddress(oldAddress, "192.0.2.77");
+    await expectOrigin(production, servers.rebuilt, ["unlabelled", "unknown", "origin", "list"]);
+    await replaceServerAddress("192.0.2.77", oldAddress);
+  });
 });
 
 it("a copy of a source that is down has advice for a disaster recovery, too", {

@@ -10,7 +10,7 @@ import {
   toServerIds,
 } from "#core/kernel/consul/consul-servers.ts";
 import { nullIfNotFound } from "#core/kernel/errors.ts";
-import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
+import { type Datacenter, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { HealthMonitor } from "#core/platform/clusters/index.ts";
 import type { Origin, SnapshotOriginSource } from "./contract.ts";
 import { determineSnapshotOrigin } from "./origin.ts";
@@ -23,7 +23,22 @@ export async function findOrigin(deps: OriginDeps, snapshot: SnapshotDetail, tar
   const index = await deps.contents.loadIndex(await deps.snapshots.findStoredArchive(snapshot.id));
   const { datacenters } = index.facts.inspection as unknown as Inspection;
   const file = { serverIds: extractServerIds(snapshot.meta), datacenters: datacenters.names };
-  return determineSnapshotOrigin({ label: snapshot, file }, target, await deps.health.listKnownServers());
+  const connected = await deps.health.listKnownServers();
+  const origin = determineSnapshotOrigin({ label: snapshot, file }, target, connected);
+  return origin.kind === "unknown" && (await isFromFormerServers(deps.snapshots, snapshot, target))
+    ? { kind: "same", source: null }
+    : origin;
+}
+
+/** Whether Snapkeep has taken snapshots with a file's servers in the target, and nowhere else. */
+async function isFromFormerServers(
+  snapshots: SnapshotService,
+  { meta }: SnapshotDetail,
+  target: Scope,
+): Promise<boolean> {
+  const servers = extractServers(meta).filter(({ id }) => id !== "");
+  const datacenters = await snapshots.listDatacentersWithServers(servers);
+  return datacenters.length > 0 && datacenters.every((dc) => toScopeKey(dc) === toScopeKey(target));
 }
 
 /** The datacenter whose servers wrote a file, if its label doesn't name it. This neither asks Consul nor reads the file. */

@@ -181,7 +181,7 @@ describe("if a cluster's restores need an approval", () => {
     await snapkeep.execute("restores.cancel", { id: byToken });
     expect(await read(id)).toMatchObject({
       state: "cancelled",
-      outcomeText: "Cancelled by ada. Nothing was sent to Consul.",
+      outcomeText: "Withdrawn by ada. Nothing was sent to Consul.",
     });
   });
 

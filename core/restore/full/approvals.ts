@@ -45,7 +45,7 @@ const toChoices = ({ token, tokenAfter, repairRequest, saveTokenRequest }: Resto
 function toRestoreEnd({ state, endedByName, endReason }: RequestEnd): { state: RestoreState; cause: string } {
   if (state === "declined")
     return { state, cause: ensureFullStop(`${endedByName} declined the request: ${endReason}`) };
-  if (state === "withdrawn") return { state: "cancelled", cause: `Cancelled by ${endedByName}.` };
+  if (state === "withdrawn") return { state: "cancelled", cause: `Withdrawn by ${endedByName}.` };
   return { state: "expired", cause: endReason ?? "Nobody approved the request in time." };
 }
 

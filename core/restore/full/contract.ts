@@ -74,6 +74,7 @@ export const checkAgainInput = restoreRef.extend({
   token: oneTimeToken,
   /** Like `saveTokenAfter` of a restore. */
   saveToken: z.boolean().default(false),
+  repair: z.boolean().describe("As for a restore.").default(false),
 });
 /** A rollback: restores the safety snapshot of a restore into the same datacenter. */
 export const rollbackInput = restoreRef.extend({

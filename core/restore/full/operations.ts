@@ -203,9 +203,10 @@ export function createRestoreOperations(
       audit: "long-act",
       auditAction: "restore.check",
       target: (_, input) => loadRestoreTarget(input.id),
-      run: async (context, { id, token, saveToken }) => {
+      run: async (context, { id, token, saveToken, repair }) => {
         const saveTokenRequest = saveToken ? context.subject : undefined;
-        const secrets = { ...toRestoreSecrets({ tokenAfter: token }), saveTokenRequest };
+        const repairRequest = repair ? context.subject : undefined;
+        const secrets = { ...toRestoreSecrets({ tokenAfter: token }), saveTokenRequest, repairRequest };
         return startJobAfterCommit(
           context,
           await restores.prepareRepeatedComparison(id, secrets, context.tx),

@@ -31,9 +31,9 @@ export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval })
   const toggleWarningAccepted = (name: string) =>
     setAccepted(accepted.includes(name) ? accepted.filter((other) => other !== name) : [...accepted, name]);
   const needsApproval = row.approvalText !== null;
-  const apply = useActionAndRefresh((): Promise<ActionResult<unknown>> => {
+  const apply = useActionAndRefresh((isRequest: boolean): Promise<ActionResult<unknown>> => {
     const input = { id: row.id, reason: reason.trim(), accepted, strict: true };
-    return needsApproval
+    return isRequest
       ? requestPartialRestore(input)
       : applyPartialRestore({ ...input, ...(token === "" ? {} : { token }) });
   });
@@ -78,7 +78,7 @@ export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval })
         )}
         {apply.isError && (
           <ErrorNote
-            title={needsApproval ? "Could not request approval." : "Could not start the restore."}
+            title={apply.variables ? "Could not request approval." : "Could not start the restore."}
             error={apply.error}
           />
         )}
@@ -92,7 +92,7 @@ export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval })
             variant="danger"
             leftSection={<IconArrowBackUp aria-hidden />}
             loading={apply.isPending}
-            onClick={() => apply.mutate()}
+            onClick={() => apply.mutate(needsApproval)}
           >
             {needsApproval ? "Request approval" : formatPartialRestoreButton(row)}
           </GuardedButton>

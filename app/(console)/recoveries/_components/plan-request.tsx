@@ -38,7 +38,8 @@ export function PlanRequestPanel({ row }: { row: PartialRestoreDetail }) {
   const { byName, isOwn, at, reason, accepted } = request;
   return (
     <RestoreRequesterPanel
-      byName={isOwn ? "You" : byName}
+      byName={byName}
+      isOwn={isOwn}
       action="requested this restore"
       at={at}
       reason={reason}

@@ -24,9 +24,12 @@ export function toApplyOutcome(
   leftOutCount: number,
 ): PartialRestoreOutcome {
   const { stoppedBy, stopped } = runEnd;
-  const total = countWrites(counts) + leftOutCount;
+  const writeCount = countWrites(counts);
+  const total = writeCount + leftOutCount;
   const sentences = [
-    `${formatCount(counts.applied)} of ${formatCount(total)} ${counts.delete > 0 ? "restored or deleted" : "restored"}.`,
+    writeCount === 0
+      ? "None restored."
+      : `${formatCount(counts.applied)} of ${formatCount(writeCount)} ${counts.delete > 0 ? "restored or deleted" : "restored"}.`,
     counts.matched > 0 ? `${formatCount(counts.matched)} already done by someone else.` : "",
     leftOutCount > 0 ? `${formatCount(leftOutCount)} left out of the plan.` : "",
     counts.conflict > 0 ? `${formatCount(counts.conflict)} skipped because of newer changes.` : "",

@@ -47,7 +47,8 @@ export function RestoreRequestView({ row }: { row: RestoreDetail }) {
       <div className={layout.grid}>
         <div className={layout.column}>
           <RestoreRequesterPanel
-            byName={isOwn ? "You" : byName}
+            byName={byName}
+            isOwn={isOwn}
             action="requested this restore"
             at={row.startedAt}
             reason={row.reason}

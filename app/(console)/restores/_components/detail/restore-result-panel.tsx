@@ -77,6 +77,8 @@ const TokenActionDialog = lazyDialog(() =>
 function CheckAgain({ row, isSuggested = true }: { row: RestoreDetail; isSuggested?: boolean }) {
   const dialog = useDialog<string>();
   if (!row.canCheckAgain) return null;
+  // In a copy, a repair would also save the source's token, which the user has to choose.
+  const repairsNodes = row.nodeSource !== null && !row.isCopy;
   return (
     <>
       <GuardedButton
@@ -92,7 +94,7 @@ function CheckAgain({ row, isSuggested = true }: { row: RestoreDetail; isSuggest
         {(common, id) => (
           <TokenActionDialog
             id={id}
-            act={checkAgain}
+            act={(input) => checkAgain({ ...input, repair: repairsNodes })}
             savesFor={row.clusterId}
             title={`Compare current data in ${formatDatacenterLabel(row)}`}
             verb="Compare"
@@ -101,7 +103,10 @@ function CheckAgain({ row, isSuggested = true }: { row: RestoreDetail; isSuggest
           >
             Snapkeep takes a new snapshot of {formatDatacenterLabel(row)} and compares it with the restored
             snapshot
-            {row.safetySnapshot === null ? "" : " and the safety snapshot"}. This doesn't change any data.
+            {row.safetySnapshot === null ? "" : " and the safety snapshot"}.{" "}
+            {repairsNodes
+              ? "If the restore has succeeded, Snapkeep then repairs the nodes and switches back to its previous ACL token, where needed and permitted."
+              : "This doesn't change any data."}
           </TokenActionDialog>
         )}
       </DialogSlot>
