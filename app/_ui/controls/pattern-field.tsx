@@ -14,6 +14,9 @@ type Props = {
 
 const pauseMs = 250;
 
+/** Pasted text has spaces around it, and people begin a path with a slash, which keys don't have. */
+const tidyPattern = (text: string): string => text.trim().replace(/^\/+/, "");
+
 /** A filter by prefix or pattern. It waits for a short pause, so that a word causes one request. */
 export function PatternField({
   value,
@@ -37,8 +40,8 @@ export function PatternField({
 
   function submitPatternNow(next: string) {
     clearTimeout(timer.current);
-    sent.current = next;
-    onChange(next);
+    sent.current = tidyPattern(next);
+    onChange(sent.current);
   }
 
   function handleChange(next: string) {
@@ -76,7 +79,7 @@ export function PatternField({
         onChange={(event) => handleChange(event.currentTarget.value)}
         onKeyDown={onKeyDown}
         // Otherwise, the next click could act on rows that the typed filter hides.
-        onBlur={() => text !== sent.current && submitPatternNow(text)}
+        onBlur={() => tidyPattern(text) !== tidyPattern(sent.current) && submitPatternNow(text)}
         data-filter-input
       />
       {text !== "" && (

@@ -96,10 +96,10 @@ export function openManual(root: string) {
       return { ...renderManualMarkdown(file, markdown), title: extractTitle(markdown) };
     },
 
-    /** The sections of the pages in the table of contents. */
+    /** The sections of the pages in the table of contents, and of the changelog. */
     sections: (): Section[] =>
       files
-        .filter((file) => /^docs\/[^/]+\.md$/.test(file))
+        .filter((file) => /^(?:docs\/[^/]+|CHANGELOG)\.md$/.test(file))
         .flatMap((file) => splitIntoSections(file, readManualFile(file))),
 
     listChapters(): Chapter[] {

@@ -12,18 +12,15 @@ const countMatches = (text: string, word: RegExp): number => text.match(word)?.l
 
 /**
  * The sections that have all words: first those with all of them in the heading, then the others by how much they say
- * about them. There is no index, so an idle server keeps nothing in memory.
+ * about them. If none has all, those with the most words, which must be more than half. There is no index, so an idle server keeps nothing in memory.
  */
 export function searchSections(sections: readonly Section[], typed: string): ManualSection[] {
   const words = buildSearchPatterns(typed);
   if (words.length === 0) return [];
-  return sections
-    .filter(({ heading, page, text }) =>
-      words.every((word) => matchesPattern(`${heading} ${page}`, word) || matchesPattern(text, word)),
-    )
-    .filter(({ heading, text }) =>
-      words.some((word) => matchesPattern(heading, word) || matchesPattern(text, word)),
-    )
+  const sectionsByWordCount = Map.groupBy(sections, (section) => countSectionWords(section, words));
+  const wordCount = Math.max(...sectionsByWordCount.keys());
+  if (wordCount <= words.length / 2) return [];
+  return (sectionsByWordCount.get(wordCount) ?? [])
     .map((section) => ({
       section,
       isInHeading: words.every((word) => matchesPattern(section.heading, word)),
@@ -35,6 +32,13 @@ export function searchSections(sections: readonly Section[], typed: string): Man
       const { href, heading, page } = section;
       return { href, heading, page, line: buildBestMatchExcerpt(section, words) };
     });
+}
+
+/** The title of the page only adds to a word that the section has itself. */
+function countSectionWords({ heading, page, text }: Section, words: readonly RegExp[]): number {
+  const otherWords = words.filter((word) => !matchesPattern(heading, word) && !matchesPattern(text, word));
+  if (otherWords.length === words.length) return 0;
+  return words.length - otherWords.filter((word) => !matchesPattern(page, word)).length;
 }
 
 const buildPhrasePattern = (words: readonly RegExp[]): RegExp =>

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { createTimeFormatters, type Times } from "#app/_ui/text/times.ts";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import type { DatacenterHealth } from "#core/platform/clusters/contract.ts";
-import { buildSearchResults } from "./build-results.ts";
+import { buildSearchResults, parseSearchedDay } from "./build-results.ts";
 
 type Sources = Partial<Parameters<typeof buildSearchResults>[2]>;
 const actions = { setScheme: vi.fn(), openTakeDialog: vi.fn(), signOut: vi.fn() };
@@ -157,4 +157,15 @@ describe("what people type", () => {
     expect(labels(typed)).toContain(label);
     expect(labels(typed, { may: (_, scope) => scope?.datacenter === "dc1" })).not.toContain(label);
   });
+});
+
+it.each([
+  ["5 Jan", "2027-01-05"],
+  ["2027-01-05", "2027-01-05"],
+  ["sun", null],
+  ["dc1", null],
+  ["4711", null],
+])("%j searches the snapshots of the day %s", (words, day) => {
+  const range = parseSearchedDay(words, createTimeFormatters("UTC", Date.parse("2027-01-09")));
+  expect(range?.fromMs ?? null).toBe(day && Date.parse(day));
 });

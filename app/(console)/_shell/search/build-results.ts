@@ -4,8 +4,10 @@ import { withQuery } from "#app/_client/url/with-query.ts";
 import { normalizeForSearch } from "#app/_ui/table/arrange.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { ManualSection } from "#app/_ui/text/manual-sections.ts";
+import { formatUrlTimeRange, type TimeRange } from "#app/_ui/text/time-range.ts";
 import type { Times } from "#app/_ui/text/times.ts";
 import { createTimeFormatters } from "#app/_ui/text/times.ts";
+import { parseTypedTime } from "#app/_ui/text/typed-time.ts";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
@@ -77,7 +79,7 @@ export function buildSearchResults(
       ({ href }, index) => keyResults.findIndex((result) => result.href === href) === index,
     ),
     ...snapshots,
-    ...(snapshots.length > 0 ? [createAllSnapshotsResult(words)] : []),
+    ...(snapshots.length > 0 ? [createAllSnapshotsResult(words, parseSearchedDay(words, times))] : []),
   ];
   const nameResults = [
     ...likely.slice(0, perKind),
@@ -103,11 +105,17 @@ export function buildSearchResults(
   ];
 }
 
-const createAllSnapshotsResult = (words: string): GlobalSearchResult => ({
+/** `5 Jan` or `2027-01-05`. A word such as `sun` is more likely the start of a name. */
+export function parseSearchedDay(words: string, times: Times): TimeRange | null {
+  const time = /\d/.test(words) ? parseTypedTime(words, times, "past") : null;
+  return time?.kind === "day" ? { fromMs: time.atMs, toMs: time.endMs } : null;
+}
+
+const createAllSnapshotsResult = (words: string, day: TimeRange | null): GlobalSearchResult => ({
   id: "snapshots",
   label: `All snapshots matching ${words}`,
-  hint: "note, index or user",
-  href: withQuery("/snapshots", { q: words }),
+  hint: day === null ? "note, index or user" : "day",
+  href: withQuery("/snapshots", day === null ? { q: words } : { taken: formatUrlTimeRange(day) }),
 });
 
 const createTakeSnapshotResult = (

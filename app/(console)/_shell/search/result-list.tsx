@@ -15,11 +15,12 @@ import { HighlightedText } from "#app/_ui/text/marked.tsx";
 import { formatExactSnapshotName } from "#app/_ui/text/snapshot-name.ts";
 import { formatSnapshotNote } from "#app/_ui/text/snapshot-note.tsx";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
+import { toTimeRangeFilter } from "#app/_ui/text/time-range.ts";
 import { usersQuery } from "#app/(console)/access/index.ts";
 import { openTakeDialog } from "#app/(console)/snapshots/index.ts";
 import { signOutAndReload } from "#app/sign-in/index.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
-import { buildSearchResults } from "./build-results.ts";
+import { buildSearchResults, parseSearchedDay } from "./build-results.ts";
 import css from "./search-result.module.css";
 import type { GlobalSearchResult } from "./search-result.ts";
 import { useFoundKeys } from "./use-found-keys.ts";
@@ -54,8 +55,13 @@ const scrollIntoList = (option: HTMLElement | null): void => option?.scrollIntoV
 export function GlobalSearchResults({ id, typed, at, onFinds, onChoose }: Props) {
   const { data } = useQuery(datacentersQuery);
   const [debouncedText] = useDebouncedValue(typed.trim(), typingPauseMs);
+  const times = useTimeFormatters();
+  const day = parseSearchedDay(debouncedText, times);
   const snapshots = useQuery({
-    ...snapshotListQuery({ q: debouncedText, limit: snapshotsMax }),
+    ...snapshotListQuery({
+      ...(day === null ? { q: debouncedText } : toTimeRangeFilter(day)),
+      limit: snapshotsMax,
+    }),
     enabled: debouncedText !== "",
     refetchInterval: false,
   });
@@ -66,7 +72,6 @@ export function GlobalSearchResults({ id, typed, at, onFinds, onChoose }: Props)
   const { setColorScheme } = useMantineColorScheme();
   // Mantine's function is new in each render, but each of them does the same.
   const [actions] = useState({ setScheme: setColorScheme, openTakeDialog, signOut: signOutAndReload });
-  const times = useTimeFormatters();
   const results = useMemo(() => {
     const snapshotOptions = (snapshots.data?.rows ?? []).map((row) => ({
       id: row.id,

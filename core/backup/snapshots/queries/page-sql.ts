@@ -82,18 +82,34 @@ function buildTextSearchSql(dialect: SqlDialect, q: string): SnapshotSql {
   const file = findDownloadName(q);
   const like = `${dialect.like} ? ESCAPE '!'`;
   const literalText = q.replace(/[%_!]/g, "!$&");
+  const hasName = buildContainsSql(`"name"`, like, literalText);
   return joinSqlWithOr([
     ...(file === null
       ? []
       : [snapshotSql(`"takenAt" >= ? AND "takenAt" < ? AND "fileName" = ?`, ...file.takenIn, file.fileName)]),
-    snapshotSql(`${dialect.joined(...searchedColumns)} ${like}`, `%${literalText}%`),
+    buildContainsSql(dialect.joined(...searchedColumns), like, literalText),
     // Users search for the names that the list shows. A row has the name that its cluster had then.
-    snapshotSql(`"clusterId" IN (SELECT "id" FROM "Cluster" WHERE "name" ${like})`, `%${literalText}%`),
+    snapshotSql(`"clusterId" IN (SELECT "id" FROM "Cluster" WHERE ${hasName.text})`, ...hasName.params),
     ...(q.toLowerCase() === lossCheckLabel.toLowerCase() ? [snapshotSql(`"byName" = ?`, lossCheckName)] : []),
     snapshotSql(`"id" ${like}`, `${literalText}%`),
+    ...(/^[a-z0-9]{5,12}$/i.test(q) ? [snapshotSql(`"id" ${like}`, `s-${q}%`)] : []),
     ...(/^[0-9a-f]+$/i.test(checksum) ? [snapshotSql(`"archiveSha256" ${like}`, `${checksum}%`)] : []),
     ...(/^\d{1,15}$/.test(digits) ? [snapshotSql(`"raftIndex" = ?`, Number(digits))] : []),
   ]);
+}
+
+/** Each letter nests the expression once more. */
+const foldedLettersMax = 24;
+
+/** LIKE only ignores the case of Latin letters, so the searched text's other letters are replaced by their lower case. */
+function buildContainsSql(column: string, like: string, literalText: string): SnapshotSql {
+  const letters = [...new Set(literalText.match(/[\p{Changes_When_Casemapped}--\p{ASCII}]/gv))]
+    .map((letter) => [letter.toUpperCase(), letter.toLowerCase()] as const)
+    .filter((cases) => cases.every((letter) => [...letter].length === 1))
+    .slice(0, foldedLettersMax);
+  const foldedColumn = letters.reduce((sql) => `replace(${sql}, ?, ?)`, column);
+  const foldedText = letters.reduce((text, [upper, lower]) => text.replaceAll(upper, lower), literalText);
+  return snapshotSql(`${foldedColumn} ${like}`, ...letters.flat(), `%${foldedText}%`);
 }
 
 /** The same rules as `snapshotMeasures`. */

@@ -56,3 +56,11 @@ it("a small word between a text and an action belongs to neither", () => {
 it("a question about a disabled destination finds the changes to destinations", () => {
   expect(findActions("who disabled a destination?")).toEqual(["destination.set"]);
 });
+
+it.each(["deleted by otto", "downloaded by rita"])("%j needs only its verb and its name", (text) => {
+  expect(toAuditSearchTerms(text, names).map((term) => term.text)).toEqual(text.split(" by "));
+});
+
+it("a user who was added counts as created", () => {
+  expect(findActions("who created a user?")).toEqual(["person.add"]);
+});

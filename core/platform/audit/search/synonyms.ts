@@ -34,8 +34,10 @@ export const actionSynonyms = new Map([
   ["destination.set", "disable disabled enable enabled"],
   ["drill.schedule", "of"],
   ["drill.unschedule", "of"],
-  ["person.disable", "before leaving"],
-  ["person.remove", "before leaving"],
+  ["person.add", "create created user"],
+  ["person.disable", "user before leaving"],
+  ["person.enable", "user"],
+  ["person.remove", "delete deleted user before leaving"],
   // "ada restored" has to find what ada requested and someone else approved.
   ["recovery.apply.request", "restored requested"],
   ["restore.request", "restored requested"],

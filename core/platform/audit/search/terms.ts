@@ -101,7 +101,7 @@ const splitNormalizedText = (text: string): string[] => parseSearchTerms(normali
 const smallWords = new Set("as for from in not of on to up with".split(" "));
 /** These never help to name one. */
 const fillerWords = new Set(
-  "a an and anyone anything are did do does had has have is its or s someone something that the was were what when where which who".split(
+  "a an and anyone anything are by did do does had has have is its or s someone something that the was were what when where which who".split(
     " ",
   ),
 );
