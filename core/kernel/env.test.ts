@@ -149,6 +149,10 @@ describe("Snapkeep's variables", () => {
     expect(() => readEnv({ [name]: "1" })).toThrow(`${name}: looks like a misspelling of ${setting}`);
   });
 
+  it("names the flag for a token's file", () => {
+    expect(() => readEnv({ SNAPKEEP_TOKEN_FILE: "token" })).toThrow("use --token-file");
+  });
+
   it.each(["SNAPKEEP_VERSION", "SNAPKEEP_IMAGE", "SNAPKEEP_HOME", "SNAPKEEP_URL", "SNAPKEEP_TAG"])(
     "%s of a deployment doesn't stop the start",
     (name) => {

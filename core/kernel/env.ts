@@ -358,7 +358,11 @@ function assertNoMisspeltVariables(source: Variables): void {
   const lines = listUnknownVariables(source)
     .map((name) => ({ name, setting: findResemblingSetting(name.toUpperCase(), settings) }))
     .filter(({ setting }) => setting !== undefined)
-    .map(({ name, setting }) => `${name}: looks like a misspelling of ${setting}, so correct or remove it`);
+    .map(({ name, setting }) =>
+      name === "SNAPKEEP_TOKEN_FILE"
+        ? `${name}: isn't a setting, so remove it and use --token-file`
+        : `${name}: looks like a misspelling of ${setting}, so correct or remove it`,
+    );
   if (lines.length > 0) throw createInvalidEnvError(lines);
 }
 

@@ -85,7 +85,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     const preflight = await runCommandPreflight({ archive, facts, target, options });
     if (refusals[0] !== undefined && !preflight.isTargetEmpty) throw refusals[0];
     before = { ...preflight, nodes: await readNodesBefore(archive, { ...target, token: undefined }) };
-    const warnings = selectPreflightWarnings(preflight.lines);
+    const warnings = selectPreflightWarnings(preflight);
     for (const warning of warnings)
       await printStep(`Warning: ${escapeForTerminal(formatRestoreWarning(warning))} [${warning.name}]`);
     const twoVoters = preflight.lines.find(({ reason }) => reason === twoVotersReason);
@@ -194,7 +194,7 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
     safetyFile,
     removed:
       outcome.outcome === "restored" ? await countRemovedSinceSafetyFile(safetyFile, run.archive) : null,
-    warnings: selectPreflightWarnings(before.lines),
+    warnings: selectPreflightWarnings(before),
     nodes: nodeCheck?.nodes ?? null,
     // The command for a rollback would reach the other servers, too.
     nextSteps:

@@ -12,7 +12,13 @@ const lines = [
   checkServerHealth({ serversHealthy: 3, serversTotal: 3 }),
   checkReplicatedRecords("dc2", primary, 2),
 ];
-const warnings = selectPreflightWarnings(lines);
+const warnings = selectPreflightWarnings({ lines, hasTokenAfter: false });
+
+it("doesn't advise --token-after if the archive has that token", () => {
+  const tokenLines = lines.map((line) => ({ ...line, name: "token" as const }));
+  const [warning] = selectPreflightWarnings({ lines: tokenLines, hasTokenAfter: true });
+  expect(warning?.todo).toContain("FILE has the token");
+});
 
 it("names the datacenter that the ACLs belong to, and leaves out the checks that pass", () => {
   expect(warnings.map(formatRestoreWarning)).toEqual([

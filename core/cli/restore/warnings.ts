@@ -33,11 +33,21 @@ const todos: Partial<Record<PreflightCheckName, string>> = {
   node_ids: "This is expected after rebuilding a cluster. Add --repair-nodes to repair the nodes.",
 };
 
+const tokenAfterTodo = "FILE has the token of --token-after, so use that one after the restore.";
+
 /** All checks that didn't pass. A blocker that the command can't be certain of counts as a warning. */
-export const selectPreflightWarnings = (lines: readonly PreflightCheckResult[]): RestoreWarning[] =>
+export const selectPreflightWarnings = ({
+  lines,
+  hasTokenAfter,
+}: Pick<WarningFacts, "lines" | "hasTokenAfter">): RestoreWarning[] =>
   lines
     .filter(({ result }) => result !== "pass")
-    .map(({ name, title, detail, todo }) => ({ name, title, detail, todo: todos[name] ?? todo }));
+    .map(({ name, title, detail, todo }) => ({
+      name,
+      title,
+      detail,
+      todo: name === "token" && hasTokenAfter ? tokenAfterTodo : (todos[name] ?? todo),
+    }));
 
 export const formatRestoreWarning = ({ title, detail, todo }: RestoreWarning): string =>
   `${title}: ${ensureFullStop(detail)} ${todo}`;

@@ -20,6 +20,8 @@ const busySecondsMax = 60;
 
 /** Calls the JSON API, with POST if there is a body. @throws RequestFailed */
 export type ServerApi = (<Answer>(path: string, body?: object) => Promise<Answer>) & {
+  /** Whether it calls the server on this host, without an API token. */
+  isLocal: () => boolean;
   /** Such a token can only call the endpoints below /folders. */
   hasFolderToken: () => boolean;
 };
@@ -33,6 +35,7 @@ export function connectToServer(flags: ServerFlags): ServerApi {
   return Object.assign(
     async <Answer>(path: string, body?: object) => requestJson<Answer>(getServer(), path, body),
     {
+      isLocal: () => getServer().isLocal,
       hasFolderToken: () => getServer().token.startsWith(folderTokenPrefix),
     },
   );
@@ -137,7 +140,9 @@ async function send(
     headers: { authorization: `Bearer ${token}`, "content-type": "application/json", ...init.headers },
     redirect: "manual",
   }).catch((error: unknown) => {
-    const reason = escapeForTerminal(explainConnectionFault(error) ?? describeNetworkFault(error));
+    const reason = escapeForTerminal(
+      explainConnectionFault(error, "SSL_CERT_FILE") ?? describeNetworkFault(error),
+    );
     throw new RequestFailed(
       `Can't reach Snapkeep at ${address}: ${reason}.${isLocal ? ` ${noServerAdvice}` : formatProxyHint(proxies, address, error)}`,
       true,

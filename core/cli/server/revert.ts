@@ -45,6 +45,10 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
       ? []
       : [parseChoiceFlag("accept", values.accept, revertCommand.flags.accept.choices, "reverted")];
   const session = { api: connectToServer(values), io };
+  if (session.api.isLocal())
+    throw new UsageError(
+      "A revert needs an API token with the folder or restorer role, also on this host. Set SNAPKEEP_ADDR and SNAPKEEP_TOKEN.",
+    );
   const plan = await createPlan(session, values, {
     folders,
     to: to.trim(),

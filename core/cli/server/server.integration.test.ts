@@ -40,6 +40,11 @@ describe("snapkeep take and list", () => {
     });
   });
 
+  it("say that a revert needs a token on this host, too", async () => {
+    const { code, errors } = await onHost("revert", "app/", "--to", "2h");
+    expect({ code, errors }).toEqual({ code: 2, errors: expect.stringContaining("also on this host") });
+  });
+
   it("need no token on this host, and the history names the user", async () => {
     const { code, out } = await onHost("take", "--note", "before \u001b[31mrelease", "--pin");
     expect({ code, out }).toEqual({ code: 0, out: expect.stringMatching(/^s-\w+\n$/) });

@@ -63,12 +63,9 @@ export function describeNetworkFault(error: unknown): string {
   return describeKnownFault(fault) ?? (message === "" ? "unknown error" : toShortPrintableLine(message));
 }
 
-const caHelp = "Set its CA file to the CA certificate";
 const tlsHelp: Partial<Record<TlsProblem, string>> = {
   plain: "Use another port, or connect without TLS",
   early: "Check the clocks of both hosts",
-  self_signed: caHelp,
-  unknown_ca: caHelp,
   other_ca: "Add the issuing CA to its CA file",
   short_key: "RSA keys need at least 2048 bits, so issue a new certificate",
 };
@@ -78,11 +75,12 @@ const tlsHelp: Partial<Record<TlsProblem, string>> = {
  * stop.
  * @returns null if it isn't a connection error.
  */
-export function explainConnectionFault(error: unknown): string | null {
+export function explainConnectionFault(error: unknown, caSetting = "its CA file"): string | null {
   const fault = findInnermostFault(error);
   const tls = diagnoseTlsFault(fault);
   if (tls === null) return describeKnownFault(fault) ?? null;
-  const help = tlsHelp[tls.problem];
+  const isUntrusted = tls.problem === "self_signed" || tls.problem === "unknown_ca";
+  const help = isUntrusted ? `Set ${caSetting} to the CA certificate` : tlsHelp[tls.problem];
   return help === undefined ? tls.what : `${tls.what}. ${help}`;
 }
 

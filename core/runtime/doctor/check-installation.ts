@@ -43,6 +43,12 @@ export async function* checkInstallation({
       result: "warning",
       text: `The path in ${name} contains a comment, quotes, ~ or a variable. It exists, so it is used as it is written.`,
     };
+  if (env.SNAPKEEP_ADDR !== undefined)
+    yield {
+      name: "settings",
+      result: "warning",
+      text: "SNAPKEEP_ADDR is set, but doctor only checks this host. To test that address, run snapkeep list.",
+    };
   yield* await checkSettingsFile(env);
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   yield await runCheck("data folder", async () => {
