@@ -50,7 +50,7 @@ test("a second destination is added, tested, gets copies and is encrypted", asyn
     await dialog.getByRole("button", { name: "Save" }).click();
     await expect(dialog).toHaveCount(0);
     await expect(
-      page.getByText(/^Can't use this destination.*not-mounted doesn't exist\. Check that it is mounted\./),
+      page.getByText(/^Can't use second disk.*not-mounted doesn't exist\. Check that it is mounted\./),
     ).toBeVisible();
     await page.getByRole("button", { name: "Actions for second disk" }).click();
     await page.getByRole("menuitem", { name: "Remove…" }).click();
@@ -75,7 +75,7 @@ test("a second destination is added, tested, gets copies and is encrypted", asyn
     };
     await choose("Test");
     await expect(
-      page.getByText("Test passed: Snapkeep can write, read, list and delete files."),
+      page.getByText("Test passed: Snapkeep can write, read, list and delete files in second disk."),
     ).toBeVisible();
 
     await choose("Encrypt…");

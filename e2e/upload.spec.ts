@@ -34,6 +34,7 @@ test("an archive from Consul's own API is verified and listed after its upload",
 
   await choose(page, "once-more.snap", archive);
   await expect(dialog).toContainText("already stored as");
+  await expect(dialog).not.toContainText("1 archive stored");
   expect((await stored<SnapshotPage>(page, uploads)).rows).toHaveLength(rows.length);
   await expect(dialog.getByRole("link", { name: "Open" })).toHaveAttribute(
     "href",

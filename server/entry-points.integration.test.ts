@@ -42,7 +42,7 @@ const changes = routes.filter(([method]) => method !== "GET" && method !== "HEAD
 const pages = filesNamed("page.tsx").map((file) => [urlOf(file), file.startsWith("(console)")] as const);
 
 /** All pages and endpoints available without a session. */
-const openPages = ["/manual", "/setup", "/sign-in"];
+const openPages = ["/manual", "/sign-in"];
 /** Pages outside the console that need a session. */
 const signInSteps = ["/sign-in/confirmed", "/sign-in/two-factor"];
 /** Pages that lead to the overview without a snapshot. */
@@ -103,7 +103,7 @@ describe("the lists of this test", () => {
     expect(filesNamed("route.ts")).toContain(endpointsFile);
     expect(pages.length).toBeGreaterThan(8);
     const outside = pages.filter(([, inConsole]) => !inConsole).map(([url]) => url);
-    expect(outside.sort()).toEqual([...openPages, ...signInSteps]);
+    expect(outside.sort()).toEqual([...openPages, "/setup", ...signInSteps].sort());
   });
 });
 
@@ -194,6 +194,10 @@ describe("without a session", () => {
     const answer = await ask("GET", url);
     expect(answer.status).toBe(200);
     expect(answer.text).not.toContain(canary);
+  });
+
+  it("the setup leads to the sign-in once an account exists", async () => {
+    expect((await ask("GET", "/setup")).location).toBe("/sign-in");
   });
 
   // If the user presses Enter before the scripts are loaded, the browser sends the form itself.

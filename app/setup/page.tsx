@@ -2,6 +2,7 @@ import type { Metadata } from "next";
 import { redirect } from "next/navigation";
 import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
+import { getRuntime } from "#app/_server/runtime.ts";
 import { getCurrentCaller, lacksTwoFactor, toViewer, withNextParam } from "#app/_server/session.ts";
 import { AuthFrame, Brand } from "#app/_ui/layout/auth-frame.tsx";
 import { TlsState } from "#app/_ui/status/tls-state.tsx";
@@ -11,6 +12,7 @@ export const metadata: Metadata = { title: "Setup" };
 
 export default async function SetupPage() {
   const caller = await getCurrentCaller();
+  if (caller === null && !(await getRuntime().sessions.setupNeeded())) redirect("/sign-in");
   if (caller !== null && lacksTwoFactor(caller)) redirect(withNextParam("/sign-in/two-factor", "/setup"));
   const viewer = caller === null ? null : toViewer(caller);
   return (

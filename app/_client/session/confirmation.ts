@@ -23,3 +23,7 @@ export async function retryAfterReauthentication<T>(action: () => Promise<T>): P
     return action();
   }
 }
+
+/** An action only ends with this error if the user has closed the dialog. */
+export const isConfirmationCancelled = (error: unknown): error is ApiError =>
+  error instanceof ApiError && error.code === "confirmation_required";

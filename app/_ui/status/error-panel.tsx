@@ -5,6 +5,7 @@ import { type ReactNode, useEffect } from "react";
 import { ApiError } from "#app/_client/requests/api.ts";
 import { AnswerLost, answerLostTitle } from "#app/_client/server-actions/sending.ts";
 import { isUpgradeError } from "#app/_client/server-actions/upgrade.ts";
+import { isConfirmationCancelled } from "#app/_client/session/confirmation.ts";
 import { CopyButton } from "../controls/copy-button.tsx";
 import { ErrorManualLink } from "../controls/manual-link.tsx";
 import { ReloadButton, reloadHint, upgradeToastId } from "../controls/reload-button.tsx";
@@ -80,6 +81,7 @@ export function ErrorNote({
         {error.message}
       </Note>
     );
+  if (isConfirmationCancelled(error)) return <Note role="status">{error.message}</Note>;
   return (
     <Note tone="bad" role="alert" title={title}>
       {getErrorMessage(error)} {children} <ErrorManualLink code={getServerErrorCode(error)} />{" "}

@@ -1,6 +1,7 @@
 import type { MutationCache } from "@tanstack/react-query";
 import { ApiError } from "#app/_client/requests/api.ts";
 import { AnswerLost, answerLostTitle } from "#app/_client/server-actions/sending.ts";
+import { isConfirmationCancelled } from "#app/_client/session/confirmation.ts";
 import { hideToast, showToast } from "./toast.ts";
 
 const lostResponseToastId = "lost-response";
@@ -14,7 +15,7 @@ export function createFailureToastHandler(title: string): (error: Error) => void
     if (error instanceof AnswerLost) {
       responseLostAtMs = Date.now();
       showToast({ id: lostResponseToastId, tone: "warn", title: answerLostTitle, message, autoClose: false });
-    } else showToast({ tone: "bad", title, message });
+    } else if (!isConfirmationCancelled(error)) showToast({ tone: "bad", title, message });
   };
 }
 

@@ -86,7 +86,8 @@ function Group({ group, startsOpen, ...choice }: Choice & { group: PickGroup; st
 
 function Names({ group, isChosen, onToggleToken }: Choice & { group: PickGroup }) {
   const leftOutTokens = useLeftOutTokens().accessorIds;
-  const { names, count } = group;
+  const { names } = group;
+  const count = group.nameCount ?? group.count;
   const labels = formatRecordNames(group);
   const hasBoxes = hasOnlyTokens(group) && isChosen(group);
   const [isAll, setAll] = useState(false);

@@ -21,7 +21,7 @@ import type { DestinationDialogName, OpenDestinationDialog } from "./destination
 import css from "./destinations.module.css";
 import { NoDestinations } from "./no-destinations.tsx";
 
-type Test = Pick<UseMutationResult<unknown, Error, string>, "error" | "isSuccess" | "mutate">;
+type Test = Pick<UseMutationResult<unknown, Error, string>, "error" | "isSuccess" | "mutate" | "variables">;
 
 /** Lists the destinations with the number of copies, their protection, and problems. */
 export function DestinationsPanel({
@@ -42,16 +42,20 @@ export function DestinationsPanel({
   });
   const createDialogOpener = (destination: Destination) => (dialogName: DestinationDialogName) =>
     dialog.open({ act: dialogName, destination });
-  const error = test.error ?? pickPanelError(query);
+  const tested = query.data?.destinations.find(({ id }) => id === test.variables);
+  const testError = tested === undefined ? null : test.error;
+  const hasPassed = test.isSuccess && tested?.fault === null && tested.hold === null;
+  const error = testError ?? pickPanelError(query);
+  const errorTitle = testError === null ? "Could not load the destinations." : `Can't use ${tested?.name}.`;
   return (
     <Panel aria-busy={query.isPending}>
-      {(error !== null || test.isSuccess) && (
+      {(error !== null || hasPassed) && (
         <PanelBody>
-          {error !== null && <ErrorNote title="Can't use this destination." error={error} />}
-          {test.isSuccess && (
+          {error !== null && <ErrorNote title={errorTitle} error={error} />}
+          {hasPassed && (
             <Note
               tone="good"
-              title="Test passed: Snapkeep can write, read, list and delete files."
+              title={`Test passed: Snapkeep can write, read, list and delete files in ${tested.name}.`}
               role="status"
             />
           )}
@@ -85,6 +89,8 @@ function renderProblemLines(destination: Destination, onAsk: (dialogName: Destin
   const lines: { text: string; act?: DestinationDialogName; href?: string; label?: string }[] = [];
   const question = describeEncryptionQuestion(destination.encryptionState, destination.fixed !== null);
   if (question !== null) lines.push({ text: question, act: "encrypt", label: "Encrypt…" });
+  else if (!enabled && destination.fixed === null)
+    lines.push({ text: "It gets no copies until you enable it.", act: "edit", label: "Edit…" });
   if (hold !== null && hold.reason !== "unreachable")
     lines.push({ text: hold.text, act: "confirm", label: "Confirm location…" });
   else if (problem !== null) lines.push({ text: problem });

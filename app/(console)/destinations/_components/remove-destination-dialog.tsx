@@ -13,7 +13,13 @@ export function RemoveDestinationDialog({ destination, ...common }: Props) {
       {...common}
     >
       Snapkeep stops copying to this destination and removes it from the list. Existing copies are not
-      deleted.
+      deleted, but Snapkeep can no longer bring back a deleted snapshot from them.
+      {destination.isSealed && (
+        <b className="med">
+          {" "}
+          They are encrypted, so you will need this destination's recovery kit to read them.
+        </b>
+      )}
     </RemoveDialog>
   );
 }

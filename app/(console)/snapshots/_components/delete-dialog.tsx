@@ -50,7 +50,7 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
   const copies = useSnapshotCopies(rowsToDelete.map(({ id }) => id));
   const isFinal = copies.isComplete && copies.rows.length === 0;
   const remove = useActionAndRefresh(async () => {
-    await deleteEach(rowsToDelete);
+    await deleteEach(rowsToDelete, times);
     return { ok: true, data: null };
   }, onDeleted);
   const sentence = `Delete ${describeSnapshots(rowsToDelete, times)}`;
@@ -99,7 +99,7 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
               : `${staying} snapshots are pinned and will be kept.`
           }
         >
-          Unpin it to delete it.
+          {staying === 1 ? "Unpin it to delete it." : "Unpin them to delete them."}
         </Note>
       )}
     </ActionDialog>
@@ -107,14 +107,15 @@ export function DeleteDialog({ rows, onClose, onDeleted }: Props) {
 }
 
 /** A snapshot that is already gone counts as deleted, and one that is in use doesn't keep the others. */
-async function deleteEach(rows: readonly Row[]): Promise<void> {
+async function deleteEach(rows: readonly Row[], times: Times): Promise<void> {
   let firstRefusal: ApiError | null = null;
-  for (const { id } of rows) {
+  for (const row of rows) {
     try {
-      await awaitActionData(deleteSnapshot({ id }));
+      await awaitActionData(deleteSnapshot({ id: row.id }));
     } catch (error) {
       if (!(error instanceof ApiError) || !["not_found", "conflict"].includes(error.code)) throw error;
-      if (error.code === "conflict") firstRefusal ??= error;
+      const message = `${formatExactSnapshotName(row, times)}: ${error.message}`;
+      if (error.code === "conflict") firstRefusal ??= new ApiError({ ...error, message });
     }
   }
   if (firstRefusal !== null) throw firstRefusal;

@@ -39,14 +39,24 @@ it("routine removals are one group at the end, without losses and unusual remova
     part("web/sessions/", 500),
     part("ci/runs/7/", 1, "loss"),
   ];
-  const groups = buildMissingGroups({ parts }, createRecurringPartPredicate(history, ago(5), nowMs));
+  const groups = buildMissingGroups({ parts }, createRecurringPartPredicate(history, ago(5), nowMs, []));
   expect(groups.map(({ count, isPreselected }) => [count, isPreselected])).toEqual([
     [1, true],
     [500, false],
     [2, false],
     [21, false],
   ]);
-  expect(groups.at(-1)).toMatchObject({ id: "missing:routine", names: ["nomad/jobs/", "ci/runs/"] });
+  expect(groups.at(-1)).toMatchObject({
+    id: "missing:routine",
+    names: ["nomad/jobs/", "ci/runs/"],
+    nameCount: 2,
+  });
+});
+
+it("a deletion that was marked as intended has its own group", () => {
+  const parts = [part("nomad/jobs/", 12), part("ci/runs/", 9)];
+  const isRecurring = createRecurringPartPredicate(history, ago(5), nowMs, [part("nomad/jobs/", 12, "loss")]);
+  expect(buildMissingGroups({ parts }, isRecurring).map(({ count }) => count)).toEqual([12, 9]);
 });
 
 it.each([

@@ -64,16 +64,24 @@ const separateMax = 8;
 /**
  * Whether a folder or record type loses as many records all the time. A part has the removals of all summaries since
  * the picked snapshot, so its average is judged.
+ * @param markedParts the losses since then that were marked as intended. They happened once, however small their average.
  */
 export function createRecurringPartPredicate(
   history: Parameters<typeof createRecurringChangeFilter>[0],
   pickedAt: string,
   nowMs: number,
+  markedParts: readonly MissingPart[],
 ) {
   const { findUnusualRemovals } = createRecurringChangeFilter(history);
   const times = Math.max(1, history.filter(({ takenAt }) => takenAt > pickedAt).length);
   return ({ kind, place: keyPath, count }: MissingPart): boolean => {
     if (kind === "kv" && keyPath === null) return false;
+    const overlaps = ({ place: markedPath }: MissingPart): boolean =>
+      keyPath === null ||
+      markedPath === null ||
+      keyPath.text.startsWith(markedPath.text) ||
+      markedPath.text.startsWith(keyPath.text);
+    if (markedParts.some((part) => part.kind === kind && overlaps(part))) return false;
     const counts = { added: 0, changed: 0, removed: Math.ceil(count / times) };
     const removedFrom = keyPath === null ? [] : [{ ...keyPath, ...counts }];
     const takenAt = new Date(nowMs).toISOString();
@@ -123,6 +131,7 @@ function mergeIntoGroup(id: string, title: string, parts: readonly MissingPart[]
     ...(parts.some((part) => part.descriptions !== undefined) && { descriptions }),
     isPreselected: false,
     count: parts.reduce((sum, { count }) => sum + count, 0),
+    nameCount: parts.reduce((sum, part) => sum + (part.place === null ? part.count : 1), 0),
     countText: formatLossCounts(parts),
     selections: isTooMany ? [] : selections,
     note: isTooMany

@@ -18,7 +18,7 @@ import { buildMissingGroups, createRecurringPartPredicate } from "./missing-grou
 type Deps = {
   snapshots: Pick<SnapshotService, "get">;
   contents: Pick<ContentsService, "openForSinglePass">;
-  losses: Pick<LossService, "findRestorableRecords" | "hasKey" | "listSummaries">;
+  losses: Pick<LossService, "findRestorableRecords" | "hasKey" | "listMarked" | "listSummaries">;
   outages: Pick<OutageService, "showsAccident">;
   store: Pick<DatacenterStore, "findChangeSummary">;
   clock: Clock;
@@ -27,6 +27,7 @@ type PickInput = z.output<typeof pickedSnapshotInput>;
 type PickedRow = Datacenter & Pick<PickInput, "rowId">;
 type PickLists = Pick<PickedSnapshot, "comesBack" | "warning">;
 
+const markedLossesMax = 100;
 const accidentText =
   "This snapshot lacks records that were deleted and came back later. A full restore would delete them again.";
 const createEmptyLists = (warning: string): PickLists => ({ comesBack: [], warning });
@@ -47,10 +48,18 @@ export function createPickedSnapshotReader({ snapshots, contents, losses, outage
     const nowMs = clock.nowMs();
     const hasOthers = missingRecords.parts.some(({ lossId }) => lossId === null);
     const history = hasOthers ? await losses.listSummaries(dc, new Date(nowMs - recurringWindowMs)) : [];
+    const markedLosses = hasOthers
+      ? await losses.listMarked(dc, { from: new Date(takenAt), until: null }, markedLossesMax)
+      : [];
     const isLive = missingRecords.comparedWith === "live";
     const comesBack = buildMissingGroups(
       missingRecords,
-      createRecurringPartPredicate(history, takenAt, nowMs),
+      createRecurringPartPredicate(
+        history,
+        takenAt,
+        nowMs,
+        markedLosses.flatMap(({ parts }) => parts),
+      ),
       rowId,
     );
     const warning =

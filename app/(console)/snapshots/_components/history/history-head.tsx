@@ -74,6 +74,7 @@ const wholeGigabytesFrom = 10e9;
 
 function describeStoredSnapshots(page: SnapshotPage): string {
   if (page.storedCount === 0) return "none yet";
+  if (page.storedBytes === 0) return `${formatNumber(page.storedCount)} stored, none on the Snapkeep host`;
   const digits = page.storedBytes < wholeGigabytesFrom ? 1 : 0;
   return `${formatNumber(page.storedCount)} stored, ${formatBytes(page.storedBytes, { digits })}`;
 }

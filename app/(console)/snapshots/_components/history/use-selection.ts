@@ -4,7 +4,7 @@ import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import type { SnapshotRow } from "#core/backup/snapshots/contract.ts";
 
 export type SnapshotRowSelection = {
-  /** In the order of selection, with the data at that time. */
+  /** In the order of selection, as they were last on screen. */
   rows: readonly SnapshotRow[];
   has: (id: string) => boolean;
   /** `range` also selects everything between the last selected row and this one. */
@@ -20,6 +20,12 @@ export function useSnapshotRowSelection(current: readonly SnapshotRow[]): Snapsh
   const currentRows = useRef(current);
   useEffect(() => {
     currentRows.current = current;
+    setPicked((before) => {
+      const changedRows = current.filter((row) => before.has(row.id) && before.get(row.id) !== row);
+      return changedRows.length === 0
+        ? before
+        : new Map([...before, ...changedRows.map((row) => [row.id, row] as const)]);
+    });
   }, [current]);
 
   const toggle = useCallback((row: SnapshotRow, range: boolean) => {
@@ -48,10 +54,7 @@ export function useSnapshotRowSelection(current: readonly SnapshotRow[]): Snapsh
   }, []);
 
   const clear = useCallback(() => setPicked(new Map()), []);
-  const rows = useMemo(() => {
-    const fresh = new Map(current.map((row) => [row.id, row]));
-    return [...picked.values()].map((row) => fresh.get(row.id) ?? row);
-  }, [picked, current]);
+  const rows = useMemo(() => [...picked.values()], [picked]);
   const has = useCallback((id: string) => picked.has(id), [picked]);
   return { rows, has, toggle, setAll, clear };
 }

@@ -12,10 +12,11 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Glyph } from "#app/_ui/status/glyph.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
-import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
+import { formatDuration } from "#app/_ui/text/format.ts";
 import { formatSnapshotDatacenter } from "#app/_ui/text/snapshot-name.ts";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { SnapshotDetail, SnapshotRow } from "#core/backup/snapshots/contract.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { ServerAnswer, ServerAnswers } from "#core/platform/clusters/contract.ts";
 import { closeTakeDialog, getTakeRequest, showTakeProgress } from "../../_lib/take-store.ts";
 import { takeSnapshot } from "../../actions.ts";
@@ -195,7 +196,7 @@ function StaleSnapshotBenefit({
   return (
     <Note tone="warn" icon={IconHourglassLow} title={describeStaleSnapshotBenefit(lastGood, entriesAhead)}>
       {lastGood != null && entriesAhead !== null && entriesAhead > 0
-        ? `It has ${formatNumber(entriesAhead)} more raft entries than the ${times.exact(lastGood.takenAt)} snapshot. `
+        ? `It has ${formatCountWithNoun(entriesAhead, "more raft entry", "more raft entries")} than the ${times.exact(lastGood.takenAt)} snapshot. `
         : ""}
       Writes that never reached this server will be missing.{contact} The snapshot is kept and marked Stale.
     </Note>

@@ -67,8 +67,11 @@ export function ServersTable({ servers, picked, onPick }: Props) {
   );
 }
 
-const formatServerAddress = (server: ServerAnswer): string =>
-  server.serverAddress ?? server.httpAddress ?? "unknown";
+/** An address that responds without a server of its own can be an agent that forwards, even in another datacenter. */
+function formatServerAddress({ httpAddress, serverAddress, answers }: ServerAnswer): string {
+  if (httpAddress === null) return `${serverAddress} (raft)`;
+  return answers && serverAddress === null ? `via ${httpAddress}` : httpAddress;
+}
 
 function renderLastContact(server: ServerAnswer) {
   if (server.lastContactMs === null) return null;

@@ -167,10 +167,12 @@ function DropTarget({ hasFiles }: { hasFiles: boolean }) {
 function describeUploadStatus(items: readonly UploadItem[], moving: boolean, finished: boolean): string {
   if (moving) return "The upload continues if you close this window, but stops if you leave the site.";
   if (finished) {
-    const stored = items.filter((item) => item.phase === "stored").length;
-    return stored === items.length
-      ? `${formatCountWithNoun(stored, "archive")} stored`
-      : `${stored} of ${items.length} stored`;
+    const storedItems = items.filter((item) => item.phase === "stored");
+    const newCount = storedItems.filter((item) => item.isNew).length;
+    const knownCount = storedItems.length - newCount;
+    if (knownCount === items.length) return "Already stored";
+    if (newCount === items.length) return `${formatCountWithNoun(newCount, "archive")} stored`;
+    return `${newCount} of ${items.length} stored${knownCount === 0 ? "" : `, ${knownCount} already stored`}`;
   }
   const files = items.filter(isReadyToUpload);
   if (files.length === 0) return "Archives are stored only after their checksums are verified.";
