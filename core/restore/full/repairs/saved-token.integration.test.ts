@@ -63,8 +63,10 @@ it.each<[string, string, boolean, keyof typeof tokens, boolean]>([
 it("after a comparison with another token, replacing the saved one is the first step", async () => {
   const { id, state } = await words.restore(dc);
   expect(state).toBe("unknown");
-  await snapkeep.execute("restores.checkAgain", { id, token: tokens.management });
+  await snapkeep.execute("restores.checkAgain", { id, token: tokens.management, repair: true });
   expect(await words.ended(id)).toMatchObject({ state: "succeeded", openRepairs: { isTokenRejected: true } });
+  // The repairs run, but an upload has no previous token.
+  expect((await snapkeep.auditRows()).map(({ action }) => action)).toContain("restore.previous_token");
   const firstStep = async () => (await snapkeep.execute("datacenters.check", dc)).verdict.actions[0]?.label;
   await expect.poll(firstStep).toBe("Replace token…");
 });
