@@ -368,7 +368,7 @@ describe("while the identity provider is down", () => {
     expect(await local("bob")).toBe("ok");
     await fixture.addUser("glass", "administrator", { breakGlass: true });
     expect(await local("bob")).toBe(
-      "forbidden: Only break-glass accounts can sign in with a password. Continue with Okta.",
+      "forbidden: Only break-glass accounts can sign in with a password. Continue with Okta, or use a break-glass account if it is down.",
     );
     expect(await local("glass")).toBe("ok");
   });

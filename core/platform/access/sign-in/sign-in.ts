@@ -64,7 +64,7 @@ export function createLocalSignIn(deps: {
     const fallback = listFallbackAdministrators(await store.listUsers(), deps.mode);
     if (fallback.some((fallbackUser) => fallbackUser.id === userId)) return null;
     return createForbiddenError(
-      `Only break-glass accounts can sign in with a password. Continue with ${deps.provider}.`,
+      `Only break-glass accounts can sign in with a password. Continue with ${deps.provider}, or use a break-glass account if it is down.`,
     );
   }
 
