@@ -17,7 +17,7 @@ const countMatches = (text: string, word: RegExp): number => text.match(word)?.l
 export function searchSections(sections: readonly Section[], typed: string): ManualSection[] {
   const words = buildSearchPatterns(typed);
   if (words.length === 0) return [];
-  const sectionsByWordCount = Map.groupBy(sections, (section) => countSectionWords(section, words));
+  const sectionsByWordCount = Map.groupBy(sections, (section) => countMatchingPatterns(section, words));
   const wordCount = Math.max(...sectionsByWordCount.keys());
   if (wordCount <= words.length / 2) return [];
   return (sectionsByWordCount.get(wordCount) ?? [])
@@ -35,7 +35,7 @@ export function searchSections(sections: readonly Section[], typed: string): Man
 }
 
 /** The title of the page only adds to a word that the section has itself. */
-function countSectionWords({ heading, page, text }: Section, words: readonly RegExp[]): number {
+function countMatchingPatterns({ heading, page, text }: Section, words: readonly RegExp[]): number {
   const otherWords = words.filter((word) => !matchesPattern(heading, word) && !matchesPattern(text, word));
   if (otherWords.length === words.length) return 0;
   return words.length - otherWords.filter((word) => !matchesPattern(page, word)).length;

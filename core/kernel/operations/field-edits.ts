@@ -57,6 +57,10 @@ export function listFieldEdits({ changes }: { changes: AuditChanges | null }): E
     .filter((edit) => edit !== null);
 }
 
+/** Neither the old nor the new value of a secret is recorded. */
+export const isSecretChange = (before: string | null, after: string | null): boolean =>
+  before === null && after === changedSecretText;
+
 export const toFieldLabel = (name: string): string =>
   labels.get(name) ?? name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 

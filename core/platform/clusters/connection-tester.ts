@@ -10,13 +10,13 @@ import type { Proxies } from "#core/kernel/network/proxies.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ManagedSettings } from "#core/kernel/settings/managed-settings.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
+import type { DatacenterServers } from "./connection-test/address-checks.ts";
 import type { ClusterNameFinder } from "./connection-test/agent-checks.ts";
 import { runConnectionTest } from "./connection-test/run.ts";
 import type { ConnectionReport, testConnectionInput } from "./contract.ts";
 import type { Credentials } from "./credentials.ts";
 import type { createEnvironmentCluster } from "./environment-cluster.ts";
 import { assertSecretsReenteredIfNewAddress, assertValidClusterInput } from "./input-checks.ts";
-import type { KnownServers } from "./servers/known.ts";
 import type { ClusterRow } from "./store.ts";
 import { parseClusterTextList } from "./view.ts";
 
@@ -35,7 +35,7 @@ export function createConnectionTester(deps: {
   async function runTest(
     connection: ConsulConnection,
     findClusterName: ClusterNameFinder,
-    ownServers: readonly KnownServers[],
+    ownServers: readonly DatacenterServers[],
   ): Promise<ConnectionReport> {
     const { addresses, tlsVerify, token, forceTls } = connection;
     const tlsText = tlsVerify ? "TLS verified" : "TLS not verified";
@@ -97,7 +97,7 @@ export function createConnectionTester(deps: {
     test: async (
       input: z.output<typeof testConnectionInput>,
       findClusterName: ClusterNameFinder,
-      ownServers: readonly KnownServers[],
+      ownServers: readonly DatacenterServers[],
     ) => runTest(await resolveConnection(input), findClusterName, ownServers),
 
     /** Asks the Consul of a cluster that isn't saved. */

@@ -3,13 +3,9 @@ import { type UseQueryResult, useQuery } from "@tanstack/react-query";
 import { copyRetentionPreviewQuery } from "#app/_client/shared-data/copy-queries.ts";
 import { FactList } from "#app/_ui/layout/facts.tsx";
 import type { RetentionEffect } from "#core/backup/retention/contract.ts";
+import { isSecretChange } from "#core/kernel/operations/field-edits.ts";
 import type { ShownChange } from "#core/platform/approvals/contract.ts";
-import {
-  describeRequestedDeletions,
-  formatSettingName,
-  formatSettingValue,
-  isSecretChange,
-} from "../_lib/request-text.ts";
+import { describeRequestedDeletions, formatSettingName, formatSettingValue } from "../_lib/request-text.ts";
 import { retentionPreviewQuery } from "../queries.ts";
 import css from "./requested-change.module.css";
 
@@ -30,7 +26,7 @@ export function RequestedChange({ change: { fields, snapshotRules, copyRules } }
           facts={fields.map(({ field, before, after }) => ({
             key: field,
             label: formatSettingName(field),
-            value: isSecretChange({ field, before, after }) ? (
+            value: isSecretChange(before, after) ? (
               <span className="med">changed</span>
             ) : (
               <>

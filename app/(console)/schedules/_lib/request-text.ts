@@ -1,10 +1,8 @@
 import { formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import { describeCronRepeat } from "#app/_ui/timetable/repeats.ts";
 import type { RetentionEffect } from "#core/backup/retention/contract.ts";
-import { changedSecretText } from "#core/kernel/operations/audit-changes.ts";
 import { toFieldLabel } from "#core/kernel/operations/field-edits.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import type { FieldChange } from "#core/platform/approvals/contract.ts";
 
 /** The fields that their forms call something else than the audit log does. */
 const settingNames: Readonly<Record<string, string>> = {
@@ -34,10 +32,6 @@ export function formatSettingValue(field: string, value: string | null): string 
   if (field.endsWith("cron")) return describeCronRepeat(value, value);
   return value === "true" ? "on" : value === "false" ? "off" : value;
 }
-
-/** A request has neither the old nor the new value of a secret. */
-export const isSecretChange = ({ before, after }: FieldChange): boolean =>
-  before === null && after === changedSecretText;
 
 export function describeRequestedDeletions(
   { deleted, freedBytes, kept, held, expiring = 0 }: RetentionEffect & { expiring?: number },

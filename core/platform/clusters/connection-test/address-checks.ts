@@ -11,13 +11,13 @@ import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { ConnectionCheck } from "../contract.ts";
 import { toFailedHealthReading } from "../read-health.ts";
 import { readAnsweringServers, readServersIfLeaderExists } from "../servers/answering.ts";
-import type { KnownServers } from "../servers/known.ts";
 import { createRoutingCheck } from "../servers/misrouting.ts";
 import { createConnectionPass, createConnectionWarning } from "./check.ts";
 import type { DeadlineWaiter } from "./deadline.ts";
 
 /** The datacenters that an address lists, or its failure. */
 export type Probe = { address: string; result: Promise<string[] | AppError> };
+export type DatacenterServers = { datacenter: string; servers: RaftServers };
 type Reached = { address: string; datacenters: string[] };
 
 /** Once an address has responded, how long those before it can still take. */
@@ -104,7 +104,7 @@ export function checkOtherAddresses(
 export async function checkKnownServers(
   client: ConsulClient,
   address: string,
-  { datacenter, servers }: KnownServers,
+  { datacenter, servers }: DatacenterServers,
 ): Promise<ConnectionCheck[]> {
   const answeringServers = await readAnsweringServers({ client, datacenter, address });
   if (!areKnownToShareNoServer(servers, answeringServers)) return [];

@@ -2,13 +2,13 @@ import { type ConsulClient, pickMoreUsefulError, readAgentSelf } from "#core/eng
 import { type AppError, type ErrorCode, isAppError } from "#core/kernel/errors.ts";
 import type { ConnectionCheck, ConnectionReport } from "../contract.ts";
 import { toFailedHealthReading } from "../read-health.ts";
-import type { KnownServers } from "../servers/known.ts";
 import { findServiceAddressWarning } from "../service-address.ts";
 import {
   checkAddressAllowsWrites,
   checkKnownServers,
   checkOtherAddresses,
   checkRouting,
+  type DatacenterServers,
   findFirstReachable,
   probeAddresses,
 } from "./address-checks.ts";
@@ -40,7 +40,7 @@ type TestOptions = {
   nowMs: () => number;
   findClusterName: ClusterNameFinder;
   /** The servers of the saved cluster that is being edited. */
-  ownServers: readonly KnownServers[];
+  ownServers: readonly DatacenterServers[];
 };
 type Findings = Omit<ConnectionReport, "durationMs" | "ok">;
 
