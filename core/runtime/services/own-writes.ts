@@ -111,6 +111,7 @@ export function createOwnWritesReader(
         ...toWrittenNames(items),
         restoredAt: new Date(Math.min(...undos.map(({ appliedAt }) => appliedAt?.getTime() ?? 0))),
         deleted: toCreatedNames(items),
+        restoredIds: items.map(({ id, ref = id }) => ({ oldId: id, newId: ref })),
       };
       return { restores, undone };
     },

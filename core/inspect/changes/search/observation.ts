@@ -19,8 +19,17 @@ export type OwnWrittenNames = { keys: NameSet; kinds: ReadonlySet<string> };
 export type OwnPartialWrites<Source = { snapshotId: string }> = {
   /** `created`: what didn't exist before. */
   restores: readonly (OwnWrittenNames & Source & { created: OwnDeletions })[];
-  /** `deleted`: what the undone restores had created. `restoredAt`: when the first of them was applied. */
-  undone: (OwnWrittenNames & { deleted: OwnDeletions; restoredAt: Date }) | null;
+  /**
+   * `deleted`: what the undone restores had created. `restoredAt`: when the first of them was applied. `restoredIds`: Consul
+   * gives some restored records a new ID.
+   */
+  undone:
+    | (OwnWrittenNames & {
+        deleted: OwnDeletions;
+        restoredAt: Date;
+        restoredIds: { oldId: string; newId: string }[];
+      })
+    | null;
 };
 
 /** A datacenter as one snapshot or one deletion check shows it, with all that is needed to judge it. */

@@ -89,9 +89,10 @@ export function createObservationReader(deps: ObserverDeps, stopping: AbortSigna
     const before = await openLastBaseBefore(dc, undone.restoredAt);
     const { keys, identities } =
       before === null ? undone.deleted : await excludeSnapshotRecords(undone.deleted, before);
+    const newIds = undone.restoredIds.filter(({ oldId }) => identities.has(oldId)).map(({ newId }) => newId);
     return {
       keys: toNameSet(Buffer.concat([keys.hashes(), deleted?.keys.hashes() ?? noKeys])),
-      identities: new Set([...identities, ...(deleted?.identities ?? [])]),
+      identities: new Set([...identities, ...newIds, ...(deleted?.identities ?? [])]),
     };
   }
 

@@ -136,6 +136,20 @@ it.each<[string, string, number, () => Promise<unknown>]>([
   expect(await counts()).toEqual([]);
 });
 
+it("the undo of a policy that came back with a new ID is no second loss", async () => {
+  const { ID } = await call<{ ID: string }>("PUT", "acl/policy", { Name: "orders" });
+  await take();
+  await call("DELETE", `acl/policy/${ID}`);
+  await take();
+  const [loss] = (await checkTwice()).losses;
+  const undo = await restoreLoss();
+  await take();
+  await undo();
+  expect((await check()).losses).toMatchObject([{ id: loss?.id, count: 1 }]);
+  await take();
+  expect(await counts()).toEqual([1]);
+});
+
 it("an undo before the second look sends the loss, also without the deletion check", async () => {
   const usual = await channel("usual");
   await remove(folder);

@@ -3,7 +3,7 @@ import { type PlanItem, parsePlanItem } from "./plan-item.ts";
 import { type ItemResult, loadPlanResults } from "./results.ts";
 
 export type WrittenItem = Pick<PlanItem, "id" | "kind"> &
-  Pick<ItemResult, "result" | "index"> & { isCreated: boolean };
+  Pick<ItemResult, "result" | "index" | "ref"> & { isCreated: boolean };
 
 /** The keys and records that a partial restore was to write, each with what became of it. */
 export async function* readWrittenItems(files: PartialRestoreFiles, id: string): AsyncGenerator<WrittenItem> {
@@ -17,6 +17,7 @@ export async function* readWrittenItems(files: PartialRestoreFiles, id: string):
         kind: item.kind,
         result: result.result,
         index: result.index,
+        ...(result.ref !== undefined && { ref: result.ref }),
         isCreated: item.action === "create",
       };
   }
