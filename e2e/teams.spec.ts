@@ -69,10 +69,11 @@ test("a member finds a changed line, and undoes only that change with three clic
   await expect(page.getByRole("link", { name: folder })).toHaveAttribute("aria-current", "page");
   const step = page.locator("ol > li").filter({ hasText: "app.yml" }).first();
   await step.getByRole("button", { name: "1 key changed" }).click();
-  await expect(step).toContainText(/pool:.*1 line.*max: 40 → +max: 4.*cache:.*ttl: 60 → +ttl: 0/);
+  await expect(step).toContainText(/pool:.*min: 1.*max: 40 → 4.*cache:.*ttl: 60 → 0/);
   await expectGoodLooks(page, "a member's folder", [phone, laptop]);
   await step.getByRole("button", { name: "Undo only this change…" }).click();
   const dialog = page.getByRole("dialog");
+  await expect(dialog.getByLabel("Reason")).toBeFocused();
   await dialog.getByLabel("Reason").fill("the pool is too small");
   await dialog.getByRole("button", { name: "Revert 1 key" }).click();
   await expect(dialog).toContainText("The keys were reverted.");

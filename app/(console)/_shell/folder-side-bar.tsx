@@ -14,6 +14,9 @@ import css from "./folder-side-bar.module.css";
 import shell from "./shell.module.css";
 import { UserMenu } from "./user-menu.tsx";
 
+const scrollIntoView = (link: HTMLElement | null): void =>
+  link?.scrollIntoView({ block: "nearest", inline: "nearest" });
+
 /** The user's folders, by datacenter. On a narrow screen, they are a row above the page. */
 export function FolderSideBar() {
   const folders = useQuery(accountQuery).data?.folders ?? [];
@@ -49,6 +52,7 @@ export function FolderSideBar() {
                 key={ownFolder.folder}
                 href={buildFolderHref(ownFolder)}
                 prefetch={false}
+                ref={ownFolder === openFolder ? scrollIntoView : undefined}
                 className={`${shell.item} ${css.item} mono`}
                 aria-current={isOnPage && ownFolder === openFolder ? "page" : undefined}
               >

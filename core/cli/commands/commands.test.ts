@@ -46,7 +46,7 @@ it.each(allActions.filter(([call]) => !["serve", "demo", "key rotate"].includes(
 describe("bash completes", () => {
   it.each([
     ["t", "take token"],
-    ["token ", "create list revoke"],
+    ["token ", "create generate list revoke"],
     ["token create --ro", "--role"],
     ["token create --role a", "auditor administrator"],
     ["diff a b --format = j", "json jsonl"],

@@ -34,6 +34,12 @@ const toRevertPath = (id: string): string => `/folders/reverts/${encodeURICompon
 /** `snapkeep revert`. Its exit code is only 0 if Snapkeep has listed the whole folder, and found no difference. */
 export async function run(args: readonly string[], io: CommandIo): Promise<ExitCode> {
   const { values, positionals } = parseArguments(args, revertCommand.flags);
+  const beforeOnly = args.slice(
+    0,
+    args.findIndex((arg) => arg.startsWith("--only")),
+  );
+  if (values.only && positionals[1]?.endsWith("/") && beforeOnly.includes(positionals[1]))
+    throw new UsageError("--only needs a single folder.");
   const only = values.only && [...values.only, ...positionals.splice(1)];
   const folders = requireFolderArguments(positionals, foldersMax);
   const isJson = parseFormatFlag(values, revertCommand.flags) === "json";

@@ -30,7 +30,7 @@ import {
   saveChannelInput,
   type tryChannelInput,
 } from "./contract.ts";
-import { assertFitsFolders, parseChannelFolders } from "./folders/channel-folders.ts";
+import { assertFitsFolders, hasFolders, parseChannelFolders } from "./folders/channel-folders.ts";
 import { type Heartbeats, isHeartbeatKind } from "./heartbeats/heartbeats.ts";
 import {
   type DeliveryQueue,
@@ -84,7 +84,7 @@ export function createAlertService(deps: Deps) {
     if (ping?.state !== "sent") throw createConflictError(ping?.text ?? "Could not send to the channel.");
   }
 
-  const createTestMessage = (name: string, byName: string): ChannelMessage => ({
+  const createTestMessage = (name: string, byName: string, topic = "alerts"): ChannelMessage => ({
     id: newDeliveryId(),
     kind: "test",
     link: deps.link,
@@ -93,7 +93,7 @@ export function createAlertService(deps: Deps) {
         key: "test",
         severity: "warning",
         title: `Test notification for ${name}, sent by ${byName}.`,
-        detail: "Snapkeep will send alerts to this channel.",
+        detail: `Snapkeep will send ${topic} to this channel.`,
         since: new Date(clock.nowMs()).toISOString(),
       },
     ],
@@ -217,7 +217,11 @@ export function createAlertService(deps: Deps) {
     async testChannel(id: string, byName: string): Promise<void> {
       const channel = await requireChannel(id);
       if (isHeartbeatKind(channel.kind)) return testHeartbeat(channel);
-      const message = createTestMessage(channel.name, byName);
+      const message = createTestMessage(
+        channel.name,
+        byName,
+        hasFolders(channel) ? "messages about your folders" : "alerts",
+      );
       const sent = await deliveries.sendNow(channel, message);
       if (sent?.state === "waiting")
         throw createConflictError(

@@ -164,6 +164,8 @@ export const folderLog = z.object({
   unchecked: z.number(),
   /** Whether there are snapshots from before `since`. */
   hasEarlier: z.boolean(),
+  /** The reverts in or around the folder that wait for approval, and that the caller can open. */
+  waitingRevertIds: z.array(z.string()),
 });
 export type FolderLog = z.infer<typeof folderLog>;
 

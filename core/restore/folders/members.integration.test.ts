@@ -82,6 +82,9 @@ it("a revert of two folders to another snapshot waits for one approval", async (
     state: "planned",
     requestState: "waiting",
   });
+  const listWaiting = async (caller: UserCaller) =>
+    (await pipeline.readLog({ folder: flags }, caller)).waitingRevertIds;
+  expect([await listWaiting(maria), await listWaiting(createMember("otto", [flags]))]).toEqual([[id], []]);
   const { waiting: requests } = await pipeline.snapkeep.execute("approvals.list", {}, restorer);
   expect(requests).toHaveLength(1);
   const input = { id: requests[0]?.id ?? "" };

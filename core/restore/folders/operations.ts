@@ -86,7 +86,11 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
         const disclosure = input.values ? chooseSecretDisclosure(caller, input.masked) : null;
         const dc = await resolveDatacenter(caller, input);
         const ownFolders = findConfiningFolders(caller, dc);
-        return folders.readLog({ dc, folder: input.folder, disclosure, ownFolders, subject }, input);
+        const log = await folders.readLog(
+          { dc, folder: input.folder, disclosure, ownFolders, subject },
+          input,
+        );
+        return { ...log, waitingRevertIds: await reverts.listWaitingIds(caller, dc, input.folder) };
       },
     }),
     "folders.planRevert": defineOperation({

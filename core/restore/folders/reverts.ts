@@ -2,14 +2,15 @@ import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { OperationRunContext } from "#core/engine/db/index.ts";
 import { parseSince } from "#core/inspect/changes/index.ts";
-import { listOutermostFolders } from "#core/kernel/consul/key-folders.ts";
+import { doFoldersOverlap, listOutermostFolders } from "#core/kernel/consul/key-folders.ts";
 import { AppError, createPublicError, nullIfNotFound } from "#core/kernel/errors.ts";
 import { describeErrorCode } from "#core/kernel/operations/fixed-error.ts";
-import { findCallerUserId } from "#core/kernel/operations/operation.ts";
+import { type Caller, findCallerUserId } from "#core/kernel/operations/operation.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
+import { evaluateAccess } from "#core/platform/access/contract.ts";
 import { findConfiningFolders, findFolderCallerId } from "#core/platform/access/index.ts";
-import type { ApprovalService } from "#core/platform/approvals/index.ts";
+import { type ApprovalService, listRequestedFolders } from "#core/platform/approvals/index.ts";
 import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import type { PartialRestore, PartialRestoreState } from "#core/restore/partial/contract.ts";
 import {
@@ -31,7 +32,10 @@ export type RevertDeps = {
   folders: FolderService;
   snapshots: SnapshotService;
   partialRestores: PartialRestoreService;
-  approvals: Pick<ApprovalService, "requestApprovalIfRequired" | "loadRequests" | "readShownInput">;
+  approvals: Pick<
+    ApprovalService,
+    "requestApprovalIfRequired" | "loadRequests" | "readShownInput" | "listOpenChanges"
+  >;
   clock: Clock;
 };
 
@@ -116,6 +120,16 @@ export function createReverts(deps: RevertDeps) {
   }
 
   return {
+    async listWaitingIds(caller: Caller, dc: Datacenter, folder: string): Promise<string[]> {
+      const requests = (await approvals.listOpenChanges()).filter((request) => {
+        const names = listRequestedFolders(request);
+        if (toScopeKey(request) !== toScopeKey(dc) || !doFoldersOverlap([folder], names)) return false;
+        const scopes = names.map((name) => ({ ...dc, folder: name }));
+        return caller.kind === "system" || evaluateAccess(caller, "folder.restore", scopes).allowed;
+      });
+      return requests.map(({ basis }) => basis);
+    },
+
     async plan(context: OperationRunContext, dc: Datacenter, input: z.output<typeof revertInput>) {
       const names = requireRevertedFolders(input);
       const snapshotId = await requireSnapshotId(dc, input.to);

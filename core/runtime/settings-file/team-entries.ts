@@ -1,5 +1,10 @@
 import { z } from "zod";
-import { doFoldersOverlap, foldersMax } from "#core/kernel/consul/key-folders.ts";
+import {
+  doFoldersOverlap,
+  foldersMax,
+  isInFolders,
+  listOutermostFolders,
+} from "#core/kernel/consul/key-folders.ts";
 import { folderInput } from "#core/kernel/operations/folder-input.ts";
 import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import { tokenLine, tokenName } from "#core/platform/tokens/contract.ts";
@@ -52,7 +57,11 @@ export const describeSharedFolders = (teams: readonly TeamEntry[]): string[] =>
       .filter(({ cluster, datacenter }) => cluster === team.cluster && datacenter === team.datacenter)
       .filter(({ folders }) => doFoldersOverlap(folders, team.folders))
       .map((other) => {
-        const folders = team.folders.filter((folder) => doFoldersOverlap([folder], other.folders));
+        const folders = listOutermostFolders(
+          [...team.folders, ...other.folders].filter(
+            (folder) => isInFolders(folder, team.folders) && isInFolders(folder, other.folders),
+          ),
+        );
         return `The teams ${team.name} and ${formatTeamName(other)} share keys in ${folders.join(", ")}. Each can read and revert them`;
       }),
   );

@@ -27,6 +27,9 @@ const requestEndTexts: Partial<Record<string, string>> = {
   outdated: "The request is outdated.",
 };
 
+/** The plan arrives after the dialog has chosen what to focus. */
+const focusReason = (field: HTMLElement | null): void => field?.querySelector("textarea")?.focus();
+
 /** A revert from its plan to its result. The address has its ID, so a reload shows a waiting request again. */
 export function RevertDialog({ id, onClose }: Props) {
   const client = useQueryClient();
@@ -93,7 +96,10 @@ function RevertForm({ revert, onClose }: { revert: FolderRevert; onClose: () => 
       <RevertPlan revert={revert} />
       {refusalText !== null && (
         <>
-          <Note tone="warn">{refusalText}</Note>
+          <Note tone="warn" title="This can bring back changes that were already reverted.">
+            They were reverted after this snapshot was taken. To leave them out, put the folder back to an
+            earlier step, or undo only one change.
+          </Note>
           <Checkbox
             label="I want to bring the reverted changes back"
             checked={isAccepted}
@@ -102,7 +108,9 @@ function RevertForm({ revert, onClose }: { revert: FolderRevert; onClose: () => 
         </>
       )}
       {approvalText !== null && <Note>{approvalText}</Note>}
-      <ReasonField value={reason} onChange={setReason} />
+      <div ref={focusReason}>
+        <ReasonField value={reason} onChange={setReason} />
+      </div>
     </ActionForm>
   );
 }

@@ -2,17 +2,18 @@ import { createMissingKeyFinder, hashBytes, isKeyInNameSet } from "#core/engine/
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { doFoldersOverlap } from "#core/kernel/consul/key-folders.ts";
 import type { MissingPart } from "../contract.ts";
+import { selectAbsentParts } from "../names.ts";
 import type { StoredLoss } from "./loss.ts";
 import { sumPartCounts } from "./lost-counts.ts";
-import { type MissingRecordSet, noKeys, toNameSet } from "./missing.ts";
+import { groupKeysByState, listExistingKeys, type MissingRecordSet, noKeys, toNameSet } from "./missing.ts";
 import { toFolderKeyPath } from "./missing-parts.ts";
 import { isLossBackByName } from "./reported-loss.ts";
 import { isLossBack, isLossIntended } from "./state.ts";
 
 /** What a loss means for one folder. Its keys can be back while other folders are still missing. */
 export type FolderPart = {
-  /** null: it is unknown. */
-  lostCount: number | null;
+  /** The keys whose names don't exist again. null: it is unknown. */
+  absentCount: number | null;
   state: "open" | "back" | "backByName" | "intended";
 };
 
@@ -36,17 +37,24 @@ export async function judgeFolderPart(
   index: ContentsIndex,
 ): Promise<FolderPart> {
   const { missing, partlyMarkedAt } = loss;
-  const lostCount = isLossBack(loss) ? 0 : await countKeysInFolder(index, missing.keys, folder);
-  if (lostCount > 0) return { lostCount, state: isLossIntended(loss) ? "intended" : "open" };
+  const absentCount = isLossBack(loss)
+    ? 0
+    : await countKeysInFolder(index, groupKeysByState(missing).absent, folder);
+  // A key with another value isn't back.
+  if (
+    absentCount > 0 ||
+    (!isLossBack(loss) && (await countKeysInFolder(index, listExistingKeys(missing), folder)) > 0)
+  )
+    return { absentCount, state: isLossIntended(loss) ? "intended" : "open" };
   // The keys that were marked have become a loss of their own.
   const isMarked =
     partlyMarkedAt !== null && (await countKeysInFolder(index, missing.back?.keys ?? noKeys, folder)) === 0;
-  return { lostCount, state: isMarked ? "intended" : isLossBackByName(loss) ? "backByName" : "back" };
+  return { absentCount, state: isMarked ? "intended" : isLossBackByName(loss) ? "backByName" : "back" };
 }
 
 /** Without the index of its snapshot, a folder's part only ends with the whole loss. */
 export function estimateFolderPart(loss: StoredLoss, folder: string): FolderPart {
-  const parts = listPartsNearFolder(loss.parts, folder);
-  const lostCount = parts.every((part) => getPath(part).startsWith(folder)) ? sumPartCounts(parts) : null;
-  return { lostCount, state: isLossIntended(loss) ? "intended" : isLossBack(loss) ? "backByName" : "open" };
+  const parts = listPartsNearFolder(selectAbsentParts(loss.parts), folder);
+  const absentCount = parts.every((part) => getPath(part).startsWith(folder)) ? sumPartCounts(parts) : null;
+  return { absentCount, state: isLossIntended(loss) ? "intended" : isLossBack(loss) ? "backByName" : "open" };
 }

@@ -285,7 +285,10 @@ export const alertConditions = {
             severity: isRevert ? "warning" : "notice",
             title: `A ${isRevert ? "revert" : "change"} is waiting for approval.`,
             detail: `Requested by ${byName}: ${ensureFullStop(describeRequestPublicly(request))}`,
-            action: createLinkAction("View", buildPendingChangeHref(id)),
+            action: createLinkAction(
+              "View",
+              isRevert ? `/recoveries/${request.basis}` : buildPendingChangeHref(id),
+            ),
           } as const;
           return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, content };
         }),

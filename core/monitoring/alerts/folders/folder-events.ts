@@ -4,7 +4,7 @@ import { type LossService, listPartsNearFolder } from "#core/inspect/changes/ind
 import { doFoldersOverlap, isInFolders } from "#core/kernel/consul/key-folders.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
-import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { type ApprovalService, listRequestedFolders } from "#core/platform/approvals/index.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { FolderRestoreRow } from "#core/restore/folders/contract.ts";
@@ -17,19 +17,24 @@ export type FolderEvent = {
   type: "loss" | "request" | "tokens" | "restore";
   /** Of the loss or the request. For tokens, their day. */
   id: string;
+  /** The one that its message links to. */
   folder: string;
   title: string;
   detail: string;
 };
 export type FolderEventDeps = {
-  losses: Pick<LossService, "listAlerting" | "readFolderPart">;
+  losses: Pick<LossService, "listConfirmed" | "readFolderPart">;
   approvals: Pick<ApprovalService, "listOpenChanges" | "findRequestState">;
 };
-type Loss = Awaited<ReturnType<LossService["listAlerting"]>>[number];
+type Loss = Awaited<ReturnType<LossService["listConfirmed"]>>[number];
+type RestoreRow = FolderRestoreRow & { folder: string };
 type Request = Awaited<ReturnType<ApprovalService["listOpenChanges"]>>[number];
 
-const formatFolder = (folder: string, { label }: FolderScope): string =>
-  `${toShortPrintableLine(folder, 200)} in ${label}`;
+const formatFolders = (folders: readonly string[], { label }: FolderScope): string =>
+  `${formatShortList(
+    folders.map((folder) => toShortPrintableLine(folder, 200)),
+    3,
+  )} in ${label}`;
 
 export async function findLossEvent(
   { losses }: FolderEventDeps,
@@ -39,32 +44,33 @@ export async function findLossEvent(
 ): Promise<FolderEvent | null> {
   if (listPartsNearFolder(parts, folder).length === 0) return null;
   const part = await losses.readFolderPart(id, folder);
-  if (part?.state !== "open") return null;
+  // If all names are back, it may have been a deploy.
+  if (part?.state !== "open" || part.absentCount === 0) return null;
   const verb =
-    part.lostCount === null ? "may have lost keys" : `has lost ${formatCountWithNoun(part.lostCount, "key")}`;
+    part.absentCount === null
+      ? "may have lost keys"
+      : `has lost ${formatCountWithNoun(part.absentCount, "key")}`;
   return {
     type: "loss",
     id,
     folder,
-    title: `${formatFolder(folder, scope)} ${verb}.`,
+    title: `${formatFolders([folder], scope)} ${verb}.`,
     detail: `Snapkeep noticed the deletion at ${formatUtcTimestamp(startedAt.toISOString())}. The folder's history shows it, and you can put the folder back there.`,
   };
 }
 
-export const listRequestEvents = (scope: FolderScope, requests: readonly Request[]): FolderEvent[] =>
-  requests
-    .filter((request) => toScopeKey(request) === toScopeKey(scope))
-    .flatMap((request) =>
-      scope.folders
-        .filter((folder) => doFoldersOverlap([folder], listRequestedFolders(request)))
-        .map((folder) => ({
-          type: "request",
-          id: request.id,
-          folder,
-          title: `A revert of ${formatFolder(folder, scope)} is waiting for approval.`,
-          detail: "Nothing is written until a restorer approves it.",
-        })),
-    );
+export function findRequestEvent(scope: FolderScope, request: Request): FolderEvent | null {
+  const folders = scope.folders.filter((folder) => doFoldersOverlap([folder], listRequestedFolders(request)));
+  const [folder] = folders;
+  if (folder === undefined || toScopeKey(request) !== toScopeKey(scope)) return null;
+  return {
+    type: "request",
+    id: request.id,
+    folder,
+    title: `A revert of ${formatFolders(folders, scope)} is waiting for approval.`,
+    detail: "Nothing is written until a restorer approves it.",
+  };
+}
 
 export function listTokenEvents(scope: FolderScope, expiringTokens: readonly TokenView[]): FolderEvent[] {
   const findOwnFolder = ({ grants }: TokenView) =>
@@ -78,14 +84,32 @@ export function listTokenEvents(scope: FolderScope, expiringTokens: readonly Tok
     type: "tokens",
     id: day,
     folder: tokens.map(findOwnFolder)[0] ?? "",
-    ...describeExpiringTokens(day, tokens),
+    title: describeExpiringTokens(day, tokens).title,
+    detail: `In use: ${formatShortList(
+      tokens.map(({ name, prefix }) => `${name} (${prefix}…)`),
+      10,
+    )}. Run snapkeep token generate, and ask an administrator to replace it.`,
   }));
 }
 
-export function toRestoreEvent(scope: FolderScope, row: FolderRestoreRow & { folder: string }): FolderEvent {
-  const { kind, at, folder, keyCount, snapshotTakenAt, byName, isComplete } = row;
-  const keys = formatCountWithNoun(keyCount ?? 0, "key");
-  const name = formatFolder(folder, scope);
+/** One event for each restore, with all folders that it wrote in. */
+export function listRestoreEvents(scope: FolderScope, rows: readonly RestoreRow[]): FolderEvent[] {
+  const rowsByRestore = Map.groupBy(rows, ({ kind, at }) => `${kind === "undo" ? "undo" : "restore"}-${at}`);
+  return [...rowsByRestore].flatMap(([id, [first, ...others]]) =>
+    first === undefined ? [] : toRestoreEvent(scope, id, [first, ...others]),
+  );
+}
+
+function toRestoreEvent(scope: FolderScope, id: string, rows: [RestoreRow, ...RestoreRow[]]): FolderEvent {
+  const [{ kind, folder, snapshotTakenAt, byName, isComplete }] = rows;
+  const keys = formatCountWithNoun(
+    rows.reduce((sum, { keyCount }) => sum + (keyCount ?? 0), 0),
+    "key",
+  );
+  const name = formatFolders(
+    rows.map((row) => row.folder),
+    scope,
+  );
   const title = {
     full: `A full restore ${isComplete ? "has" : "may have"} replaced ${name}.`,
     revert: `${byName ?? "Someone"} reverted ${keys} of ${name}.`,
@@ -98,7 +122,7 @@ export function toRestoreEvent(scope: FolderScope, row: FolderRestoreRow & { fol
       `It used the ${formatUtcTimestamp(snapshotTakenAt)} snapshot.`,
     !isComplete && "Some keys may differ, so check the folder's history.",
   ];
-  return { type: "restore", id: `${kind}-${at}`, folder, title, detail: sentences.filter(Boolean).join(" ") };
+  return { type: "restore", id, folder, title, detail: sentences.filter(Boolean).join(" ") };
 }
 
 const requestEndTexts = {

@@ -1,8 +1,9 @@
 import { expect, it } from "vitest";
-import { dayMs } from "#core/kernel/time/durations.ts";
+import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import {
   alerts,
+  call,
   channel,
   check,
   checkTwice,
@@ -82,6 +83,20 @@ it("each team hears of its own part of a loss, of its revert and of its end, onc
   await snapkeep.execute("losses.markIntended", { id: loss?.id ?? "", reason: "retired" });
   expect(await readBilling()).toEqual(["alarm.resolved: The deletion was marked as intended."]);
   expect([await readOrders(), await readSearch()]).toEqual([[], []]);
+});
+
+it("a team hears of the deletion of two keys, and not of a deploy that writes all names again", async () => {
+  await Promise.all([fill(orders, 2), fill(billing, 3)]);
+  await take(8 * dayMs);
+  await take(8 * dayMs);
+  const [readOrders, readBilling] = [await addTeamChannel(orders), await addTeamChannel(billing)];
+  await remove(orders);
+  await remove(billing);
+  await check();
+  for (const key of [0, 1, 2]) await call("PUT", `kv/${billing}${key}`, "another value");
+  await check(3 * minuteMs);
+  expect(await readOrders()).toEqual([`alarm.raised: ${orders} in default/dc1 has lost 2 keys.`]);
+  expect([await readBilling(), await alerts()]).toEqual([[], []]);
 });
 
 it("a team hears of its waiting revert and the decision, and of its expiring tokens", async () => {

@@ -1,10 +1,10 @@
 import { hash } from "node:crypto";
 import { z } from "zod";
 import { readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { getLossState, isShownInStatus } from "#core/inspect/changes/index.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { TokenService } from "#core/platform/tokens/index.ts";
@@ -19,9 +19,9 @@ import {
   type FolderEventDeps,
   type FolderScope,
   findLossEvent,
-  listRequestEvents,
+  findRequestEvent,
+  listRestoreEvents,
   listTokenEvents,
-  toRestoreEvent,
 } from "./folder-events.ts";
 
 type Deps = FolderEventDeps & {
@@ -63,29 +63,21 @@ const isSameEvent = (a: Omit<FolderEvent, "title" | "detail">, b: FolderEvent): 
 export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<void> {
   const { store } = deps;
 
-  async function readFacts(now: Date) {
-    const losses = (await deps.losses.listAlerting()).filter(
-      (loss) =>
-        ["noticed", "alerted"].includes(getLossState(loss)) &&
-        loss.currentLevel !== "small" &&
-        isShownInStatus(loss, now.getTime()),
-    );
-    return {
-      losses,
-      requests: await deps.approvals.listOpenChanges(),
-      tokens: await deps.tokens.listExpiring(),
-    };
-  }
+  const readFacts = async () => ({
+    losses: await deps.losses.listConfirmed(),
+    requests: await deps.approvals.listOpenChanges(),
+    tokens: await deps.tokens.listExpiring(),
+  });
   type Facts = Awaited<ReturnType<typeof readFacts>>;
 
   async function findLastingEvents(scope: FolderScope, { losses, requests, tokens }: Facts) {
-    const events = [...listRequestEvents(scope, requests), ...listTokenEvents(scope, tokens)];
+    const events = [
+      ...requests.map((request) => findRequestEvent(scope, request)),
+      ...listTokenEvents(scope, tokens),
+    ];
     for (const loss of losses.filter((candidate) => toScopeKey(candidate) === toScopeKey(scope)))
-      for (const folder of scope.folders) {
-        const event = await findLossEvent(deps, scope, loss, folder);
-        if (event !== null) events.push(event);
-      }
-    return events;
+      for (const folder of scope.folders) events.push(await findLossEvent(deps, scope, loss, folder));
+    return events.filter((event) => event !== null);
   }
 
   async function findNews(scope: FolderScope, state: ChannelState, facts: Facts, now: Date) {
@@ -106,7 +98,7 @@ export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<vo
     // After the clock was set back, a time in the future would hide restores.
     const from = new Date(Math.min(Date.parse(state.restoresUntil), now.getTime()));
     const { rows, until } = await deps.folders.readEndedRestores(scope, scope.folders, from);
-    const restore = rows.map((row) => addTime(toRestoreEvent(scope, row)));
+    const restore = listRestoreEvents(scope, rows).map(addTime);
     return {
       state: {
         open: open.toSorted((a, b) => a.since.localeCompare(b.since)),
@@ -127,6 +119,9 @@ export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<vo
       key: `${toScopeKey(scope)}/folder-${type}/${id}/${hash("sha256", folder).slice(0, 12)}`,
       severity: type === "restore" ? ("notice" as const) : ("warning" as const),
       link: new URL(buildFolderHref({ ...scope, folder }), deps.link).href,
+      ...(type === "tokens" && {
+        manual: new URL(buildManualTopicHref("alert", "api-token"), deps.link).href,
+      }),
     }));
     return { id: newDeliveryId(), kind, alarms: alerts, link: alerts[0]?.link ?? deps.link };
   }
@@ -136,7 +131,7 @@ export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<vo
     if (channels.length === 0) return;
     const storedText = await store.transaction((tx) => readSetting(tx, statesKey));
     const statesBefore = storedStates.readOr(storedText, {});
-    const facts = await readFacts(now);
+    const facts = await readFacts();
     const clusters = await deps.clusters.list();
     const states: Record<string, ChannelState> = {};
     const messages: [ChannelRecord, ChannelMessage][] = [];
@@ -150,7 +145,8 @@ export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<vo
       const stateBefore = statesBefore[key] ?? { open: [], restoresUntil: channel.updatedAt.toISOString() };
       const { state, eventsByKind } = await findNews(scope, stateBefore, facts, now);
       states[key] = state;
-      for (const kind of ["raised", "resolved", "restore"] as const) {
+      // A chat has to end with what is open now.
+      for (const kind of ["restore", "resolved", "raised"] as const) {
         // Nothing would close an incident about a restore.
         if (eventsByKind[kind].length === 0 || (kind === "restore" && channel.kind === "pagerduty")) continue;
         messages.push([channel, buildMessage(kind, scope, eventsByKind[kind])]);

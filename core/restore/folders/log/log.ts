@@ -22,7 +22,8 @@ import { createStepReader, type ReadSnapshot, type StepDeps, type StepReader } f
 
 export type FolderLogDeps = NowDeps & StepDeps & RestoreRowDeps;
 type LogInput = z.output<typeof folderLogInput>;
-type LogPage = Omit<FolderLog, "folder" | "clusterName" | "datacenter">;
+type ReadLog = Omit<FolderLog, "waitingRevertIds">;
+type LogPage = Omit<ReadLog, "folder" | "clusterName" | "datacenter">;
 /** `readable` is newest first. `changedIds`: the folder may differ from the readable snapshot before. */
 type History = { readable: ReadSnapshot[]; changedIds: ReadonlySet<string>; unchecked: number };
 
@@ -216,7 +217,7 @@ export function createFolderLogReader(deps: FolderLogDeps) {
     };
   }
 
-  return async function readFolderLog(request: LogRequest, input: LogInput): Promise<FolderLog> {
+  return async function readFolderLog(request: LogRequest, input: LogInput): Promise<ReadLog> {
     const page = await (input.step === undefined
       ? readPage(request, input)
       : readSingleStep(request, input.step, input.cursor));

@@ -1,4 +1,4 @@
-import { isInFolders } from "#core/kernel/consul/key-folders.ts";
+import { doFoldersOverlap, isInFolders } from "#core/kernel/consul/key-folders.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import {
   listRevertedFolders,
@@ -65,6 +65,7 @@ async function readPartialRestoreRow(
   const isByFolderRole =
     folderToken !== null &&
     (approval === null || (approval.byTokenId ?? approval.byUserId) === folderToken.id);
+  const mayLackKeys = missing.count > missing.names.length || doFoldersOverlap([folder], missing.names);
   const isNamed =
     ownFolders === null ||
     (isByFolderRole && listRevertedFolders(selections).some((name) => isInFolders(name, ownFolders)));
@@ -74,7 +75,7 @@ async function readPartialRestoreRow(
     kind: isInFolders(folder, listWhollyRevertedFolders(selections)) ? "revert" : "partial",
     at: plan.appliedAt?.toISOString() ?? "",
     keyCount,
-    isComplete: missing.count === 0 && plan.state !== "applying" && plan.state !== "interrupted",
+    isComplete: !mayLackKeys && plan.state !== "applying" && plan.state !== "interrupted",
     ...(isNamed ? { byName: approval?.byName ?? plan.byName, reason: plan.reason } : anonymous),
   };
 }

@@ -16,6 +16,13 @@ const measureIndent = (line: Line | null): number =>
     .join("")
     .search(/\S/) ?? -1;
 
+/** `max: 40 → 4` needs the name only once. */
+function dropCommonStart(before: Line | null, after: Line | null): Line | null {
+  const [first, ...others] = after?.parts ?? [];
+  const isCommon = others.length > 0 && first?.marked === false && first.text === before?.parts[0]?.text;
+  return after !== null && isCommon ? { ...after, parts: others } : after;
+}
+
 /** The changed rows, and the less indented ones above them, which say where in YAML or JSON they are. */
 function listShownRows(lines: readonly Line[]) {
   const rows = toSideBySideRows(lines);
@@ -26,7 +33,13 @@ function listShownRows(lines: readonly Line[]) {
     const isSame = before?.kind === "same";
     if (isSame && (rowIndent < 0 || rowIndent >= indent)) continue;
     indent = Math.max(0, rowIndent);
-    shownRows.push({ at, lines: (isSame ? [before] : [before, after]).filter((line) => line !== null) });
+    // A single line takes no more room than the note that it is hidden.
+    const hiddenLine = rows[at + 1]?.after;
+    if (shownRows.at(-1)?.at === at + 2 && hiddenLine) shownRows.push({ at: at + 1, lines: [hiddenLine] });
+    shownRows.push({
+      at,
+      lines: (isSame ? [before] : [before, dropCommonStart(before, after)]).filter((line) => line !== null),
+    });
   }
   return shownRows.reverse();
 }

@@ -8,6 +8,7 @@ import { pickPanelError } from "#app/_client/requests/staleness.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import type { TimelineUrlPeriod } from "#app/_client/url/datacenter-url.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
@@ -54,6 +55,7 @@ export function FolderHistoryPanel({
   const canRestore = useCan("folder.restore", { ...dc, folder }).allowed;
   // While another period loads, the previous one stays. Another folder's steps must not.
   const pages = log.data?.pages.filter((page) => page.folder === folder) ?? [];
+  const now = pages[0]?.now ?? null;
   const snapshots = pages.reduce((sum, page) => sum + page.snapshots, 0);
   const unchecked = pages.reduce((sum, page) => sum + page.unchecked, 0);
   const isWholePeriod = since !== null && !log.hasNextPage && !log.isPlaceholderData;
@@ -62,7 +64,9 @@ export function FolderHistoryPanel({
       <header className={`${split.tools} ${css.head}`}>
         <h2>
           <KeyNameText text={folder} className="" dimsFolder />{" "}
-          <span className="t3 fs12">({times.city})</span>
+          <span className="t3 fs12">
+            {onPlan && now?.problem === null && `${formatCountWithNoun(now.keyCount, "key")} `}({times.city})
+          </span>
         </h2>
         {search}
         <PeriodButtons
@@ -78,12 +82,27 @@ export function FolderHistoryPanel({
           </ActionIcon>
         )}
       </header>
+      {onPlan &&
+        pages[0]?.waitingRevertIds.map((id) => (
+          <Note
+            key={id}
+            tone="warn"
+            className={css.waiting ?? ""}
+            action={
+              <Button size="xs" onClick={() => onPlan(id)}>
+                Show the plan
+              </Button>
+            }
+          >
+            A revert of this folder is waiting for approval.
+          </Note>
+        ))}
       {pages.length > 0 && (
         <div inert={isOutdated}>
           <FolderSteps
             key={folder}
             view={{ dc, folder, canRestore, onPlan }}
-            now={pages[0]?.now ?? null}
+            now={now}
             rows={pages.flatMap((page) => page.rows)}
           />
         </div>
