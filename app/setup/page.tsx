@@ -1,4 +1,5 @@
 import type { Metadata } from "next";
+import { headers } from "next/headers";
 import { redirect } from "next/navigation";
 import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
@@ -12,7 +13,9 @@ export const metadata: Metadata = { title: "Setup" };
 
 export default async function SetupPage() {
   const caller = await getCurrentCaller();
-  if (caller === null && !(await getRuntime().sessions.setupNeeded())) redirect("/sign-in");
+  // The action that creates the administrator renders this page again, and its request has no session yet.
+  const isSignedOut = caller === null && !(await headers()).has("next-action");
+  if (isSignedOut && !(await getRuntime().sessions.setupNeeded())) redirect("/sign-in");
   if (caller !== null && lacksTwoFactor(caller)) redirect(withNextParam("/sign-in/two-factor", "/setup"));
   const viewer = caller === null ? null : toViewer(caller);
   return (
