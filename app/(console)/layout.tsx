@@ -9,13 +9,14 @@ import { worstStatusesQuery } from "#app/_client/shared-data/status-queries.ts";
 import { loadQuery } from "#app/_server/load-query.ts";
 import { Prefetch } from "#app/_server/prefetch.tsx";
 import { fullVersion } from "#app/_server/release.ts";
-import { readRequestNonce, readRequestTimeZone } from "#app/_server/request.ts";
+import { readRequestNonce, readRequestTimeZone, readRequestUrl } from "#app/_server/request.ts";
 import { requireViewer } from "#app/_server/session.ts";
 import { EarlyInputScript } from "#app/early-input-script.tsx";
 import { Providers } from "#app/providers.tsx";
 import { hasOnlyFolders } from "#core/kernel/operations/permission.ts";
 import {
   computeReach,
+  foldersPath,
   formatNeededRoles,
   permissionsOfRole,
   type Viewer,
@@ -27,6 +28,8 @@ import { accountQuery } from "./account/index.ts";
 /** Every page of the console: requires a signed-in user and provides their permissions and the navigation. */
 export default async function ConsoleLayout({ children }: { children: ReactNode }) {
   const viewer = await requireViewer();
+  // The sidebar of that page is rendered before it.
+  const folderQueries = (await readRequestUrl()).pathname === foldersPath ? [accountQuery] : [];
   const nonce = await readRequestNonce();
   return (
     <Providers nonce={nonce} nowMs={Date.now()} timeZone={await readRequestTimeZone()}>
@@ -39,7 +42,13 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
             </Prefetch>
           ) : (
             <Prefetch
-              queries={[datacentersQuery, worstStatusesQuery, snapshotStatusQuery, newestRestoresQuery]}
+              queries={[
+                datacentersQuery,
+                worstStatusesQuery,
+                snapshotStatusQuery,
+                newestRestoresQuery,
+                ...folderQueries,
+              ]}
             >
               <Shell {...(await loadClusters())}>{children}</Shell>
             </Prefetch>

@@ -19,8 +19,16 @@ const measureIndent = (line: Line | null): number =>
 /** `max: 40 → 4` needs the name only once. */
 function dropCommonStart(before: Line | null, after: Line | null): Line | null {
   const [first, ...others] = after?.parts ?? [];
-  const isCommon = others.length > 0 && first?.marked === false && first.text === before?.parts[0]?.text;
-  return after !== null && isCommon ? { ...after, parts: others } : after;
+  if (
+    after === null ||
+    others.length === 0 ||
+    first?.marked !== false ||
+    first.text !== before?.parts[0]?.text
+  )
+    return after;
+  // The start of a changed word stays, or `4.11 → 4.12` would read as `4.11 → 12`.
+  const text = first.text.slice(first.text.lastIndexOf(" ") + 1);
+  return { ...after, parts: [{ text, marked: false }, ...others] };
 }
 
 /** The changed rows, and the less indented ones above them, which say where in YAML or JSON they are. */
