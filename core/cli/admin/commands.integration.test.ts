@@ -51,7 +51,7 @@ describe("snapkeep token", () => {
 
   it("prints usage errors on stderr, and exits with 2", async () => {
     const wrong: [string[], RegExp][] = [
-      [["token"], /token create, token list or token revoke/],
+      [["token"], /token create, token generate, token list or token revoke/],
       [
         ["token", "create", "--role", "root", "--name", "x"],
         /--role must be one of folder, backup, viewer, operator/,

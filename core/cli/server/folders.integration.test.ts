@@ -133,14 +133,16 @@ it("a token with two folders rolls both back to one snapshot without approval, a
   const { run } = await openPipeline("config/cart/", "flags/cart/");
   const id = (await run("take", "--note", "cart 7")).out.trim();
   await write({ "config/cart/url": "bad", "flags/cart/beta": "on", "flags/cart-admin/beta": "new" });
-  const revert = (folder: string) => run("revert", folder, "--to", id, "--yes");
+  const revert = (folder: string) => run("revert", "config/cart/", folder, "--to", id, "--yes");
 
-  for (const folder of ["config/cart/", "flags/cart/"]) {
+  for (const folder of ["config/cart/", "flags/cart/"])
     expect((await run("log", folder)).out).toContain("cart 7");
-    expect(await revert(folder)).toMatchObject({ code: 0 });
-  }
+  expect(await revert("flags/cart/")).toMatchObject({
+    code: 0,
+    out: expect.stringContaining("~ config/cart/url\n- flags/cart/beta\n"),
+  });
   for (const folder of ["flags/cart-admin/", "flags/"]) {
-    const refusal = { code: 2, errors: expect.stringContaining("config/cart/ or flags/cart/ in dc1") };
+    const refusal = { code: 2, errors: expect.stringContaining("config/cart/ in dc1, flags/cart/ in dc1") };
     expect(await run("log", folder)).toMatchObject(refusal);
     expect(await revert(folder)).toMatchObject(refusal);
   }
@@ -240,12 +242,13 @@ describe("snapkeep log and revert", () => {
     const { run, take, revert } = await openPipeline("codes/");
     const id = await take();
     await write({ "codes/b": "1" });
-    const other = await openPipeline("codes/");
-    expect(await other.revert(id)).toMatchObject({
+    const foreignId = await (await openPipeline("other-codes/")).take();
+    await write({ "codes/c": "1" });
+    expect(await revert(foreignId)).toMatchObject({
       code: 1,
       errors: expect.stringContaining("someone else must approve"),
     });
-    expect(await readContents("codes/")).toHaveLength(2);
+    expect(await readContents("codes/")).toHaveLength(3);
 
     for (const [args, text] of [
       [["log", "codes"], "Did you mean codes/?"],

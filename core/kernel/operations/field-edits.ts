@@ -83,7 +83,6 @@ function parseJsonOrKeep(text: unknown): unknown {
 
 function formatValue(value: unknown): string {
   if (typeof value === "boolean") return value ? "yes" : "no";
-  if (value === "second-person") return "required";
   if (Array.isArray(value)) return value.map(formatValue).join(", ") || "none";
   if (isRecord(value))
     return Object.values(value)

@@ -13,7 +13,10 @@ export const buildPendingChangeHref = (id: string): string => `/schedules#${id}`
  * @param only the alerts that it names. Without any, it gets all.
  */
 export const isConditionChosen = (only: readonly string[], condition: string): boolean =>
-  only.length === 0 || only.includes(condition) || (condition === "removal" && only.includes("loss"));
+  only.length === 0 ||
+  only.includes(condition) ||
+  (condition === "removal" && only.includes("loss")) ||
+  (condition === "revert" && only.includes("approval"));
 
 /** A silence always ends, so that a forgotten one can't replace a channel's settings. */
 export const silenceLimits = { days: 30, daysAhead: 90, alerts: 2_000, atOnce: 1_000 } as const;

@@ -75,7 +75,7 @@ it("a revert of two folders to another snapshot waits for one approval", async (
   const { id } = await pipeline.apply((await planBoth(scheduledId)).id, maria);
   await pipeline.snapkeep.runtime.watch();
   const { alarms } = await pipeline.snapkeep.execute("alerts.list", {});
-  expect(alarms.filter(({ condition }) => condition === "approval")).toMatchObject([
+  expect(alarms.filter(({ condition }) => condition === "approval" || condition === "revert")).toMatchObject([
     { severity: "warning", title: "A revert is waiting for approval." },
   ]);
   expect(await pipeline.waitForRevert(id, maria)).toMatchObject({

@@ -171,8 +171,7 @@ it.each(settings)("the entry of %s %s has each changed field, and no secret", as
       const edit = edits.find((it) => it.field === at.join("."));
       expect(edit?.before, at.join(".")).toEqual(expect.any(String));
       const isPlain = typeof second === "number" || (typeof second === "string" && !second.includes("BEGIN"));
-      if (second === "second-person") expect(edit).toMatchObject({ before: "none", after: "required" });
-      else if (isPlain)
+      if (isPlain)
         expect(edit).toMatchObject({ before: String(first ?? "") || "none", after: String(second) });
     }
   }

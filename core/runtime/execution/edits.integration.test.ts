@@ -118,7 +118,7 @@ const edits: Partial<Record<OperationName, Edit>> = {
       repeatHours: [1, 2],
       enabled,
     },
-    testedElsewhere: ["clusterId", "config"],
+    testedElsewhere: ["clusterId", "config", "folders"],
     read: readChannel,
   },
   "copies.saveDestination": {

@@ -54,6 +54,7 @@ export function addDefaults(kind: EntryKind, entry: Entry, fields: readonly stri
     case "channels":
       return {
         cluster: null,
+        folders: [],
         ...entry,
         config: "only" in entry && entry.config ? replaceChannelSettings(entry.config) : undefined,
       };

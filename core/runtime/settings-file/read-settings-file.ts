@@ -46,6 +46,8 @@ export const declaredSettings = z.strictObject({
     .array(
       z.strictObject({
         ...saveChannelInput.omit({ id: true, clusterId: true }).shape,
+        // A default would change the mark of every applied entry, which would then be saved again.
+        folders: saveChannelInput.shape.folders.unwrap().optional(),
         cluster: cluster.optional(),
       }),
     )

@@ -236,7 +236,10 @@ function AlertFilterFields({ conditions, only, onChange }: AlertFilterProps) {
             label={label}
             description={hints[name]}
             checked={chosen.includes(name)}
-            disabled={name === "removal" && chosen.includes("loss")}
+            disabled={
+              (name === "removal" && chosen.includes("loss")) ||
+              (name === "revert" && chosen.includes("approval"))
+            }
             onChange={(event) => {
               const next = event.currentTarget.checked
                 ? [...chosen, name]

@@ -42,13 +42,18 @@ export function ApprovalsWaitingForUser() {
 /** Leaves out the alerts about requests that `ApprovalsWaitingForUser` already announces. */
 export function useGroupsWithoutAnnouncedRequests(groups: readonly AlertGroup[]): AlertGroup[] {
   const announcedHrefs = [
-    ...useChangesToApprove().map(({ id }) => buildPendingChangeHref(id)),
+    ...useChangesToApprove().flatMap(({ id, recoveryId: planId }) => [
+      buildPendingChangeHref(id),
+      `/recoveries/${planId}`,
+    ]),
     ...useRestoresToApprove().map(buildRestoreHref),
   ].join(" ");
   // The fleet's table renders all its rows again for a new list.
   return useMemo(() => {
     const isAnnounced = ({ condition, action }: AlertView) =>
-      condition === "approval" && action?.kind === "link" && announcedHrefs.split(" ").includes(action.href);
+      (condition === "approval" || condition === "revert") &&
+      action?.kind === "link" &&
+      announcedHrefs.split(" ").includes(action.href);
     return groups.filter(({ alerts }) => !alerts.every(isAnnounced));
   }, [groups, announcedHrefs]);
 }

@@ -262,9 +262,12 @@ export const alertConditions = {
   },
   approval: {
     label: "Waiting for approval",
+    worst: "notice",
     find: async ({ sources }) => {
       const names = new Map((await sources.clusters.list()).map(({ id, name }) => [id, name]));
-      const changes = await sources.approvals.listOpenChanges();
+      const changes = (await sources.approvals.listOpenChanges()).filter(
+        (request) => listRequestedFolders(request).length === 0,
+      );
       return [
         ...(await sources.restoreStore.listWaiting()).map(
           ({ id, clusterId, clusterName, datacenter, byName }): AlertFinding => {
@@ -277,22 +280,35 @@ export const alertConditions = {
             return { id, clusterId, clusterName, datacenter, content };
           },
         ),
-        ...changes.map((request): AlertFinding => {
-          const { id, clusterId, datacenter, byName } = request;
-          // A team waits with a bad deploy, and can't reach a restorer through Snapkeep in any other way.
-          const isRevert = listRequestedFolders(request).length > 0;
+        ...changes.map(({ id, clusterId, datacenter, byName, ...request }): AlertFinding => {
           const content = {
-            severity: isRevert ? "warning" : "notice",
-            title: `A ${isRevert ? "revert" : "change"} is waiting for approval.`,
+            severity: "notice",
+            title: "A change is waiting for approval.",
             detail: `Requested by ${byName}: ${ensureFullStop(describeRequestPublicly(request))}`,
-            action: createLinkAction(
-              "View",
-              isRevert ? `/recoveries/${request.basis}` : buildPendingChangeHref(id),
-            ),
+            action: createLinkAction("View", buildPendingChangeHref(id)),
           } as const;
           return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, content };
         }),
       ];
+    },
+  },
+  // A team waits with a bad deploy, and can't reach a restorer through Snapkeep in any other way.
+  revert: {
+    label: "Revert waiting for approval",
+    find: async ({ sources }) => {
+      const names = new Map((await sources.clusters.list()).map(({ id, name }) => [id, name]));
+      const reverts = (await sources.approvals.listOpenChanges()).filter(
+        (request) => listRequestedFolders(request).length > 0,
+      );
+      return reverts.map(({ id, clusterId, datacenter, byName, basis, text }): AlertFinding => {
+        const content = {
+          severity: "warning",
+          title: "A revert is waiting for approval.",
+          detail: `Requested by ${byName}: ${ensureFullStop(text)}`,
+          action: createLinkAction("View", `/recoveries/${basis}`),
+        } as const;
+        return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, content };
+      });
     },
   },
   copies: { label: "Copy or destination problem", find: findCopyProblems },

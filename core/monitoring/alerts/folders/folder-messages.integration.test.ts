@@ -137,6 +137,11 @@ it("a team hears of its waiting revert and the decision, and of its expiring tok
 
 it("a channel with folders is no safeguard, and refuses settings that it would ignore", async () => {
   await addTeamChannel(orders);
+  const { channels } = await snapkeep.execute("alerts.channels", {});
+  await snapkeep.execute("alerts.saveChannel", { id: channels[0]?.id ?? "", name: "renamed" });
+  expect((await snapkeep.execute("alerts.channels", {})).channels).toMatchObject([
+    { name: "renamed", folders: [orders] },
+  ]);
   const { facts } = await snapkeep.execute("datacenters.get", dc);
   expect(facts.find(({ name }) => name === "notified")?.state).toBe("gap");
   expect(await refusal(channel("a", { clusterId, folders: [orders] }))).toContain(

@@ -265,6 +265,22 @@ const table: Record<ConditionName, Row[]> = {
       },
     },
   ],
+  revert: [
+    {
+      fault: asked("approvals", {
+        listOpenChanges: gives([
+          {
+            ...dc,
+            id: "y-1",
+            basis: "v-1",
+            text: "restore 1 key",
+            accessJson: JSON.stringify({ scopes: [{ ...dc, folder: "a/" }] }),
+          },
+        ]),
+      }),
+      ends: { "it is approved": [{}, "ada approved"] },
+    },
+  ],
   copies: [
     {
       fault: { facts: { copies: { bad: 1 } } },

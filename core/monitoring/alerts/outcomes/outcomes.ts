@@ -30,6 +30,21 @@ const resolveWithGoodSnapshot = createResolveWhenRule(
   "No good snapshot is left.",
 );
 
+const judgeRequestOutcome: AlertOutcomeRule = async (alert, { sources }) => {
+  const decisions = {
+    approved: ["approval.agree", "restore.approve"],
+    declined: ["approval.decline", "restore.decline"],
+    cancelled: ["restore.cancel"],
+  };
+  for (const [verb, actions] of Object.entries(decisions)) {
+    const who = await sources.alertStore.findLastActor(actions, alert.since, {
+      targetId: getLastKeySegment(alert),
+    });
+    if (who !== null) return { why: `${who} ${verb} the request.` };
+  }
+  return { why: "The request is no longer pending. The audit log has its outcome." };
+};
+
 const rules: Record<ConditionName, AlertOutcomeRule> = {
   "no-snapshot": resolveAlways,
   overdue: resolveWithGoodSnapshot,
@@ -64,20 +79,8 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
     });
     return who === null ? "works" : { why: `${who} dismissed the repairs.` };
   },
-  async approval(alert, { sources }) {
-    const decisions = {
-      approved: ["approval.agree", "restore.approve"],
-      declined: ["approval.decline", "restore.decline"],
-      cancelled: ["restore.cancel"],
-    };
-    for (const [verb, actions] of Object.entries(decisions)) {
-      const who = await sources.alertStore.findLastActor(actions, alert.since, {
-        targetId: getLastKeySegment(alert),
-      });
-      if (who !== null) return { why: `${who} ${verb} the request.` };
-    }
-    return { why: "The request is no longer pending. The audit log has its outcome." };
-  },
+  approval: judgeRequestOutcome,
+  revert: judgeRequestOutcome,
   copies: judgeCopiesOutcome,
   locks: judgeLocksOutcome,
   store: resolveAlways,
