@@ -46,8 +46,8 @@ export const saveDestinationInput = z.object({
     .string()
     .trim()
     // Bech32 has no 1 in its data, so a second one ends the name of another type, as in age1pq1… and age1yubikey1….
-    .regex(
-      /^(?!age1[a-z][a-z0-9-]{0,20}1|ssh-)/,
+    .refine(
+      (key) => !/^(?:age1[a-z][a-z0-9-]{0,20}1|ssh-)/.test(key),
       "This is a post-quantum, plugin or SSH key, which Snapkeep can't use. Create a key with age-keygen, without -pq",
     )
     .max(200)
