@@ -57,7 +57,8 @@ export async function applySettingsFile(file: string | null, deps: Deps): Promis
       await applyTeams({ teams: [], fileFields: [] }, { ...deps, execute, tx, configs: new Map() });
     });
     if (before === null) return;
-    if (before !== "") log.warn("started without the settings file of the last start, so its teams have no access");
+    if (before !== "")
+      log.warn("started without the settings file of the last start, so its teams have no access");
     await writeSetting(db.prisma, marksSettingKey, "");
     await writeLastAppliedSettingsFile(db.prisma, null);
     return;
