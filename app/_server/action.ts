@@ -1,7 +1,8 @@
 import "server-only";
 import type { z } from "zod";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
-import { toPublicError } from "#core/kernel/errors.ts";
+import { type PublicError, toPublicError } from "#core/kernel/errors.ts";
+import { toFieldLabel } from "#core/kernel/operations/field-edits.ts";
 import type { Operations } from "#core/runtime/index.ts";
 import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
@@ -29,6 +30,16 @@ export async function runAsActionResult<T>(
     return { ok: true, data: await work() };
   } catch (error) {
     const failure = getRuntime().logFailure(error, { requestId }, "request rejected or failed");
-    return { ok: false, error: toPublicError(failure, requestId) };
+    const publicError = toPublicError(failure, requestId);
+    return { ok: false, error: { ...publicError, message: toFormMessage(publicError) } };
   }
+}
+
+/** An operation names a field by its path in the API. In a form, `"config.port" must be…` is `Port must be…`. */
+function toFormMessage({ message, field }: PublicError): string {
+  const subject = `"${field}" `;
+  if (field === undefined || !message.startsWith(subject)) return message;
+  const name = field.split(".").findLast((part) => !/^\d+$/.test(part)) ?? field;
+  const label = toFieldLabel(name) || name;
+  return `${label.charAt(0).toUpperCase()}${label.slice(1)} ${message.slice(subject.length)}`;
 }
