@@ -44,7 +44,13 @@ export async function replaceUnusedPlans({ db, store, files, clock }: ReplacePla
 function toCallerAndFolderKey(plan: PartialRestoreRecord): string {
   const tokenId = parseStoredPlanFacts(plan).folderToken?.id;
   const folders = listRevertedFolders(parseSelections(plan));
-  return JSON.stringify([plan.byUserId, plan.byName, tokenId, toScopeKey(plan), folders]);
+  return JSON.stringify([
+    plan.byUserId,
+    plan.byName,
+    tokenId,
+    toScopeKey(plan),
+    folders.join("\n") || plan.id,
+  ]);
 }
 
 /** The row then looks like that of any plan that could not be created. */
