@@ -101,7 +101,8 @@ export function listRestoreEvents(scope: FolderScope, rows: readonly RestoreRow[
 }
 
 function toRestoreEvent(scope: FolderScope, id: string, rows: [RestoreRow, ...RestoreRow[]]): FolderEvent {
-  const [{ kind, folder, snapshotTakenAt, byName, isComplete }] = rows;
+  const [{ kind, folder, snapshotTakenAt, byName }] = rows;
+  const isComplete = rows.every((row) => row.isComplete);
   const keys = formatCountWithNoun(
     rows.reduce((sum, { keyCount }) => sum + (keyCount ?? 0), 0),
     "key",
