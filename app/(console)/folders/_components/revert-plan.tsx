@@ -8,6 +8,7 @@ import { keyChangeSymbols } from "#app/(console)/datacenters/index.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { FolderRevert } from "#core/restore/folders/contract.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
+import { formatMoreSuffix } from "#core/restore/partial/sentence.ts";
 import css from "./revert.module.css";
 
 const actions = {
@@ -20,7 +21,7 @@ const actions = {
 /** The first ten of some keys. */
 export function formatKeyNames({ count, names }: { count: number; names: readonly string[] }): string {
   const shownNames = names.slice(0, 10);
-  return `${shownNames.join(", ")}${count > shownNames.length ? ` and ${formatCount(count - shownNames.length)} more` : ""}`;
+  return `${shownNames.join(", ")}${formatMoreSuffix(count - shownNames.length)}`;
 }
 
 /** What a revert writes, and which keys it leaves as they are. */

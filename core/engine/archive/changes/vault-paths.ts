@@ -1,3 +1,4 @@
+import { listEnclosingFolders } from "#core/kernel/consul/key-folders.ts";
 import type { ContentsIndex } from "../contents-index/open.ts";
 import { parseVaultStoragePath, vaultMarks } from "../vault-storage.ts";
 import { getIndexFacts } from "./index-facts.ts";
@@ -18,7 +19,7 @@ export async function findVaultPaths({ kv }: ContentsIndex, prefix = ""): Promis
 /** Whether a prefix lies in a Vault's storage, or contains one. */
 export async function isOverlappingVault(index: ContentsIndex, prefix: string): Promise<boolean> {
   if (getIndexFacts(index).hasVault === false) return false;
-  const folders = ["", ...[...prefix.matchAll(/\//g)].map((slash) => prefix.slice(0, slash.index + 1))];
+  const folders = ["", ...listEnclosingFolders(prefix)];
   for (const folder of folders)
     for (const mark of vaultMarks) if ((await index.kv.find(folder + mark)) !== null) return true;
   return (await findVaultPaths(index, prefix)).size > 0;
