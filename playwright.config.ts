@@ -29,7 +29,7 @@ export default defineConfig({
   retries: process.env.CI ? 1 : 0,
   reporter: [
     ["list"],
-    ["./scripts/lib/tests/playwright-progress.mjs"],
+    ["./scripts/lib/tests/playwright-progress.ts"],
     ["json", { outputFile: "test-results/e2e.json" }],
   ],
   use: {

@@ -1,9 +1,9 @@
 import { configDefaults, defineConfig } from "vitest/config";
 import { cores } from "./testing/cores.ts";
 import { LongestFirst } from "./testing/longest-first.ts";
-import { nodeFlags } from "./testing/node-flags.mjs";
+import { nodeFlags } from "./testing/node-flags.ts";
 
-const integration = "**/*.integration.test.{ts,mjs}";
+const integration = "**/*.integration.test.ts";
 /** Too slow for every commit. Only `npm test -- --long` runs them. */
 const long = "**/*.long.integration.test.ts";
 
@@ -92,14 +92,14 @@ const integrationTests = {
 
 export default defineConfig({
   test: {
-    globalSetup: ["scripts/lib/database/generated-client.mjs"],
+    globalSetup: ["scripts/lib/database/generated-client.ts"],
     sequence: { sequencer: LongestFirst },
     projects: [
       {
         test: {
           name: "unit",
           sequence: { groupOrder: 0 },
-          include: ["{core,server,app,scripts,testing}/**/*.test.{ts,tsx,mjs}"],
+          include: ["{core,server,app,scripts,testing}/**/*.test.{ts,tsx}"],
           exclude: [...configDefaults.exclude, integration],
           setupFiles: ["testing/seed.ts"],
           tags,

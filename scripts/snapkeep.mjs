@@ -69,8 +69,8 @@ if (isServer) {
     process.exit(2);
   });
 } else if (isDemo) {
-  await import(pathToFileURL(path.join(isPacked ? packed : path.join(root, "scripts"), "demo.mjs")).href);
+  await (isPacked ? import(pathToFileURL(path.join(packed, "demo.mjs")).href) : import("./demo.ts"));
 } else {
-  if (isCheckout) await (await import("./lib/build/checkout-command.mjs")).prepareCommand(program);
+  if (isCheckout) await (await import("./lib/build/checkout-command.ts")).prepareCommand(program);
   await import(pathToFileURL(path.join(programs, `${program}.mjs`)).href);
 }

@@ -6,7 +6,7 @@ import { findConsul } from "#testing/consul-binary.mjs";
 import { keepLog } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
-import { pathOfProgram } from "#testing/programs/find-program.mjs";
+import { pathOfProgram } from "#testing/programs/find-program.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 const inRepo = (name: string) => fileURLToPath(new URL(`../${name}`, import.meta.url));

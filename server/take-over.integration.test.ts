@@ -5,7 +5,7 @@ import { builtProgram } from "#testing/built-program.ts";
 import { keepLog } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, registerChild } from "#testing/leftovers.ts";
-import { nodeFlags } from "#testing/node-flags.mjs";
+import { nodeFlags } from "#testing/node-flags.ts";
 import { startPostgres } from "#testing/servers/postgres.ts";
 import { waitFor } from "#testing/wait-for.ts";
 

@@ -6,7 +6,7 @@ const inRepo = (name: string): string => fileURLToPath(new URL(`../${name}`, imp
 
 /** Runs before the first test that needs the built app. Does nothing if the build is up to date. */
 export function setup(): void {
-  execFileSync(process.execPath, [inRepo("scripts/build.mjs")], { stdio: "inherit" });
+  execFileSync(process.execPath, [inRepo("scripts/build.ts")], { stdio: "inherit" });
 }
 
 /** @throws in a test that could run with an outdated build, or if there is none. */

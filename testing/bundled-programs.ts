@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { makeTempFolder, removeTempFolder } from "./leftovers.ts";
 
 const cacheFolder = fileURLToPath(new URL("../.cache", import.meta.url));
-const bundleScript = fileURLToPath(new URL("../scripts/bundle.mjs", import.meta.url));
+const bundleScript = fileURLToPath(new URL("../scripts/bundle.ts", import.meta.url));
 const programs = {
   "killable-entry": "testing/faults/killable-entry.ts",
   "lease-entry": "testing/fixtures/lease-entry.ts",
@@ -63,7 +63,7 @@ async function bundleOnce(name: string, bundleInto: (folder: string) => Promise<
   return path.join(folder, `${name}.mjs`);
 }
 
-/** Runs `scripts/bundle.mjs`. Without a name, it bundles the single-file command. */
+/** Runs `scripts/bundle.ts`. Without a name, it bundles the single-file command. */
 export async function bundle(folder: string, ...program: [] | [name: string, source: string]): Promise<void> {
   await promisify(execFile)(process.execPath, [bundleScript, folder, ...program]);
 }

@@ -1,4 +1,4 @@
-import { findProgram } from "./programs/find-program.mjs";
+import { findProgram } from "./programs/find-program.ts";
 
-/** @param {Parameters<typeof findProgram>[1]} options */
+/** Other programs import this path. @param {Parameters<typeof findProgram>[1]} options */
 export const findConsul = (options) => findProgram("consul", options);

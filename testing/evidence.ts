@@ -1,7 +1,7 @@
 import { appendFileSync } from "node:fs";
 import path from "node:path";
 
-// Records for the last check of a test run (scripts/lib/checks/secrets-check.mjs): all logs and all secrets. No secret may
+// Records for the last check of a test run (scripts/lib/checks/secrets-check.ts): all logs and all secrets. No secret may
 // occur in a log or in the code for browsers.
 
 const folder = process.env.TEST_EVIDENCE;

@@ -10,7 +10,7 @@ const inRepo = (name: string) => fileURLToPath(new URL(`../${name}`, import.meta
 /** Prepares the installation like Snapkeep's own package, without the build, which takes minutes. */
 const prepare = `
 import { writeFileSync } from "node:fs";
-import { leaveGlobalInstall } from "./global-place.mjs";
+import { leaveGlobalInstall } from "./global-place.ts";
 leaveGlobalInstall(process.cwd());
 writeFileSync("built.mjs", "#!/usr/bin/env node\\nconsole.log('new')");`;
 
@@ -42,9 +42,10 @@ it("npm install --global git+file://… replaces an installed version by the new
   expect(installed()).toBe("before\n");
 
   const { scripts } = JSON.parse(readFileSync(inRepo("package.json"), "utf8"));
-  writePackage(repository, "2.0.0", { prepare: scripts.prepare.replaceAll("scripts/package/", "") });
-  writeFileSync(path.join(repository, "prepare.mjs"), prepare);
-  copyFileSync(inRepo("scripts/package/global-place.mjs"), path.join(repository, "global-place.mjs"));
+  writePackage(repository, "2.0.0", { prepare: scripts.prepare.replaceAll(/scripts\/\w+\//g, "") });
+  writeFileSync(path.join(repository, "prepare.ts"), prepare);
+  copyFileSync(inRepo("scripts/package/global-place.ts"), path.join(repository, "global-place.ts"));
+  copyFileSync(inRepo("scripts/lib/require-node.mjs"), path.join(repository, "require-node.mjs"));
   run(repository, "git", "init", "--quiet");
   run(repository, "git", "add", ".");
   const author = ["-c", "user.name=test", "-c", "user.email=test@example.com"];

@@ -1,5 +1,5 @@
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { filesOfPart } from "./parts.mjs";
+import { filesOfPart } from "./parts.ts";
 
 /** From the summary of `npm test -- --all`. Vitest only knows the durations after a first run in the same clone. */
 const longest = [

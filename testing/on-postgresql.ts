@@ -2,7 +2,7 @@ import type { TestProject } from "vitest/node";
 import { withConnection } from "#core/engine/db/postgresql/connect.ts";
 import { migratePostgresql } from "#core/engine/db/postgresql/migrations.ts";
 import makeProgramFolder from "./bundled-programs.ts";
-import { pathOfProgram } from "./programs/find-program.mjs";
+import { pathOfProgram } from "./programs/find-program.ts";
 import { createDatabase, startPostgres } from "./servers/postgres.ts";
 import { postgresqlMigrations, templateName } from "./test-records.ts";
 

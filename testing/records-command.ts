@@ -4,7 +4,7 @@ import { builtProgram } from "./built-program.ts";
 import { bundledProgram } from "./bundled-programs.ts";
 import { keepLog, noteSecret } from "./evidence.ts";
 import { registerChild } from "./leftovers.ts";
-import { compileCache, nodeFlags } from "./node-flags.mjs";
+import { compileCache, nodeFlags } from "./node-flags.ts";
 
 const projectFolder = fileURLToPath(new URL("..", import.meta.url));
 

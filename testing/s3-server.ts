@@ -15,7 +15,7 @@ import {
 } from "@aws-sdk/client-s3";
 import { reservePorts } from "./free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "./leftovers.ts";
-import { pathOfProgram } from "./programs/find-program.mjs";
+import { pathOfProgram } from "./programs/find-program.ts";
 import { waitFor } from "./wait-for.ts";
 
 export type S3Server = {

@@ -6,7 +6,7 @@ import { builtProgram } from "./built-program.ts";
 import { keepLog, noteSecret } from "./evidence.ts";
 import { reservePorts } from "./free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "./leftovers.ts";
-import { compileCache, nodeFlags } from "./node-flags.mjs";
+import { compileCache, nodeFlags } from "./node-flags.ts";
 import { StopWaiting, waitFor } from "./wait-for.ts";
 
 const projectFolder = path.join(path.dirname(fileURLToPath(import.meta.url)), "..");

@@ -1,6 +1,6 @@
 import manifest from "../../package.json" with { type: "json" };
 
-/** The first line of each built program sets it (scripts/lib/build/commit.mjs). Pages run in the same process. */
+/** The first line of each built program sets it (scripts/lib/build/commit.ts). Pages run in the same process. */
 declare const snapkeepCommit: string | null | undefined;
 
 export const version: string = manifest.version;

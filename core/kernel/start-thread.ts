@@ -3,7 +3,7 @@ import { Worker, type WorkerOptions } from "node:worker_threads";
 /**
  * Starts a program in its own thread, so that the event loop stays free for requests.
  *
- * @param name of the program's bundle, which is next to the built server (scripts/lib/build/bundle.mjs)
+ * @param name of the program's bundle, which is next to the built server (scripts/lib/build/bundle.ts)
  * @param source path of the program from the repository root, for development and tests
  */
 export function startThread(

@@ -12,7 +12,7 @@ import { expect } from "./fixtures.ts";
 
 export type Demo = Awaited<ReturnType<typeof startDemo>>;
 
-const inCheckout = [process.execPath, fileURLToPath(new URL("../../scripts/demo.mjs", import.meta.url))];
+const inCheckout = [process.execPath, fileURLToPath(new URL("../../scripts/demo.ts", import.meta.url))];
 
 /** Starts the demo as a user does, and reads what it prints. */
 export async function startDemo(options: SpawnOptions = {}, [command = "", ...args] = inCheckout) {

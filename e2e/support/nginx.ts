@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
-import { pathOfProgram } from "#testing/programs/find-program.mjs";
+import { pathOfProgram } from "#testing/programs/find-program.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 /** The minimal configuration that users write. All else is nginx's default. */

@@ -5,7 +5,7 @@ import { builtProgram } from "#testing/built-program.ts";
 import { keepLog, noteSecret } from "#testing/evidence.ts";
 import { reservePorts } from "#testing/free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "#testing/leftovers.ts";
-import { nodeFlags } from "#testing/node-flags.mjs";
+import { nodeFlags } from "#testing/node-flags.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 /** The real, built Snapkeep in a process of its own, with a fresh data folder. */

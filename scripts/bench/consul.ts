@@ -1,6 +1,6 @@
 /**
  * The Consul of one stage: a single server with its state on disk, filled according to the arguments. Runs as a child
- * of scripts/bench.mjs, sends it its address, and ends with it.
+ * of scripts/bench.ts, sends it its address, and ends with it.
  */
 
 import { execFile } from "node:child_process";

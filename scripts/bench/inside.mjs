@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * Preloaded (`node --import`) into the measured server, which is otherwise the program of `npm start`. Runs operations
  * for the benchmark as the user of the given cookie.

@@ -1,3 +1,4 @@
+// @ts-nocheck
 import { parseArgs } from "node:util";
 
 /** @type {import("node:util").ParseArgsConfig["options"]} */

@@ -1,3 +1,4 @@
+// @ts-nocheck
 // The SQLite driver is the only native code in a package.
 import { createRequire } from "node:module";
 import path from "node:path";

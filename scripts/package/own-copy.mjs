@@ -1,3 +1,4 @@
+// @ts-nocheck
 // npm replaces an installed package while its server is running, but the server loads pages and threads on demand. It
 // therefore runs from a copy in its data folder.
 import { constants, cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";

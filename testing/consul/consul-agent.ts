@@ -2,7 +2,7 @@ import { type ChildProcess, execFile, execFileSync, spawn } from "node:child_pro
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { findConsul } from "#testing/consul-binary.mjs";
-import { findOnPath } from "#testing/programs/commands.mjs";
+import { findOnPath } from "#testing/programs/commands.ts";
 import { askConsul } from "../consul-http.ts";
 import { reservePorts } from "../free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "../leftovers.ts";

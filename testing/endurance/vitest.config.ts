@@ -1,5 +1,5 @@
 import { defineConfig } from "vitest/config";
-import { nodeFlags } from "../node-flags.mjs";
+import { nodeFlags } from "../node-flags.ts";
 
 export default defineConfig({
   test: {

@@ -17,7 +17,7 @@ export function blockAt(pipe: string): () => void {
 
 /** The variable for a process in which `hangBelow` has an effect. */
 export const withHangingFolders = {
-  NODE_OPTIONS: `--import=${new URL("./hanging-folders.mjs", import.meta.url).href}`,
+  NODE_OPTIONS: `--import=${new URL("./hanging-folders.ts", import.meta.url).href}`,
 };
 
 /** Everything below this folder stops responding. @returns a function that ends it. */

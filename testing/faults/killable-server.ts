@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { AppError, type ErrorCode, errorTable } from "#core/kernel/errors.ts";
 import { bundledProgram } from "../bundled-programs.ts";
 import { registerChild, removeTempFolder } from "../leftovers.ts";
-import { compileCache, nodeFlags } from "../node-flags.mjs";
+import { compileCache, nodeFlags } from "../node-flags.ts";
 import { createAsk, listArchiveFiles, newDataFolder, type TestRuntimeOptions, testEnv } from "../runtime.ts";
 import type { HoldPoint } from "./hold.ts";
 import type { FromServer, ToServer } from "./killable-messages.ts";

@@ -13,8 +13,8 @@ import {
 import { noteSecret } from "../evidence.ts";
 import { reservePorts } from "../free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "../leftovers.ts";
-import { nodeFlags } from "../node-flags.mjs";
-import { pathOfProgram } from "../programs/find-program.mjs";
+import { nodeFlags } from "../node-flags.ts";
+import { pathOfProgram } from "../programs/find-program.ts";
 import { waitFor } from "../wait-for.ts";
 import type { Issued } from "./certificates.ts";
 

@@ -3,8 +3,8 @@ import { chmodSync } from "node:fs";
 import pg from "pg";
 import { reservePorts } from "../free-ports.ts";
 import { makeTempFolder, registerChild, removeTempFolder } from "../leftovers.ts";
-import { startPostgresqlServer } from "../postgresql-server.mjs";
-import { pathOfProgram } from "../programs/find-program.mjs";
+import { startPostgresqlServer } from "../postgresql-server.ts";
+import { pathOfProgram } from "../programs/find-program.ts";
 
 export type Postgres = Awaited<ReturnType<typeof startPostgres>>;
 

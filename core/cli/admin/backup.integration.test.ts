@@ -328,7 +328,7 @@ it("a restore into a used folder loses no file, even if it is killed after each 
       );
   const checksumsBefore = checksums();
   const killer = {
-    NODE_OPTIONS: `--import=${path.resolve("testing/faults/kill-at-step.mjs")}`,
+    NODE_OPTIONS: `--import=${path.resolve("testing/faults/kill-at-step.ts")}`,
     KILL_FILES: "volume",
     KILL_STATEMENTS: "COMMIT",
     KILL_AT_STEP: "2",

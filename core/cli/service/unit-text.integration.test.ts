@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { pathOfProgram } from "#testing/programs/find-program.mjs";
+import { pathOfProgram } from "#testing/programs/find-program.ts";
 import { buildUnitText, formatWritablePathLines } from "./unit-text.ts";
 
 const sample = readFileSync(new URL("../../../deploy/systemd/snapkeep.service", import.meta.url), "utf8");

@@ -7,7 +7,7 @@ import { buffer } from "node:stream/consumers";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, it } from "vitest";
 import { makeTempFolder } from "#testing/leftovers.ts";
-import { pathOfProgram } from "#testing/programs/find-program.mjs";
+import { pathOfProgram } from "#testing/programs/find-program.ts";
 import { encrypt } from "./age.ts";
 
 it("the program age decrypts a copy with the key of any recipient", async () => {

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
-import { pathOfProgram } from "#testing/programs/find-program.mjs";
+import { pathOfProgram } from "#testing/programs/find-program.ts";
 import { conditionNames } from "./conditions/find-conditions.ts";
 
 const running = { 'up{job="snapkeep"}': 1, snapkeep_build_info: 1 };

@@ -17,7 +17,7 @@ import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder } from "#testing/leftovers.ts";
 import { readCommands } from "#testing/manual.ts";
 import { runPeriodically } from "#testing/periodic-rounds.ts";
-import { pathOfProgram } from "#testing/programs/find-program.mjs";
+import { pathOfProgram } from "#testing/programs/find-program.ts";
 import { clusterId, startRuntime, type TestRuntimeOptions } from "#testing/runtime.ts";
 import { askPostgres, type Postgres, startPostgres } from "#testing/servers/postgres.ts";
 import { postgresqlMigrations } from "#testing/test-records.ts";

@@ -207,7 +207,7 @@ it.each([
   "with %s, a kill before any %s leaves all of the old key or all of the new one",
   async (_key, _steps, env, rotating, expectedOutcomes) => {
     await openFixture(env);
-    const killer = { NODE_OPTIONS: `--import=${path.resolve("testing/faults/kill-at-step.mjs")}` };
+    const killer = { NODE_OPTIONS: `--import=${path.resolve("testing/faults/kill-at-step.ts")}` };
     const outcomes: string[] = [];
     for (let step = 1; ; step += 1) {
       const before = await rotations();

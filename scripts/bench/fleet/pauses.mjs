@@ -1,3 +1,4 @@
+// @ts-nocheck
 /** Preloaded into the measured server. Notes the longest pause of its event loop, by the clock and in CPU time. */
 import { existsSync, readFileSync } from "node:fs";
 

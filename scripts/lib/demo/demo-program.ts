@@ -1,4 +1,4 @@
-/** What a program of the demo reports to demo-children.mjs. */
+/** What a program of the demo reports to demo-children.ts. */
 type Message =
   { kind: "doing"; text: string } | { kind: "ready"; result: object } | { kind: "failed"; text: string };
 

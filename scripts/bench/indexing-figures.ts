@@ -1,0 +1,45 @@
+// @ts-nocheck
+import { rmSync } from "node:fs";
+import path from "node:path";
+import { bundleInto } from "../lib/build/bundle.ts";
+import { toBaselineFigure } from "./baseline.ts";
+import { timeCommand } from "./commands.ts";
+import { alternate } from "./rounds.ts";
+
+const jobFile = "core/engine/archive/thread/verify-job.ts";
+const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(bytes < 1e7 ? 2 : 0)} MB`;
+
+/** The processor time for verifying and indexing an archive with many small values, and one with large values. */
+export async function measureIndexing({ runs, keys, folder, baseline }, step) {
+  const jobs = {
+    ours: jobFile,
+    ...(baseline !== undefined && { baseline: path.resolve(baseline, jobFile) }),
+  };
+  await bundleInto(folder, { indexing: "scripts/bench/indexing.ts", ...jobs });
+  const archive = path.join(folder, "indexing.snap");
+  const run = (task, ...args) =>
+    timeCommand(process.execPath, [path.join(folder, "indexing.mjs"), task, archive, ...args]);
+  const sides = Object.keys(jobs).map((side) => [
+    side,
+    async () => JSON.parse((await run("index", path.join(folder, `${side}.mjs`))).output),
+  ]);
+  const figures = [];
+  for (const { count, valueBytes, target } of [
+    { count: keys.tenfold, valueBytes: 100, target: 1.6 },
+    { count: keys.gigabyte, valueBytes: 500_000 },
+  ]) {
+    step.detail(`writing ${count} values`);
+    await run("write", String(count), String(valueBytes));
+    const results = await alternate(runs, sides, step);
+    const name = `verifying and indexing ${count} values of ${valueBytes} bytes`;
+    const note = Object.entries(results)
+      .map(
+        ([side, [{ indexBytes, peakBytes }]]) =>
+          `${side}: an index of ${formatMegabytes(indexBytes)}, ${formatMegabytes(peakBytes)} of memory`,
+      )
+      .join("; ");
+    figures.push({ ...toBaselineFigure(name, results, "cpuMs", target), note });
+  }
+  rmSync(archive);
+  return figures;
+}

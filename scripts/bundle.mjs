@@ -1,9 +1,0 @@
-// Bundles one program without the console, which tests can then start.
-//
-//   node scripts/bundle.mjs FOLDER               the single-file command
-//   node scripts/bundle.mjs FOLDER NAME SOURCE   another program, with the files that it loads
-import { bundleCommand, bundleInto, companionPrograms } from "./lib/build/bundle.mjs";
-
-const [folder, name, source] = process.argv.slice(2);
-if (name === undefined) await bundleCommand(folder);
-else await bundleInto(folder, { [name]: source, ...companionPrograms });

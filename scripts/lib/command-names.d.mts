@@ -1,3 +1,0 @@
-export const recordsProgram: string;
-export const fileProgram: string;
-export function chooseProgram(command?: string): string;

@@ -1,0 +1,48 @@
+// @ts-nocheck
+import { start } from "../run.ts";
+import { takeBothEnds } from "../text.ts";
+import { createFailedResult, createPassedResult } from "./test-reports.ts";
+
+/** @typedef {{ env?: Record<string, string>, onLine: (line: string) => void }} Options */
+
+/** The slowest of these commands takes under a minute on an idle host. */
+export const commandMsMax = 5 * 60_000;
+const timedOut = `The command didn't finish within ${commandMsMax / 60_000} minutes, so it was stopped.`;
+
+/**
+ * Runs the commands of a static check until one fails. One that hangs gets a second try, because that says nothing about
+ * the source: Node can deadlock while it exits (https://github.com/nodejs/node/issues/54918).
+ *
+ * @param {string} name
+ * @param {string[][]} commands the arguments for Node
+ * @param {Options} options
+ * @returns {Promise<import("./test-reports.ts").Result>}
+ */
+export async function runCheckCommands(name, commands, options) {
+  const result = createPassedResult();
+  for (const args of commands) {
+    const first = await runWithTimeout(args, options);
+    if (first === null) result.retried.push({ name, text: timedOut });
+    const ended = first ?? (await runWithTimeout(args, options));
+    if (ended === null) return createFailedResult(name, timedOut);
+    if (ended.code !== 0) return createFailedResult(name, takeBothEnds(ended.output, 60, 60));
+  }
+  return result;
+}
+
+/**
+ * @param {string[]} args
+ * @param {Options} options
+ * @returns {Promise<{ code: number | null, output: string } | null>} null if it timed out
+ */
+async function runWithTimeout(args, options) {
+  const command = start(process.execPath, args, options);
+  let hasTimedOut = false;
+  const timer = setTimeout(() => {
+    hasTimedOut = true;
+    void command.stop();
+  }, commandMsMax);
+  const ended = await command.ended;
+  clearTimeout(timer);
+  return hasTimedOut ? null : ended;
+}
