@@ -320,9 +320,9 @@ const toView = ({ by, until }: KeepReason) => ({
   until: until === null ? null : new Date(until).toISOString(),
 });
 
-function isValidCronSchedule(table: { cron: string; timeZone: string }, now: number): boolean {
+function isValidCronSchedule(schedule: { cron: string; timeZone: string }, now: number): boolean {
   try {
-    assertCronSchedule(table, new Date(now));
+    assertCronSchedule(schedule, new Date(now));
     return true;
   } catch (error) {
     if (isAppError(error)) return false;

@@ -35,13 +35,13 @@ it("runs are at their times of day, and rules keep the same ones as for real sna
 it("runs every minute are combined, with the same result", () => {
   const timeZone = "Asia/Kolkata";
   const rules = { ...noRules, last: 90, hourly: 30, weekly: 3, leastDays: 2, timeZone };
-  const table = { cron: "* * * * *", timeZone };
-  const { runs, keptRuns, kept } = simulateRetentionYear(table, rules, now);
+  const schedule = { cron: "* * * * *", timeZone };
+  const { runs, keptRuns, kept } = simulateRetentionYear(schedule, rules, now);
   expect([runs, keptRuns]).toEqual([365 * 1_440, 2 * 1_440 + 2]);
   // The latest 90, and one for each other hour of two days.
   expect(kept.length).toBeLessThan(150);
   // The hourly rule reaches back 30 hours.
-  const times = listNextRunTimes(table, new Date(now - 32 * 3_600_000), 32 * 60);
+  const times = listNextRunTimes(schedule, new Date(now - 32 * 3_600_000), 32 * 60);
   const all = times.map((time) => ({ time: time.getTime(), id: time.toISOString() })).reverse();
   const candidates = all.map(({ id, time: takenAt }) => ({
     id,

@@ -18,15 +18,18 @@ export type SimulatedYear = {
   kept: { at: string; by: RuleName[] }[];
 };
 
+/** `otherKeptRuns`: how many runs besides the latest stay because of the minimum age. */
+type RunGroup = { latestAt: number; runs: number; otherKeptRuns: number };
+
 /** Simulates what the rules keep after a year of a schedule without failures. Both use the schedule's time zone. */
 export function simulateRetentionYear(
-  table: CronSchedule,
+  schedule: CronSchedule,
   rules: Omit<RetentionRules, "timeZone">,
   now: number,
 ): SimulatedYear {
-  const { runs, leftOut, times } = listPastYearRuns(now, table, rules);
-  const candidates = times.map(
-    (takenAt): RetentionCandidate => ({
+  const groups = groupPastYearRuns(now, schedule, rules);
+  const candidates = groups.map(
+    ({ latestAt: takenAt }): RetentionCandidate => ({
       id: String(takenAt),
       state: "verified",
       takenAt,
@@ -35,7 +38,7 @@ export function simulateRetentionYear(
       isProven: false,
     }),
   );
-  const reasons = planRetention(candidates, { ...rules, timeZone: table.timeZone }, now);
+  const reasons = planRetention(candidates, { ...rules, timeZone: schedule.timeZone }, now);
   const keptSnapshots = candidates
     .map(({ id, takenAt }) => {
       const keepReasons = reasons.get(id) ?? [];
@@ -43,58 +46,66 @@ export function simulateRetentionYear(
       return keepReasons.length === 0 ? null : { at: new Date(takenAt).toISOString(), by };
     })
     .filter((snapshot) => snapshot !== null);
-  return { runs, keptRuns: keptSnapshots.length + leftOut, kept: keptSnapshots };
+  return {
+    runs: groups.reduce((sum, { runs }) => sum + runs, 0),
+    keptRuns: groups.reduce((sum, { otherKeptRuns }) => sum + otherKeptRuns, keptSnapshots.length),
+    kept: keptSnapshots,
+  };
 }
 
 /**
- * The runs of a year that can matter to the rules, newest first: the last ones, the latest of each hour while hourly
- * rules apply, and before that the latest of each day. For a run each minute, that is one in a thousand. `leftOut`: how
- * many of the others stay because of the minimum age.
+ * Groups the runs of a year, newest first, so that only the latest of a group can matter to the rules. The last runs are
+ * alone, then a group is an hour while hourly rules apply, and before that a day. For a run each minute, that leaves one
+ * in a thousand.
  */
-function listPastYearRuns(
+function groupPastYearRuns(
   now: number,
-  table: CronSchedule,
+  schedule: CronSchedule,
   { last, hourly, leastDays }: Omit<RetentionRules, "timeZone">,
-) {
-  const zone = createTimeZoneConverter(table.timeZone);
+): RunGroup[] {
+  const zone = createTimeZoneConverter(schedule.timeZone);
   const localNowMs = zone.toLocal(now);
-  const { dates, minutes } = listRunsOfPastYear(table, Math.floor(localNowMs / dayMs) * dayMs);
-  const latestFirst = minutes.toReversed();
   const minimumAgeStartMs = localNowMs - leastDays * dayMs;
-  const times: number[] = [];
-  let runs = 0;
-  let hours = 0;
-  let leftOut = 0;
-  let quarter = Number.NaN;
-  let hour = Number.NaN;
-  let offsetMs = 0;
-  for (const date of dates.reverse()) {
-    const isFar = runs >= last && hours >= hourly && date < localNowMs - 2 * dayMs;
-    const isWhole =
-      date > localNowMs - 364 * dayMs && (date > minimumAgeStartMs || date + dayMs <= minimumAgeStartMs);
+  const { dates, minutes } = listRunsOfPastYear(schedule, Math.floor(localNowMs / dayMs) * dayMs);
+  const timesOfDayMs = minutes.toReversed().map((minute) => minute * minuteMs);
+  const locateRun = createRunLocator(zone);
+  const groups: RunGroup[] = [];
+  const hours: number[] = [];
+  for (const date of dates.toReversed()) {
+    const isFar = groups.length >= last && hours.length >= hourly && date < localNowMs - 2 * dayMs;
+    const isYoung = date > minimumAgeStartMs;
+    const isWhole = date > localNowMs - 364 * dayMs && (isYoung || date + dayMs <= minimumAgeStartMs);
     if (isFar && isWhole) {
-      const localMs = date + (latestFirst[0] ?? 0) * minuteMs;
-      times.push(zone.toUtc(localMs));
-      if (date > minimumAgeStartMs) leftOut += minutes.length - 1;
-      runs += minutes.length;
+      const latestAt = zone.toUtc(date + (timesOfDayMs[0] ?? 0));
+      groups.push({ latestAt, runs: minutes.length, otherKeptRuns: isYoung ? minutes.length - 1 : 0 });
       continue;
     }
-    for (const minute of latestFirst) {
-      const localMs = date + minute * minuteMs;
+    for (const localMs of timesOfDayMs.map((timeOfDayMs) => date + timeOfDayMs)) {
       if (localMs > localNowMs || localMs <= localNowMs - 365 * dayMs) continue;
-      const hourBefore = hour;
-      const runQuarter = Math.floor(localMs / quarterMs);
-      // In every time zone, an hour starts at a quarter hour, and calculating the offset is slow.
-      if (runQuarter !== quarter) {
-        offsetMs = zone.toUtc(localMs) - localMs;
-        hour = Math.floor(zone.toLocal(localMs + offsetMs) / hourMs);
-        quarter = runQuarter;
+      const { offsetMs, hour } = locateRun(localMs);
+      const isNewHour = hour !== hours.at(-1);
+      if (isNewHour) hours.push(hour);
+      const group = groups.at(-1);
+      if (group === undefined || isNewHour || groups.length < last)
+        groups.push({ latestAt: localMs + offsetMs, runs: 1, otherKeptRuns: 0 });
+      else {
+        group.runs += 1;
+        if (localMs > minimumAgeStartMs) group.otherKeptRuns += 1;
       }
-      if (runs < last || hour !== hourBefore) times.push(localMs + offsetMs);
-      else if (localMs > minimumAgeStartMs) leftOut += 1;
-      if (hour !== hourBefore) hours += 1;
-      runs += 1;
     }
   }
-  return { runs, leftOut, times };
+  return groups;
+}
+
+/** In every time zone, an hour starts at a quarter hour. Calculating the offset is slow, so runs in a row share it. */
+function createRunLocator(zone: ReturnType<typeof createTimeZoneConverter>) {
+  let latest = { quarter: Number.NaN, offsetMs: 0, hour: 0 };
+  return function locateRun(localMs: number) {
+    const quarter = Math.floor(localMs / quarterMs);
+    if (quarter !== latest.quarter) {
+      const utcMs = zone.toUtc(localMs);
+      latest = { quarter, offsetMs: utcMs - localMs, hour: Math.floor(zone.toLocal(utcMs) / hourMs) };
+    }
+    return latest;
+  };
 }

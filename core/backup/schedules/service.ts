@@ -226,14 +226,14 @@ export function createScheduleService({ store, clusters, health, managed, clock 
     },
 
     /** Previews an unsaved schedule as words and times. */
-    preview(table: CronSchedule): SchedulePreview {
+    preview(schedule: CronSchedule): SchedulePreview {
       try {
-        assertCronSchedule(table, getNow());
-        const next = listNextRunTimes(table, getNow(), previewTimes).map((time) => time.toISOString());
+        assertCronSchedule(schedule, getNow());
+        const next = listNextRunTimes(schedule, getNow(), previewTimes).map((time) => time.toISOString());
         return {
-          words: describeCron(table.cron),
+          words: describeCron(schedule.cron),
           next,
-          gapMinutes: computeLongestGapMinutes(table, getNow()),
+          gapMinutes: computeLongestGapMinutes(schedule, getNow()),
           problem: null,
         };
       } catch (error) {
