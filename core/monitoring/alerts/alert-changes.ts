@@ -17,7 +17,9 @@ type AlertUpdate = Partial<
 /** Past alerts keep the details of the fault, which are no longer true for a channel. */
 const worksText = "Snapkeep has checked again, and the problem is gone.";
 const waitsForOthers: AlertOutcome = {
-  stays: { severity: "notice", detail: "This problem is over, but the destination had other problems, too." },
+  type: "stays",
+  severity: "notice",
+  detail: "This problem is over, but the destination had other problems, too.",
 };
 
 /** The outcomes of the open alerts that were no longer found, by key. Those of one cause end together. */
@@ -37,8 +39,7 @@ export async function judgeAlertsNoLongerFound(
       log.warn({ err: error, alarm: alert.key }, "end of an alert could not be checked");
     }
   }
-  const isOver = (key: string, outcome = outcomes.get(key)): boolean =>
-    outcome !== undefined && (outcome === "works" || "why" in outcome);
+  const isOver = (key: string): boolean => outcomes.has(key) && outcomes.get(key)?.type !== "stays";
   const keys = [...foundKeys, ...open.map(({ key }) => key)];
   const lasting = new Set(keys.filter((key) => !isOver(key)).map(toCauseKey));
   for (const key of outcomes.keys())
@@ -78,20 +79,20 @@ export async function saveAlertChanges(
   for (const alert of before.values()) {
     const outcome = outcomes.get(alert.key);
     if (outcome === undefined) open.push(alert);
-    else if (outcome !== "works" && "stays" in outcome)
-      open.push({ ...(await update(alert, outcome.stays)), sends: outcome.isNews ? "once" : "nothing" });
-    else {
-      const {
-        why,
-        title = alert.title,
-        severity = alert.severity,
-        actionJson = alert.actionJson,
-      } = outcome === "works" ? { why: alert.detail } : outcome;
-      const end = { endedAt: now, title, severity, actionJson, detail: why ?? alert.detail };
-      const row = await store.updateAlert(alert.id, end, tx);
-      if (why === null) continue;
+    else if (outcome.type === "stays") {
+      const { type: _, isNews, ...changes } = outcome;
+      open.push({ ...(await update(alert, changes)), sends: isNews ? "once" : "nothing" });
+    } else {
+      const { title, severity, actionJson, detail } =
+        outcome.type === "ends" ? { ...alert, ...outcome, detail: outcome.reason } : alert;
+      const row = await store.updateAlert(
+        alert.id,
+        { endedAt: now, title, severity, actionJson, detail },
+        tx,
+      );
+      if (outcome.type === "expires") continue;
       log.info({ alarm: alert.key }, `resolved: ${title}`);
-      ended.push(outcome === "works" ? { ...row, detail: worksText } : row);
+      ended.push(outcome.type === "works" ? { ...row, detail: worksText } : row);
     }
   }
   return { open, ended };

@@ -58,13 +58,17 @@ export async function findAddressAlerts(context: ConditionContext): Promise<Aler
 
 export const judgeAddressOutcome: AlertOutcomeRule = async (alert, context) => {
   const { clusterId, datacenter, since } = alert;
-  if (datacenter === null) return { why: "Snapkeep no longer sets any of the cluster's addresses aside." };
+  if (datacenter === null)
+    return { type: "ends", reason: "Snapkeep no longer sets any of the cluster's addresses aside." };
   const who = await context.sources.alertStore.findLastActor(["cluster.accept_servers"], since, {
     clusterId,
     datacenter,
   });
-  if (who !== null) return { why: `${who} dismissed the alert.` };
+  if (who !== null) return { type: "ends", reason: `${who} dismissed the alert.` };
   if (findAlertDatacenter(alert, context)?.health.state !== "ok")
-    return { stays: { detail: "Snapkeep can't check the servers now." } };
-  return { why: "Snapkeep no longer finds the servers of another connected datacenter there." };
+    return { type: "stays", detail: "Snapkeep can't check the servers now." };
+  return {
+    type: "ends",
+    reason: "Snapkeep no longer finds the servers of another connected datacenter there.",
+  };
 };

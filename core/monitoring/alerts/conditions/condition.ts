@@ -138,21 +138,21 @@ export type AlertLocation = {
  */
 export type AlertFinding = AlertLocation & ({ content: AlertContent } | { content: "as before" });
 
-/**
- * What becomes of an open alert whose problem is no longer found.
- * - `works`: Snapkeep has seen it work again.
- * - `why`: it ends for another reason, which channels are told. null: nothing is resolved, so they get no message.
- *   A `title`, a `severity` or an action replaces its last one.
- * - `stays`: the fault has turned into another or can't be checked. The alert gets these words, and no reminders.
- *   With `isNews`, channels get it once, unless they already have it with this severity.
- */
+/** What becomes of an open alert whose problem is no longer found. Its optional fields replace those of the alert. */
 export type AlertOutcome =
-  | "works"
-  | { why: string | null; title?: string; severity?: Severity; actionJson?: string }
-  | {
-      stays: Partial<Pick<OpenAlert, "severity" | "title" | "detail" | "reasons" | "actionJson">>;
-      isNews?: boolean;
-    };
+  /** Snapkeep has seen it work again. */
+  | { type: "works" }
+  /** It ends for another reason, which channels are told. */
+  | { type: "ends"; reason: string; title?: string; severity?: Severity; actionJson?: string }
+  /** It ends although nothing is resolved, so channels get no message. */
+  | { type: "expires" }
+  /**
+   * The fault has turned into another or can't be checked, so there are no reminders. With `isNews`, channels get the
+   * alert once, unless they already have it with this severity.
+   */
+  | ({ type: "stays"; isNews?: boolean } & Partial<
+      Pick<OpenAlert, "severity" | keyof AlertWording | "actionJson">
+    >);
 export type OpenAlert = Scope &
   Pick<AlertContent, "severity" | keyof AlertWording> & {
     key: string;

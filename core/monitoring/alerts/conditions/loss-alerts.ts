@@ -64,16 +64,18 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
 export const judgeLossOutcome: AlertOutcomeRule = async (alert, context) => {
   const loss = await context.sources.losses.findByAlertKey(alert.key);
   // It was forgotten after 30 days, and its records may still be missing.
-  if (loss === null) return { why: null };
+  if (loss === null) return { type: "expires" };
   // The severity falls as records come back, but a receiver that routes by it has to close the incident that it opened.
   const severity = loss.level === "critical" ? "critical" : alert.severity;
-  if (isLossIntended(loss)) return { why: `${loss.markedBy} marked the loss as intended.`, severity };
+  if (isLossIntended(loss))
+    return { type: "ends", reason: `${loss.markedBy} marked the loss as intended.`, severity };
   // The title has shrunk with each record that came back. The resolution and the evidence are about all of them.
   const dc = findAlertDatacenter(alert, context);
   const original = getLargestLossParts(loss);
   const hasShrunk = dc !== undefined && original !== loss.parts;
   return {
-    why: isLossOpen(loss) ? explainAlertEndDespiteLoss(loss) : describeLossEnd(loss),
+    type: "ends",
+    reason: isLossOpen(loss) ? explainAlertEndDespiteLoss(loss) : describeLossEnd(loss),
     severity,
     ...(hasShrunk && { title: `${formatDatacenterInCluster(dc)} has lost ${formatLossCounts(original)}.` }),
   };

@@ -148,5 +148,7 @@ export async function findLostWritesAlerts({
 }
 
 export const judgeLostWritesOutcome: AlertOutcomeRule = () => ({
-  why: "Its snapshot is no longer offered: it was restored, dismissed or deleted, or three days have passed.",
+  type: "ends",
+  reason:
+    "Its snapshot is no longer offered: it was restored, dismissed or deleted, or three days have passed.",
 });

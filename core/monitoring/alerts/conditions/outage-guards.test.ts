@@ -68,9 +68,9 @@ it("the alerts of all outages stay as they are while the state is unknown", asyn
 it.each([
   ["critical", "stays"],
   ["warning", "stays"],
-  ["notice", "why"],
+  ["notice", "ends"],
 ] as const)("during the next outage, an alert that is %s has the outcome %s", async (severity, outcome) => {
-  expect(await endOf({ key: usualKey, severity }, { [usualKey]: 1 }, down)).toHaveProperty(outcome);
+  expect(await endOf({ key: usualKey, severity }, { [usualKey]: 1 }, down)).toHaveProperty("type", outcome);
 });
 
 it.each<[string, number, Open, string[]]>([
@@ -83,7 +83,7 @@ it.each<[string, number, Open, string[]]>([
   const left = aftermath({ offers: [{ ...offer, since: new Date(ago(hours)) }] });
   const staying: string[] = [];
   for (const key of [usualKey, ownKey])
-    if ((await endOf({ key, severity: "critical" }, open, left)) !== "works") staying.push(key);
+    if ((await endOf({ key, severity: "critical" }, open, left)).type !== "works") staying.push(key);
   expect(staying).toEqual(keys);
 });
 
@@ -112,7 +112,7 @@ it("two offers share one alert, which stays until both have ended", async () => 
 it("an outage that was too short to be sent is sent if it has lost writes, unless going back has its own alert", async () => {
   const endWith = (proofText: string | null) =>
     endOf({ key: usualKey, severity: "notice" }, {}, aftermath({ offers: [{ ...offer, proofText }] }));
-  expect(await endWith(null)).toMatchObject({ stays: { severity: "warning" }, isNews: true });
+  expect(await endWith(null)).toMatchObject({ type: "stays", severity: "warning", isNews: true });
   expect(await endWith(offer.proofText)).not.toHaveProperty("isNews");
 });
 

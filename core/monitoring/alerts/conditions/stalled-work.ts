@@ -77,8 +77,9 @@ export const judgeStallOutcome: AlertOutcomeRule = (alert, { sources }) => {
   const unproven = sources.supervisor
     .listWorkerStates()
     .filter(({ name, state }) => state !== "works" && extractWorkerNames(alert).includes(name));
-  if (unproven.length === 0) return "works";
+  if (unproven.length === 0) return { type: "works" };
   return {
-    stays: describeStalledWorkers(unproven, "The alert ends when Snapkeep has seen this work succeed again."),
+    type: "stays",
+    ...describeStalledWorkers(unproven, "The alert ends when Snapkeep has seen this work succeed again."),
   };
 };

@@ -39,14 +39,15 @@ const createDatacenterRule =
   ): AlertOutcomeRule =>
   (alert, context) => {
     const dc = findAlertDatacenter(alert, context);
-    return dc === undefined ? "works" : rule(dc, alert, context);
+    return dc === undefined ? { type: "works" } : rule(dc, alert, context);
   };
 
 /** Resolves an alert once this is seen. @param detail what the alert says until then. */
 export const createResolveWhenRule = (
   isSeen: (dc: MonitoredDatacenter) => boolean,
   detail: string,
-): AlertOutcomeRule => createDatacenterRule((dc) => (isSeen(dc) ? "works" : { stays: { detail } }));
+): AlertOutcomeRule =>
+  createDatacenterRule((dc) => (isSeen(dc) ? { type: "works" } : { type: "stays", detail }));
 
 /** An outage is over when the datacenter has a leader and its data. Empty new servers have a leader, too. */
 export const createOutageRule = (past: string): AlertOutcomeRule =>
@@ -54,12 +55,11 @@ export const createOutageRule = (past: string): AlertOutcomeRule =>
     const { health, removal: largeLoss } = dc;
     // The remedy for the outage, such as a stale snapshot, no longer fits.
     const actionJson = JSON.stringify(createLinkAction("Open", buildDatacenterHref(dc)));
-    const keepOpen = (detail: string) => ({
-      stays: { title: `${formatDatacenterInCluster(dc)} ${past}.`, detail, actionJson },
-    });
+    const keepOpen = (detail: string) =>
+      ({ type: "stays", title: `${formatDatacenterInCluster(dc)} ${past}.`, detail, actionJson }) as const;
     // Otherwise, a flapping network could leave one open notice after the other.
     if (findRestoreObstacle(health) !== null && severity === "notice")
-      return { why: "Another outage has begun, which has its own alert." };
+      return { type: "ends", reason: "Another outage has begun, which has its own alert." };
     if (health.state === "unreachable") return keepOpen("None of its servers is responding now.");
     if (health.state === "no_leader")
       return keepOpen("Its servers are responding again, but have no leader.");
@@ -82,7 +82,7 @@ export const createOutageRule = (past: string): AlertOutcomeRule =>
       const outcome = keepOpen(`${detail} ${offer.proofText ?? ""}`.trim());
       // Nobody was told about an outage of less than a minute, and only a proof has an alert of its own.
       const isNews = offer.isCertain && offer.proofText === null && severity !== "critical";
-      return isNews ? { stays: { ...outcome.stays, severity: "warning" }, isNews } : outcome;
+      return isNews ? { ...outcome, severity: "warning", isNews } : outcome;
     }
     if (isInDoubt) return keepOpen("It has a leader again. Snapkeep is checking its raft index.");
     const over = describeOutageEnd(left);
@@ -100,10 +100,11 @@ function describeOutageEnd({
   hasClosedOffer,
   mayHaveDropped,
 }: Omit<OutageAftermath, "offers" | "isInDoubt">): AlertOutcome {
-  if (hasClosedOffer) return { why: `It has a leader again. ${closedOfferText}` };
-  if (!mayHaveDropped) return "works";
+  if (hasClosedOffer) return { type: "ends", reason: `It has a leader again. ${closedOfferText}` };
+  if (!mayHaveDropped) return { type: "works" };
   return {
-    why: `It has a leader again. ${droppedConfigEntriesAdvice.text}`,
+    type: "ends",
+    reason: `It has a leader again. ${droppedConfigEntriesAdvice.text}`,
     actionJson: JSON.stringify(droppedConfigEntriesAdvice.action),
   };
 }
@@ -138,24 +139,24 @@ export const judgeTokenOutcome = createDatacenterRule(async (dc, { since }, { so
   const isAccepted =
     state === "ok" &&
     (unclearAnswer === undefined || (await readLossesSince(dc, since.getTime(), sources)).isRead);
-  return isAccepted ? "works" : { stays: { detail: "Snapkeep can't check the token now." } };
+  return isAccepted ? { type: "works" } : { type: "stays", detail: "Snapkeep can't check the token now." };
 });
 
 /** Deleting a failed snapshot makes an older one the latest, which proves nothing. */
 export const judgeFailedSnapshotOutcome = createDatacenterRule(
   ({ lastGood }, { since, actionJson }, { nowMs }) => {
-    const stays = { stays: { detail: "There has been no good snapshot since then." } };
+    const stays = { type: "stays", detail: "There has been no good snapshot since then." } as const;
     if (lastGood === null) return stays;
     // The alert links to its snapshot.
     const isRepaired = actionJson?.includes(lastGood.id);
     const isClockSetBack = since.getTime() > nowMs;
     const isLater = new Date(lastGood.verifiedAt ?? lastGood.takenAt) >= since;
-    return isLater || isRepaired || isClockSetBack ? "works" : stays;
+    return isLater || isRepaired || isClockSetBack ? { type: "works" } : stays;
   },
 );
 
 export const judgeOverdueDrillOutcome = createDatacenterRule(async (dc, _, { sources, nowMs }) => {
   const limitDays = computeProofLimitDays(await sources.drillStore.findEnabledSchedule(dc));
   const isProven = dc.lastProven !== null && nowMs - Date.parse(dc.lastProven.at) <= limitDays * dayMs;
-  return isProven ? "works" : { stays: { severity: "notice" } };
+  return isProven ? { type: "works" } : { type: "stays", severity: "notice" };
 });

@@ -5,7 +5,7 @@ import type { AlertOutcome, AlertOutcomeRule, ConditionContext, OpenAlert } from
 export const releaseActions = ["retention.release", "retention.release_kept"];
 const changeActions = ["destination.set", "destination.choose_database", "destination.remove"];
 
-const resolveIf = (isSeen: boolean): AlertOutcome => (isSeen ? "works" : { stays: {} });
+const resolveIf = (isSeen: boolean): AlertOutcome => (isSeen ? { type: "works" } : { type: "stays" });
 
 /** The key of a destination's alert is a topic and the destination's ID. */
 async function loadAlertSubject({ key, since }: OpenAlert, { sources }: ConditionContext) {
@@ -15,7 +15,7 @@ async function loadAlertSubject({ key, since }: OpenAlert, { sources }: Conditio
     destination: (await sources.copyStore.listDestinations()).find(({ id }) => id === targetId),
     async buildOutcomeNamingActor(change: string): Promise<AlertOutcome> {
       const who = await sources.alertStore.findLastActor(changeActions, since, { targetId });
-      return { why: `${who ?? "A settings change"} ${change}.` };
+      return { type: "ends", reason: `${who ?? "A settings change"} ${change}.` };
     },
   };
 }
@@ -27,12 +27,15 @@ export const judgeCopiesOutcome: AlertOutcomeRule = async (alert, context) => {
   if (destination === undefined) return buildOutcomeNamingActor("removed the destination");
   if (topic === "unaccepted") {
     const who = await alertStore.findLastActor(["destination.accept", "retention.release_kept"], alert.since);
-    return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
+    return {
+      type: "ends",
+      reason: who === null ? "They were released or deleted." : `${who} released the snapshots.`,
+    };
   }
   if (topic === "disabled")
     return destination.enabled
       ? buildOutcomeNamingActor("enabled the destination")
-      : { why: "The destination no longer has the only copy of any archive." };
+      : { type: "ends", reason: "The destination no longer has the only copy of any archive." };
   if (!destination.enabled) return buildOutcomeNamingActor("disabled the destination");
   if (topic === "listing")
     return resolveIf(isLocationAccepted(destination) && listingTimes.hasSucceeded(destination));
@@ -60,17 +63,17 @@ async function hasPendingDatacenterCopies(
 }
 
 async function judgeBadCopiesOutcome(alert: OpenAlert, context: ConditionContext): Promise<AlertOutcome> {
-  if (await hasPendingDatacenterCopies(alert, context)) return { stays: {} };
+  if (await hasPendingDatacenterCopies(alert, context)) return { type: "stays" };
   const who = await context.sources.alertStore.findLastActor(["destination.remove"], alert.since);
   const removal = who === null ? "" : ` ${who} removed a destination.`;
-  return { why: `Each of these copies is good again, or is no longer kept.${removal}` };
+  return { type: "ends", reason: `Each of these copies is good again, or is no longer kept.${removal}` };
 }
 
 export const judgeLocksOutcome: AlertOutcomeRule = async (alert, context) => {
-  if (await hasPendingDatacenterCopies(alert, context)) return { stays: {} };
+  if (await hasPendingDatacenterCopies(alert, context)) return { type: "stays" };
   const who = await context.sources.alertStore.findLastActor(changeActions, alert.since);
   const change = who === null ? "" : ` ${who} changed or removed a destination.`;
-  return { why: `Each of these locks was extended, or is no longer needed.${change}` };
+  return { type: "ends", reason: `Each of these locks was extended, or is no longer needed.${change}` };
 };
 
 export const judgeBackupsOutcome: AlertOutcomeRule = async (alert, context) => {
@@ -79,7 +82,7 @@ export const judgeBackupsOutcome: AlertOutcomeRule = async (alert, context) => {
   if (topic !== "backup") {
     if ((await context.sources.copyStore.listDestinations()).length > 0) return resolveIf(backups.length > 0);
     const who = await context.sources.alertStore.findLastActor(["destination.remove"], alert.since);
-    return { why: `${who ?? "A settings change"} removed the last destination.` };
+    return { type: "ends", reason: `${who ?? "A settings change"} removed the last destination.` };
   }
   if (destination === undefined) return buildOutcomeNamingActor("removed the destination");
   if (!destination.enabled || !isDatabaseRecipient(destination))
@@ -99,5 +102,5 @@ export const judgeExposureOutcome: AlertOutcomeRule = async (alert, context) => 
     );
   return topic === "database" && isDatabaseRecipient(destination)
     ? buildOutcomeNamingActor("decided that it gets the database")
-    : "works";
+    : { type: "works" };
 };

@@ -446,8 +446,8 @@ async function endOf(alert: Awaited<ReturnType<typeof raise>>, later: Change): P
   const { conditions, isAsBefore } = await find(later);
   if (isAsBefore(alert) || conditions.some(({ key }) => key === alert.key)) return "stays";
   const outcome = await judgeAlertOutcome(alert, knownWith(later));
-  if (outcome === "works") return outcome;
-  return "stays" in outcome ? "stays" : (outcome.why ?? "no message");
+  if (outcome.type === "expires") return "no message";
+  return outcome.type === "ends" ? outcome.reason : outcome.type;
 }
 
 describe.each(conditionNames.flatMap((name) => table[name].map((row) => ({ name, ...row }))))(
@@ -476,7 +476,7 @@ describe.each(conditionNames.flatMap((name) => table[name].map((row) => ({ name,
 
 it("an outage that stays open after the leader is back no longer suggests a stale snapshot", async () => {
   const outcome = await judgeAlertOutcome(await raise("no-leader", leaderless), knownWith(rejected));
-  expect(outcome).toMatchObject({ stays: { actionJson: expect.stringContaining('"label":"Open"') } });
+  expect(outcome).toMatchObject({ type: "stays", actionJson: expect.stringContaining('"label":"Open"') });
 });
 
 it.each<[string, Change]>([

@@ -24,7 +24,7 @@ import {
 
 const getLastKeySegment = ({ key }: OpenAlert): string => key.slice(key.lastIndexOf("/") + 1);
 /** For conditions whose every check sees the subject itself, or keeps the alert as before. */
-const resolveAlways: AlertOutcomeRule = () => "works";
+const resolveAlways: AlertOutcomeRule = () => ({ type: "works" });
 const resolveWithGoodSnapshot = createResolveWhenRule(
   ({ lastGood }) => lastGood !== null,
   "No good snapshot is left.",
@@ -40,9 +40,9 @@ const judgeRequestOutcome: AlertOutcomeRule = async (alert, { sources }) => {
     const who = await sources.alertStore.findLastActor(actions, alert.since, {
       targetId: getLastKeySegment(alert),
     });
-    if (who !== null) return { why: `${who} ${verb} the request.` };
+    if (who !== null) return { type: "ends", reason: `${who} ${verb} the request.` };
   }
-  return { why: "The request is no longer pending. The audit log has its outcome." };
+  return { type: "ends", reason: "The request is no longer pending. The audit log has its outcome." };
 };
 
 const rules: Record<ConditionName, AlertOutcomeRule> = {
@@ -61,23 +61,25 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
   loss: judgeLossOutcome,
   async size(alert, context) {
     const outcome = await resolveWithGoodSnapshot(alert, context);
-    return outcome === "works" ? { why: "The size is in line with recent snapshots now." } : outcome;
+    return outcome.type === "works"
+      ? { type: "ends", reason: "The size is in line with recent snapshots now." }
+      : outcome;
   },
-  clock: () => ({ why: "No snapshot has a timestamp in the future any more." }),
+  clock: () => ({ type: "ends", reason: "No snapshot has a timestamp in the future any more." }),
   drill: resolveAlways,
   proof: judgeOverdueDrillOutcome,
   async restore(alert, { sources }) {
     const id = getLastKeySegment(alert);
     if ((await sources.restoreStore.listUnsettled(new Date(0))).some((restore) => restore.id === id))
-      return { why: null };
+      return { type: "expires" };
     const restore = await sources.restoreStore.find(id);
-    return { why: restore && describeSettledRestore(restore) };
+    return restore === null ? { type: "expires" } : { type: "ends", reason: describeSettledRestore(restore) };
   },
   async repairs(alert, { sources }) {
     const who = await sources.alertStore.findLastActor(["restore.dismiss_repairs"], alert.since, {
       targetId: getLastKeySegment(alert),
     });
-    return who === null ? "works" : { why: `${who} dismissed the repairs.` };
+    return who === null ? { type: "works" } : { type: "ends", reason: `${who} dismissed the repairs.` };
   },
   approval: judgeRequestOutcome,
   revert: judgeRequestOutcome,
@@ -86,30 +88,40 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
   store: resolveAlways,
   async records({ key, since }, { sources }) {
     if (key === "unreadable")
-      return { why: "Snapkeep has found no unreadable value in the last day, or since it started." };
-    if (key !== "old") return "works";
+      return {
+        type: "ends",
+        reason: "Snapkeep has found no unreadable value in the last day, or since it started.",
+      };
+    if (key !== "old") return { type: "works" };
     const who = await sources.alertStore.findLastActor(releaseActions, since);
-    return { why: who === null ? "They were released or deleted." : `${who} released the snapshots.` };
+    return {
+      type: "ends",
+      reason: who === null ? "They were released or deleted." : `${who} released the snapshots.`,
+    };
   },
   backup: judgeBackupsOutcome,
   "audit-feed": ({ key }, { sources }) =>
     sources.audit.feeds.has(key.slice("audit-feed/".length))
-      ? "works"
-      : { why: "The receiver was removed from Snapkeep's settings." },
+      ? { type: "works" }
+      : { type: "ends", reason: "The receiver was removed from Snapkeep's settings." },
   "audit-chain": () => ({
-    why: `This alert closes after ${chainAlertDays} days. Evidence reports still list the break.`,
+    type: "ends",
+    reason: `This alert closes after ${chainAlertDays} days. Evidence reports still list the break.`,
   }),
   exposure: judgeExposureOutcome,
   certificate: resolveAlways,
   token: judgeTokenOutcome,
   // Tokens that have expired are no resolution.
-  "api-token": (alert, { nowMs }) => ({
-    why:
-      Date.parse(getLastKeySegment(alert)) <= nowMs ? null : "No token that is in use expires then any more.",
-  }),
+  "api-token": (alert, { nowMs }) =>
+    Date.parse(getLastKeySegment(alert)) <= nowMs
+      ? { type: "expires" }
+      : { type: "ends", reason: "No token that is in use expires then any more." },
   settings: resolveAlways,
   workers: judgeStallOutcome,
-  proxy: () => ({ why: "A proxy is trusted now, or no request has come through one for a day." }),
+  proxy: () => ({
+    type: "ends",
+    reason: "A proxy is trusted now, or no request has come through one for a day.",
+  }),
 };
 
 function describeSettledRestore({ state, verdict, returnOf }: RestoreRecord): string {
@@ -138,12 +150,12 @@ async function judgeRemovedScope(alert: OpenAlert, context: ConditionContext): P
   const rest = "from Snapkeep. The problem may still exist.";
   if (!(await clusters.list()).some(({ id }) => id === clusterId)) {
     const who = await alertStore.findLastActor(["cluster.remove"], since, { targetId: clusterId });
-    return { why: `${who ?? "A settings change"} removed the cluster ${rest}` };
+    return { type: "ends", reason: `${who ?? "A settings change"} removed the cluster ${rest}` };
   }
   if (datacenter === null) return null;
   const who = await alertStore.findLastActor(["cluster.remove_datacenter"], since, { clusterId, datacenter });
-  if (who !== null) return { why: `${who} removed the datacenter ${rest}` };
+  if (who !== null) return { type: "ends", reason: `${who} removed the datacenter ${rest}` };
   // After a start, the list of datacenters can be late.
-  if (!context.datacenters.some((status) => status.clusterId === clusterId)) return { stays: {} };
-  return { why: "Consul no longer lists the datacenter." };
+  if (!context.datacenters.some((status) => status.clusterId === clusterId)) return { type: "stays" };
+  return { type: "ends", reason: "Consul no longer lists the datacenter." };
 }
