@@ -27,7 +27,7 @@ const tokens = { management: "", documented: "", older: "" };
 const connection = (token: string) => ({ name: "prod", addresses: [consul.server.httpAddress], token });
 const save = (token: string, more = {}) =>
   snapkeep.execute("clusters.update", { id: dc.clusterId, ...connection(token), ...more });
-const verdict = async () => (await snapkeep.execute("datacenters.check", dc)).verdict;
+const checkStatus = async () => (await snapkeep.execute("datacenters.check", dc)).verdict;
 const repairsOf = ({ steps }: RestoreDetail) =>
   steps.filter(({ step }) => step === "previous_token" || step === "nodes").map(({ title }) => title);
 const untilHealthy = () =>
@@ -76,12 +76,12 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
   const offer = { tone: "bad", actions: [{ label: "Restore onto new servers…" }, {}] };
 
   it("is red while it rejects the token, and stays red with a token that works", async () => {
-    await expect.poll(verdict).toMatchObject({ ...offer, label: "ACL token rejected" });
+    await expect.poll(checkStatus).toMatchObject({ ...offer, label: "ACL token rejected" });
     await save(tokens.management);
     await snapkeep.take(dc);
     await snapkeep.runtime.summarize();
     await expect
-      .poll(verdict)
+      .poll(checkStatus)
       .toMatchObject({ ...offer, headline: "dc1 has new servers that are missing 30 of 30 keys" });
     await save(tokens.documented);
   });
@@ -175,7 +175,7 @@ describe("a datacenter that was rebuilt while Snapkeep was stopped", () => {
     expect(repairsOf(row)).toEqual(["Nodes repaired"]);
     // Ending the old host's session can delete keys, so only a user decides that.
     expect(await callConsul(consul.target(), "GET", "/v1/session/list")).toHaveLength(1);
-    await expect.poll(verdict).toMatchObject({ isInTrouble: false });
+    await expect.poll(checkStatus).toMatchObject({ isInTrouble: false });
     const { lastGood } = await snapkeep.execute("datacenters.check", dc);
     const { lines } = await words.preflight({ ...dc, snapshotId: lastGood?.id ?? "" });
     expect(lines.map(({ name }) => name)).not.toContain("node_ids");

@@ -121,7 +121,7 @@ function describeHeartbeatFault(
   // A large loss can stay open for weeks. It must hide neither the other datacenters nor a dead Snapkeep.
   if (
     datacenters.every(
-      ({ removal }) => removal !== null && Math.abs(nowMs - Date.parse(removal.before)) < lossUrgentMs,
+      ({ removal: loss }) => loss !== null && Math.abs(nowMs - Date.parse(loss.before)) < lossUrgentMs,
     )
   )
     faults.push(...datacenters.map((dc) => `${formatLabel(dc)} has lost ${dc.removal?.lost}.`));

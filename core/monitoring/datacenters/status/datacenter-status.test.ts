@@ -509,13 +509,13 @@ it.each([
   ["incomplete", false, "s-1"],
 ])("chooses the snapshot for new servers if the newer stale one is %s", (_, isComplete, snapshotId) => {
   const newerStale = { id: "s-stale", takenAt: toTestTime("02:40"), isComplete };
-  const verdict = judgeDatacenterStatus({
+  const status = judgeDatacenterStatus({
     ...protectedSituation,
     ...withLiveState({ large: sampleLargeLoss }, newServersSituation),
     newerStale,
   });
-  expect(verdict.actions[0]).toMatchObject({ kind: "restoreAll", snapshotId });
-  expect(verdict.sentence).toContain("The stale snapshot from 02:40 UTC");
+  expect(status.actions[0]).toMatchObject({ kind: "restoreAll", snapshotId });
+  expect(status.sentence).toContain("The stale snapshot from 02:40 UTC");
 });
 
 it.each([

@@ -128,7 +128,7 @@ it.each<[string, DatacenterSituation, string, string]>([
     "Also, dc1 went back in time",
   ],
 ])("a proof %s names each problem, but no index", (_, all, headline, words) => {
-  const verdict = judgeDatacenterStatus({ ...all, offer: proven });
-  expect(verdict).toMatchObject({ headline, sentence: expect.stringContaining(words) });
-  expect(verdict.sentence).not.toContain("index");
+  const status = judgeDatacenterStatus({ ...all, offer: proven });
+  expect(status).toMatchObject({ headline, sentence: expect.stringContaining(words) });
+  expect(status.sentence).not.toContain("index");
 });
