@@ -3,7 +3,6 @@ import { formatAndList, formatByteSize, formatCountWithNoun } from "#core/kernel
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatRpo } from "#core/kernel/text/time-text.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
-import { describeRequestPublicly, listRequestedFolders } from "#core/platform/approvals/index.ts";
 import {
   assessDatacenterCondition,
   buildDatacenterHref,
@@ -12,7 +11,6 @@ import {
   twoVotersText,
 } from "#core/platform/clusters/names.ts";
 import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
-import { buildPendingChangeHref } from "../names.ts";
 import { findAddressAlerts } from "./address-alerts.ts";
 import { findExpiringApiTokens } from "./api-token-alerts.ts";
 import { findChainBreaks } from "./audit-chain-alerts.ts";
@@ -38,6 +36,7 @@ import { createLossCondition } from "./loss-alerts.ts";
 import { findLostWritesAlerts, findOutageAlerts } from "./outage-alerts.ts";
 import { findOverdueDrills } from "./overdue-drill-alerts.ts";
 import { findRepairAlerts } from "./repair-alerts.ts";
+import { findWaitingRequests, findWaitingReverts } from "./request-alerts.ts";
 import { findSettingsFileAlerts } from "./settings-file-alerts.ts";
 import { findSizeProblems } from "./size-alerts.ts";
 import { findStalledWork, hasMoreStalledTasks } from "./stalled-work.ts";
@@ -260,57 +259,9 @@ export const alertConditions = {
     seenWith: "restore.read",
     find: findRepairAlerts,
   },
-  approval: {
-    label: "Waiting for approval",
-    worst: "notice",
-    find: async ({ sources }) => {
-      const names = new Map((await sources.clusters.list()).map(({ id, name }) => [id, name]));
-      const changes = (await sources.approvals.listOpenChanges()).filter(
-        (request) => listRequestedFolders(request).length === 0,
-      );
-      return [
-        ...(await sources.restoreStore.listWaiting()).map(
-          ({ id, clusterId, clusterName, datacenter, byName }): AlertFinding => {
-            const content = {
-              severity: "notice",
-              title: `A restore of ${formatDatacenterInCluster({ clusterName, datacenter })} is waiting for approval.`,
-              detail: `Requested by ${byName}. Nothing is sent to Consul until someone else approves.`,
-              action: createLinkAction("View", `/restores/${id}`),
-            } as const;
-            return { id, clusterId, clusterName, datacenter, content };
-          },
-        ),
-        ...changes.map(({ id, clusterId, datacenter, byName, ...request }): AlertFinding => {
-          const content = {
-            severity: "notice",
-            title: "A change is waiting for approval.",
-            detail: `Requested by ${byName}: ${ensureFullStop(describeRequestPublicly(request))}`,
-            action: createLinkAction("View", buildPendingChangeHref(id)),
-          } as const;
-          return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, content };
-        }),
-      ];
-    },
-  },
+  approval: { label: "Waiting for approval", worst: "notice", find: findWaitingRequests },
   // A team waits with a bad deploy, and can't reach a restorer through Snapkeep in any other way.
-  revert: {
-    label: "Revert waiting for approval",
-    find: async ({ sources }) => {
-      const names = new Map((await sources.clusters.list()).map(({ id, name }) => [id, name]));
-      const reverts = (await sources.approvals.listOpenChanges()).filter(
-        (request) => listRequestedFolders(request).length > 0,
-      );
-      return reverts.map(({ id, clusterId, datacenter, byName, basis, text }): AlertFinding => {
-        const content = {
-          severity: "warning",
-          title: "A revert is waiting for approval.",
-          detail: `Requested by ${byName}: ${ensureFullStop(text)}`,
-          action: createLinkAction("View", `/recoveries/${basis}`),
-        } as const;
-        return { id, clusterId, clusterName: names.get(clusterId) ?? "", datacenter, content };
-      });
-    },
-  },
+  revert: { label: "Revert waiting for approval", find: findWaitingReverts },
   copies: { label: "Copy or destination problem", find: findCopyProblems },
   locks: {
     label: "Object Lock expiring",
