@@ -2,8 +2,8 @@ import type { Env } from "#core/kernel/env.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { LocalRuntime } from "../commands/local.ts";
 import { checkEntries, findUnknownClusters } from "../settings-file/check-entries.ts";
-import { tryReadSettingsFile } from "../settings-file/read-settings-file.ts";
-import { describeSharedFolders } from "../settings-file/team-entries.ts";
+import { describeFault, tryReadSettingsFile } from "../settings-file/read-settings-file.ts";
+import { describeSharedFolders, type TeamEntry } from "../settings-file/team-entries.ts";
 import { isBeforeFirstStart } from "./check-settings.ts";
 import type { DoctorFinding } from "./finding.ts";
 
@@ -42,5 +42,23 @@ export async function compareSettingsFileWithDatabase(
   return [
     ...toFindings("block", await findUnknownClusters(read.rawSettings, isSaved)),
     ...toFindings("warning", "faults" in read ? [] : await local.listRefusedMoves(read)),
+    ...toFindings("warning", "faults" in read ? [] : await findUnknownTeamDatacenters(read.teams, local)),
   ];
+}
+
+/** A start accepts any name, because a datacenter can join later. */
+async function findUnknownTeamDatacenters(
+  teams: readonly TeamEntry[],
+  local: LocalRuntime,
+): Promise<string[]> {
+  const faults: string[] = [];
+  for (const [index, { cluster, datacenter }] of teams.entries()) {
+    const clusterId = await local.clusters.findIdByNameOrId(cluster);
+    try {
+      if (clusterId !== null) await local.assertDatacenter(datacenter, clusterId);
+    } catch (error) {
+      faults.push(`teams.${index}: ${describeFault(error)}`);
+    }
+  }
+  return faults;
 }

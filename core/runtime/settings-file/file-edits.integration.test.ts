@@ -324,6 +324,20 @@ it("an entry that loses its datacenter is the same entry, and any other leftover
   ]);
 });
 
+it("doctor warns of a team's datacenter that its cluster doesn't have", async () => {
+  const running = await start({ clusters: [prod()] });
+  await expect.poll(async () => (await running.execute("clusters.health", {})).datacenters).toHaveLength(1);
+  const teams = ["dc1", "dc-1"].map((datacenter) => ({
+    name: "orders",
+    cluster: prod().name,
+    datacenter,
+    folders: ["orders/"],
+  }));
+  expect(await runDoctor({ clusters: [prod()], teams })).toEqual([
+    "warning: teams.1: No datacenter named dc-1. Datacenters: dc1.",
+  ]);
+});
+
 it("null counts as omitted, and never replaces the value from a file", async () => {
   const pathFile = path.join(folder, "path.txt");
   mkdirSync(path.join(folder, "disk"));
