@@ -2,7 +2,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { createKeptComparisons } from "./log/kept-comparisons.ts";
 import { createFolderLogReader, type FolderLogDeps } from "./log/log.ts";
-import { readEndedRestores } from "./log/restores.ts";
+import { createEndedRestoreReader } from "./log/restores.ts";
 import { createFolderSnapshots, type FolderSnapshotDeps } from "./snapshots.ts";
 import { createFolderStore } from "./store.ts";
 
@@ -17,7 +17,7 @@ export function createFolderService(
   return {
     ...createFolderSnapshots({ ...deps, store }),
     readLog,
-    readEndedRestores: (dc: Datacenter, folders: readonly string[], from: Date) =>
-      readEndedRestores({ ...deps, store }, dc, folders, from),
+    createEndedRestoreReader: (dc: Datacenter, earliest: Date) =>
+      createEndedRestoreReader({ ...deps, store }, dc, earliest),
   };
 }

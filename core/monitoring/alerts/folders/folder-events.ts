@@ -1,5 +1,6 @@
 // What a channel with folders is told. A text names one of its folders, and nothing outside of them: no key, no other
 // team, and no count of the whole loss or restore.
+import { z } from "zod";
 import { type LossService, listPartsNearFolder } from "#core/inspect/changes/index.ts";
 import { doFoldersOverlap, isInFolders } from "#core/kernel/consul/key-folders.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
@@ -13,15 +14,16 @@ import { formatUtcTimestamp } from "../conditions/condition-text.ts";
 
 /** `label`: `prod/dc1` */
 export type FolderScope = Datacenter & { label: string; folders: readonly string[] };
-export type FolderEvent = {
-  type: "loss" | "request" | "tokens" | "restore";
+export const folderEvent = z.object({
+  type: z.enum(["loss", "request", "tokens", "restore"]),
   /** Of the loss or the request. For tokens, their day. */
-  id: string;
+  id: z.string(),
   /** The one that its message links to. */
-  folder: string;
-  title: string;
-  detail: string;
-};
+  folder: z.string(),
+  title: z.string(),
+  detail: z.string(),
+});
+export type FolderEvent = z.infer<typeof folderEvent>;
 export type FolderEventDeps = {
   losses: Pick<LossService, "listConfirmed" | "readFolderPart">;
   approvals: Pick<ApprovalService, "listOpenChanges" | "findRequestState">;

@@ -135,6 +135,34 @@ it("a team hears of its waiting revert and the decision, and of its expiring tok
   expect([await readOrders(), await readBilling()]).toEqual([[], []]);
 });
 
+it.each([
+  ["the only team", []],
+  ["one of two teams", ["config/"]],
+])("%s doesn't hear of a revert from while its channel was disabled", async (_, otherFolders) => {
+  await fill(orders, 3);
+  const snapshotId = await take();
+  letClockTick();
+  const readOrders = await addTeamChannel(orders);
+  const { channels } = await snapkeep.execute("alerts.channels", {});
+  const setEnabled = (enabled: boolean) =>
+    snapkeep.execute("alerts.saveChannel", { id: channels[0]?.id ?? "", enabled });
+  const otherReaders = await Promise.all(
+    otherFolders.map((folder) => channel("other", { ...dc, folders: [folder] })),
+  );
+  expect(await readOrders()).toEqual([]);
+  await setEnabled(false);
+  expect(await readOrders()).toEqual([]);
+  await fill(orders, 4);
+  await revertOrders(snapshotId);
+  await setEnabled(true);
+  expect(await readOrders()).toEqual([]);
+
+  await fill(orders, 5);
+  await revertOrders(snapshotId);
+  expect(await readOrders()).toEqual([`alarm.restore: maria reverted 2 keys of ${orders} in default/dc1.`]);
+  for (const readOther of otherReaders) expect(await readOther()).toHaveLength(2);
+});
+
 it("a channel with folders is no safeguard, and refuses settings that it would ignore", async () => {
   await addTeamChannel(orders);
   const { channels } = await snapkeep.execute("alerts.channels", {});

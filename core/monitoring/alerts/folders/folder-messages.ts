@@ -1,8 +1,9 @@
 import { hash } from "node:crypto";
 import { z } from "zod";
 import { readSetting, writeSetting } from "#core/engine/db/index.ts";
+import { memoizeByKey } from "#core/kernel/collections/once-per-key.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
-import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
@@ -20,6 +21,7 @@ import {
   type FolderScope,
   findLossEvent,
   findRequestEvent,
+  folderEvent,
   listRestoreEvents,
   listTokenEvents,
 } from "./folder-events.ts";
@@ -27,21 +29,14 @@ import {
 type Deps = FolderEventDeps & {
   store: Pick<AlertStore, "listChannels" | "transaction">;
   deliveries: Pick<DeliveryQueue, "queueMessage">;
-  folders: Pick<FolderService, "readEndedRestores">;
+  folders: Pick<FolderService, "createEndedRestoreReader">;
   tokens: Pick<TokenService, "listExpiring">;
   clusters: Pick<ClusterService, "list">;
   /** A URL of the console. */
   link: string;
 };
 
-const sentEvent = z.object({
-  type: z.enum(["loss", "request", "tokens", "restore"]),
-  id: z.string(),
-  folder: z.string(),
-  title: z.string(),
-  detail: z.string(),
-  since: z.string(),
-});
+const sentEvent = folderEvent.extend({ since: z.string() });
 type SentEvent = z.infer<typeof sentEvent>;
 /** `open`: the events whose end the channel hasn't been told. `restoresUntil`: the start of the last restore that was read. */
 const channelState = z.object({ open: z.array(sentEvent), restoresUntil: z.string() });
@@ -52,6 +47,10 @@ const storedStates = defineStoredJson(
   z.record(z.string(), channelState),
 );
 const statesKey = "alerts.folder-messages";
+
+/** `from`: its restores up to this time were read. */
+type Team = { channel: ChannelRecord; key: string; scope: FolderScope; state: ChannelState; from: Date };
+type RestoreReader = Awaited<ReturnType<FolderService["createEndedRestoreReader"]>>;
 
 const isSameEvent = (a: Omit<FolderEvent, "title" | "detail">, b: FolderEvent): boolean =>
   a.type === b.type && a.id === b.id && a.folder === b.folder;
@@ -80,7 +79,12 @@ export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<vo
     return events.filter((event) => event !== null);
   }
 
-  async function findNews(scope: FolderScope, state: ChannelState, facts: Facts, now: Date) {
+  async function findNews(
+    { scope, state, from }: Team,
+    facts: Facts,
+    readRestores: RestoreReader,
+    now: Date,
+  ) {
     const addTime = (event: FolderEvent): SentEvent => ({ ...event, since: now.toISOString() });
     const events = await findLastingEvents(scope, facts);
     const raised = events
@@ -95,9 +99,7 @@ export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<vo
       if (end === "open") open.push(sent);
       else if (end !== null) resolved.push({ ...sent, detail: end });
     }
-    // After the clock was set back, a time in the future would hide restores.
-    const from = new Date(Math.min(Date.parse(state.restoresUntil), now.getTime()));
-    const { rows, until } = await deps.folders.readEndedRestores(scope, scope.folders, from);
+    const { rows, until } = await readRestores(scope.folders, from);
     const restore = listRestoreEvents(scope, rows).map(addTime);
     return {
       state: {
@@ -126,15 +128,9 @@ export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<vo
     return { id: newDeliveryId(), kind, alarms: alerts, link: alerts[0]?.link ?? deps.link };
   }
 
-  return async function queueFolderMessages(now) {
-    const channels = (await store.listChannels()).filter((channel) => channel.enabled && hasFolders(channel));
-    if (channels.length === 0) return;
-    const storedText = await store.transaction((tx) => readSetting(tx, statesKey));
-    const statesBefore = storedStates.readOr(storedText, {});
-    const facts = await readFacts();
+  async function listTeams(channels: ChannelRecord[], states: Record<string, ChannelState>, now: Date) {
     const clusters = await deps.clusters.list();
-    const states: Record<string, ChannelState> = {};
-    const messages: [ChannelRecord, ChannelMessage][] = [];
+    const teams: Team[] = [];
     for (const channel of channels) {
       const { datacenter } = channel;
       const cluster = clusters.find(({ id }) => id === channel.clusterId);
@@ -142,8 +138,32 @@ export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<vo
       const label = `${cluster.name}/${datacenter}`;
       const scope = { clusterId: cluster.id, datacenter, label, folders: parseChannelFolders(channel) };
       const key = `${channel.id} ${toScopeKey(scope)}`;
-      const stateBefore = statesBefore[key] ?? { open: [], restoresUntil: channel.updatedAt.toISOString() };
-      const { state, eventsByKind } = await findNews(scope, stateBefore, facts, now);
+      const state = states[key] ?? { open: [], restoresUntil: channel.updatedAt.toISOString() };
+      // After the clock was set back, a time in the future would hide restores.
+      const from = new Date(Math.min(Date.parse(state.restoresUntil), now.getTime()));
+      teams.push({ channel, key, scope, state, from });
+    }
+    return teams;
+  }
+
+  return async function queueFolderMessages(now) {
+    const channels = (await store.listChannels()).filter((channel) => channel.enabled && hasFolders(channel));
+    const storedText = await store.transaction((tx) => readSetting(tx, statesKey));
+    // The state of the last channel has to go, too. Otherwise, it would get the restores from while it was disabled.
+    if (channels.length === 0 && (storedText ?? "{}") === "{}") return;
+    const teams = await listTeams(channels, storedStates.readOr(storedText, {}), now);
+    const facts = await readFacts();
+    const getRestoreReader = memoizeByKey<[Datacenter], Promise<RestoreReader>>(toScopeKey, (dc) => {
+      const times = teams
+        .filter(({ scope }) => toScopeKey(scope) === toScopeKey(dc))
+        .map(({ from }) => from.getTime());
+      return deps.folders.createEndedRestoreReader(dc, new Date(Math.min(...times)));
+    });
+    const states: Record<string, ChannelState> = {};
+    const messages: [ChannelRecord, ChannelMessage][] = [];
+    for (const team of teams) {
+      const { channel, key, scope } = team;
+      const { state, eventsByKind } = await findNews(team, facts, await getRestoreReader(scope), now);
       states[key] = state;
       // A chat has to end with what is open now.
       for (const kind of ["restore", "resolved", "raised"] as const) {

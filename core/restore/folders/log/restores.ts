@@ -113,29 +113,31 @@ export const readRestoreRows = async (
   period: LogPeriod,
 ): Promise<FolderRestoreRow[]> => readRows(deps, request, await listRestores(deps.store, request.dc, period));
 
-/**
- * The restores that began after a time, as the members of these folders see them. One restore writes to a datacenter at
- * a time, so none is skipped if the next call continues with `until`. While one is running, there are none.
- */
-export async function readEndedRestores(
-  deps: RestoreRowDeps,
-  dc: Datacenter,
-  ownFolders: readonly string[],
-  from: Date,
-): Promise<{ rows: (FolderRestoreRow & { folder: string })[]; until: Date }> {
-  const restores = await listRestores(deps.store, dc, { from, until: null });
-  const { full, applied, undone } = restores;
-  if (
-    [...full, ...applied, ...undone].some(({ state }) => ["running", "applying", "undoing"].includes(state))
-  )
-    return { rows: [], until: from };
-  const rows = [];
-  for (const folder of ownFolders)
-    for (const row of await readRows(deps, { folder, ownFolders }, restores)) rows.push({ ...row, folder });
-  const startTimes = [
-    ...full.map(({ firstByteSentAt }) => firstByteSentAt),
-    ...applied.map(({ appliedAt }) => appliedAt),
-    ...undone.map(({ undoneAt }) => undoneAt),
-  ];
-  return { rows, until: new Date(Math.max(from.getTime(), ...startTimes.map((at) => at?.getTime() ?? 0))) };
+/** Lists a datacenter's restores once for all its teams. @param earliest the earliest time that one of them asks for. */
+export async function createEndedRestoreReader(deps: RestoreRowDeps, dc: Datacenter, earliest: Date) {
+  const restores = await listRestores(deps.store, dc, { from: earliest, until: null });
+  /**
+   * The restores that began after a time, as the members of these folders see them. One restore writes to a datacenter
+   * at a time, so none is skipped if the next check continues with `until`. While one is running, there are none.
+   */
+  return async function readEndedRestores(ownFolders: readonly string[], from: Date) {
+    const isLater = (at: Date | null): boolean => at !== null && at > from;
+    const full = restores.full.filter(({ firstByteSentAt }) => isLater(firstByteSentAt));
+    const applied = restores.applied.filter(({ appliedAt }) => isLater(appliedAt));
+    const undone = restores.undone.filter(({ undoneAt }) => isLater(undoneAt));
+    const rows: (FolderRestoreRow & { folder: string })[] = [];
+    if (
+      [...full, ...applied, ...undone].some(({ state }) => ["running", "applying", "undoing"].includes(state))
+    )
+      return { rows, until: from };
+    for (const folder of ownFolders)
+      for (const row of await readRows(deps, { folder, ownFolders }, { full, applied, undone }))
+        rows.push({ ...row, folder });
+    const startTimes = [
+      ...full.map(({ firstByteSentAt }) => firstByteSentAt),
+      ...applied.map(({ appliedAt }) => appliedAt),
+      ...undone.map(({ undoneAt }) => undoneAt),
+    ];
+    return { rows, until: new Date(Math.max(from.getTime(), ...startTimes.map((at) => at?.getTime() ?? 0))) };
+  };
 }
