@@ -1,7 +1,7 @@
 // The data that alert conditions get from a healthy installation, for tests that change one thing.
 import { hourMs } from "#core/kernel/time/durations.ts";
 import type { ConditionContext } from "#core/monitoring/alerts/conditions/condition.ts";
-import { nobodyAsked } from "./known-conditions.ts";
+import { emptyAlertSources } from "./empty-alert-sources.ts";
 
 export const nowMs = Date.parse("2027-03-01T12:00:00Z");
 export const ago = (hours: number): string => new Date(nowMs - hours * hourMs).toISOString();
@@ -58,8 +58,8 @@ export function knownWith({ facts, health, snapkeep, sources, datacenters }: Cha
       ...snapkeep,
     },
     sources: {
-      ...nobodyAsked,
-      alertStore: { ...nobodyAsked.alertStore, findLastActor: gives("ada") },
+      ...emptyAlertSources,
+      alertStore: { ...emptyAlertSources.alertStore, findLastActor: gives("ada") },
       clusters: { list: gives([{ id: "c-1" }]) },
       copyStore: { listDestinations: gives([disk]) },
       backups: gives([{ ...disk, ageMs: 0, lastAt: ago(0), fault: null }]),
@@ -81,7 +81,7 @@ export const asked = <Source extends keyof Sources>(
   source: Source,
   answers: { [Name in keyof Sources[Source]]?: unknown },
 ): Change => ({
-  sources: { [source]: { ...nobodyAsked[source], ...answers } },
+  sources: { [source]: { ...emptyAlertSources[source], ...answers } },
 });
 
 /** A proof that the datacenter went back in an outage an hour ago. */

@@ -5,7 +5,7 @@ import { type Database, openDatabase } from "#core/engine/db/index.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
-import { nobodyAsked } from "#testing/data/known-conditions.ts";
+import { emptyAlertSources } from "#testing/data/empty-alert-sources.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { removeTempFolder } from "#testing/leftovers.ts";
 import { newDataFolder } from "#testing/runtime.ts";
@@ -54,7 +54,7 @@ const createTestChecker = (
     },
     heartbeats: { startAllPings: async () => undefined, idle: async () => undefined },
     facts: async () => ({ datacenters: datacenters(), snapkeep }),
-    sources: nobodyAsked,
+    sources: emptyAlertSources,
     queueFolderMessages: async () => undefined,
     link: "https://snapkeep.test",
     clock: { nowMs, monotonicMs: nowMs, seenMs: nowMs },

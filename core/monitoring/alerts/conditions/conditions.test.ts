@@ -3,7 +3,7 @@ import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import type { ErrorCode } from "#core/kernel/errors.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
-import { nobodyAsked } from "#testing/data/known-conditions.ts";
+import { emptyAlertSources } from "#testing/data/empty-alert-sources.ts";
 import type { ConditionContext } from "./condition.ts";
 import { conditionNames, findConditions, getConditionKind } from "./find-conditions.ts";
 import type { MonitoredDatacenter, SnapkeepStatus } from "./system-status.ts";
@@ -59,7 +59,7 @@ const fail = (_condition: string, error: unknown): never => {
   throw error;
 };
 async function found(datacenters: MonitoredDatacenter[], snapkeep: Partial<SnapkeepStatus> = {}) {
-  const known = { datacenters, snapkeep: { ...well, ...snapkeep }, sources: nobodyAsked, nowMs: now };
+  const known = { datacenters, snapkeep: { ...well, ...snapkeep }, sources: emptyAlertSources, nowMs: now };
   const all = await findConditions(known, fail);
   // The *Alerts* page selects channels by the highest possible severity of each condition.
   for (const { condition, severity } of all.conditions)
@@ -251,8 +251,8 @@ describe("the alerts for a datacenter", () => {
       since: new Date(0),
     }));
     const sources = {
-      ...nobodyAsked,
-      alertStore: { ...nobodyAsked.alertStore, listOpenAlerts: async () => open },
+      ...emptyAlertSources,
+      alertStore: { ...emptyAlertSources.alertStore, listOpenAlerts: async () => open },
     };
     const datacenters = [facts({ health: health("unknown", 1) })];
     const { conditions, isAsBefore } = await findConditions(
@@ -334,7 +334,7 @@ it("no alert ends after a start before its condition was checked", async () => {
       datacenters: [facts()],
       snapkeep: { ...well, unlisted: null, tokens: [{ ...dc, validUntil: "unknown" }] },
       nowMs: now,
-      sources: { ...nobodyAsked, isChecked: () => false, clusters: { list: async () => [cluster] } },
+      sources: { ...emptyAlertSources, isChecked: () => false, clusters: { list: async () => [cluster] } },
     },
     fail,
   );
@@ -360,9 +360,9 @@ it("two restores of one datacenter are two alerts, and one that can't be checked
       snapkeep: well,
       nowMs: now,
       sources: {
-        ...nobodyAsked,
-        drillStore: { ...nobodyAsked.drillStore, findLatestFinished: broken },
-        restoreStore: { ...nobodyAsked.restoreStore, listUnsettled: listWaiting, listWaiting },
+        ...emptyAlertSources,
+        drillStore: { ...emptyAlertSources.drillStore, findLatestFinished: broken },
+        restoreStore: { ...emptyAlertSources.restoreStore, listUnsettled: listWaiting, listWaiting },
       },
     },
     (condition) => failed.push(condition),

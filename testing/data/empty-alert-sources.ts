@@ -1,7 +1,7 @@
 import type { ConditionContext } from "#core/monitoring/alerts/conditions/condition.ts";
 
 /** For tests that only need facts: all other sources are empty. */
-export const nobodyAsked: ConditionContext["sources"] = {
+export const emptyAlertSources: ConditionContext["sources"] = {
   tokens: { listExpiring: async () => [] },
   alertStore: {
     listOpenAlerts: async () => [],
