@@ -5,13 +5,14 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { getExpiryCutoff, type SeenClock } from "#core/kernel/time/clock.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
+import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
 import { judgeAlertsNoLongerFound, saveAlertChanges } from "./alert-changes.ts";
 import type { ConditionContext } from "./conditions/condition.ts";
 import { findConditions } from "./conditions/find-conditions.ts";
 import { findStalledAlertCheck } from "./conditions/stalled-work.ts";
 import type { SystemStatus } from "./conditions/system-status.ts";
 import { hasFolders } from "./folders/channel-folders.ts";
-import { type Heartbeats, isHeartbeatKind } from "./heartbeats/heartbeats.ts";
+import type { Heartbeats } from "./heartbeats/heartbeats.ts";
 import { buildAlertMessage } from "./notifications/alert-message.ts";
 import type { DeliveryQueue } from "./notifications/deliveries.ts";
 import {

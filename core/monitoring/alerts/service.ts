@@ -17,6 +17,7 @@ import {
   describeSmtpHostFault,
   sendToChannel,
 } from "#core/monitoring/channels/index.ts";
+import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { type AlertListDeps, createAlertList } from "./alert-list.ts";
 import { toAuditedChannel } from "./audited.ts";
@@ -31,7 +32,7 @@ import {
   type tryChannelInput,
 } from "./contract.ts";
 import { assertFitsFolders, hasFolders, parseChannelFolders } from "./folders/channel-folders.ts";
-import { type Heartbeats, isHeartbeatKind } from "./heartbeats/heartbeats.ts";
+import type { Heartbeats } from "./heartbeats/heartbeats.ts";
 import {
   type DeliveryQueue,
   getChannelConfigContext,

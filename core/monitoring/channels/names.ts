@@ -22,6 +22,9 @@ export const channelKindLabels: Record<ChannelKind, string> = {
   consul: "Consul service",
 };
 
+/** Channels that get a ping every minute while all is well, and no alerts. */
+export const isHeartbeatKind = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
+
 /** The least severe first. Pages show notices, but only channels that ask for them get them. */
 export const severities = ["notice", "warning", "critical"] as const;
 export type Severity = (typeof severities)[number];

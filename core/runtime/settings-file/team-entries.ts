@@ -7,6 +7,7 @@ import {
 } from "#core/kernel/consul/key-folders.ts";
 import { folderInput } from "#core/kernel/operations/folder-input.ts";
 import { channelConfig } from "#core/monitoring/channels/contract.ts";
+import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
 import { tokenLine, tokenName } from "#core/platform/tokens/contract.ts";
 
 const teamEntry = z.strictObject({
@@ -17,7 +18,7 @@ const teamEntry = z.strictObject({
   groups: z.array(z.string().trim().min(1).max(300)).max(50).default([]),
   tokens: z.array(tokenLine).max(50).default([]),
   channel: channelConfig
-    .refine(({ kind }) => kind !== "heartbeat" && kind !== "consul", "A team's channel has to send messages")
+    .refine(({ kind }) => !isHeartbeatKind(kind), "A team's channel has to send messages")
     .optional(),
 });
 export type TeamEntry = z.output<typeof teamEntry>;

@@ -12,8 +12,8 @@ import { unknownText } from "#app/_ui/text/format.ts";
 import { Time } from "#app/_ui/text/time.tsx";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { ChannelList, ChannelView } from "#core/monitoring/alerts/contract.ts";
-import { compareBySeverity } from "#core/monitoring/channels/names.ts";
-import { doesChannelReceiveAlert, isHeartbeatChannelKind } from "../_lib/channel-text.ts";
+import { compareBySeverity, isHeartbeatKind } from "#core/monitoring/channels/names.ts";
+import { doesChannelReceiveAlert } from "../_lib/channel-text.ts";
 import { channelsQuery } from "../queries.ts";
 
 type Watched = ChannelList["conditions"][number];
@@ -22,7 +22,7 @@ type Watched = ChannelList["conditions"][number];
 export function AlertConditionsPanel() {
   const { data } = useQuery(channelsQuery);
   if (data === undefined) return null;
-  const channels = data.channels.filter(({ enabled, kind }) => enabled && !isHeartbeatChannelKind(kind));
+  const channels = data.channels.filter(({ enabled, kind }) => enabled && !isHeartbeatKind(kind));
   const conditions = [...data.conditions].sort(compareBySeverity);
   const isLimited = channels.some(({ clusterId }) => clusterId !== null);
   return (

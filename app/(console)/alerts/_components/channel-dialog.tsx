@@ -17,11 +17,12 @@ import {
   type ChannelKind,
   channelKindLabels,
   channelKinds,
+  isHeartbeatKind,
   replaceChannelSettings,
   type Severity,
 } from "#core/monitoring/channels/names.ts";
 import { type ChannelDraft, fetchChannel, toChannelDraft } from "../_lib/channel-draft.ts";
-import { channelHelpTexts, isHeartbeatChannelKind } from "../_lib/channel-text.ts";
+import { channelHelpTexts } from "../_lib/channel-text.ts";
 import { useSaveAndTestChannel } from "../_lib/use-save-channel.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
@@ -53,12 +54,12 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
   const isTyped = saved === null || isChanged(saved.settings, typed);
   const missing = isTyped ? (saved?.secrets ?? []).filter((name) => isSecretMissing(name, typed)) : [];
   const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
-  const canHaveFolders = scope.datacenter !== null && !isHeartbeatChannelKind(kind);
+  const canHaveFolders = scope.datacenter !== null && !isHeartbeatKind(kind);
   const folders = draft.folders
     .split("\n")
     .map((line) => line.trim())
     .filter((line) => line !== "");
-  const getsAlerts = !isHeartbeatChannelKind(kind) && folders.length === 0;
+  const getsAlerts = !isHeartbeatKind(kind) && folders.length === 0;
   const { save, hasFailedTest } = useSaveAndTestChannel(
     {
       ...(saved === null ? {} : { id: saved.id }),
@@ -133,7 +134,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
         onChange={(config) => updateDraft({ config })}
       />
       <DatacenterSelect
-        label={isHeartbeatChannelKind(kind) ? "Datacenters to monitor" : "Datacenters"}
+        label={isHeartbeatKind(kind) ? "Datacenters to monitor" : "Datacenters"}
         value={dc}
         onChange={(choice) => updateDraft({ scope: choice })}
         none="All datacenters"

@@ -14,7 +14,7 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { mergeAlertsByCause } from "#core/monitoring/alerts/names.ts";
-import { isHeartbeatChannelKind } from "../_lib/channel-text.ts";
+import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
 import { channelsQuery } from "../queries.ts";
 import { AlertActionButton } from "./alert-action-button.tsx";
 import css from "./alerts.module.css";
@@ -100,7 +100,7 @@ function NotifiedChannels({ alert: { told } }: { alert: AlertView }) {
 function NothingOpen() {
   const isManager = useCan("alert.manage", everywhere).allowed;
   const { data } = useQuery({ ...channelsQuery, enabled: isManager });
-  const count = data?.channels.filter(({ enabled, kind }) => enabled && !isHeartbeatChannelKind(kind)).length;
+  const count = data?.channels.filter(({ enabled, kind }) => enabled && !isHeartbeatKind(kind)).length;
   return (
     <AnswerPanel tone={count === 0 ? "warn" : "good"} title="No open alerts">
       {count === 0

@@ -58,10 +58,6 @@ export function toDeliveryBadge({ state, text }: { state: DeliveryState; text: s
   return { name, word, tone: states[name].tone };
 }
 
-/** Heartbeat channels get no alerts, but a message every minute while all is well. */
-export const isHeartbeatChannelKind = (kind: ChannelKind): boolean =>
-  kind === "heartbeat" || kind === "consul";
-
 /** Whether a channel is notified of a condition at its highest severity. */
 export const doesChannelReceiveAlert = (
   { leastSeverity, only, folders }: Pick<ChannelView, "leastSeverity" | "only" | "folders">,

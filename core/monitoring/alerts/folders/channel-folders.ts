@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { AppError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
 import type { ChannelRecord } from "../store.ts";
 
 type FolderColumn = Pick<ChannelRecord, "foldersJson">;
@@ -20,7 +21,7 @@ export function assertFitsFolders(channel: ChannelRecord): void {
     new AppError({ code: "invalid_input", field, userMessage: `A channel with folders ${text}.` });
   if (channel.clusterId === null || channel.datacenter === null)
     throw refuse("folders", "needs a cluster and a datacenter");
-  if (channel.kind === "heartbeat" || channel.kind === "consul")
+  if (isHeartbeatKind(channel.kind))
     throw refuse("folders", "sends messages, so it can't be a heartbeat or a Consul service");
   if (channel.onlyJson !== "[]") throw refuse("only", "gets no alerts, so it can't choose any");
   if (channel.leastSeverity === "critical") throw refuse("leastSeverity", "gets losses of any severity");

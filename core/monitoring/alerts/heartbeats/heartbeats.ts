@@ -5,7 +5,7 @@ import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
 import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { sendToChannel } from "#core/monitoring/channels/index.ts";
-import type { ChannelKind } from "#core/monitoring/channels/names.ts";
+import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
 import { lossUrgentMs } from "../conditions/loss-alerts.ts";
@@ -102,9 +102,6 @@ export function createHeartbeats(deps: {
     getLastPing: (channelId: string): Ping | null => pings.get(channelId) ?? null,
   };
 }
-
-/** Channels that get a ping every minute while all is well, and no alerts. */
-export const isHeartbeatKind = (kind: ChannelKind): boolean => kind === "heartbeat" || kind === "consul";
 
 /** Why a datacenter doesn't meet its RPO, with or without a leader, or null. */
 function describeHeartbeatFault(

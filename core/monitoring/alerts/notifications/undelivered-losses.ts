@@ -1,5 +1,4 @@
-import { isMoreSevere } from "#core/monitoring/channels/names.ts";
-import { isHeartbeatKind } from "../heartbeats/heartbeats.ts";
+import { isHeartbeatKind, isMoreSevere } from "#core/monitoring/channels/names.ts";
 import type { AlertRecord, AlertStore } from "../store.ts";
 import { isSubscribedTo } from "./pending-messages.ts";
 import { readReceipts } from "./receipts.ts";
