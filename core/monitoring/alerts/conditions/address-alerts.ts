@@ -6,7 +6,7 @@ import {
 } from "#core/platform/clusters/contract.ts";
 import { findAlertDatacenter } from "../outcomes/datacenter-outcomes.ts";
 import type { AlertContent, AlertFinding, AlertOutcomeRule, ConditionContext } from "./condition.ts";
-import { createLinkAction, createPerDatacenterFinder } from "./condition-text.ts";
+import { createLinkAction, createPerDatacenterFinder, endBecause } from "./condition-text.ts";
 
 const describeAddressGroup = (side: AddressSide): string =>
   `${side.isInUse ? "In use" : "Set aside"}: ${formatAndList(side.addresses)}, with ${describeAddressServers(side)}.`;
@@ -58,17 +58,13 @@ export async function findAddressAlerts(context: ConditionContext): Promise<Aler
 
 export const judgeAddressOutcome: AlertOutcomeRule = async (alert, context) => {
   const { clusterId, datacenter, since } = alert;
-  if (datacenter === null)
-    return { type: "ends", reason: "Snapkeep no longer sets any of the cluster's addresses aside." };
+  if (datacenter === null) return endBecause("Snapkeep no longer sets any of the cluster's addresses aside.");
   const who = await context.sources.alertStore.findLastActor(["cluster.accept_servers"], since, {
     clusterId,
     datacenter,
   });
-  if (who !== null) return { type: "ends", reason: `${who} dismissed the alert.` };
+  if (who !== null) return endBecause(`${who} dismissed the alert.`);
   if (findAlertDatacenter(alert, context)?.health.state !== "ok")
     return { type: "stays", detail: "Snapkeep can't check the servers now." };
-  return {
-    type: "ends",
-    reason: "Snapkeep no longer finds the servers of another connected datacenter there.",
-  };
+  return endBecause("Snapkeep no longer finds the servers of another connected datacenter there.");
 };

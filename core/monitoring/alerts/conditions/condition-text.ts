@@ -1,6 +1,6 @@
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
-import type { AlertFinding, ConditionAction, ConditionContext } from "./condition.ts";
+import type { AlertFinding, AlertOutcome, ConditionAction, ConditionContext } from "./condition.ts";
 import type { CredentialExpiry, MonitoredDatacenter } from "./system-status.ts";
 
 /** Longer than an election, which takes seconds. */
@@ -27,6 +27,8 @@ export const formatDatacenterInCluster = ({
   datacenter: string;
   clusterName: string;
 }): string => `${datacenter} in ${clusterName}`;
+
+export const endBecause = (reason: string): AlertOutcome => ({ type: "ends", reason });
 
 export const createLinkAction = (label: string, href: string): ConditionAction => ({
   kind: "link",

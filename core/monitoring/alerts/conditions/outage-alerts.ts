@@ -13,6 +13,7 @@ import {
   createLinkAction,
   describeImportedOnly,
   electionPatienceMs,
+  endBecause,
   formatDatacenterInCluster,
   formatUtcTimestamp,
 } from "./condition-text.ts";
@@ -147,8 +148,7 @@ export async function findLostWritesAlerts({
     .filter((finding) => finding !== null);
 }
 
-export const judgeLostWritesOutcome: AlertOutcomeRule = () => ({
-  type: "ends",
-  reason:
+export const judgeLostWritesOutcome: AlertOutcomeRule = () =>
+  endBecause(
     "Its snapshot is no longer offered: it was restored, dismissed or deleted, or three days have passed.",
-});
+  );

@@ -11,6 +11,7 @@ import type {
 } from "../conditions/condition.ts";
 import {
   createLinkAction,
+  endBecause,
   formatDatacenterInCluster,
   formatUtcTimestamp,
 } from "../conditions/condition-text.ts";
@@ -59,7 +60,7 @@ export const createOutageRule = (past: string): AlertOutcomeRule =>
       ({ type: "stays", title: `${formatDatacenterInCluster(dc)} ${past}.`, detail, actionJson }) as const;
     // Otherwise, a flapping network could leave one open notice after the other.
     if (findRestoreObstacle(health) !== null && severity === "notice")
-      return { type: "ends", reason: "Another outage has begun, which has its own alert." };
+      return endBecause("Another outage has begun, which has its own alert.");
     if (health.state === "unreachable") return keepOpen("None of its servers is responding now.");
     if (health.state === "no_leader")
       return keepOpen("Its servers are responding again, but have no leader.");
@@ -100,7 +101,7 @@ function describeOutageEnd({
   hasClosedOffer,
   mayHaveDropped,
 }: Omit<OutageAftermath, "offers" | "isInDoubt">): AlertOutcome {
-  if (hasClosedOffer) return { type: "ends", reason: `It has a leader again. ${closedOfferText}` };
+  if (hasClosedOffer) return endBecause(`It has a leader again. ${closedOfferText}`);
   if (!mayHaveDropped) return { type: "works" };
   return {
     type: "ends",

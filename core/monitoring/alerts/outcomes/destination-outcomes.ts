@@ -1,6 +1,7 @@
 import type { DestinationRecord } from "#core/backup/destinations/index.ts";
 import { isDatabaseRecipient } from "#core/backup/destinations/names.ts";
 import type { AlertOutcome, AlertOutcomeRule, ConditionContext, OpenAlert } from "../conditions/condition.ts";
+import { endBecause } from "../conditions/condition-text.ts";
 
 export const releaseActions = ["retention.release", "retention.release_kept"];
 const changeActions = ["destination.set", "destination.choose_database", "destination.remove"];
@@ -15,7 +16,7 @@ async function loadAlertSubject({ key, since }: OpenAlert, { sources }: Conditio
     destination: (await sources.copyStore.listDestinations()).find(({ id }) => id === targetId),
     async buildOutcomeNamingActor(change: string): Promise<AlertOutcome> {
       const who = await sources.alertStore.findLastActor(changeActions, since, { targetId });
-      return { type: "ends", reason: `${who ?? "A settings change"} ${change}.` };
+      return endBecause(`${who ?? "A settings change"} ${change}.`);
     },
   };
 }
@@ -27,15 +28,12 @@ export const judgeCopiesOutcome: AlertOutcomeRule = async (alert, context) => {
   if (destination === undefined) return buildOutcomeNamingActor("removed the destination");
   if (topic === "unaccepted") {
     const who = await alertStore.findLastActor(["destination.accept", "retention.release_kept"], alert.since);
-    return {
-      type: "ends",
-      reason: who === null ? "They were released or deleted." : `${who} released the snapshots.`,
-    };
+    return endBecause(who === null ? "They were released or deleted." : `${who} released the snapshots.`);
   }
   if (topic === "disabled")
     return destination.enabled
       ? buildOutcomeNamingActor("enabled the destination")
-      : { type: "ends", reason: "The destination no longer has the only copy of any archive." };
+      : endBecause("The destination no longer has the only copy of any archive.");
   if (!destination.enabled) return buildOutcomeNamingActor("disabled the destination");
   if (topic === "listing")
     return resolveIf(isLocationAccepted(destination) && listingTimes.hasSucceeded(destination));
@@ -66,14 +64,14 @@ async function judgeBadCopiesOutcome(alert: OpenAlert, context: ConditionContext
   if (await hasPendingDatacenterCopies(alert, context)) return { type: "stays" };
   const who = await context.sources.alertStore.findLastActor(["destination.remove"], alert.since);
   const removal = who === null ? "" : ` ${who} removed a destination.`;
-  return { type: "ends", reason: `Each of these copies is good again, or is no longer kept.${removal}` };
+  return endBecause(`Each of these copies is good again, or is no longer kept.${removal}`);
 }
 
 export const judgeLocksOutcome: AlertOutcomeRule = async (alert, context) => {
   if (await hasPendingDatacenterCopies(alert, context)) return { type: "stays" };
   const who = await context.sources.alertStore.findLastActor(changeActions, alert.since);
   const change = who === null ? "" : ` ${who} changed or removed a destination.`;
-  return { type: "ends", reason: `Each of these locks was extended, or is no longer needed.${change}` };
+  return endBecause(`Each of these locks was extended, or is no longer needed.${change}`);
 };
 
 export const judgeBackupsOutcome: AlertOutcomeRule = async (alert, context) => {
@@ -82,7 +80,7 @@ export const judgeBackupsOutcome: AlertOutcomeRule = async (alert, context) => {
   if (topic !== "backup") {
     if ((await context.sources.copyStore.listDestinations()).length > 0) return resolveIf(backups.length > 0);
     const who = await context.sources.alertStore.findLastActor(["destination.remove"], alert.since);
-    return { type: "ends", reason: `${who ?? "A settings change"} removed the last destination.` };
+    return endBecause(`${who ?? "A settings change"} removed the last destination.`);
   }
   if (destination === undefined) return buildOutcomeNamingActor("removed the destination");
   if (!destination.enabled || !isDatabaseRecipient(destination))

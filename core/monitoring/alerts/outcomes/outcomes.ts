@@ -2,6 +2,7 @@ import type { RestoreRecord } from "#core/restore/full/index.ts";
 import { judgeAddressOutcome } from "../conditions/address-alerts.ts";
 import { chainAlertDays } from "../conditions/audit-chain-alerts.ts";
 import type { AlertOutcome, AlertOutcomeRule, ConditionContext, OpenAlert } from "../conditions/condition.ts";
+import { endBecause } from "../conditions/condition-text.ts";
 import type { ConditionName } from "../conditions/find-conditions.ts";
 import { judgeLossOutcome } from "../conditions/loss-alerts.ts";
 import { judgeLostWritesOutcome } from "../conditions/outage-alerts.ts";
@@ -40,9 +41,9 @@ const judgeRequestOutcome: AlertOutcomeRule = async (alert, { sources }) => {
     const who = await sources.alertStore.findLastActor(actions, alert.since, {
       targetId: getLastKeySegment(alert),
     });
-    if (who !== null) return { type: "ends", reason: `${who} ${verb} the request.` };
+    if (who !== null) return endBecause(`${who} ${verb} the request.`);
   }
-  return { type: "ends", reason: "The request is no longer pending. The audit log has its outcome." };
+  return endBecause("The request is no longer pending. The audit log has its outcome.");
 };
 
 const rules: Record<ConditionName, AlertOutcomeRule> = {
@@ -61,11 +62,9 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
   loss: judgeLossOutcome,
   async size(alert, context) {
     const outcome = await resolveWithGoodSnapshot(alert, context);
-    return outcome.type === "works"
-      ? { type: "ends", reason: "The size is in line with recent snapshots now." }
-      : outcome;
+    return outcome.type === "works" ? endBecause("The size is in line with recent snapshots now.") : outcome;
   },
-  clock: () => ({ type: "ends", reason: "No snapshot has a timestamp in the future any more." }),
+  clock: () => endBecause("No snapshot has a timestamp in the future any more."),
   drill: resolveAlways,
   proof: judgeOverdueDrillOutcome,
   async restore(alert, { sources }) {
@@ -73,13 +72,13 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
     if ((await sources.restoreStore.listUnsettled(new Date(0))).some((restore) => restore.id === id))
       return { type: "expires" };
     const restore = await sources.restoreStore.find(id);
-    return restore === null ? { type: "expires" } : { type: "ends", reason: describeSettledRestore(restore) };
+    return restore === null ? { type: "expires" } : endBecause(describeSettledRestore(restore));
   },
   async repairs(alert, { sources }) {
     const who = await sources.alertStore.findLastActor(["restore.dismiss_repairs"], alert.since, {
       targetId: getLastKeySegment(alert),
     });
-    return who === null ? { type: "works" } : { type: "ends", reason: `${who} dismissed the repairs.` };
+    return who === null ? { type: "works" } : endBecause(`${who} dismissed the repairs.`);
   },
   approval: judgeRequestOutcome,
   revert: judgeRequestOutcome,
@@ -88,26 +87,18 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
   store: resolveAlways,
   async records({ key, since }, { sources }) {
     if (key === "unreadable")
-      return {
-        type: "ends",
-        reason: "Snapkeep has found no unreadable value in the last day, or since it started.",
-      };
+      return endBecause("Snapkeep has found no unreadable value in the last day, or since it started.");
     if (key !== "old") return { type: "works" };
     const who = await sources.alertStore.findLastActor(releaseActions, since);
-    return {
-      type: "ends",
-      reason: who === null ? "They were released or deleted." : `${who} released the snapshots.`,
-    };
+    return endBecause(who === null ? "They were released or deleted." : `${who} released the snapshots.`);
   },
   backup: judgeBackupsOutcome,
   "audit-feed": ({ key }, { sources }) =>
     sources.audit.feeds.has(key.slice("audit-feed/".length))
       ? { type: "works" }
-      : { type: "ends", reason: "The receiver was removed from Snapkeep's settings." },
-  "audit-chain": () => ({
-    type: "ends",
-    reason: `This alert closes after ${chainAlertDays} days. Evidence reports still list the break.`,
-  }),
+      : endBecause("The receiver was removed from Snapkeep's settings."),
+  "audit-chain": () =>
+    endBecause(`This alert closes after ${chainAlertDays} days. Evidence reports still list the break.`),
   exposure: judgeExposureOutcome,
   certificate: resolveAlways,
   token: judgeTokenOutcome,
@@ -115,13 +106,10 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
   "api-token": (alert, { nowMs }) =>
     Date.parse(getLastKeySegment(alert)) <= nowMs
       ? { type: "expires" }
-      : { type: "ends", reason: "No token that is in use expires then any more." },
+      : endBecause("No token that is in use expires then any more."),
   settings: resolveAlways,
   workers: judgeStallOutcome,
-  proxy: () => ({
-    type: "ends",
-    reason: "A proxy is trusted now, or no request has come through one for a day.",
-  }),
+  proxy: () => endBecause("A proxy is trusted now, or no request has come through one for a day."),
 };
 
 function describeSettledRestore({ state, verdict, returnOf }: RestoreRecord): string {
@@ -150,12 +138,12 @@ async function judgeRemovedScope(alert: OpenAlert, context: ConditionContext): P
   const rest = "from Snapkeep. The problem may still exist.";
   if (!(await clusters.list()).some(({ id }) => id === clusterId)) {
     const who = await alertStore.findLastActor(["cluster.remove"], since, { targetId: clusterId });
-    return { type: "ends", reason: `${who ?? "A settings change"} removed the cluster ${rest}` };
+    return endBecause(`${who ?? "A settings change"} removed the cluster ${rest}`);
   }
   if (datacenter === null) return null;
   const who = await alertStore.findLastActor(["cluster.remove_datacenter"], since, { clusterId, datacenter });
-  if (who !== null) return { type: "ends", reason: `${who} removed the datacenter ${rest}` };
+  if (who !== null) return endBecause(`${who} removed the datacenter ${rest}`);
   // After a start, the list of datacenters can be late.
   if (!context.datacenters.some((status) => status.clusterId === clusterId)) return { type: "stays" };
-  return { type: "ends", reason: "Consul no longer lists the datacenter." };
+  return endBecause("Consul no longer lists the datacenter.");
 }
