@@ -99,7 +99,7 @@ test("a folder deleted after the latest snapshot is named in the status, and one
   await expect(parts.timeline).toContainText(/\d open loss/);
   await parts.now.getByRole("link", { name: "Back to the full timeline" }).click();
   await expect(parts.timeline).toContainText("in the last 24 h");
-  await press(parts.verdict.getByRole("button", { name: "Restore 30 keys…" }));
+  await press(parts.summary.getByRole("button", { name: "Restore 30 keys…" }));
   await expect(page.getByRole("main")).toContainText(beforeAccident);
   await applyPlan(page, "30 keys");
   const values = ["payments/routes/29", "shop/items/0", "deploy/locks/release-58"];
@@ -149,7 +149,7 @@ test("recurring deletions leave the page green, and a loss among them has the sa
 
   await Promise.all([remove("nomad/jobs/m"), remove("search/words/")]);
   const expectOneCount = async () => {
-    for (const part of [parts.verdict, parts.now, parts.picked]) await expect(part).toContainText("602 keys");
+    for (const part of [parts.summary, parts.now, parts.picked]) await expect(part).toContainText("602 keys");
     const text = await page.locator("body").ariaSnapshot();
     expect(new Set(text.match(/\b6\d\d(?= (?:of \S+ )?keys)/g))).toEqual(new Set(["602"]));
   };

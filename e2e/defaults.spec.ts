@@ -18,7 +18,7 @@ test("an application's defaults keep a loss open, until a user selects and resto
     storageState: await signUp(snapkeep),
   });
   const page = await context.newPage();
-  const { headline, verdict, now, choose } = partsOf(page);
+  const { headline, summary, now, choose } = partsOf(page);
   try {
     await fill("shop/", 20, "right");
     await fill("search/", 60, "right");
@@ -26,7 +26,7 @@ test("an application's defaults keep a loss open, until a user selects and resto
     await callConsul(consul.target(), "DELETE", "/v1/kv/shop/?recurse");
     await takeCompared(page, "without the folder");
     await page.goto("/");
-    await expect(verdict.getByRole("button", { name: "Restore 20 keys…" })).toBeVisible();
+    await expect(summary.getByRole("button", { name: "Restore 20 keys…" })).toBeVisible();
     // If the deletion check has found the loss first, only a later snapshot confirms it.
     await takeCompared(page, "still without the folder");
     await fill("shop/", 20, "default");
@@ -39,7 +39,7 @@ test("an application's defaults keep a loss open, until a user selects and resto
     await expect(page.getByRole("dialog")).toContainText("any values written since are right");
     await page.keyboard.press("Escape");
 
-    await verdict.getByRole("link", { name: "Review differences…" }).click();
+    await summary.getByRole("link", { name: "Review differences…" }).click();
     const list = page.getByRole("main");
     const folder = list.getByRole("checkbox", { name: /shop\// }).first();
     await expect(folder).not.toBeChecked();

@@ -142,11 +142,11 @@ async function expectOnlyAllowedLinks(page: Page, demo: Demo): Promise<void> {
 }
 
 async function deleteAndRestore(page: Page, demo: Demo): Promise<void> {
-  const { headline, verdict, picked } = partsOf(page);
+  const { headline, summary, picked } = partsOf(page);
   await page.goto(dc1Page);
   demo.run(await commandOf(page, "curl -X DELETE"));
   await expect(headline).toContainText("dc1 lost payments/routes/");
-  await verdict.getByRole("button", { name: "Restore 30 keys…" }).click();
+  await summary.getByRole("button", { name: "Restore 30 keys…" }).click();
   await applyPlan(page, "30 keys");
   await page.goto(dc1Page);
   await picked.getByRole("link", { name: "Restore everything…" }).click();

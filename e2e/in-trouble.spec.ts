@@ -20,13 +20,13 @@ test("without Consul and after a restart of Snapkeep, the overview shows what co
   try {
     await take(page, { datacenter: "dc1", note: "before the outage" });
     await page.goto("/");
-    const { headline, verdict, timeline } = partsOf(page);
+    const { headline, summary, timeline } = partsOf(page);
     await expect(headline).toContainText("dc1 is backed up");
     await consul.stop();
     await snapkeep.restart();
     await page.goto("/");
     await expect(headline).toContainText("dc1 is unreachable");
-    await expect(verdict).toContainText(/\d\d:\d\d/);
+    await expect(summary).toContainText(/\d\d:\d\d/);
     await expect(timeline).toContainText("before the outage");
     await expect(page.getByRole("list", { name: "In trouble" })).toContainText("Unreachable");
   } finally {

@@ -52,7 +52,7 @@ async function take(page: Page, mode: "consistent" | "stale", note: string): Pro
 
 async function takeOnPage(page: Page, note: string): Promise<void> {
   const dialog = page.getByRole("dialog");
-  await partsOf(page).verdict.getByRole("button", { name: "Take snapshot" }).click();
+  await partsOf(page).summary.getByRole("button", { name: "Take snapshot" }).click();
   await dialog.getByLabel(/^Note/).fill(note);
   await dialog.getByRole("button", { name: "Take snapshot" }).click();
   await expect(page.getByText("Stored and verified.", { exact: true })).toBeVisible();
@@ -106,7 +106,7 @@ test("the guides lead from the setup to a restored key", async ({ browser }) => 
 
 /** The engineer on call restores the folder that the story has left deleted. */
 async function restoreFolder(page: Page, demo: Demo): Promise<void> {
-  const { headline, picked, timeline, verdict } = partsOf(page);
+  const { headline, picked, timeline, summary } = partsOf(page);
   await demo.signIn(page, "on-call");
   await expect(cardOf(page, "dc1").getByRole("button", { name: "Restore 30 keys…" })).toBeEnabled();
   for (const label of ["dc1", "dc2"])
@@ -117,7 +117,7 @@ async function restoreFolder(page: Page, demo: Demo): Promise<void> {
   await expect(picked.getByRole("checkbox", { name: /payments/ }).first()).toBeChecked();
   await expect(timeline).toContainText("before deploy 413");
   await shoot(page, "deleted-folder");
-  await verdict.getByRole("button", { name: "Restore 30 keys…" }).click();
+  await summary.getByRole("button", { name: "Restore 30 keys…" }).click();
   await page.getByLabel("Reason").fill("INC-215: deploy 413 deleted the routes");
   await press(page, "Restore 30 keys in dc1");
   await expect(page.getByRole("heading", { name: "30 keys restored in dc1" })).toBeVisible();

@@ -48,7 +48,7 @@ test("after a restore, Back shows the datacenter's new status", async () => {
   await callConsul(consul.target(), "DELETE", "/v1/kv/shop/?recurse");
   await takeCompared(page, "after");
   await page.goto(dc1Page);
-  const restore = partsOf(page).verdict.getByRole("button", { name: /^Restore 6 keys/ });
+  const restore = partsOf(page).summary.getByRole("button", { name: /^Restore 6 keys/ });
   await expect(restore).toBeVisible();
   // The page that Back returns to must have come with the loss.
   await page.reload();
@@ -63,7 +63,7 @@ test("after a restore, Back shows the datacenter's new status", async () => {
   const statusRequest = await held;
   expect(await restore.count(), "the old button while the status loads").toBe(0);
   await statusRequest.continue();
-  await expect(partsOf(page).verdict).toBeVisible();
+  await expect(partsOf(page).summary).toBeVisible();
   await expect(restore).toBeHidden();
 });
 

@@ -70,17 +70,17 @@ test("pages arrive with their data in the chosen zone, and in UTC while the serv
   expect(await html()).toMatch(/Open snapshot of dc1[^"]* UTC"/);
 
   await page.goto(dc1Page);
-  const { verdict, timeline } = partsOf(page);
-  await expect(verdict).toContainText(/\d\d:\d\d CES?T/);
+  const { summary, timeline } = partsOf(page);
+  await expect(summary).toContainText(/\d\d:\d\d CES?T/);
   await expect(timeline).not.toContainText("UTC");
   await expect.poll(html).toMatch(/Open snapshot of dc1[^"]* CES?T"/);
 
   await page.getByTitle("Show times in UTC").click();
   await expect.poll(html).toMatch(/Open snapshot of dc1[^"]* UTC"/);
   await page.reload();
-  await expect(verdict).toContainText(/\d\d:\d\d UTC/);
+  await expect(summary).toContainText(/\d\d:\d\d UTC/);
   await page.getByTitle("Show times in your time zone").click();
-  await expect(verdict).toContainText(/\d\d:\d\d CES?T/);
+  await expect(summary).toContainText(/\d\d:\d\d CES?T/);
 });
 
 test("a time that is typed before a slow browser's next frame keeps the focus", async ({ page }) => {

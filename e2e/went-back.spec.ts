@@ -43,12 +43,12 @@ test("a restore from the command line is noticed, and its lost writes are restor
     await page.goto("/audit");
     await expect(page.getByRole("main")).toContainText(/found that .*dc1.* went back in time/);
     await page.goto("/");
-    const { headline, timeline, verdict, picked, choose } = partsOf(page);
+    const { headline, timeline, summary, picked, choose } = partsOf(page);
     await expect(headline).toHaveText("dc1 went back in time");
-    await expect(verdict.getByRole("link").or(verdict.getByRole("button"))).toHaveCount(2);
+    await expect(summary.getByRole("link").or(summary.getByRole("button"))).toHaveCount(2);
     await expect(timeline).toContainText("Possible causes");
 
-    await expect(verdict).toContainText("Also, dc1 lost 12 keys");
+    await expect(summary).toContainText("Also, dc1 lost 12 keys");
     await expect(timeline).toContainText(/12 keys.* were deleted/);
     await expect(timeline.getByRole("button", { name: "Mark as intended…" })).toBeHidden();
     await expectGoodLooks(page, "the offer");
@@ -99,8 +99,8 @@ test("a restore from the command line is noticed, and its lost writes are restor
       await callConsul(target, "PUT", "/v1/snapshot", lastWeek);
       await takeCompared(page, "after the repair");
       await page.goto("/");
-      await expect(verdict).toContainText("snapshot first, and dismiss it to get to another, older snapshot");
-      await verdict.getByRole("button").click();
+      await expect(summary).toContainText("snapshot first, and dismiss it to get to another, older snapshot");
+      await summary.getByRole("button").click();
       await expect(page.getByRole("menuitem")).toHaveText(["Dismiss…", "Show alerts", "Silence…"]);
       await page.keyboard.press("Escape");
       await timeline.getByText("The datacenter went back in time").first().click();
@@ -117,7 +117,7 @@ test("a restore from the command line is noticed, and its lost writes are restor
       await choose("Dismiss…");
       await expect(page.getByRole("dialog")).toContainText("once the offer is 30 days old");
       await page.getByRole("dialog").getByRole("button", { name: "Dismiss", exact: true }).click();
-      await expect(verdict).not.toContainText("snapshot first");
+      await expect(summary).not.toContainText("snapshot first");
       await page.getByRole("link", { name: "Review lost writes…" }).click();
       await expect.poll(readList).toMatch(/May have been changed or deleted since, \d+ \| .*password/);
     });

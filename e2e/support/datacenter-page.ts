@@ -9,16 +9,16 @@ export const cardOf = (page: Page, label: string) => page.getByRole("region", { 
 /** The parts of a datacenter's page. */
 export function partsOf(page: Page) {
   const region = (name: string) => page.getByRole("region", { name, exact: true });
-  const [verdict, timeline] = [region("Summary"), region("Timeline")];
+  const [summary, timeline] = [region("Summary"), region("Timeline")];
   return {
-    verdict,
-    headline: verdict.getByRole("heading", { level: 1 }),
+    summary,
+    headline: summary.getByRole("heading", { level: 1 }),
     /** Its `data-tone` is the color of the status. */
-    glyph: verdict.locator("[data-tone]").first(),
+    glyph: summary.locator("[data-tone]").first(),
     /** Selects an action in the status's menu. */
     async choose(name: string): Promise<void> {
-      await verdict.getByRole("button", { name: "More actions" }).click();
-      await verdict.getByRole("menuitem", { name }).click();
+      await summary.getByRole("button", { name: "More actions" }).click();
+      await summary.getByRole("menuitem", { name }).click();
     },
     facts: region("Protection"),
     timeline,
