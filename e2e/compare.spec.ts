@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 import type { Comparison, DifferencesPage } from "#core/inspect/comparisons/contract.ts";
 import type { PreflightView } from "#core/restore/full/contract.ts";
 import { type ConsulTarget, callConsul, writeKey } from "#testing/consul-http.ts";
-import { expectGoodLooks, expectGoodLooksOnPhone } from "./support/accessible.ts";
+import { expectGoodLooksOnDesktop, expectGoodLooksOnPhone } from "./support/accessible.ts";
 import { chooseAction, ended, moreAction, send, stored, take } from "./support/acts.ts";
 import { findDifferences } from "./support/differences-page.ts";
 import { expect, test } from "./support/fixtures.ts";
@@ -297,7 +297,7 @@ test("a difference is accessible and fits the screen", async ({ page }) => {
   await openPair(page, `&pattern=${root}/`);
   await option(page, "/limits, Changed").click();
   await expect(page.locator("mark").first()).toBeVisible();
-  await expectGoodLooks(page, "a difference");
+  await expectGoodLooksOnDesktop(page, "a difference");
   await expectGoodLooksOnPhone(page, "a difference");
   await expect(page.getByRole("tree")).toBeHidden();
   await page.getByRole("button", { name: "Back to the list" }).click();

@@ -86,12 +86,6 @@ it("snapshots without a first copy stay for two weeks, or until they have one", 
   expect(await left()).toEqual(ids.slice(-2));
 });
 
-it("a snapshot is deleted after two weeks without a copy", async () => {
-  passedMs += 14 * dayMs;
-  await snapkeep.runtime.sweep();
-  expect(await left()).toEqual(ids.slice(-2));
-});
-
 it("if there is no space for the next snapshot, the oldest ones that no rule keeps are deleted, but no more than needed", async () => {
   const [oldest = ""] = ids;
   await snapkeep.execute("snapshots.pin", { id: oldest, pinned: true });

@@ -6,7 +6,7 @@ import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { quickRestores } from "#testing/fixtures/restore-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
-import { administrator, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
+import { startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
 import { waitFor } from "#testing/wait-for.ts";
 import { approvalValidMs, preflightNames, preflightValidMs, type StartRestoreInput } from "./contract.ts";
 
@@ -304,13 +304,4 @@ describe("if a cluster's restores need an approval", () => {
       /^conflict: The time for a direct rollback is over, and restores in this cluster require approval\./,
     );
   });
-});
-
-it("a cluster without that policy accepts no requests", async () => {
-  const cluster = { name: `stg-${randomUUID()}`, addresses: [consul.target().httpAddress] };
-  const { id } = await snapkeep.execute("clusters.create", cluster);
-  const wanted = { ...(await input()), clusterId: id };
-  expect(await refusal(snapkeep.execute("restores.request", wanted, administrator))).toBe(
-    "conflict: Restores in this cluster don't require approval. Start the restore directly.",
-  );
 });

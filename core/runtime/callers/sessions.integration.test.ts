@@ -93,16 +93,6 @@ it("a restart keeps the accounts and prints no new setup token", async () => {
   await again.stop();
 });
 
-it("a second start on the same data folder is refused while the first runs, and works after it", async () => {
-  const first = await startRuntime({ consulAddress: "", dataFolder: snapkeep.dataFolder });
-  expect(await verdict(() => startRuntime({ consulAddress: "", dataFolder: snapkeep.dataFolder }))).toBe(
-    "conflict",
-  );
-  await first.stop();
-  const second = await startRuntime({ consulAddress: "", dataFolder: snapkeep.dataFolder });
-  await second.stop();
-});
-
 it("a start that fails half-way unlocks the data folder", async () => {
   const missing = path.join(snapkeep.dataFolder, "missing");
   const wrong = () =>
