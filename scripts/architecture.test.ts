@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -87,10 +86,10 @@ const expected = [
   "client-below-ui: app/_client/upward.ts → app/_ui/nosy.ts",
 ];
 
-let folder;
-let status;
+let folder: string;
+let status: number | null;
 /** The violations as `rule: from → to`. */
-let violations;
+let violations: string[];
 
 beforeAll(() => {
   folder = mkdtempSync(path.join(tmpdir(), "snapkeep-architecture-"));

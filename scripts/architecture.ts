@@ -1,35 +1,40 @@
-// @ts-nocheck
 // Checks the imports, the browser's code and CSS classes in the given folders, and prints a line for each violation.
 //
 // The rules for single imports are in .dependency-cruiser.cjs. The two rules for chains of imports are here:
 // dependency-cruiser searches for cycles once per import, and can only ignore types by reading all files again.
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { cruise } from "dependency-cruiser";
+import { cruise, type IDependency, type IModule } from "dependency-cruiser";
 import config from "../.dependency-cruiser.cjs";
 import { findTooNewForBrowsers } from "./lib/checks/browser-types.ts";
 import { findMissingClasses, parseClasses } from "./lib/checks/missing-classes.ts";
 import { findUncheckedJson } from "./lib/checks/unchecked-json.ts";
 import { toRepoPath } from "./lib/paths.ts";
 
-const { forbidden, options } = /** @type {import("dependency-cruiser").IConfiguration} */ (config);
+/** The files that each file imports. */
+type Graph = Map<string, string[]>;
+type Chain = string[] | null;
+
+const { forbidden, options } = config;
 const cruised = await cruise(
   process.argv.slice(2),
   { ...options, validate: true, ruleSet: { forbidden } },
   // No file changes during the check, so each import is resolved once per folder.
   { unsafeCache: true },
 );
-const output = /** @type {import("dependency-cruiser").ICruiseResult} */ (cruised.output);
+if (typeof cruised.output === "string") throw new Error(cruised.output);
+const { output } = cruised;
 
-const buildGraph = (listImports) =>
+const buildGraph = (listImports: (module: IModule) => IDependency[]): Graph =>
   new Map(
     output.modules.map((module) => [module.source, listImports(module).map(({ resolved }) => resolved)]),
   );
 
 /** The shortest chain of imports from `start` to a file that `isEnd` accepts, or null. */
-function findChain(graph, start, isEnd) {
-  const importers = new Map([[start, null]]);
-  const buildChainTo = (file) => (file === null ? [] : [...buildChainTo(importers.get(file)), file]);
+function findChain(graph: Graph, start: string, isEnd: (file: string) => boolean): Chain {
+  const importers = new Map<string, string | undefined>([[start, undefined]]);
+  const buildChainTo = (file?: string): string[] =>
+    file === undefined ? [] : [...buildChainTo(importers.get(file)), file];
   for (const file of importers.keys()) {
     for (const next of graph.get(file) ?? []) {
       if (isEnd(next)) return [...buildChainTo(file), next];
@@ -40,21 +45,21 @@ function findChain(graph, start, isEnd) {
 }
 
 /** Imports of types count, too: a type belongs in the lower of two files. Prisma's client has its own cycles. */
-function findCycles() {
+function findCycles(): Chain[] {
   const graph = buildGraph(({ dependencies }) => dependencies);
   return [...graph.keys()]
     .filter((file) => !file.startsWith("core/engine/db/generated/"))
     .map((file) => findChain(graph, file, (next) => next === file));
 }
 
-const hasDirective = (file, directive) =>
+const hasDirective = (file: string, directive: string): boolean =>
   /^app\/.*\.tsx?$/.test(file) && new RegExp(`^\\s*['"]${directive}['"]`).test(readFileSync(file, "utf8"));
 
 /**
  * Only `import type` and `export type` load nothing. dependency-cruiser also calls `import A, { type B }` an import of
  * types.
  */
-function isLoaded(file, { module, dependencyTypes }) {
+function isLoaded(file: string, { module, dependencyTypes }: IDependency): boolean {
   if (!dependencyTypes.includes("type-only")) return true;
   const loading = readFileSync(file, "utf8").matchAll(/^(?:import|export) (?!type )[^;]*? from "(.+?)"/gm);
   return [...loading].some(([, name]) => name === module);
@@ -69,10 +74,10 @@ const loadedImports = buildGraph(({ source, dependencies }) =>
 );
 const clientFiles = [...loadedImports.keys()].filter((file) => hasDirective(file, "use client"));
 
-const findChainsFromClientToServer = () =>
+const findChainsFromClientToServer = (): Chain[] =>
   clientFiles.map((file) => findChain(loadedImports, file, (next) => onlyForServer.test(next)));
 
-function listBrowserFiles() {
+function listBrowserFiles(): string[] {
   const files = new Set(clientFiles);
   for (const file of files) for (const next of loadedImports.get(file) ?? []) files.add(next);
   return [...files]
@@ -81,7 +86,7 @@ function listBrowserFiles() {
 }
 
 /** The server's JSON needs a schema. Prisma's client and tests aren't checked. */
-function listUncheckedJson() {
+function listUncheckedJson(): string[] {
   return output.modules
     .map(({ source }) => source)
     .filter(
@@ -109,22 +114,22 @@ const auditLogReaders = [
 const readsAuditLog =
   /\.auditEntry\.|"AuditEntry" |\baudit\.(approvals|find|listOpenIntents|listCorrelated|list\(|get\()/;
 
-const listAuditLogReads = () =>
+const listAuditLogReads = (): string[] =>
   output.modules
     .map(({ source }) => source)
     .filter((file) => /^(core|server)\/.*(?<!\.test)\.ts$/.test(file))
     .filter((file) => !auditLogReaders.some((start) => file.startsWith(start)))
     .filter((file) => readsAuditLog.test(readFileSync(file, "utf8")));
 
-function listMissingClasses() {
+function listMissingClasses(): string[] {
   const files = readdirSync("app", { recursive: true }).map((name) => `app/${name}`);
-  const read = (/** @type {string} */ file) => readFileSync(file, "utf8");
+  const read = (file: string) => readFileSync(file, "utf8");
   const globalSheets = files.filter((file) => /(?<!\.module)\.css$/.test(file));
   const globalClasses = parseClasses(globalSheets.map(read).join("\n"));
   return files
     .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
     .flatMap((file) => {
-      const readModuleClasses = (/** @type {string} */ name) =>
+      const readModuleClasses = (name: string) =>
         parseClasses(read(name.startsWith("#") ? name.slice(1) : path.join(file, "..", name)));
       return findMissingClasses(read(file), readModuleClasses, globalClasses).map(
         (name) => `${file} → ${name}`,
@@ -132,7 +137,8 @@ function listMissingClasses() {
     });
 }
 
-const formatChains = (rule, chains) => chains.filter(Boolean).map((chain) => `${rule}: ${chain.join(" → ")}`);
+const formatChains = (rule: string, chains: Chain[]): string[] =>
+  chains.filter((chain) => chain !== null).map((chain) => `${rule}: ${chain.join(" → ")}`);
 const violations = [
   ...output.summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} → ${to}`),
   ...formatChains("no-cycles", findCycles()),

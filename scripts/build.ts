@@ -1,4 +1,3 @@
-// @ts-nocheck
 // npm run build: builds the pages with Next.js and the server with esbuild. Does nothing if nothing has changed.
 //
 // Each build has its own folder, dist/<id>, and dist/main.mjs starts the latest. A running server therefore continues
@@ -13,7 +12,7 @@ import { fileProgram, recordsProgram } from "./lib/command-names.mjs";
 import { ensureGenerated, ensurePackages } from "./lib/install/bootstrap.ts";
 import { repoRoot, toRepoPath } from "./lib/paths.ts";
 import { runNode } from "./lib/run.ts";
-import { say, withStep } from "./lib/say.ts";
+import { type ProgressStep, say, withStep } from "./lib/say.ts";
 import { runMain, ScriptError } from "./lib/script-error.ts";
 import { hashFiles, listFiles, readStamp, writeStamp } from "./lib/stamp.ts";
 import { completeAppFolder, manualFiles } from "./package/app-folder.ts";
@@ -37,11 +36,11 @@ const sources = [
 ];
 
 /** Tests and generated files don't affect the build. */
-function isIrrelevantToBuild(name) {
+function isIrrelevantToBuild(name: string): boolean {
   return name === "testing" || name === "core/engine/db/generated" || /\.test\.tsx?$|\.md$/.test(name);
 }
 
-function computeBuildStamp() {
+function computeBuildStamp(): string {
   const files = [
     ...listFiles(repoRoot, sources, isIrrelevantToBuild),
     ...listFiles(repoRoot, manualFiles, () => false),
@@ -49,23 +48,23 @@ function computeBuildStamp() {
   return hashFiles(repoRoot, files);
 }
 
-const getBuildFolder = (stamp) => toRepoPath("dist", stamp.slice(0, 12));
+const getBuildFolder = (stamp: string): string => toRepoPath("dist", stamp.slice(0, 12));
 
 /** The folder of the latest build. */
-export function readAppFolder() {
+export function readAppFolder(): string {
   return getBuildFolder(readStamp(stampFile) ?? "none");
 }
 
 /** Whether there is any build, also of older sources. */
-export function isBuilt() {
+export function isBuilt(): boolean {
   return existsSync(toRepoPath("dist", "main.mjs")) && existsSync(path.join(readAppFolder(), "main.mjs"));
 }
 
-export function isBuildFresh() {
+export function isBuildFresh(): boolean {
   return isBuilt() && readStamp(stampFile) === computeBuildStamp();
 }
 
-async function buildPages(step) {
+async function buildPages(step: ProgressStep): Promise<void> {
   const { code, output } = await runNode([toRepoPath("node_modules/next/dist/bin/next"), "build"], {
     env: { NEXT_TELEMETRY_DISABLED: "1", NODE_ENV: "production" },
     onLine: (line) => {
@@ -79,14 +78,14 @@ async function buildPages(step) {
 }
 
 /** Replaces a file atomically, because it may be started at the same time. */
-function replaceFile(file, write) {
+function replaceFile(file: string, write: (partial: string) => void): void {
   const partial = `${file}.${process.pid}`;
   write(partial);
   renameSync(partial, file);
 }
 
 /** Activates a finished build. The previous one stays for servers that still use it. */
-function publish(folder) {
+function publish(folder: string): void {
   const before = existsSync(stampFile) ? readAppFolder() : folder;
   for (const name of [recordsProgram, "archive-thread", "postgresql-driver", fileProgram]) {
     replaceFile(toRepoPath("dist", `${name}.mjs`), (file) =>
@@ -105,10 +104,13 @@ function publish(folder) {
   }
 }
 
-async function build() {
+async function build(): Promise<void> {
   // Calculated before the build, so that edits during the build cause another one.
   const stamp = computeBuildStamp();
-  const commands = [recordsProgram, fileProgram].map((name) => ({ name, stamp: computeCommandStamp(name) }));
+  const commands = ([recordsProgram, fileProgram] as const).map((name) => ({
+    name,
+    stamp: computeCommandStamp(name),
+  }));
   const partial = toRepoPath("dist", ".new");
   rmSync(partial, { recursive: true, force: true });
   const bundled = await withStep("Bundling the server", () => bundle(partial));
@@ -122,8 +124,8 @@ async function build() {
   for (const command of commands) markProgram(command.name, command.stamp);
 }
 
-/** Installs and builds what is missing or outdated. @returns {Promise<boolean>} whether a build was necessary */
-export async function ensureBuilt() {
+/** Installs and builds what is missing or outdated. @returns whether a build was necessary */
+export async function ensureBuilt(): Promise<boolean> {
   await ensurePackages();
   await ensureGenerated();
   return withLock(

@@ -1,4 +1,3 @@
-// @ts-nocheck
 // npm run dev: runs the server from its sources. A change in core/ or server/ restarts it. Next.js applies changes in
 // app/ without a restart. Without a Consul or data of the contributor's own, it has those of the demo.
 
@@ -12,7 +11,7 @@ import { endOnSignals, runNode, stopAll } from "./lib/run.ts";
 import { say } from "./lib/say.ts";
 import { runMain, ScriptError } from "./lib/script-error.ts";
 
-async function checkPort() {
+async function checkPort(): Promise<void> {
   const { host, port } = readWantedAddress();
   if (await isPortFree(port, host)) return;
   throw new ScriptError(
@@ -20,7 +19,7 @@ async function checkPort() {
   );
 }
 
-async function runServer() {
+async function runServer(): Promise<void> {
   await checkPort();
   endOnSignals(stopAll, { code: 0 });
   process.exitCode = (await runNode(devArguments, { show: true, env: devEnvironment })).code ?? 1;

@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { expect, it, onTestFinished } from "vitest";

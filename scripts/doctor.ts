@@ -1,9 +1,9 @@
-// @ts-nocheck
 // npm run doctor: shows what is installed, what is missing and how to install it. Works before any installation.
 import { constants, existsSync, promises as fs } from "node:fs";
 import path from "node:path";
+import { toErrorText } from "../testing/programs/error-details.ts";
 import { findProgram, programsOfThisSystem, sourcesOf } from "../testing/programs/find-program.ts";
-import { programs } from "../testing/programs/programs.ts";
+import { type ProgramId, programs } from "../testing/programs/programs.ts";
 import { isBuildFresh, isBuilt } from "./build.ts";
 import { readFreeBytes } from "./lib/free-bytes.mjs";
 import { arePackagesReady, isClientReady } from "./lib/install/bootstrap.ts";
@@ -12,27 +12,30 @@ import { isPortFree, readWantedAddress } from "./lib/port.ts";
 import { run } from "./lib/run.ts";
 import { progress } from "./lib/say.ts";
 
+type State = keyof typeof marks;
+type Line = { state: State; text: string };
+
 const freeBytesMin = 2_000_000_000;
 
-const toOkLine = (text) => ({ state: "ok", text });
+const toOkLine = (text: string): Line => ({ state: "ok", text });
 /** The commands create it on demand. */
-const toLaterLine = (text) => ({ state: "later", text });
+const toLaterLine = (text: string): Line => ({ state: "later", text });
 /** Worth fixing, or needed for some of the commands. */
-const toMissingLine = (text) => ({ state: "missing", text });
+const toMissingLine = (text: string): Line => ({ state: "missing", text });
 /** Required by `npm start`. */
-const toBlockingLine = (text) => ({ state: "blocking", text });
+const toBlockingLine = (text: string): Line => ({ state: "blocking", text });
 
-async function readVersion(command) {
+async function readVersion(command: string): Promise<string | null> {
   const { code, output } = await run(command, ["--version"]);
-  return code === 0 ? output.trim().split("\n")[0] : null;
+  return code === 0 ? output.trim().replace(/\n.*/s, "") : null;
 }
 
-async function checkNpm() {
+async function checkNpm(): Promise<Line> {
   const version = await readVersion("npm");
   return version === null ? toBlockingLine("npm is missing. It comes with Node.") : toOkLine(version);
 }
 
-function checkPackages() {
+function checkPackages(): Line {
   if (arePackagesReady()) return toOkLine("match package-lock.json");
   const state = existsSync(toRepoPath("node_modules"))
     ? "not yet checked against package-lock.json"
@@ -40,21 +43,20 @@ function checkPackages() {
   return toLaterLine(`${state}; installed automatically by every command, or run npm ci`);
 }
 
-function checkClient() {
+function checkClient(): Line {
   return isClientReady()
     ? toOkLine("up to date")
     : toLaterLine("not generated; created automatically by every command");
 }
 
-function checkBuild() {
+function checkBuild(): Line {
   if (isBuildFresh()) return toOkLine("up to date");
   return toLaterLine(
     isBuilt() ? "older than the sources; `npm run build`" : "none; `npm run build` or `npm start`",
   );
 }
 
-/** @param {import("../testing/programs/find-program.ts").ProgramId} id */
-async function checkProgram(id) {
+async function checkProgram(id: ProgramId): Promise<Line> {
   try {
     const program = await findProgram(id);
     return toOkLine(`${program.version}, ${formatShortPath(program.path)}`);
@@ -62,17 +64,17 @@ async function checkProgram(id) {
     const need = `only needed for ${id === "consul" ? "the demo and the tests" : "`npm test -- --all`"}`;
     const sources = sourcesOf(id).map(({ name }) => name);
     return sources.length === 0 || process.env[programs[id].variable]
-      ? toMissingLine(`${need}. ${error.message}`)
+      ? toMissingLine(`${need}. ${toErrorText(error)}`)
       : toLaterLine(`${need}; fetched automatically from ${sources.join(" or ")}`);
   }
 }
 
 /** The nearest existing parent, because the data folder may not exist yet. */
-function findExistingParent(folder) {
+function findExistingParent(folder: string): string {
   return existsSync(folder) ? folder : findExistingParent(path.dirname(folder));
 }
 
-function checkDisk(dataFolder) {
+function checkDisk(dataFolder: string): Line {
   const freeBytes = readFreeBytes(findExistingParent(dataFolder));
   const text = `${(freeBytes / 1e9).toFixed(1)} GB free`;
   return freeBytes < freeBytesMin
@@ -80,7 +82,7 @@ function checkDisk(dataFolder) {
     : toOkLine(text);
 }
 
-async function checkDataFolder(dataFolder) {
+async function checkDataFolder(dataFolder: string): Promise<Line> {
   try {
     await fs.access(findExistingParent(dataFolder), constants.W_OK | constants.X_OK);
     return toOkLine(`${formatShortPath(dataFolder)}${existsSync(dataFolder) ? "" : " (will be made)"}`);
@@ -91,7 +93,7 @@ async function checkDataFolder(dataFolder) {
   }
 }
 
-async function checkPort() {
+async function checkPort(): Promise<Line> {
   const { host, port } = readWantedAddress();
   if (await isPortFree(port, host)) return toOkLine(`${port} on ${host} is free`);
   return toBlockingLine(
@@ -99,7 +101,7 @@ async function checkPort() {
   );
 }
 
-async function checkGit() {
+async function checkGit(): Promise<Line> {
   const version = await readVersion("git");
   return version === null
     ? toMissingLine("only needed for development.")
@@ -119,15 +121,20 @@ const lines = {
   Port: checkPort,
   git: checkGit,
 };
-const marks = { ok: ["✓", "green"], later: ["·", "dim"], missing: ["!", "yellow"], blocking: ["✗", "red"] };
+const marks = {
+  ok: ["✓", "green"],
+  later: ["·", "dim"],
+  missing: ["!", "yellow"],
+  blocking: ["✗", "red"],
+} as const;
 
-function conclude(states) {
+function conclude(states: State[]): string {
   if (states.includes("blocking")) return "`npm start` won't work yet. Fix the lines marked ✗.";
   if (states.includes("missing")) return "`npm start` will work. Lines marked ! are worth a look.";
   return "Everything is ready. Run `npm run demo`, `npm start` or `npm test`.";
 }
 
-const states = [];
+const states: State[] = [];
 for (const [name, check] of Object.entries(lines)) {
   const { state, text } = await check();
   const [mark, colour] = marks[state];

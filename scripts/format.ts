@@ -1,4 +1,3 @@
-// @ts-nocheck
 // npm run format: formats the sources, sorts their imports, and applies the linter's safe fixes.
 import { ensurePackages } from "./lib/install/bootstrap.ts";
 import { toRepoPath } from "./lib/paths.ts";

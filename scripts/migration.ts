@@ -1,4 +1,3 @@
-// @ts-nocheck
 // Writes a migration as the difference between two schemas, for SQLite and for PostgreSQL:
 //   npm run db:migration -- <name>                         from the schema of the last migration to the working one
 //   npm run db:migration -- --check [sqlite|postgresql]    fails if the migrations don't add up to the schema
@@ -7,6 +6,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import path from "node:path";
 import { outputOf } from "../testing/programs/commands.ts";
 import { findProgram } from "../testing/programs/find-program.ts";
+import type { MigrationWriter } from "./lib/database/schema-difference.ts";
 import { ensurePackages } from "./lib/install/bootstrap.ts";
 import { say } from "./lib/say.ts";
 import { runMain, ScriptError } from "./lib/script-error.ts";
@@ -14,7 +14,7 @@ import { runMain, ScriptError } from "./lib/script-error.ts";
 const schemaPath = "prisma/schema.prisma";
 const usage = "Usage: npm run db:migration -- <name_with_underscores> | --check [sqlite|postgresql]";
 
-const listMigrations = (folder) =>
+const listMigrations = (folder: string): string[] =>
   existsSync(folder)
     ? readdirSync(folder)
         .filter((name) => /^\d{14}_/.test(name))
@@ -22,7 +22,7 @@ const listMigrations = (folder) =>
     : [];
 
 /** Applies all migrations to an empty database and compares the result with the schema. */
-async function check({ folder, write, readShape }) {
+async function check({ folder, write, readShape }: MigrationWriter): Promise<void> {
   const names = listMigrations(folder);
   const applied = await readShape(
     names.map((name) => readFileSync(path.join(folder, name, "migration.sql"), "utf8")),
@@ -35,14 +35,13 @@ async function check({ folder, write, readShape }) {
   process.exitCode = 1;
 }
 
-/** @param {string[]} args */
-const runGit = (...args) =>
-  outputOf("git", args).catch((error) => {
+const runGit = (...args: string[]): Promise<string> =>
+  outputOf("git", args).catch((error: Error) => {
     throw new ScriptError(`A migration needs the earlier schema from git. ${error.message}`);
   });
 
-/** @param {string[]} folders @returns the schema in the commit of the last migration */
-async function readMigratedSchema(folders) {
+/** @returns the schema in the commit of the last migration */
+async function readMigratedSchema(folders: string[]): Promise<string> {
   const uncommitted = await runGit("status", "--porcelain", "--untracked-files=normal", "--", ...folders);
   if (uncommitted !== "")
     throw new ScriptError(
@@ -52,7 +51,7 @@ async function readMigratedSchema(folders) {
   return runGit("show", `${commit.trim()}:${schemaPath}`);
 }
 
-async function write(name, databases) {
+async function write(name: string, databases: MigrationWriter[]): Promise<void> {
   // Without it, only one of the two migrations would be written.
   await findProgram("postgresql", { fetch: true, say });
   const stamp = new Date().toISOString().replace(/\D/g, "").slice(0, 14);
@@ -75,7 +74,7 @@ async function write(name, databases) {
 await runMain(async () => {
   const args = process.argv.slice(2);
   if (!/^(\w[\w-]*|--check( sqlite| postgresql)?)$/.test(args.join(" "))) throw new ScriptError(usage);
-  const [name, only] = args;
+  const [name = "", only] = args;
   await ensurePackages();
   // These need packages, which a new clone didn't have until now.
   const { sqliteMigrations } = await import("./lib/database/sqlite-migrations.ts");

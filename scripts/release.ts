@@ -1,4 +1,3 @@
-// @ts-nocheck
 // npm run release: builds what a release publishes into release/: the package, its SBOM, the standalone command and
 // their checksums. It publishes nothing.
 import { createHash } from "node:crypto";
@@ -11,12 +10,14 @@ import { say } from "./lib/say.ts";
 import { runMain, ScriptError } from "./lib/script-error.ts";
 import { sbomName } from "./package/sbom.ts";
 
-const { name, version } = JSON.parse(readFileSync(toRepoPath("package.json"), "utf8"));
+const { name, version }: { name: string; version: string } = JSON.parse(
+  readFileSync(toRepoPath("package.json"), "utf8"),
+);
 const packageName = `${name}-${version}.tgz`;
 const ownSbomName = `${name}-${version}.cdx.json`;
 const commandName = `${name}-${version}.mjs`;
 
-function requireCleanCommit() {
+function requireCleanCommit(): string {
   const commit = readCurrentCommit();
   if (commit === null)
     throw new ScriptError(
@@ -29,7 +30,7 @@ function requireCleanCommit() {
   return commit;
 }
 
-async function pack(folder) {
+async function pack(folder: string): Promise<void> {
   // The user's own settings must not turn off the build.
   const args = ["pack", "--ignore-scripts=false", "--foreground-scripts", "--loglevel=error"];
   const { code } = await run("npm", [...args, `--pack-destination=${folder}`], { show: true });
@@ -37,8 +38,8 @@ async function pack(folder) {
 }
 
 /** In the format of `sha256sum --check`. */
-function writeChecksums(folder, files) {
-  const computeChecksum = (file) =>
+function writeChecksums(folder: string, files: string[]): void {
+  const computeChecksum = (file: string) =>
     createHash("sha256")
       .update(readFileSync(path.join(folder, file)))
       .digest("hex");

@@ -1,4 +1,3 @@
-// @ts-nocheck
 // npm run soak: runs `never-lose` and all other property tests with one seed after another, and shrinks what fails.
 // `incidents` plays a generated accident for each seed (testing/incidents/README.md).
 // Then `nth-fault` fails one database statement or file operation after the other (testing/nth-fault/README.md).
@@ -10,6 +9,7 @@ import { randomInt } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { findConsul } from "../testing/consul-binary.mjs";
+import { toErrorText } from "../testing/programs/error-details.ts";
 import { findProgram } from "../testing/programs/find-program.ts";
 import { ensureGenerated, ensurePackages } from "./lib/install/bootstrap.ts";
 import { codeFolders, toRepoPath } from "./lib/paths.ts";
@@ -18,7 +18,7 @@ import { say } from "./lib/say.ts";
 import { runMain, ScriptError } from "./lib/script-error.ts";
 import { TestSandbox } from "./lib/tests/test-sandbox.ts";
 
-function readArguments() {
+function readArguments(): { count: number; first: number; filters: string[] } {
   try {
     const { values, positionals } = parseArgs({
       options: {
@@ -32,7 +32,7 @@ function readArguments() {
     return { count: Number(values.seeds), first: Number(values.from), filters: positionals };
   } catch (error) {
     throw new ScriptError(
-      `${error.message}\nUsage: npm run soak -- [--seeds <count>] [--from <seed>] [filter …]`,
+      `${toErrorText(error)}\nUsage: npm run soak -- [--seeds <count>] [--from <seed>] [filter …]`,
     );
   }
 }
@@ -45,22 +45,17 @@ const endurance = {
   again: "endurance",
 };
 
-/**
- * @param {number} first
- * @param {number} count
- */
-const createIncidentsRun = (first, count) => ({
+const createIncidentsRun = (first: number, count: number) => ({
   name: "incidents",
   args: ["--config=testing/incidents/vitest.config.ts"],
   env: { SOAK_SEED: String(first), SOAK_SEEDS: String(count) },
   again: `--from ${first} --seeds ${count} incidents`,
 });
 
-/** @type {(path: string, filters: string[]) => boolean} */
-const isChosen = (path, filters) => filters.length === 0 || filters.some((filter) => path.includes(filter));
+const isChosen = (path: string, filters: string[]): boolean =>
+  filters.length === 0 || filters.some((filter) => path.includes(filter));
 
-/** @param {string[]} filters */
-function listPropertyTests(filters) {
+function listPropertyTests(filters: string[]): string[] {
   return codeFolders
     .flatMap((folder) =>
       readdirSync(toRepoPath(folder), { recursive: true }).map((name) => `${folder}/${name}`),

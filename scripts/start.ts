@@ -1,4 +1,3 @@
-// @ts-nocheck
 // npm start: runs the built app in this process. Builds it only if there is no build. An outdated build is used as it
 // is, because a service that restarts after a `git pull` can't wait and may not have write access.
 import { existsSync } from "node:fs";
@@ -11,7 +10,7 @@ import { say } from "./lib/say.ts";
 import { runMain, ScriptError } from "./lib/script-error.ts";
 
 /** An installation can consist of the build alone, without sources. */
-async function prepare() {
+async function prepare(): Promise<void> {
   if (isBuilt()) {
     if (existsSync(toRepoPath("server", "main.ts")) && !isBuildFresh())
       say("The build is older than the sources. Run `npm run build` to update it.");
@@ -21,7 +20,7 @@ async function prepare() {
   await ensureBuilt();
 }
 
-async function checkPort() {
+async function checkPort(): Promise<void> {
   const { host, port } = readWantedAddress();
   // The server reports an invalid port with a better message, and removes quotes and comments.
   if (!(port > 0 && port < 65_536) || /["'\s]/.test(host) || (await isPortFree(port, host))) return;
@@ -36,6 +35,6 @@ await runMain(async () => {
   // From here on, the server handles its own shutdown.
   leaveSignals();
   process.chdir(repoRoot);
-  process.env.NODE_ENV = "production";
+  Object.assign(process.env, { NODE_ENV: "production" });
   await import(pathToFileURL(toRepoPath("dist", "main.mjs")).href);
 });

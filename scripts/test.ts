@@ -1,4 +1,3 @@
-// @ts-nocheck
 // npm test: runs the static checks, the unit tests, the guards and the main job, whatever the state of the checkout.
 // Continues after a failure; the last line has the result.
 // --all             what CI runs for every commit
@@ -11,10 +10,10 @@ import path from "node:path";
 import { checkSecrets } from "./lib/checks/secrets-check.ts";
 import { ensureGenerated, ensurePackages } from "./lib/install/bootstrap.ts";
 import { withProcessorTime } from "./lib/processor-time.ts";
-import { endOnSignals, stopAll } from "./lib/run.ts";
+import { endOnSignals, stopAll, type Variables } from "./lib/run.ts";
 import { formatDuration, progress, say } from "./lib/say.ts";
 import { runMain, ScriptError } from "./lib/script-error.ts";
-import { checks } from "./lib/tests/checks.ts";
+import { checks, type TestCheck } from "./lib/tests/checks.ts";
 import { runInLanes } from "./lib/tests/lanes.ts";
 import { planTests, whatAllAdds } from "./lib/tests/test-plan.ts";
 import { fetchPrograms } from "./lib/tests/test-programs.ts";
@@ -23,22 +22,31 @@ import {
   createFailedResult,
   createPassedResult,
   formatTotals,
+  type TestCounts,
+  type TestResult,
 } from "./lib/tests/test-reports.ts";
 import { TestSandbox } from "./lib/tests/test-sandbox.ts";
+import type { CheckContext } from "./lib/tests/test-steps.ts";
 import { selectSlowest } from "./lib/tests/test-times.ts";
 import { takeFirstLines } from "./lib/text.ts";
 
+type Outcome = {
+  id?: string;
+  name: string;
+  durationMs: number;
+  processorMs?: number | null;
+  result: TestResult;
+};
+
 /** Runs a check, catches all errors, and prints its failures immediately. */
-async function runCheck(check, context) {
+async function runCheck(check: Pick<TestCheck, "name" | "run">, context: CheckContext): Promise<Outcome> {
   const step = progress.begin(check.name);
   const { result, processorMs } = await withProcessorTime(async () => {
     try {
       return await check.run(check.name, context, step);
     } catch (error) {
-      return createFailedResult(
-        check.name,
-        error instanceof ScriptError ? error.message : String(error?.stack ?? error),
-      );
+      if (error instanceof ScriptError) return createFailedResult(check.name, error.message);
+      return createFailedResult(check.name, (error instanceof Error && error.stack) || String(error));
     }
   });
   const count = result.passed + result.failed + result.skipped;
@@ -51,30 +59,30 @@ async function runCheck(check, context) {
   return { name: check.name, durationMs: step.getElapsedMs(), processorMs, result };
 }
 
-/** @param {number | null} processorMs */
-const formatProcessorTime = (processorMs) =>
+const formatProcessorTime = (processorMs: number | null): string =>
   processorMs === null ? "" : `${formatDuration(processorMs)} CPU`;
 
-function indent(text) {
+function indent(text: string): string {
   return text.replace(/^/gm, "    ");
 }
 
 /** If the build fails, the checks that wait for it would fail for the same reason. */
-const isMissing = (outcome) => outcome.id === "build" && outcome.result.failed > 0;
+const isMissing = (outcome: Outcome): boolean => outcome.id === "build" && outcome.result.failed > 0;
 
 /**
  * Runs two checks at a time, in order. Tests with real servers often wait for elections or pages, and another check can
  * use the processor meanwhile.
  */
-function runAll(chosen, context) {
-  return runInLanes(chosen, 2, async (check, before) => {
+function runAll(chosen: TestCheck[], context: CheckContext): Promise<Outcome[]> {
+  return runInLanes(chosen, 2, async (check, before: Outcome[]) => {
     const missing = before.find(isMissing);
-    const run = async (name) => createFailedResult(name, `Skipped because "${missing.name}" failed.`);
+    const run = async (name: string) =>
+      createFailedResult(name, `Skipped because "${missing?.name}" failed.`);
     return { id: check.id, ...(await runCheck(missing ? { ...check, run } : check, context)) };
   });
 }
 
-async function closeSandbox(sandbox) {
+async function closeSandbox(sandbox: TestSandbox): Promise<TestResult> {
   const killed = await sandbox.close();
   if (killed.length === 0) return createPassedResult();
   const list = killed.map(({ pid, command }) => `${pid} ${command.slice(0, 160)}`).join("\n");
@@ -84,7 +92,7 @@ async function closeSandbox(sandbox) {
   );
 }
 
-function printSlowest(outcomes) {
+function printSlowest(outcomes: Outcome[]): void {
   const files = selectSlowest(outcomes.flatMap(({ result }) => result.times ?? []));
   if (files.length === 0) return;
   say("\nThe slowest test files");
@@ -92,7 +100,7 @@ function printSlowest(outcomes) {
   say();
 }
 
-function printSummary(outcomes, total, startedAt) {
+function printSummary(outcomes: Outcome[], total: TestResult, startedAt: number): void {
   say();
   for (const { name, durationMs, processorMs = null, result } of outcomes) {
     const mark = result.failed === 0 ? progress.paint("green", "✓") : progress.paint("red", "✗");
@@ -117,9 +125,9 @@ function printSummary(outcomes, total, startedAt) {
  * Before the tests, so that a missing program doesn't show up after minutes. With filters, the run continues without it,
  * and the chosen tests fail if they need it.
  *
- * @returns {Promise<Record<string, string> | null>} the programs' variables, or null if the run can't continue
+ * @returns the programs' variables, or null if the run can't continue
  */
-async function preparePrograms(chosen, filters) {
+async function preparePrograms(chosen: TestCheck[], filters: string[]): Promise<Variables | null> {
   const ids = chosen.flatMap((check) => check.programs ?? []);
   if (ids.length === 0) return {};
   const step = progress.begin("programs for tests");
@@ -130,7 +138,7 @@ async function preparePrograms(chosen, filters) {
   return missing.length === 0 || filters.length > 0 ? variables : null;
 }
 
-async function main() {
+async function main(): Promise<void> {
   const startedAt = Date.now();
   const args = process.argv.slice(2);
   // npm keeps the options of `npm test --all` and `npm test --long` for itself.
@@ -149,10 +157,11 @@ async function main() {
   // Tests start the same bundles hundreds of times, and compiling one takes about a second.
   const NODE_COMPILE_CACHE = path.join(sandbox.folder, "compile-cache");
   const environment = { ...sandbox.createEnvironment(), NODE_COMPILE_CACHE, ...programs };
-  const outcomes = await runAll(chosen, { environment, filters, part });
+  const context = { environment, filters, part };
+  const outcomes = await runAll(chosen, context);
   if (args[0] === "--all") {
     const name = "no secret in logs and pages";
-    outcomes.push(await runCheck({ name, run: async () => checkSecrets(name, sandbox.evidence) }, {}));
+    outcomes.push(await runCheck({ name, run: async () => checkSecrets(name, sandbox.evidence) }, context));
   }
   outcomes.push({ name: "nothing left running", durationMs: 0, result: await closeSandbox(sandbox) });
   const total = addResults(outcomes.map((outcome) => outcome.result));
@@ -161,7 +170,7 @@ async function main() {
   finish(total);
 }
 
-function finish(total) {
+function finish(total: TestCounts): void {
   console.log(formatTotals(total));
   process.exitCode = total.failed > 0 ? 1 : 0;
 }

@@ -1,4 +1,5 @@
+// JavaScript, because programs outside of this repository import this path.
 import { findProgram } from "./programs/find-program.ts";
 
-/** Other programs import this path. @param {Parameters<typeof findProgram>[1]} options */
+/** @param {import("./programs/find-program.ts").FindOptions} options */
 export const findConsul = (options) => findProgram("consul", options);

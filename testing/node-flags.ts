@@ -20,10 +20,10 @@ const collectLess = [
 /**
  * Flags for the Node processes of tests, and for the demo's story. Node refuses a flag that its V8 doesn't have, so later
  * versions get none.
- *
- * @type {string[]}
  */
-export const nodeFlags = process.versions.node.startsWith("26.") ? [...optimizeLater, ...collectLess] : [];
+export const nodeFlags: string[] = process.versions.node.startsWith("26.")
+  ? [...optimizeLater, ...collectLess]
+  : [];
 
 /** The run's compile cache, for a process that doesn't inherit the environment. */
 export const compileCache = { NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE };

@@ -1,5 +1,4 @@
-// @ts-nocheck
-import { execFile, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { chownSync, mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -13,20 +12,25 @@ const startMs = 30_000;
 /** PostgreSQL refuses to run as root. */
 const nobody = 65_534;
 
-/**
- * Starts an empty PostgreSQL on loopback.
- *
- * @param {{ programs: string, folder: string, port: number, isDurable?: boolean, hasSocket?: boolean }} options `isDurable`: what is committed survives a power
- * cut, which tests don't need. `programs`: the folder with `postgres` and `initdb`. `folder` has to
- * be empty, and every user must be able to reach it.
- */
+type PostgresqlOptions = {
+  /** The folder with `postgres` and `initdb`. */
+  programs: string;
+  /** It has to be empty, and every user must be able to reach it. */
+  folder: string;
+  port: number;
+  /** What is committed survives a power cut, which tests don't need. */
+  isDurable?: boolean;
+  hasSocket?: boolean;
+};
+
+/** Starts an empty PostgreSQL on loopback. */
 export async function startPostgresqlServer({
   programs,
   folder,
   port,
   isDurable = false,
   hasSocket = false,
-}) {
+}: PostgresqlOptions): Promise<{ child: ChildProcess; url: string }> {
   const isRoot = process.geteuid?.() === 0;
   const owner = isRoot ? { uid: nobody, gid: nobody } : {};
   const data = path.join(folder, "data");

@@ -1,11 +1,10 @@
-// @ts-nocheck
 import path from "node:path";
 import { repoRoot, toRepoPath } from "../../testing/programs/checkout.ts";
 
 export { repoRoot, toRepoPath };
 
 /** A path as users in the checkout would type it. */
-export function formatShortPath(file) {
+export function formatShortPath(file: string): string {
   const relative = path.relative(repoRoot, file);
   return relative.startsWith("..") ? file : relative || ".";
 }

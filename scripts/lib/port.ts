@@ -1,8 +1,9 @@
-// @ts-nocheck
-import { createServer } from "node:net";
+import { once } from "node:events";
+import { createServer, type Server } from "node:net";
+import type { Variables } from "./run.ts";
 
 /** Whether this process could listen there now. */
-export function isPortFree(port, host) {
+export function isPortFree(port: number, host: string): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer();
     server.once("error", () => resolve(false));
@@ -11,7 +12,7 @@ export function isPortFree(port, host) {
 }
 
 /** The first free port from `port` on, or null when none of the next hundred is. */
-export async function findNextFreePort(port, host) {
+export async function findNextFreePort(port: number, host: string): Promise<number | null> {
   for (let candidate = port; candidate < port + 100 && candidate < 65_536; candidate++) {
     if (await isPortFree(candidate, host)) return candidate;
   }
@@ -21,7 +22,11 @@ export async function findNextFreePort(port, host) {
 export const defaultPort = 8680;
 
 /** The server's address, by the rules of core/kernel/env.ts. */
-export function readWantedAddress(env = process.env) {
+export function readWantedAddress(env: Variables = process.env): {
+  host: string;
+  port: number;
+  isExplicit: boolean;
+} {
   const written = env.SNAPKEEP_PORT?.trim() ?? "";
   // Kubernetes sets tcp://… for a service called snapkeep.
   const text = written.includes("://") ? "" : written;
@@ -32,14 +37,15 @@ export function readWantedAddress(env = process.env) {
   };
 }
 
+/** Listens on any free port, and returns it. */
+export async function listenOnLoopback(server: Server): Promise<number> {
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const address = server.address();
+  return typeof address === "object" && address !== null ? address.port : 0;
+}
+
 /** Any free port on loopback. */
-export function findFreePort() {
-  return new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once("error", reject);
-    server.listen(0, "127.0.0.1", () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === "object" && address !== null ? address.port : 0));
-    });
-  });
+export async function findFreePort(): Promise<number> {
+  await using server = createServer();
+  return await listenOnLoopback(server);
 }

@@ -1,22 +1,19 @@
-// @ts-nocheck
 import { readdirSync, readFileSync } from "node:fs";
 
 const msPerTick = 10;
 
-/**
- * @param {number} pid
- * @returns {{ parentPid: number, ownMs: number, endedChildrenMs: number } | null} null if the process has ended, or
- * if this isn't Linux
- */
-export function readProcess(pid) {
+/** @returns null if the process has ended, or if this isn't Linux */
+export function readProcess(
+  pid: number,
+): { parentPid: number; ownMs: number; endedChildrenMs: number } | null {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
     const fields = stat
       .slice(stat.lastIndexOf(")") + 2)
       .split(" ")
       .map(Number);
-    const [utime, stime, cutime, cstime] = fields.slice(11).map((ticks) => ticks * msPerTick);
-    return { parentPid: fields[1], ownMs: utime + stime, endedChildrenMs: cutime + cstime };
+    const [utime = 0, stime = 0, cutime = 0, cstime = 0] = fields.slice(11).map((ticks) => ticks * msPerTick);
+    return { parentPid: fields[1] ?? 0, ownMs: utime + stime, endedChildrenMs: cutime + cstime };
   } catch {
     return null;
   }
@@ -25,13 +22,12 @@ export function readProcess(pid) {
 /**
  * Looks at a process and its descendants once a second.
  *
- * @param {number} rootPid
- * @returns {() => number} stops, and returns the processor time that they were seen to use
+ * @returns a function that stops, and returns the processor time that they were seen to use
  */
-export function watchProcessTree(rootPid) {
+export function watchProcessTree(rootPid: number): () => number {
   const running = new Map([[rootPid, 0]]);
   let seenMs = 0;
-  let previousPids = new Set();
+  let previousPids = new Set<number>();
   const timer = setInterval(() => {
     const pids = readdirSync("/proc").map(Number).filter(Number.isInteger);
     for (const pid of running.keys()) if (!pids.includes(pid)) running.delete(pid);

@@ -1,10 +1,9 @@
-// @ts-nocheck
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { createLineSplitter, run, start } from "./run.ts";
 import { TestSandbox, withoutOwnSettings } from "./tests/test-sandbox.ts";
 
-function isAlive(pid) {
+function isAlive(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch {
@@ -12,20 +11,20 @@ function isAlive(pid) {
   }
 }
 
-async function untilGone(pid) {
+async function untilGone(pid: number): Promise<boolean> {
   for (let waited = 0; isAlive(pid) && waited < 30_000; waited += 20) await sleep(20);
   return !isAlive(pid);
 }
 
 /** Prints the PID of a grandchild that would run for a minute, then waits, too, unless `ending` says otherwise. */
-const parentOf = (ending) => `
+const parentOf = (ending: string) => `
   const child = require("node:child_process").spawn("sleep", ["60"], { stdio: "inherit" });
   console.log(child.pid);
   ${ending}`;
 
 describe("a command", () => {
   it("gives its lines as they come and all of its output at the end", async () => {
-    const lines = [];
+    const lines: string[] = [];
     const script = 'process.stdout.write("a\\nb"); process.stderr.write("c\\n"); process.exitCode = 3;';
     const { code, output } = await run(process.execPath, ["-e", script], {
       onLine: (line, stream) => lines.push(`${stream} ${line}`),
@@ -40,10 +39,7 @@ describe("a command", () => {
   });
 
   it("also stops its child processes", async () => {
-    let hear;
-    const heard = new Promise((resolve) => {
-      hear = resolve;
-    });
+    const { promise: heard, resolve: hear } = Promise.withResolvers<string>();
     const command = start(process.execPath, ["-e", parentOf("setInterval(() => {}, 1000)")], {
       onLine: hear,
     });
@@ -61,7 +57,7 @@ describe("a command", () => {
 
 describe("the line splitter", () => {
   it("joins lines split between chunks", () => {
-    const lines = [];
+    const lines: string[] = [];
     const splitter = createLineSplitter((line) => lines.push(line));
     splitter.push("on");
     splitter.push("e\r\ntwo\nthr");

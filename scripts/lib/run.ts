@@ -1,16 +1,36 @@
-// @ts-nocheck
-import { spawn } from "node:child_process";
+import { type ChildProcess, type StdioOptions, spawn } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { stripVTControlCharacters } from "node:util";
 import { repoRoot } from "./paths.ts";
 import { countProcessorTime } from "./processor-time.ts";
 
+/** Variables for a command. `undefined` removes an inherited one. */
+export type Variables = Record<string, string | undefined>;
+export type RunOptions = {
+  cwd?: string;
+  env?: Variables;
+  /** Gets each line without colors. */
+  onLine?: (line: string, stream: "stdout" | "stderr") => void;
+  ipc?: boolean;
+  /** The command writes directly to our output, and nothing is recorded. */
+  show?: boolean;
+};
+/** `output` has the last 4 MB of both streams. A command that can't be started has code 127. */
+export type CommandEnd = { code: number | null; signal: NodeJS.Signals | null; output: string };
+type StopOptions = { signal?: NodeJS.Signals; graceMs?: number };
+export type RunningCommand = {
+  child: ChildProcess;
+  ended: Promise<CommandEnd>;
+  /** Ends the whole group. */
+  stop: (options?: StopOptions) => Promise<void>;
+};
+
 const isPosix = process.platform !== "win32";
 const outputCharsMax = 4 * 1024 * 1024;
-const running = new Set();
+const running = new Set<RunningCommand>();
 
 /** Signals a whole process group, including all children. @returns whether it existed. */
-function signalGroup(child, signal) {
+function signalGroup(child: ChildProcess, signal: NodeJS.Signals): boolean {
   if (child.pid === undefined) return false;
   try {
     return process.kill(isPosix ? -child.pid : child.pid, signal);
@@ -20,15 +40,15 @@ function signalGroup(child, signal) {
 }
 
 /** Splits a stream of text into lines. `flush` returns the text after the last line break. */
-export function createLineSplitter(onLine) {
+export function createLineSplitter(onLine: (line: string) => void) {
   let rest = "";
   return {
-    push(text) {
+    push(text: string): void {
       const lines = (rest + text).split(/\r?\n/);
       rest = lines.pop() ?? "";
       for (const line of lines) onLine(line);
     },
-    flush() {
+    flush(): void {
       if (rest !== "") onLine(rest);
       rest = "";
     },
@@ -36,7 +56,7 @@ export function createLineSplitter(onLine) {
 }
 
 /** Resolves with the exit code when the child and its whole group have ended. Never rejects. */
-function waitForEnd(child, output) {
+function waitForEnd(child: ChildProcess, output: { text: string }): Promise<CommandEnd> {
   return new Promise((resolve) => {
     child.once("error", (error) => {
       output.text += `${error.message}\n`;
@@ -52,22 +72,15 @@ function waitForEnd(child, output) {
   });
 }
 
-/**
- * Starts a command in its own process group, without standard input.
- *
- * `onLine(line, "stdout" | "stderr")` gets each line without colors. `ended` resolves to `{ code, signal, output }`
- * with the last 4 MB of both streams; a command that can't be started has code 127. `stop` ends the whole group. With
- * `show`, the command writes directly to our output, and nothing is recorded.
- */
-export function start(command, args = [], options = {}) {
+/** Starts a command in its own process group, without standard input. */
+export function start(command: string, args: string[] = [], options: RunOptions = {}): RunningCommand {
   const { cwd = repoRoot, env = {}, onLine, ipc = false, show = false } = options;
   const stream = show ? "inherit" : "pipe";
-  /** @type {import("node:child_process").StdioOptions} */
-  const stdio = ["ignore", stream, stream, ...(ipc ? /** @type {const} */ (["ipc"]) : [])];
+  const stdio: StdioOptions = ipc ? ["ignore", stream, stream, "ipc"] : ["ignore", stream, stream];
   const child = spawn(command, args, { cwd, env: { ...process.env, ...env }, stdio, detached: isPosix });
   countProcessorTime(child);
   const output = { text: "" };
-  for (const name of show ? [] : /** @type {const} */ (["stdout", "stderr"])) {
+  for (const name of show ? [] : (["stdout", "stderr"] as const)) {
     const splitter = createLineSplitter((painted) => {
       const line = stripVTControlCharacters(painted);
       output.text += `${line}\n`;
@@ -78,7 +91,7 @@ export function start(command, args = [], options = {}) {
     child[name]?.setEncoding("utf8").on("data", splitter.push).on("end", splitter.flush);
   }
   const ended = waitForEnd(child, output);
-  const handle = { child, ended, stop: (options) => stopGroup(child, ended, options) };
+  const handle: RunningCommand = { child, ended, stop: (options) => stopGroup(child, ended, options) };
   running.add(handle);
   if (ending === null) endOnSignals(() => stopAll({ graceMs: 3_000 }));
   void ended.then(() => running.delete(handle));
@@ -86,17 +99,21 @@ export function start(command, args = [], options = {}) {
 }
 
 /** Runs a command to its end. */
-export function run(command, args, options) {
+export function run(command: string, args?: string[], options?: RunOptions): Promise<CommandEnd> {
   return start(command, args, options).ended;
 }
 
 /** Runs Node with a file of the checkout or its packages. */
-export function runNode(args, options) {
+export function runNode(args: string[], options?: RunOptions): Promise<CommandEnd> {
   return run(process.execPath, args, options);
 }
 
 /** Asks a group to end, and kills it after a timeout. */
-async function stopGroup(child, ended, { signal = "SIGTERM", graceMs = 8_000 } = {}) {
+async function stopGroup(
+  child: ChildProcess,
+  ended: Promise<CommandEnd>,
+  { signal = "SIGTERM", graceMs = 8_000 }: StopOptions = {},
+): Promise<void> {
   signalGroup(child, signal);
   const late = sleep(graceMs, "late", { ref: false });
   if ((await Promise.race([ended, late])) === "late") signalGroup(child, "SIGKILL");
@@ -104,7 +121,7 @@ async function stopGroup(child, ended, { signal = "SIGTERM", graceMs = 8_000 } =
 }
 
 /** Ends everything that `start` began and that still runs. */
-export async function stopAll(options) {
+export async function stopAll(options?: StopOptions): Promise<void> {
   await Promise.all([...running].map((handle) => handle.stop(options)));
 }
 
@@ -114,12 +131,10 @@ process.on("exit", () => {
 });
 
 const signalCodes = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 };
-/** @type {{ cleanUp: () => unknown, code?: number, hasBegun: boolean } | null} */
-let ending = null;
-/** @type {NodeJS.Timeout | undefined} */
-let parentWatch;
+let ending: { cleanUp: () => unknown; code?: number; hasBegun: boolean } | null = null;
+let parentWatch: NodeJS.Timeout | undefined;
 
-async function end(signal) {
+async function end(signal: keyof typeof signalCodes): Promise<void> {
   if (ending === null) return;
   const { cleanUp, code, hasBegun } = ending;
   // Later signals are ignored: npm repeats the Ctrl-C that the terminal sent to us as well.
@@ -135,11 +150,8 @@ async function end(signal) {
 /**
  * Runs `cleanUp` once at the first Ctrl-C, kill or closed terminal, and then ends the process. Commands from `start`
  * have their own groups and don't get these signals, so they are stopped here even without a caller's `cleanUp`.
- *
- * @param {() => unknown} cleanUp
- * @param {{ code?: number }} [options]
  */
-export function endOnSignals(cleanUp, { code } = {}) {
+export function endOnSignals(cleanUp: () => unknown, { code }: { code?: number } = {}): void {
   const isFirst = ending === null;
   ending = { cleanUp, code, hasBegun: false };
   if (!isFirst) return;
@@ -148,7 +160,7 @@ export function endOnSignals(cleanUp, { code } = {}) {
 }
 
 /** npm only forwards two signals. If another one ends it, this process must end, too. */
-function watchNpm() {
+function watchNpm(): void {
   if (!process.env.npm_lifecycle_event) return;
   const npm = process.ppid;
   parentWatch = setInterval(() => {
@@ -157,7 +169,7 @@ function watchNpm() {
 }
 
 /** Removes the signal handlers, for code with its own shutdown. */
-export function leaveSignals() {
+export function leaveSignals(): void {
   ending = null;
   clearInterval(parentWatch);
   for (const signal of Object.keys(signalCodes)) process.off(signal, end);

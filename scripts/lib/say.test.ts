@@ -1,13 +1,12 @@
-// @ts-nocheck
 import { describe, expect, it } from "vitest";
 import { formatDuration, Progress } from "./say.ts";
 
-function record(options) {
+function record(options: { live: boolean }) {
   let text = "";
   let nowMs = 0;
-  const stream = { columns: 40, write: (part) => (text += part) };
+  const stream = { columns: 40, write: (part: string) => (text += part) };
   const progress = new Progress({ stream, colour: false, now: () => nowMs, ...options });
-  return { progress, text: () => text, pass: (ms) => (nowMs += ms) };
+  return { progress, text: () => text, pass: (ms: number) => (nowMs += ms) };
 }
 
 describe("progress", () => {

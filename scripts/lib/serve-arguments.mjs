@@ -1,9 +1,7 @@
-// @ts-nocheck
 import { parseArgs } from "node:util";
 
-/** @type {import("node:util").ParseArgsConfig["options"]} */
+/** @type {import("node:util").ParseArgsOptionsConfig} */
 const options = { port: { type: "string" }, host: { type: "string" } };
-const variables = { port: "SNAPKEEP_PORT", host: "SNAPKEEP_HOST" };
 
 /**
  * Converts the flags of `snapkeep serve` to environment variables.
@@ -14,17 +12,19 @@ const variables = { port: "SNAPKEEP_PORT", host: "SNAPKEEP_HOST" };
  */
 export function readServeArguments(args) {
   const { tokens } = parseArgs({ args, options, strict: false, allowPositionals: true, tokens: true });
+  /** @type {Record<string, string>} */
   const env = {};
   const unknown = [];
   for (const token of tokens) {
-    if (token.kind === "option" && Object.hasOwn(variables, token.name))
-      env[variables[token.name]] = requireValidValue(token.name, token.value?.trim() ?? "");
+    if (token.kind === "option" && Object.hasOwn(options, token.name))
+      env[`SNAPKEEP_${token.name.toUpperCase()}`] = requireValidValue(token.name, token.value?.trim() ?? "");
     else if (token.kind !== "option-terminator")
       unknown.push(token.kind === "option" ? token.rawName : token.value);
   }
   return { env, unknown };
 }
 
+/** @param {string} name @param {string} value */
 function requireValidValue(name, value) {
   if (value === "") throw new Error(`--${name} needs a value.`);
   if (name === "port" && !(/^\d+$/.test(value) && Number(value) < 65_536))

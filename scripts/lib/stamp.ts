@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -6,14 +5,14 @@ import path from "node:path";
 /**
  * Lists all files below the given files and folders, sorted, except those that `skip(path)` excludes. Missing ones are
  * ignored.
- *
- * @param {string} root
- * @param {string[]} entries
- * @param {(name: string) => boolean} [skip]
  */
-export function listFiles(root, entries, skip = () => false) {
-  const files = [];
-  const visit = (name) => {
+export function listFiles(
+  root: string,
+  entries: string[],
+  skip: (name: string) => boolean = () => false,
+): string[] {
+  const files: string[] = [];
+  const visit = (name: string): void => {
     if (skip(name)) return;
     const stats = statSync(path.join(root, name), { throwIfNoEntry: false });
     if (stats === undefined) return;
@@ -28,7 +27,7 @@ export function listFiles(root, entries, skip = () => false) {
 }
 
 /** A hash over names and contents: a checkout, a copy or a touched file must not cause a new build. */
-export function hashFiles(root, files, extra = "") {
+export function hashFiles(root: string, files: string[], extra = ""): string {
   const hash = createHash("sha256").update(extra);
   for (const file of files) {
     const content = readFileSync(path.join(root, file));
@@ -37,7 +36,7 @@ export function hashFiles(root, files, extra = "") {
   return hash.digest("hex");
 }
 
-export function readStamp(file) {
+export function readStamp(file: string): string | null {
   try {
     return readFileSync(file, "utf8").trim();
   } catch {
@@ -45,11 +44,11 @@ export function readStamp(file) {
   }
 }
 
-export function writeStamp(file, stamp) {
+export function writeStamp(file: string, stamp: string): void {
   mkdirSync(path.dirname(file), { recursive: true });
   writeFileSync(file, `${stamp}\n`);
 }
 
-export function removeStamp(file) {
+export function removeStamp(file: string): void {
   rmSync(file, { force: true });
 }

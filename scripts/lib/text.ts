@@ -1,9 +1,8 @@
-// @ts-nocheck
-export function takeLastLines(text, count) {
+export function takeLastLines(text: string, count: number): string {
   return text.trimEnd().split("\n").slice(-count).join("\n");
 }
 
-export function takeFirstLines(text, count) {
+export function takeFirstLines(text: string, count: number): string {
   const lines = text.trim().split("\n");
   return lines.length <= count
     ? lines.join("\n")
@@ -11,7 +10,7 @@ export function takeFirstLines(text, count) {
 }
 
 /** The start and end of a long output, because tools report errors at either. */
-export function takeBothEnds(text, head, tail) {
+export function takeBothEnds(text: string, head: number, tail: number): string {
   const lines = text.trim().split("\n");
   if (lines.length <= head + tail) return lines.join("\n");
   const left = lines.length - head - tail;

@@ -1,4 +1,3 @@
-// @ts-nocheck
 // Creates a folder with everything that Snapkeep needs to run, without the checkout. `npm run build` and installed
 // packages use it. A new build or an `npm ci` doesn't affect a server that runs from it.
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -20,13 +19,14 @@ const driverSystems = ["linux", "linuxmusl", "darwin"].flatMap((system) => [
   `${system}-arm64`,
 ]);
 
-/** @param {string} name a file or folder of the checkout */
-function add(folder, name, to = name) {
-  const isWanted = (file) => !/\.(?:map|md|nft\.json)$|\/(?:test|\.npmignore|\.travis\.yml)$/.test(file);
+/** @param name a file or folder of the checkout */
+function add(folder: string, name: string, to = name): void {
+  const isWanted = (file: string) =>
+    !/\.(?:map|md|nft\.json)$|\/(?:test|\.npmignore|\.travis\.yml)$/.test(file);
   cpSync(toRepoPath(name), path.join(folder, to), { recursive: true, dereference: true, filter: isWanted });
 }
 
-function addPages(folder) {
+function addPages(folder: string): void {
   for (const name of readdirSync(toRepoPath(".next"))) {
     if (!besidePages.test(name)) add(folder, `.next/${name}`);
   }
@@ -36,16 +36,18 @@ function addPages(folder) {
   compressFiles(path.join(folder, ".next", "static"));
 }
 
-/** The files that `/manual` shows, by their names in the checkout. @type {string[]} */
-export const manualFiles = JSON.parse(readFileSync(toRepoPath("app/manual/_lib/files.json"), "utf8"));
+/** The files that `/manual` shows, by their names in the checkout. */
+export const manualFiles: string[] = JSON.parse(
+  readFileSync(toRepoPath("app/manual/_lib/files.json"), "utf8"),
+);
 
-function addManual(folder) {
+function addManual(folder: string): void {
   for (const name of manualFiles)
     cpSync(toRepoPath(name), path.join(folder, "manual", name), { recursive: true });
 }
 
 /** Compresses the files for browsers. Below a kilobyte, that saves nothing. */
-function compressFiles(folder) {
+function compressFiles(folder: string): void {
   for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
     if (!/\.(?:js|css|svg)$/.test(name)) continue;
     const content = readFileSync(path.join(folder, name));
@@ -54,8 +56,8 @@ function compressFiles(folder) {
   }
 }
 
-/** @param {string} folder gets the SQLite driver, without its sources in C and C++ */
-function addDriver(folder) {
+/** @param folder gets the SQLite driver, without its sources in C and C++ */
+function addDriver(folder: string): void {
   for (const name of ["lib", "package.json"]) add(folder, `${driverFolder}/${name}`);
   for (const system of driverSystems) add(folder, `${driverFolder}/prebuilds/${system}.node`);
   if (existsSync(toRepoPath(compiledDriver))) add(folder, compiledDriver);
@@ -64,10 +66,9 @@ function addDriver(folder) {
 /**
  * Adds the files that the programs in `folder` need.
  *
- * @param {string} folder
- * @param {string[]} bundled the folders of the bundled packages
+ * @param bundled the folders of the bundled packages
  */
-export async function completeAppFolder(folder, bundled) {
+export async function completeAppFolder(folder: string, bundled: string[]): Promise<void> {
   addPages(folder);
   addManual(folder);
   add(folder, "public");

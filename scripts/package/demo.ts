@@ -1,4 +1,3 @@
-// @ts-nocheck
 // `snapkeep demo` in an installed package. prepare.ts bundles it into dist/app, beside the server.
 import { accessSync, constants, mkdirSync } from "node:fs";
 import { homedir } from "node:os";
@@ -8,7 +7,7 @@ import { toRepoPath } from "../lib/paths.ts";
 import { runMain } from "../lib/script-error.ts";
 
 /** The package belongs to root, so a downloaded Consul is kept for the user. Without a home folder, it isn't kept. */
-function prepareConsulCache(demoFolder) {
+function prepareConsulCache(demoFolder: string): string {
   try {
     const folder = path.join(
       process.env.XDG_CACHE_HOME || path.join(homedir(), ".cache"),

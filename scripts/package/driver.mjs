@@ -1,4 +1,3 @@
-// @ts-nocheck
 // The SQLite driver is the only native code in a package.
 import { createRequire } from "node:module";
 import path from "node:path";
@@ -16,8 +15,9 @@ export function findDriverFault(app) {
     new Driver(":memory:").close();
     return null;
   } catch (error) {
+    const message = error instanceof Error ? error.message : String(error);
     return [
-      `Could not load the SQLite driver: ${error.message.split("\n")[0]}`,
+      `Could not load the SQLite driver: ${message.split("\n")[0]}`,
       "It needs x64 or arm64, and macOS or Linux with glibc 2.34 or musl. If this host has that, install Snapkeep again.",
       'For other hosts, see "Supported hosts" in docs/install.md.',
     ].join("\n");

@@ -1,12 +1,11 @@
-// @ts-nocheck
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
 import { toRepoPath } from "../lib/paths.ts";
 
 it("the package has every file that its documents lead to", () => {
-  const { files } = JSON.parse(readFileSync(toRepoPath("package.json"), "utf8"));
-  const isPacked = (file) =>
+  const { files }: { files: string[] } = JSON.parse(readFileSync(toRepoPath("package.json"), "utf8"));
+  const isPacked = (file: string) =>
     (files.includes("*.md") && /^[^/]+\.md$/.test(file)) ||
     files.some((packed) => file === packed || file.startsWith(`${packed}/`));
   const documents = [
@@ -17,7 +16,7 @@ it("the package has every file that its documents lead to", () => {
     .filter((file) => file.endsWith(".md"))
     .flatMap((document) => {
       const text = readFileSync(toRepoPath(document), "utf8");
-      return [...text.matchAll(/(?:\]\(|src=")([^)#":]+)(?:#[^)]*)?[)"]/g)].map(([, link]) =>
+      return [...text.matchAll(/(?:\]\(|src=")([^)#":]+)(?:#[^)]*)?[)"]/g)].map(([, link = ""]) =>
         path.join(path.dirname(document), link),
       );
     });

@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { execFileSync } from "node:child_process";
 import { lstatSync, mkdirSync, realpathSync, unlinkSync } from "node:fs";
 import path from "node:path";
@@ -8,10 +7,8 @@ import path from "node:path";
  * the clone itself as a link, and later unpacks the package through that link into its own cache, which only root can
  * read (npm/cli#6984). An empty folder at the link's path prevents that, and without --global, the build's packages go
  * into the clone.
- *
- * @param {string} clone
  */
-export function leaveGlobalInstall(clone) {
+export function leaveGlobalInstall(clone: string): void {
   if (process.env.npm_config_global !== "true") return;
   const packages = execFileSync("npm", ["root", "--global"], { encoding: "utf8" }).trim();
   process.env.npm_config_global = "false";

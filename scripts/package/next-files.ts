@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import path from "node:path";
@@ -18,21 +17,21 @@ const unused = [
   /next\/dist\/compiled\/(?:react|react-dom|react-server-dom-[a-z]+)-experimental/,
   /next\/dist\/compiled\/next-server\/.*(?:dev|experimental)/,
 ];
-const isUsed = (file) => !unused.some((pattern) => pattern.test(file));
+const isUsed = (file: string): boolean => !unused.some((pattern) => pattern.test(file));
 
 /** Next's own list of files for a built server. It lacks those that a custom server needs. */
-function readBuildFileList() {
-  const { files } = JSON.parse(readFileSync(toRepoPath(".next", "next-server.js.nft.json"), "utf8"));
+function readBuildFileList(): string[] {
+  const { files }: { files: string[] } = JSON.parse(
+    readFileSync(toRepoPath(".next", "next-server.js.nft.json"), "utf8"),
+  );
   return files.map((file) => path.relative(repoRoot, toRepoPath(".next", file)));
 }
 
 /**
  * Finds the files that Next's server loads itself. That takes half a minute, and depends only on the lock file, so the
  * result is committed.
- *
- * @returns {Promise<string[]>}
  */
-async function traceServerFiles() {
+async function traceServerFiles(): Promise<string[]> {
   // Next contains the tracer. Its separate package has a dozen dependencies.
   const { nodeFileTrace } = require("next/dist/compiled/@vercel/nft");
   const next = toRepoPath("node_modules", "next", "dist");
@@ -45,11 +44,11 @@ async function traceServerFiles() {
       .map((file) => path.join(runtimes, file))
       .filter(isUsed),
   ];
-  const { fileList } = await nodeFileTrace(entries, {
+  const { fileList }: { fileList: Set<string> } = await nodeFileTrace(entries, {
     base: repoRoot,
     processCwd: repoRoot,
     mixedModules: true,
-    ignore: (file) => !isUsed(file),
+    ignore: (file: string) => !isUsed(file),
   });
   return [...fileList].filter((file) => file.startsWith("node_modules/") && isUsed(file)).sort();
 }
@@ -57,9 +56,9 @@ async function traceServerFiles() {
 const serverFileList = toRepoPath("scripts", "package", "next-files.txt");
 
 /** The installed versions of the packages that some files belong to. */
-function formatPackageVersions(files) {
+function formatPackageVersions(files: string[]): string {
   const folders = new Set(files.map((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? ""));
-  const formatVersion = (folder) => {
+  const formatVersion = (folder: string) => {
     const manifest = toRepoPath(folder, "package.json");
     const version = existsSync(manifest) ? JSON.parse(readFileSync(manifest, "utf8")).version : "missing";
     return `${path.relative("node_modules", folder)}@${version}`;
@@ -70,25 +69,19 @@ function formatPackageVersions(files) {
 /**
  * The first line of the committed list has the versions that it was traced from. After an update of one of them, each
  * build traces the files itself until `node scripts/lock.ts` has renewed the list.
- *
- * @returns {Promise<string[]>}
  */
-export async function readOrTraceServerFiles(listFile = serverFileList) {
+export async function readOrTraceServerFiles(listFile = serverFileList): Promise<string[]> {
   const [versions, ...files] = readFileSync(listFile, "utf8").trim().split(/\r?\n/);
   return versions === formatPackageVersions(files) ? files : traceServerFiles();
 }
 
-export async function writeServerFileList() {
+export async function writeServerFileList(): Promise<void> {
   const files = await traceServerFiles();
   writeFileSync(serverFileList, `${[formatPackageVersions(files), ...files].join("\n")}\n`);
 }
 
-/**
- * The files in node_modules that Next's server loads, as paths in the checkout.
- *
- * @returns {Promise<string[]>}
- */
-export async function listNextFiles() {
+/** The files in node_modules that Next's server loads, as paths in the checkout. */
+export async function listNextFiles(): Promise<string[]> {
   const serverFiles = await readOrTraceServerFiles();
   const files = new Set([...serverFiles, ...readBuildFileList()]);
   return [...files].filter(

@@ -1,4 +1,3 @@
-// @ts-nocheck
 // npm replaces an installed package while its server is running, but the server loads pages and threads on demand. It
 // therefore runs from a copy in its data folder.
 import { constants, cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
@@ -11,6 +10,7 @@ import { findDriverFault } from "./driver.mjs";
 const freeBytesMin = 1e9;
 /** core/runtime/database/data-folder.ts finds by this name what a crash has left. */
 const prefix = `.program-${hostname()}.${process.pid}.`;
+/** @param {string} file */
 const isCommand = (file) => /\/snapkeep(?:-admin)?\.mjs$/.test(file);
 
 /**

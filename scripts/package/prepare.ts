@@ -17,7 +17,7 @@ const demoPrograms = {
   "demo-story": "scripts/lib/demo/demo-story.ts",
 };
 
-async function preparePackage() {
+async function preparePackage(): Promise<void> {
   progress.showOn(openVisibleOutput());
   leaveGlobalInstall(repoRoot);
   await ensureBuilt();

@@ -1,14 +1,15 @@
-// @ts-nocheck
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { expect, it } from "vitest";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
+import type { LockFile } from "../lib/install/lock-file.ts";
 import { toRepoPath } from "../lib/paths.ts";
 import { driverFolder } from "./driver.mjs";
 
 const semver = createRequire(import.meta.url)("next/dist/compiled/semver");
-const read = (file) => readFileSync(toRepoPath(file), "utf8");
+const read = (file: string) => readFileSync(toRepoPath(file), "utf8");
+const lock: LockFile = JSON.parse(read("package-lock.json"));
 const { version, engines, files } = JSON.parse(read("package.json"));
 
 it("the samples, the manual and the changelog have the version of the package", () => {
@@ -25,7 +26,7 @@ it("the samples, the manual and the changelog have the version of the package", 
 
 it("all dependencies support the oldest Node that engines allows", () => {
   const oldest = semver.minVersion(engines.node);
-  const unsupported = Object.entries(JSON.parse(read("package-lock.json")).packages).filter(
+  const unsupported = Object.entries(lock.packages).filter(
     ([, entry]) => !entry.optional && !semver.satisfies(oldest, entry.engines?.node ?? "*"),
   );
   expect(unsupported.map(([folder]) => folder)).toEqual([]);
@@ -34,7 +35,7 @@ it("all dependencies support the oldest Node that engines allows", () => {
 
 // File locks belong to the process, so two copies of SQLite in it would release each other's locks.
 it("no dependency gets an SQLite driver of its own", () => {
-  const folders = Object.keys(JSON.parse(read("package-lock.json")).packages);
+  const folders = Object.keys(lock.packages);
   expect(folders.filter((folder) => folder.endsWith(driverFolder))).toEqual([driverFolder]);
 });
 
@@ -46,6 +47,6 @@ it("the package takes in no .env file and no earlier package", () => {
     "package.json": JSON.stringify({ name: "snapkeep", version, files }),
   });
   const output = execFileSync("npm", ["pack", "--dry-run", "--offline", "--json"], { cwd, encoding: "utf8" });
-  const [packed] = Object.values(JSON.parse(output));
-  expect(packed.files.map(({ path }) => path).sort()).toEqual(wanted);
+  const [packed] = Object.values<{ files: { path: string }[] }>(JSON.parse(output));
+  expect(packed?.files.map(({ path }) => path).sort()).toEqual(wanted);
 });

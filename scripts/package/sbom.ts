@@ -1,12 +1,12 @@
-// @ts-nocheck
 // The software bill of materials of a build, in CycloneDX 1.6. `npm sbom` can't write it: everything is bundled, so npm
 // knows no dependency of the package. It has no time or serial number, so that the same sources give the same file.
-import { listLibrariesInside, readJson } from "./libraries.ts";
+
+import type { LockFile } from "../lib/install/lock-file.ts";
+import { type Library, listLibrariesInside, readJson } from "./libraries.ts";
 
 export const sbomName = "sbom.cdx.json";
 
-/** @param {{ name: string, version?: string, license?: unknown, cpe?: string }} manifest */
-function toComponent({ name, version, license, cpe }) {
+function toComponent({ name, version, license, cpe }: Library) {
   const isOnNpm = version !== undefined && cpe === undefined;
   return {
     type: "library",
@@ -18,24 +18,24 @@ function toComponent({ name, version, license, cpe }) {
   };
 }
 
-/** @param {string | undefined} integrity the checksum of a package's download, as in package-lock.json */
-function toHashes(integrity) {
+/** @param integrity the checksum of a package's download, as in package-lock.json */
+function toHashes(integrity: string | undefined): { hashes?: { alg: string; content: string }[] } {
   if (!integrity?.startsWith("sha512-")) return {};
   const content = Buffer.from(integrity.slice("sha512-".length), "base64").toString("hex");
   return { hashes: [{ alg: "SHA-512", content }] };
 }
 
 /**
- * @param {string[]} folders of the bundled packages, in the checkout
- * @param {string[]} files unchanged files of Next
+ * @param folders of the bundled packages, in the checkout
+ * @param files unchanged files of Next
  */
-export function buildSbom(folders, files) {
-  const locked = readJson("package-lock.json").packages;
-  const components = new Map();
+export function buildSbom(folders: string[], files: string[]): object {
+  const locked = readJson<LockFile>("package-lock.json").packages;
+  const components = new Map<string | undefined, object>();
   for (const folder of [...folders].sort()) {
-    const manifest = readJson(folder, "package.json");
-    if (manifest.name === undefined) continue;
-    const component = { ...toComponent(manifest), ...toHashes(locked[folder]?.integrity) };
+    const { name, ...manifest } = readJson(folder, "package.json");
+    if (name === undefined) continue;
+    const component = { ...toComponent({ name, ...manifest }), ...toHashes(locked?.[folder]?.integrity) };
     if (components.has(component.purl)) continue;
     const contained = listLibrariesInside(folder, files).map(toComponent);
     components.set(component.purl, {
@@ -45,7 +45,7 @@ export function buildSbom(folders, files) {
     });
   }
   const ownComponent = {
-    ...toComponent(readJson("package.json")),
+    ...toComponent({ name: "snapkeep", ...readJson("package.json") }),
     type: "application",
     "bom-ref": "snapkeep",
   };

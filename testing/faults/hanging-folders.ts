@@ -1,4 +1,3 @@
-// @ts-nocheck
 /**
  * Preloaded (`node --import`) to stand in for a file server that hangs, without root or a mount. While a folder has a
  * pipe named `.hang`, each call for a path below that folder first opens the pipe. That blocks a real thread, as a call
@@ -12,7 +11,7 @@ const { existsSync, readFileSync } = fs;
 const { readFile } = fs.promises;
 const calls = "access chown lstat mkdir open opendir readdir realpath rename rm stat statfs".split(" ");
 
-function pipeAbove(file) {
+function pipeAbove(file: unknown): string | null {
   if (typeof file !== "string" || path.basename(file) === ".hang") return null;
   const folder = path.dirname(path.resolve(file));
   const pipe = path.join(folder, ".hang");
@@ -20,18 +19,19 @@ function pipeAbove(file) {
 }
 
 for (const name of calls) {
-  const real = fs.promises[name];
-  fs.promises[name] = async (file, ...rest) => {
+  const real = Reflect.get(fs.promises, name);
+  Reflect.set(fs.promises, name, async (file: unknown, ...rest: unknown[]) => {
     const pipe = pipeAbove(file);
     if (pipe !== null) await readFile(pipe).catch(() => undefined);
     return real(file, ...rest);
-  };
-  fs[`${name}Sync`] = new Proxy(fs[`${name}Sync`], {
+  });
+  const hangingSync = new Proxy(Reflect.get(fs, `${name}Sync`), {
     apply(realSync, self, given) {
       const pipe = pipeAbove(given[0]);
       if (pipe !== null) readFileSync(pipe);
       return Reflect.apply(realSync, self, given);
     },
   });
+  Reflect.set(fs, `${name}Sync`, hangingSync);
 }
 syncBuiltinESMExports();

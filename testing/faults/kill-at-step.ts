@@ -1,4 +1,3 @@
-// @ts-nocheck
 // For `node --import`: ends the process with SIGKILL before its step number KILL_AT_STEP. A step is a write or
 // rename of a file that matches KILL_FILES, or a statement that matches KILL_STATEMENTS.
 // The step is written to standard error first.
@@ -12,34 +11,32 @@ const files = new RegExp(process.env.KILL_FILES ?? nothing);
 const statements = new RegExp(process.env.KILL_STATEMENTS ?? nothing);
 let left = Number(process.env.KILL_AT_STEP);
 
-function step(words) {
+function step(words: string): void {
   left -= 1;
   if (left !== 0) return;
   fs.writeSync(2, `killed before ${words}\n`);
   process.kill(process.pid, "SIGKILL");
 }
 
-function watch(owner, name, wordsOf) {
-  const original = owner[name];
-  owner[name] = function (...args) {
-    const words = wordsOf.call(this, args[0]);
+type DescribeStep<Owner> = (firstArgument: unknown, self: Owner) => string | false | undefined;
+
+function watch<Owner extends object>(owner: Owner, name: string, describe: DescribeStep<Owner>): void {
+  const original = Reflect.get<object, string>(owner, name);
+  Reflect.set(owner, name, function (this: Owner, ...args: unknown[]) {
+    const words = describe(args[0], this);
     if (words) step(words);
     return original.apply(this, args);
-  };
+  });
 }
 
 for (const name of ["writeFileSync", "renameSync"])
-  watch(fs, name, (file) => files.test(file) && `${name} ${file}`);
-watch(fs.promises, "rename", (file) => files.test(file) && `rename ${file}`);
+  watch(fs, name, (file) => files.test(String(file)) && `${name} ${file}`);
+watch(fs.promises, "rename", (file) => files.test(String(file)) && `rename ${file}`);
 syncBuiltinESMExports();
 
 const sample = new Sqlite(":memory:");
-/** @this {{ source: string }} */
-function stepOfStatement() {
-  return statements.exec(this.source)?.[0];
-}
-for (const name of ["run", "all"])
-  watch(Object.getPrototypeOf(sample.prepare("SELECT 1")), name, stepOfStatement);
+const statement: Sqlite.Statement = Object.getPrototypeOf(sample.prepare("SELECT 1"));
+for (const name of ["run", "all"]) watch(statement, name, (_, { source }) => statements.exec(source)?.[0]);
 sample.close();
 watch(
   Socket.prototype,

@@ -1,10 +1,11 @@
-// @ts-nocheck
 // Takes programs from apt's packages, without root and without changing the system.
-import { chmod, copyFile, mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
+import { chmod, copyFile, mkdir, mkdtempDisposable, readdir, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { outputOf } from "./commands.ts";
 import { fillFolder } from "./fill-folder.ts";
+
+type Apt = (...args: string[]) => Promise<string>;
 
 export const debianKeyring = "/usr/share/keyrings/debian-archive-keyring.gpg";
 /** The last Debian release that ships a `consul` package (1.8.7). */
@@ -13,15 +14,13 @@ const consulSuite = "bullseye";
 /**
  * Unpacks a package of this distribution, with the dependencies that aren't installed.
  *
- * @param {string} name
- * @param {RegExp} programs the files of the packages that get a script in `folder`/bin, which starts them
- * @param {string} folder
+ * @param programs the files of the packages that get a script in `folder`/bin, which starts them
  */
-export function unpackWithApt(name, programs, folder) {
+export function unpackWithApt(name: string, programs: RegExp, folder: string): Promise<void> {
   return withPrivateApt(async (apt, work) => {
     await apt("update");
     const plan = await apt("install", "--simulate", "--no-install-recommends", name);
-    const missing = [...plan.matchAll(/^Inst (\S+)/gm)].map((match) => match[1]);
+    const missing = [...plan.matchAll(/^Inst (\S+)/gm)].map(([, dependency = ""]) => dependency);
     await apt("download", ...new Set([name, ...missing]));
     await fillFolder(folder, async (partial) => {
       await unpackAll(work, path.join(partial, "files"));
@@ -30,8 +29,8 @@ export function unpackWithApt(name, programs, folder) {
   });
 }
 
-/** @param {string} folder gets the file `consul` */
-export function unpackDebiansConsul(folder) {
+/** @param folder gets the file `consul` */
+export function unpackDebiansConsul(folder: string): Promise<void> {
   return withPrivateApt(async (apt, work) => {
     const sources = path.join(work, "sources.list");
     await writeFile(
@@ -53,16 +52,13 @@ export function unpackDebiansConsul(folder) {
   });
 }
 
-/** @typedef {(...args: string[]) => Promise<string>} Apt */
-
 /**
  * An apt that only writes below `work`, with the system's sources and proxy. The system's hooks are disabled, because
  * they would clean its caches after our update.
- *
- * @param {(apt: Apt, work: string) => Promise<void>} use
  */
-async function withPrivateApt(use) {
-  const work = await mkdtemp(path.join(tmpdir(), "snapkeep-apt-"));
+async function withPrivateApt(use: (apt: Apt, work: string) => Promise<void>): Promise<void> {
+  await using workFolder = await mkdtempDisposable(path.join(tmpdir(), "snapkeep-apt-"));
+  const work = workFolder.path;
   const config = path.join(work, "apt.conf");
   const settings = [
     "#clear APT::Update::Pre-Invoke;",
@@ -74,25 +70,19 @@ async function withPrivateApt(use) {
     'Acquire::Languages "none";',
     'Acquire::Retries "3";',
   ];
-  try {
-    // apt downloads as the user _apt, who needs access to the folder.
-    await chmod(work, 0o755);
-    for (const name of ["lists", "archives"])
-      await mkdir(path.join(work, name, "partial"), { recursive: true });
-    await writeFile(config, `${settings.join("\n")}\n`);
-    await use((...args) => outputOf("apt-get", ["-c", config, "-q", ...args], { cwd: work }), work);
-  } finally {
-    await rm(work, { recursive: true, force: true });
-  }
+  // apt downloads as the user _apt, who needs access to the folder.
+  await chmod(work, 0o755);
+  for (const name of ["lists", "archives"])
+    await mkdir(path.join(work, name, "partial"), { recursive: true });
+  await writeFile(config, `${settings.join("\n")}\n`);
+  await use((...args) => outputOf("apt-get", ["-c", config, "-q", ...args], { cwd: work }), work);
 }
 
 /**
  * The Debian mirror in the system's own sources. apt only knows the origin of a source after it has downloaded its
  * lists, which a new container lacks. The URLs of an update are always available.
- *
- * @param {Apt} apt
  */
-async function debianMirror(apt) {
+async function debianMirror(apt: Apt): Promise<string> {
   const targets = await outputOf("apt-get", [
     "indextargets",
     "--format",
@@ -107,19 +97,13 @@ async function debianMirror(apt) {
   return mirror;
 }
 
-/** @param {string} work @param {string} target */
-async function unpackAll(work, target) {
+async function unpackAll(work: string, target: string): Promise<void> {
   for (const file of await readdir(work))
     if (file.endsWith(".deb")) await outputOf("dpkg", ["-x", file, target], { cwd: work });
 }
 
-/**
- * A program only searches its libraries where an installed one has them, so a script names their folders.
- *
- * @param {string} folder
- * @param {RegExp} programs
- */
-async function writeStarters(folder, programs) {
+/** A program only searches its libraries where an installed one has them, so a script names their folders. */
+async function writeStarters(folder: string, programs: RegExp): Promise<void> {
   const listed = await outputOf("find", ["files", "-type", "f"], { cwd: folder });
   const files = listed.split("\n");
   const libraries = files.filter((file) => /\/lib[^/]*\.so[.\d]*$/.test(file));

@@ -1,13 +1,13 @@
-// @ts-nocheck
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { createServer } from "node:http";
+import { createServer, type Server, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { consulRelease, downloadConsul } from "./consul-release.ts";
+import { type ConsulRelease, consulRelease, downloadConsul } from "./consul-release.ts";
 
 /** LICENSE.txt and a script named consul. Python's zipfile streamed it, so only its directory has the sizes. */
 const zip = Buffer.from(
@@ -20,14 +20,10 @@ const zip = Buffer.from(
 const checksum = createHash("sha256").update(zip).digest("hex");
 const linux = { platform: "linux", arch: "x64" };
 
-/** @type {import("node:http").Server} */
-let server;
-/** @type {(response: import("node:http").ServerResponse) => unknown} */
-let respond;
-/** @type {unknown[]} */
-let requested;
-/** @type {import("./consul-release.ts").Release} */
-let release;
+let server: Server;
+let respond: (response: ServerResponse) => unknown;
+let requested: unknown[];
+let release: ConsulRelease;
 let folder = "";
 
 beforeEach(async () => {
@@ -39,7 +35,7 @@ beforeEach(async () => {
     respond(response);
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+  const { port } = server.address() as AddressInfo;
   const checksums = Object.fromEntries(
     Object.keys(consulRelease.checksums).map((target) => [target, checksum]),
   );
@@ -86,7 +82,7 @@ describe.each([
     expect(execFileSync(path.join(folder, "consul"), { encoding: "utf8" })).toBe("unpacked\n");
   });
 
-  it.each([
+  it.each<[string, typeof respond, string | RegExp]>([
     [
       "has another checksum",
       (response) => response.end(Buffer.concat([zip, Buffer.of(0)])),

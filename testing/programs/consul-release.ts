@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { createHash } from "node:crypto";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -6,15 +5,13 @@ import { inflateRawSync } from "node:zlib";
 import { findOnPath, outputOf } from "./commands.ts";
 import { fillFolder } from "./fill-folder.ts";
 
-/** @typedef {{ origin: string, version: string, checksums: Record<string, string> }} Release */
+export type ConsulRelease = { origin: string; version: string; checksums: Record<string, string> };
 
 /**
  * A version of docs/consul-versions.md. The checksums are those of HashiCorp's Homebrew formula (hashicorp/homebrew-tap,
  * commit 1713cbf). Compare new ones with a second source.
- *
- * @type {Release}
  */
-export const consulRelease = {
+export const consulRelease: ConsulRelease = {
   origin: "https://releases.hashicorp.com",
   version: "1.21.4",
   checksums: {
@@ -25,19 +22,19 @@ export const consulRelease = {
   },
 };
 
-/**
- * @param {string} folder gets the file `consul`, but only if the download has the right checksum
- * @param {Release} [release]
- * @param {{ platform: string, arch: string }} [system]
- */
-export async function downloadConsul(folder, release = consulRelease, { platform, arch } = process) {
+/** @param folder gets the file `consul`, but only if the download has the right checksum */
+export async function downloadConsul(
+  folder: string,
+  release = consulRelease,
+  { platform, arch }: { platform: string; arch: string } = process,
+): Promise<void> {
   const { origin, version, checksums } = release;
   const target = `${platform}_${arch === "x64" ? "amd64" : arch}`;
   const expected = checksums[target];
   if (expected === undefined) throw new Error(`Snapkeep knows no release for ${platform} on ${arch}.`);
   const url = `${origin}/consul/${version}/consul_${version}_${target}.zip`;
   await fillFolder(folder, async (partial) => {
-    const zip = await download(url, partial).catch((error) => {
+    const zip = await download(url, partial).catch((error: Error) => {
       throw new Error(`Could not download ${url}: ${error.message}`, { cause: error });
     });
     const actual = createHash("sha256").update(zip).digest("hex");
@@ -49,12 +46,11 @@ export async function downloadConsul(folder, release = consulRelease, { platform
 /**
  * Prefers curl, which uses the system's proxy and CAs. Node uses neither by default, but Alpine has no curl.
  *
- * @param {string} url
- * @param {string} folder for a temporary file
+ * @param folder for a temporary file
  */
-async function download(url, folder) {
+async function download(url: string, folder: string): Promise<Buffer> {
   if (findOnPath(["curl"]) === null) {
-    const response = await fetch(url).catch((error) => Promise.reject(error.cause ?? error));
+    const response = await fetch(url).catch((error: Error) => Promise.reject(error.cause ?? error));
     if (!response.ok) throw new Error(`The server responded with ${response.status}.`);
     return Buffer.from(await response.arrayBuffer());
   }
@@ -78,11 +74,8 @@ async function download(url, folder) {
 /**
  * Reads one member through the central directory, because many hosts have no `unzip`. The checksum has already proven
  * that the file is well-formed.
- *
- * @param {Buffer} zip
- * @param {string} name
  */
-function unzip(zip, name) {
+function unzip(zip: Buffer, name: string): Buffer {
   const end = zip.lastIndexOf("PK\x05\x06");
   let entry = zip.readUInt32LE(end + 16);
   for (let left = zip.readUInt16LE(end + 10); left > 0; left--) {

@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,8 +7,7 @@ import { findProgram } from "./find-program.ts";
 
 /** The only folder on the PATH. */
 let folder = "";
-/** @type {(name: string, script?: string) => void} */
-const install = (name, script = "") =>
+const install = (name: string, script = "") =>
   writeFileSync(path.join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
 const findAge = (fetch = false) => findProgram("age", { fetch, cacheFolder: path.join(folder, "cache") });
 

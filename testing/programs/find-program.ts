@@ -1,14 +1,16 @@
-// @ts-nocheck
 import path from "node:path";
 import { toRepoPath } from "./checkout.ts";
 import { findOnPath } from "./commands.ts";
+import { toErrorText } from "./error-details.ts";
 import { withLock } from "./lock.ts";
-import { programs } from "./programs.ts";
+import { type Program, type ProgramId, programIds, programs } from "./programs.ts";
+import type { ProgramSource } from "./sources.ts";
 
-/** @typedef {import("./programs.ts").Program} Program */
-/** @typedef {{ path: string, version: string }} InstalledProgram */
+export type InstalledProgram = { path: string; version: string };
+type Say = (text: string) => void;
+export type FindOptions = { fetch?: boolean; say?: Say; cacheFolder?: string };
 
-const installCommands = {
+const installCommands: Record<string, string> = {
   "apt-get": "sudo apt-get install",
   dnf: "sudo dnf install",
   apk: "sudo apk add",
@@ -23,12 +25,9 @@ export class MissingProgram extends Error {}
  * Finds a program of the table: the one that its variable names, an installed one, or the one in the cache. With
  * `fetch`, it then tries the program's sources.
  *
- * @param {string} id
- * @param {{ fetch?: boolean, say?: (text: string) => void, cacheFolder?: string }} [options]
- * @returns {Promise<InstalledProgram>}
- * @throws {MissingProgram}
+ * @throws MissingProgram
  */
-export async function findProgram(id, options = {}) {
+export async function findProgram(id: ProgramId, options: FindOptions = {}): Promise<InstalledProgram> {
   const { fetch = false, say = () => {}, cacheFolder = toRepoPath(".cache", id) } = options;
   const program = programs[id];
   const installed = await findInstalled(program, cacheFolder);
@@ -38,12 +37,11 @@ export async function findProgram(id, options = {}) {
   const fetchOnce = async () =>
     (await findInstalled(program, cacheFolder)) ?? fetchProgram(id, cacheFolder, say);
   return withLock(id, onWait, fetchOnce, path.join(cacheFolder, "..", "locks")).catch((error) => {
-    throw error instanceof MissingProgram ? error : missing(program, [error.message]);
+    throw error instanceof MissingProgram ? error : missing(program, [toErrorText(error)]);
   });
 }
 
-/** @param {string} id @param {string} cacheFolder @param {(text: string) => void} say */
-async function fetchProgram(id, cacheFolder, say) {
+async function fetchProgram(id: ProgramId, cacheFolder: string, say: Say): Promise<InstalledProgram> {
   const program = programs[id];
   const failures = [];
   for (const source of sourcesOf(id)) {
@@ -54,38 +52,29 @@ async function fetchProgram(id, cacheFolder, say) {
       if (fetched !== null) return fetched;
       failures.push(`Tried ${source.name}. The program is too old, or doesn't run on this host.`);
     } catch (error) {
-      failures.push(`Tried ${source.name}. ${error.message}`);
+      failures.push(`Tried ${source.name}. ${toErrorText(error)}`);
     }
   }
   throw missing(program, failures);
 }
 
-/** @type {Map<string, string>} */
-const paths = new Map();
+const paths = new Map<ProgramId, string>();
 
-/**
- * For a test that starts a program. It fails without one, and is never skipped.
- *
- * @param {string} id
- */
-export async function pathOfProgram(id) {
+/** For a test that starts a program. It fails without one, and is never skipped. */
+export async function pathOfProgram(id: ProgramId): Promise<string> {
   const file = paths.get(id) ?? (await findProgram(id)).path;
   paths.set(id, file);
   return file;
 }
 
-/** @param {string} id @returns the sources that this system can use */
-export const sourcesOf = (id) => programs[id].sources.filter((source) => source.isUsable?.() ?? true);
+/** @returns the sources that this system can use */
+export const sourcesOf = (id: ProgramId): ProgramSource[] =>
+  programs[id].sources.filter((source) => source.isUsable?.() ?? true);
 
-export const programsOfThisSystem = () =>
-  Object.keys(programs).filter((id) => process.platform === "linux" || !programs[id].needsLinux);
+export const programsOfThisSystem = (): ProgramId[] =>
+  programIds.filter((id) => process.platform === "linux" || !programs[id].needsLinux);
 
-/**
- * @param {Program} program
- * @param {string} cacheFolder
- * @returns {Promise<InstalledProgram | null>}
- */
-async function findInstalled(program, cacheFolder) {
+async function findInstalled(program: Program, cacheFolder: string): Promise<InstalledProgram | null> {
   const chosen = process.env[program.variable]?.trim();
   const files = chosen
     ? [chosen.includes("/") ? chosen : findOnPath([chosen])]
@@ -101,8 +90,10 @@ async function findInstalled(program, cacheFolder) {
   );
 }
 
-/** @param {Program} program @param {string[]} failures */
-function missing({ name, packages, otherwise, variable, pathMeans = "its path" }, failures) {
+function missing(
+  { name, packages, otherwise, variable, pathMeans = "its path" }: Program,
+  failures: string[],
+): MissingProgram {
   const manager = Object.keys(packages).find((command) => findOnPath([command]) !== null);
   const advice =
     manager === undefined ? otherwise : `Run \`${installCommands[manager]} ${packages[manager]}\``;

@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { spawnSync } from "node:child_process";
 import { existsSync, writeFileSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
@@ -10,21 +9,15 @@ const file = toRepoPath(".cache", "locks", name);
 
 describe("the lock of a checkout", () => {
   it("makes a second process wait for the first, and reports it once", async () => {
-    const order = [];
+    const order: string[] = [];
     const onWait = vi.fn();
-    let release;
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
     const first = withLock(name, onWait, async () => {
       order.push("first in");
-      await new Promise((resolve) => {
-        release = resolve;
-      });
+      await released;
       order.push("first out");
     });
-    const second = withLock(
-      name,
-      () => release(),
-      async () => order.push("second in"),
-    );
+    const second = withLock(name, release, async () => order.push("second in"));
     await Promise.all([first, second]);
     expect(order).toEqual(["first in", "first out", "second in"]);
     expect(onWait).not.toHaveBeenCalled();

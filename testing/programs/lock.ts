@@ -1,21 +1,21 @@
-// @ts-nocheck
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { toRepoPath } from "./checkout.ts";
+import { getErrorCode } from "./error-details.ts";
 import { isRunning } from "./is-running.ts";
 
-function tryToTake(file) {
+function tryToTake(file: string): boolean {
   try {
     writeFileSync(file, String(process.pid), { flag: "wx" });
     return true;
   } catch (error) {
-    if (error.code !== "EEXIST") throw error;
+    if (getErrorCode(error) !== "EEXIST") throw error;
     return false;
   }
 }
 
 /** A killed process leaves its lock file, which contains its process ID. */
-function holderIsGone(file) {
+function holderIsGone(file: string): boolean {
   try {
     const pid = Number(readFileSync(file, "utf8"));
     // An empty file means that its owner is about to write it.
@@ -26,7 +26,12 @@ function holderIsGone(file) {
 }
 
 /** Prevents parallel installations or builds in a checkout: the second command waits for the first. */
-export async function withLock(name, onWait, work, folder = toRepoPath(".cache", "locks")) {
+export async function withLock<Result>(
+  name: string,
+  onWait: () => void,
+  work: () => Promise<Result>,
+  folder = toRepoPath(".cache", "locks"),
+): Promise<Result> {
   mkdirSync(folder, { recursive: true });
   const file = `${folder}/${name}`;
   let told = false;
@@ -39,9 +44,6 @@ export async function withLock(name, onWait, work, folder = toRepoPath(".cache",
     told = true;
     await sleep(250);
   }
-  try {
-    return await work();
-  } finally {
-    rmSync(file, { force: true });
-  }
+  using _lock = { [Symbol.dispose]: () => rmSync(file, { force: true }) };
+  return await work();
 }

@@ -1,4 +1,3 @@
-// @ts-nocheck
 // The programs that the demo, the tests and the benchmarks need. `npm run doctor` lists them.
 import { readdir, readFile, realpath } from "node:fs/promises";
 import { homedir } from "node:os";
@@ -13,28 +12,46 @@ import {
   debiansConsul,
   hashicorpsConsul,
   npmPackages,
+  type ProgramSource,
   playwrightsChromium,
 } from "./sources.ts";
 
-/**
- * @typedef {object} Program
- * @property {string} name
- * @property {string} variable the environment variable with which a user chooses one
- * @property {string} [pathMeans] if its path isn't the program's file
- * @property {(cache: string) => Promise<(string | null)[]>} paths where it can be, in the order of preference
- * @property {(file: string) => Promise<string | null>} version null if it can't be used
- * @property {import("./sources.ts").Source[]} sources those that also work in closed networks come first
- * @property {Record<string, string>} packages its packages by package manager
- * @property {string} otherwise how to install it with none of these
- * @property {boolean} [needsLinux]
- */
+export type Program = {
+  name: string;
+  /** The environment variable with which a user chooses one. */
+  variable: string;
+  /** If its path isn't the program's file. */
+  pathMeans?: string;
+  /** Where it can be, in the order of preference. */
+  paths: (cache: string) => Promise<(string | null)[]>;
+  /** Null if it can't be used. */
+  version: (file: string) => Promise<string | null>;
+  /** Those that also work in closed networks come first. */
+  sources: ProgramSource[];
+  /** Its packages by package manager. */
+  packages: Record<string, string>;
+  /** How to install it with none of these. */
+  otherwise: string;
+  needsLinux?: boolean;
+};
+
+export const programIds = [
+  "consul",
+  "postgresql",
+  "s3",
+  "azurite",
+  "chromium",
+  "nginx",
+  "age",
+  "promtool",
+  "systemd",
+] as const;
+export type ProgramId = (typeof programIds)[number];
 
 const azuriteLists = toRepoPath("testing", "azurite");
-/** @param {string} name */
-const everywhere = (name) => ({ "apt-get": name, dnf: name, apk: name, pacman: name, brew: name });
+const everywhere = (name: string) => ({ "apt-get": name, dnf: name, apk: name, pacman: name, brew: name });
 
-/** @type {Record<string, Program>} */
-export const programs = {
+export const programs: Record<ProgramId, Program> = {
   consul: {
     name: "Consul",
     variable: "CONSUL_BIN",
@@ -152,11 +169,11 @@ export const programs = {
   },
 };
 
-/** @param {string[]} parts */
-const textOf = (...parts) => readFile(path.join(...parts), "utf8").catch(() => null);
+const textOf = (...parts: string[]): Promise<string | null> =>
+  readFile(path.join(...parts), "utf8").catch(() => null);
 
 /** Debian and Homebrew keep the server's programs off the PATH, in a folder per version. */
-async function postgresqlFolders() {
+async function postgresqlFolders(): Promise<string[]> {
   const onPath = findOnPath(["postgres"]);
   const folders = onPath === null ? [] : [path.dirname(await realpath(onPath))];
   for (const parent of ["/usr/lib/postgresql", "/opt/homebrew/opt", "/usr/local/opt"]) {
@@ -170,14 +187,13 @@ async function postgresqlFolders() {
   return folders;
 }
 
-/** @returns {Promise<string | null>} null until the packages are installed */
-function playwrightsBrowser() {
+/** @returns null until the packages are installed */
+function playwrightsBrowser(): Promise<string | null> {
   const entry = pathToFileURL(toRepoPath("node_modules/playwright-core/index.mjs"));
   return import(entry.href).then(({ chromium }) => chromium.executablePath()).catch(() => null);
 }
 
-/** @param {string} systemdAnalyze */
-function appliesFilter(systemdAnalyze) {
+function appliesFilter(systemdAnalyze: string): Promise<boolean> {
   const args = ["testing/faults/system-call-filter.py", "deploy/systemd/snapkeep.service", "true"];
   return outputOf("python3", args, { cwd: repoRoot, env: { SYSTEMD_ANALYZE: systemdAnalyze } }).then(
     () => true,

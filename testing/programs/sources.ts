@@ -1,4 +1,3 @@
-// @ts-nocheck
 // Where a missing program can come from.
 import { existsSync, readFileSync } from "node:fs";
 import { copyFile, rm } from "node:fs/promises";
@@ -9,37 +8,34 @@ import { findOnPath, outputOf } from "./commands.ts";
 import { consulRelease, downloadConsul } from "./consul-release.ts";
 import { fillFolder } from "./fill-folder.ts";
 
-/**
- * @typedef {object} Source
- * @property {string} name
- * @property {() => boolean} [isUsable] whether this system can use it
- * @property {(folder: string) => Promise<unknown>} fetch gets the program's folder in the cache
- */
+export type ProgramSource = {
+  name: string;
+  /** Whether this system can use it. */
+  isUsable?: () => boolean;
+  /** Gets the program's folder in the cache. */
+  fetch: (folder: string) => Promise<unknown>;
+};
 
-const hasApt = () => findOnPath(["apt-get"]) !== null;
+const hasApt = (): boolean => findOnPath(["apt-get"]) !== null;
 
-/** @type {Source} */
-export const debiansConsul = {
+export const debiansConsul: ProgramSource = {
   name: "Debian's package",
   isUsable: () => hasApt() && existsSync(debianKeyring),
   fetch: unpackDebiansConsul,
 };
 
-/** @type {Source} */
-export const hashicorpsConsul = {
+export const hashicorpsConsul: ProgramSource = {
   name: `HashiCorp's release ${consulRelease.version}`,
   fetch: (folder) => downloadConsul(folder),
 };
 
-/** @type {(name: string, programs: RegExp) => Source} */
-export const aptPackage = (name, programs) => ({
+export const aptPackage = (name: string, programs: RegExp): ProgramSource => ({
   name: `the distribution's package ${name}`,
   isUsable: hasApt,
   fetch: (folder) => unpackWithApt(name, programs, folder),
 });
 
-/** @type {(name: string) => Source} */
-export const condaPackage = (name) => ({
+export const condaPackage = (name: string): ProgramSource => ({
   name: "conda-forge",
   isUsable: () => findOnPath(["micromamba"]) !== null,
   async fetch(folder) {
@@ -59,12 +55,8 @@ export const condaPackage = (name) => ({
   },
 });
 
-/**
- * A browser needs fonts and their configuration, so this is the only source that changes the system.
- *
- * @type {Source}
- */
-export const debiansChromium = {
+/** A browser needs fonts and their configuration, so this is the only source that changes the system. */
+export const debiansChromium: ProgramSource = {
   name: "Debian's package, which is installed into the system",
   isUsable: () =>
     process.getuid?.() === 0 && hasApt() && /^ID="?debian"?$/m.test(readFileSync("/etc/os-release", "utf8")),
@@ -78,14 +70,13 @@ export const debiansChromium = {
   },
 };
 
-/** @type {Source} */
-export const playwrightsChromium = {
+export const playwrightsChromium: ProgramSource = {
   name: "Playwright",
   fetch: () => outputOf("npx", ["--no-install", "playwright", "install", "chromium"], { cwd: repoRoot }),
 };
 
-/** @type {(lists: string) => Source} for a folder with a package.json and its lock file */
-export const npmPackages = (lists) => ({
+/** @param lists a folder with a package.json and its lock file */
+export const npmPackages = (lists: string): ProgramSource => ({
   name: "npm",
   fetch: (folder) =>
     fillFolder(folder, async (partial) => {

@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -6,7 +5,7 @@ import path from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { buildStartProgram, isInUse } from "./build-users.ts";
 
-let dist;
+let dist: string;
 beforeEach(() => {
   dist = mkdtempSync(path.join(tmpdir(), "snapkeep-dist-"));
   mkdirSync(path.join(dist, "one"));

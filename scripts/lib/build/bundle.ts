@@ -1,6 +1,6 @@
-// @ts-nocheck
 import { appendFileSync, chmodSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import type { Plugin } from "esbuild";
 import { buildNotice, findPackageFolder } from "../../package/notice.ts";
 import { toRepoPath } from "../paths.ts";
 import { formatCommitLine, readCurrentCommit } from "./commit.ts";
@@ -27,8 +27,8 @@ const nodeCheck = readFileSync(toRepoPath("scripts/lib/require-node.mjs"), "utf8
  */
 const externalPackages = ["better-sqlite3", "next", "pg-native"];
 
-/** zod's messages in other languages are half of its text. @type {import("esbuild").Plugin} */
-const onlyEnglish = {
+/** zod's messages in other languages are half of its text. */
+const onlyEnglish: Plugin = {
   name: "only-english",
   setup: (build) =>
     build.onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({
@@ -39,9 +39,9 @@ const onlyEnglish = {
 /**
  * Creates one file per program, and those that the server loads when it needs them.
  *
- * @returns {Promise<string[]>} the bundled packages
+ * @returns the bundled packages
  */
-export async function bundle(folder) {
+export async function bundle(folder: string): Promise<string[]> {
   const { main, ...beside } = programs;
   return [
     // V8 keeps all text of a file in memory, also that of a driver which is never used.
@@ -52,7 +52,7 @@ export async function bundle(folder) {
 }
 
 /** Creates only the part of the command `snapkeep` that uses the database, with the files that it loads. */
-export async function bundleRecordsCommand(folder) {
+export async function bundleRecordsCommand(folder: string): Promise<void> {
   const { main: _, ...beside } = programs;
   await bundleInto(folder, beside);
 }
@@ -60,7 +60,7 @@ export async function bundleRecordsCommand(folder) {
 /**
  * Creates only the command `snapkeep`. It is distributed as a single file, so it contains the licenses of its packages.
  */
-export async function bundleCommand(folder) {
+export async function bundleCommand(folder: string): Promise<string[]> {
   // It uses no database, so it must not need the client that a new checkout hasn't generated yet.
   const packages = await bundleInto(folder, singleFilePrograms, ["#core/engine/db/index.ts"]);
   for (const name of Object.keys(singleFilePrograms)) {
@@ -75,21 +75,24 @@ export async function bundleCommand(folder) {
  * A running program keeps its source in memory, and a single non-Latin character doubles its size. After removing
  * comments and escaping strings, only regular expressions still contain some.
  */
-function escapeLetters(file) {
+function escapeLetters(file: string): void {
   const text = readFileSync(file, "utf8");
-  const escapeLetter = (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  const escapeLetter = (letter: string) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`;
   writeFileSync(file, text.replace(/[^\0-\x7f]/g, escapeLetter));
 }
 
 /**
  * The same for other programs: `entries` has sources by their file name in `folder`.
  *
- * @param {string} folder
- * @param {Record<string, string>} entries
- * @param {string[]} [unused] modules that only code imports which the programs leave out
- * @returns {Promise<string[]>} the bundled packages, as paths in the checkout
+ * @param unused modules that only code imports which the programs leave out
+ * @returns the bundled packages, as paths in the checkout
  */
-export async function bundleInto(folder, entries, unused = [], { splitting = false } = {}) {
+export async function bundleInto(
+  folder: string,
+  entries: Record<string, string>,
+  unused: string[] = [],
+  { splitting = false } = {},
+): Promise<string[]> {
   const { build } = await import("esbuild");
   const { metafile } = await build({
     absWorkingDir: toRepoPath(),

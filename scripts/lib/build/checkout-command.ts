@@ -1,6 +1,6 @@
-// @ts-nocheck
 // Builds the command `snapkeep` in a checkout if it is missing or older than its sources.
 import { accessSync, constants, existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
+import { getErrorCode, toErrorText } from "../../../testing/programs/error-details.ts";
 import { recordsProgram } from "../command-names.mjs";
 import { repoRoot, toRepoPath } from "../paths.ts";
 import { hashFiles, listFiles, readStamp, writeStamp } from "../stamp.ts";
@@ -25,38 +25,38 @@ const sources = {
   ],
 };
 
-const getStampFile = (name) => toRepoPath("dist", `.${name}-stamp`);
+type CommandProgram = keyof typeof sources;
 
-export function computeCommandStamp(name) {
-  const isIrrelevant = (file) => /\.test\.ts$|\.md$|^core\/engine\/db\/generated/.test(file);
+const getStampFile = (name: CommandProgram): string => toRepoPath("dist", `.${name}-stamp`);
+
+export function computeCommandStamp(name: CommandProgram): string {
+  const isIrrelevant = (file: string) => /\.test\.ts$|\.md$|^core\/engine\/db\/generated/.test(file);
   return hashFiles(repoRoot, listFiles(repoRoot, sources[name], isIrrelevant));
 }
 
-export const markProgram = (name, stamp) => writeStamp(getStampFile(name), stamp);
+export const markProgram = (name: CommandProgram, stamp: string): void =>
+  writeStamp(getStampFile(name), stamp);
 
 /** Uses a temporary folder, because two processes may start at once and must not see an incomplete file. */
-async function bundleAnew(name, stamp) {
+async function bundleAnew(name: CommandProgram, stamp: string): Promise<void> {
   const { bundleCommand, bundleRecordsCommand } = await import("./bundle.ts");
   const folder = toRepoPath("dist", `.${name}-${process.pid}`);
   const isRecords = name === recordsProgram;
-  try {
-    mkdirSync(folder, { recursive: true });
-    await (isRecords ? bundleRecordsCommand(folder) : bundleCommand(folder));
-    for (const file of [...(isRecords ? ["archive-thread.mjs"] : []), `${name}.mjs`])
-      renameSync(`${folder}/${file}`, toRepoPath("dist", file));
-    markProgram(name, stamp);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  mkdirSync(folder, { recursive: true });
+  using _folder = { [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }) };
+  await (isRecords ? bundleRecordsCommand(folder) : bundleCommand(folder));
+  for (const file of [...(isRecords ? ["archive-thread.mjs"] : []), `${name}.mjs`])
+    renameSync(`${folder}/${file}`, toRepoPath("dist", file));
+  markProgram(name, stamp);
 }
 
 /** The database's client is made from the schema. */
-async function generateClient() {
+async function generateClient(): Promise<void> {
   const { ensureGenerated } = await import("../install/bootstrap.ts");
   await ensureGenerated();
 }
 
-function mayWrite() {
+function mayWrite(): boolean {
   try {
     accessSync(toRepoPath("dist"), constants.W_OK);
     return true;
@@ -66,7 +66,7 @@ function mayWrite() {
 }
 
 /** Prepares the program in dist/, or prints the reason for a failure and exits. */
-export async function prepareCommand(name) {
+export async function prepareCommand(name: CommandProgram): Promise<void> {
   const stamp = computeCommandStamp(name);
   const isThere = existsSync(toRepoPath("dist", `${name}.mjs`));
   if (isThere && readStamp(getStampFile(name)) === stamp) return;
@@ -77,8 +77,8 @@ export async function prepareCommand(name) {
       await generateClient();
     await bundleAnew(name, stamp);
   } catch (error) {
-    const isBare = error.code === "ERR_MODULE_NOT_FOUND";
-    const advice = isBare ? "The packages are not installed: run `npm ci` here first." : error.message;
+    const isBare = getErrorCode(error) === "ERR_MODULE_NOT_FOUND";
+    const advice = isBare ? "The packages are not installed: run `npm ci` here first." : toErrorText(error);
     process.stderr.write(`snapkeep: can't bundle the command in ${repoRoot}. ${advice}\n`);
     process.exit(2);
   }

@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,7 +12,7 @@ it("a build names the commit of a clone or a source archive, and never that of a
   const author = ["-c", "user.name=test", "-c", "user.email=test@example.com"];
   // The settings of the developer could sign the commit or run hooks.
   const env = { ...process.env, GIT_CONFIG_GLOBAL: "/dev/null", GIT_CONFIG_NOSYSTEM: "1" };
-  const git = (...args) => execFileSync("git", [...author, ...args], { cwd: clone, env });
+  const git = (...args: string[]) => execFileSync("git", [...author, ...args], { cwd: clone, env });
   const marker = "scripts/package/archived-commit";
   mkdirSync(path.join(clone, "scripts/package"), { recursive: true });
   cpSync(toRepoPath(".gitattributes"), path.join(clone, ".gitattributes"));

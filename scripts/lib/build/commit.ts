@@ -1,4 +1,3 @@
-// @ts-nocheck
 // The commit that a build names. It isn't a part of the build's stamp: a commit that changes no source causes no build.
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -9,7 +8,7 @@ import { readStamp } from "../stamp.ts";
 const commitChars = 12;
 export const dirtyMark = ".dirty";
 
-function runGit(root, ...args) {
+function runGit(root: string, ...args: string[]): string | null {
   const { status, stdout } = spawnSync("git", ["--no-optional-locks", ...args], {
     cwd: root,
     encoding: "utf8",
@@ -21,9 +20,9 @@ function runGit(root, ...args) {
  * A source archive has no `.git`, but `git archive` has written the commit into a file of it (.gitattributes). A
  * repository around such a folder says nothing about Snapkeep.
  *
- * @returns {string | null} null for sources that were copied without either
+ * @returns null for sources that were copied without either
  */
-export function readCurrentCommit(root = repoRoot) {
+export function readCurrentCommit(root = repoRoot): string | null {
   if (!existsSync(path.join(root, ".git"))) {
     const archived = readStamp(path.join(root, "scripts", "package", "archived-commit")) ?? "";
     return /^[0-9a-f]{40,}$/.test(archived) ? archived.slice(0, commitChars) : null;
@@ -34,10 +33,11 @@ export function readCurrentCommit(root = repoRoot) {
 }
 
 /** The line in a program that core/kernel/release.ts reads. */
-export const formatCommitLine = (commit) => `globalThis.snapkeepCommit = ${JSON.stringify(commit)};`;
+export const formatCommitLine = (commit: string | null): string =>
+  `globalThis.snapkeepCommit = ${JSON.stringify(commit)};`;
 
 /** Names another commit with the same sources in the programs of a build. */
-export function replaceCommit(folder, commit) {
+export function replaceCommit(folder: string, commit: string | null): void {
   for (const name of readdirSync(folder).filter((entry) => entry.endsWith(".mjs"))) {
     const file = path.join(folder, name);
     const program = readFileSync(file, "utf8");

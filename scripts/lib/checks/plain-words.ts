@@ -1,11 +1,12 @@
-// @ts-nocheck
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import * as ts from "typescript/ast";
 import { toRepoPath } from "../paths.ts";
-import { createFailedResult, createPassedResult } from "../tests/test-reports.ts";
+import { createFailedResult, createPassedResult, type TestResult } from "../tests/test-reports.ts";
 import { findUnclearNames } from "./ordinary-names.ts";
 import { parseSource } from "./parse-source.ts";
+
+type Rule = { phrase: RegExp; use: string };
 
 /** Phrases that readers have to decode, and the usual words. Only phrases that mean nothing else in this product. */
 const glossary = [
@@ -74,37 +75,36 @@ const nameGlossary = [
   ["rooms?", "disk space, fixture"],
 ].map(toRule);
 
-/** @param {string[]} rule */
-function toRule([phrase, use]) {
+function toRule([phrase = "", use = ""]: string[]): Rule {
   return { phrase: new RegExp(`\\b(?:${phrase.replaceAll(" ", "[\\s*/]+")})\\b`, "gi"), use };
 }
 
 const comments = /^\s*(?:\/\*[\s\S]*?\*\/|\/\/.*$)/gm;
 /** `snapshot.take` or `GET /api/v1/custody`: a name for programs keeps its words. */
-const isName = (text) => /^["'`]?(?:[A-Z]+ \/)?[^\sA-Z]*$/.test(text);
+const isName = (text: string): boolean => /^["'`]?(?:[A-Z]+ \/)?[^\sA-Z]*$/.test(text);
 /** Outside of `app`, a text that begins in lower case is usually a log message or the name of a worker. */
-const isLogText = (text) => /^["'`][a-z]/.test(text);
-const isText = (node) =>
+const isLogText = (text: string): boolean => /^["'`][a-z]/.test(text);
+const isText = (node: ts.Node): boolean =>
   ts.isStringLiteralLikeNode(node) ||
   ts.isTemplateHead(node) ||
   ts.isTemplateMiddleOrTemplateTail(node) ||
   ts.isJsxText(node);
 
 /** Every phrase of the glossary in the string literals and the JSX text of a file: where it is, and what to write. */
-export function findOldWordsInCode(file, source) {
+export function findOldWordsInCode(file: string, source: string): string[] {
   // Parsing takes most of the time, and few files need it.
   const code = source.replaceAll(comments, "");
   const rules = file.startsWith("scripts") ? glossary : [...glossary, ...jargon];
   const near = rules.filter(({ phrase }) => code.search(phrase) !== -1);
   if (near.length === 0) return [];
   const parsed = parseSource(file, source);
-  const faults = [];
-  const visit = (node) => {
+  const faults: string[] = [];
+  const visit = (node: ts.Node): void => {
     if (ts.isTypeNode(node) || ts.isImportDeclaration(node)) return;
     if (isText(node)) {
       const start = node.getStart(parsed);
       const text = source.slice(start, node.end);
-      const applies = (rule) => !jargon.includes(rule) || file.startsWith("app") || !isLogText(text);
+      const applies = (rule: Rule) => !jargon.includes(rule) || file.startsWith("app") || !isLogText(text);
       for (const { phrase, use } of isName(text) ? [] : near.filter(applies))
         for (const { 0: old, index } of text.matchAll(phrase)) {
           const { line } = parsed.getLineAndCharacterOfPosition(start + index);
@@ -120,7 +120,7 @@ export function findOldWordsInCode(file, source) {
 const codeInPage = /```[\s\S]*?```|`[^`\n]*`/g;
 
 /** Every phrase of the glossary in the text of a page or a sample. Only pages explain real hashes. */
-export function findOldWordsInPage(file, page) {
+export function findOldWordsInPage(file: string, page: string): string[] {
   const text = page.replaceAll(codeInPage, (code) => code.replaceAll(/[^\n]/g, " "));
   return glossary.flatMap(({ phrase, use }) =>
     [...text.matchAll(phrase)]
@@ -130,7 +130,7 @@ export function findOldWordsInPage(file, page) {
 }
 
 /** Finds words in comments that don't say who acts. */
-export function findVagueComments(file, source) {
+export function findVagueComments(file: string, source: string): string[] {
   return [...source.matchAll(comments)].flatMap(({ 0: comment, index: start }) =>
     commentGlossary.flatMap(({ phrase, use }) =>
       [...comment.matchAll(phrase)].map(({ 0: word, index }) => {
@@ -144,8 +144,8 @@ export function findVagueComments(file, source) {
 const exportedNames = /^export (?:default )?(?:async )?(?:function\*?|const|class|type|interface) (\w+)/gm;
 
 /** Finds exported names with a word that users don't read. */
-export function findOldNames(file, source) {
-  return [...source.matchAll(exportedNames)].flatMap(({ 1: name, index }) => {
+export function findOldNames(file: string, source: string): string[] {
+  return [...source.matchAll(exportedNames)].flatMap(({ 1: name = "", index }) => {
     const words = name.replaceAll(/(?<=[a-z\d])(?=[A-Z])/g, " ");
     return nameGlossary
       .filter(({ phrase }) => words.search(phrase) !== -1)
@@ -154,16 +154,17 @@ export function findOldNames(file, source) {
 }
 
 /** Tests contain old texts, but their comments are checked, too. */
-const isTest = (file) => /\.(?:test|spec)\.\w+$/.test(file);
-const hasCheckedNames = (file) => /^(?:app|core|server|scripts)\b/.test(file) && !isTest(file);
+const isTest = (file: string): boolean => /\.(?:test|spec)\.\w+$/.test(file);
+const hasCheckedNames = (file: string): boolean =>
+  /^(?:app|core|server|scripts)\b/.test(file) && !isTest(file);
 /** Has the released wording of texts that it converts. */
 const releasedTexts = path.join("core", "runtime", "database", "old-requests.ts");
-const isRead = (file) =>
+const isRead = (file: string): boolean =>
   /\.(?:tsx?|mjs)$/.test(file) &&
   !file.includes(path.join("db", "generated")) &&
   !path.basename(file).startsWith("plain-words.");
 
-const listFiles = (folders, isWanted) =>
+const listFiles = (folders: string[], isWanted: (file: string) => boolean): string[] =>
   folders.flatMap((folder) =>
     readdirSync(toRepoPath(folder), { recursive: true, encoding: "utf8" })
       .map((file) => path.join(folder, file))
@@ -174,7 +175,7 @@ const listFiles = (folders, isWanted) =>
  * Checks the pages, the API, the command line, the server and the scripts, the comments and exported names of all code,
  * and the manual with its samples.
  */
-export function checkWording(name) {
+export function checkWording(name: string): TestResult {
   const manual = [
     "README.md",
     "CONTRIBUTING.md",

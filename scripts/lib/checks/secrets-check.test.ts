@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -8,7 +7,7 @@ import { checkSecrets, findSecrets, readSecrets } from "./secrets-check.ts";
 const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-evidence-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const write = (name, text) => {
+const write = (name: string, text: string) => {
   const file = path.join(folder, name);
   writeFileSync(file, text);
   return file;

@@ -1,12 +1,14 @@
-// @ts-nocheck
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { toRepoPath } from "../paths.ts";
-import { createFailedResult, createPassedResult } from "../tests/test-reports.ts";
+import { createFailedResult, createPassedResult, type TestResult } from "../tests/test-reports.ts";
+
+/** The plain text of each form of a secret. */
+type Secrets = Map<string, string>;
 
 const secretCharsMin = 8;
 
-function listFilesBelow(folder) {
+function listFilesBelow(folder: string): string[] {
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .map((name) => path.join(folder, name))
@@ -14,14 +16,14 @@ function listFilesBelow(folder) {
 }
 
 /** Reads the secrets that tests recorded, without duplicates, also in the forms that they have in JSON and URLs. */
-export function readSecrets(files) {
+export function readSecrets(files: string[]): Secrets {
   const lines = files.flatMap((file) =>
     readFileSync(file, "utf8")
       .split("\n")
       .filter((line) => line !== ""),
   );
   const plain = [...new Set(lines)]
-    .map((line) => JSON.parse(line))
+    .map((line): string => JSON.parse(line))
     .filter((text) => text.length >= secretCharsMin);
   return new Map(
     plain.flatMap((text) =>
@@ -31,7 +33,10 @@ export function readSecrets(files) {
 }
 
 /** Finds secrets in files. The result only contains the first characters of each secret. */
-export function findSecrets(secrets, files) {
+export function findSecrets(
+  secrets: Secrets,
+  files: string[],
+): { file: string; hint: string; near: string }[] {
   return files.flatMap((file) => {
     // The first start intentionally prints the setup token for the administrator.
     const text = readFileSync(file, "utf8").replaceAll(/^Setup (?:token|link): \S+$/gm, "");
@@ -46,14 +51,14 @@ export function findSecrets(secrets, files) {
 }
 
 /** The text before a secret, without other secrets. */
-function extractTextBefore(text, form, secrets) {
+function extractTextBefore(text: string, form: string, secrets: Secrets): string {
   const at = text.indexOf(form);
   const before = text.slice(Math.max(0, at - 160), at).replaceAll("\n", " ");
   return [...secrets.keys()].reduce((words, secret) => words.replaceAll(secret, "…"), before);
 }
 
 /** Scans all logs of the run and all that browsers get for every secret that the tests used. */
-export function checkSecrets(name, evidence) {
+export function checkSecrets(name: string, evidence: string): TestResult {
   const left = listFilesBelow(evidence);
   const secrets = readSecrets(left.filter((file) => file.endsWith(".secrets")));
   const logs = left.filter((file) => file.endsWith(".log"));

@@ -1,15 +1,17 @@
-// @ts-nocheck
 import { readFileSync, writeFileSync } from "node:fs";
 import { toRepoPath } from "../paths.ts";
 import { ScriptError } from "../script-error.ts";
 
-const toClientPath = (...names) => toRepoPath("core", "engine", "db", "generated", ...names);
+type ColumnValues = Record<string, Record<string, string[]>>;
+
+const toClientPath = (...names: string[]): string =>
+  toRepoPath("core", "engine", "db", "generated", ...names);
 
 /** The values of each text column whose comment starts with `a | b | c`, by table and column. `""` is the empty text. */
-function parseColumnValues(schema) {
-  const tables = {};
-  for (const [, table, body] of schema.matchAll(/^model (\w+) \{$(.*?)^\}/gms)) {
-    for (const [, comment, column] of body.matchAll(/((?:^ *\/\/\/.*\n)+) *(\w+) +String\b/gm)) {
+function parseColumnValues(schema: string): ColumnValues {
+  const tables: ColumnValues = {};
+  for (const [, table = "", body = ""] of schema.matchAll(/^model (\w+) \{$(.*?)^\}/gms)) {
+    for (const [, comment = "", column = ""] of body.matchAll(/((?:^ *\/\/\/.*\n)+) *(\w+) +String\b/gm)) {
       const list = /^[\w"-]+(?: \| [\w"-]+)+/.exec(comment.replace(/\s*\/\/\/\s*/g, " ").trim());
       if (list === null) continue;
       tables[table] = { ...tables[table], [column]: list[0].replaceAll('"', "").split(" | ") };
@@ -19,8 +21,8 @@ function parseColumnValues(schema) {
 }
 
 const buildColumnsFile = (
-  tables,
-) => `// Generated from prisma/schema.prisma by scripts/lib/database/column-types.ts. Do not edit.
+  tables: ColumnValues,
+): string => `// Generated from prisma/schema.prisma by scripts/lib/database/column-types.ts. Do not edit.
 export const columnValues = ${JSON.stringify(tables, null, 2)} as const;
 
 type Lists = typeof columnValues;
@@ -36,13 +38,16 @@ export type ValueFilter<Value> = {
 `;
 
 /** Replaces `string` in every type of a model that has the column: rows, `data`, `where` and groups. */
-function narrowColumn(model, table, column, values) {
+function narrowColumn(model: string, table: string, column: string, values: string[]): string {
   const union = values.map((value) => JSON.stringify(value)).join(" | ");
   const property = new RegExp(`^( +${column}\\??: )(?:Prisma\\.(\\S+) \\| )?string( \\| null)?$`, "gm");
-  const narrowed = model.replace(property, (_line, name, helper = "", orNull = "") => {
-    const type = `${union}${orNull}`;
-    return helper.includes("Filter") ? `${name}ValueFilter<${type}> | ${type}` : `${name}${type}`;
-  });
+  const narrowed = model.replace(
+    property,
+    (_line, name: string, helper: string = "", orNull: string = "") => {
+      const type = `${union}${orNull}`;
+      return helper.includes("Filter") ? `${name}ValueFilter<${type}> | ${type}` : `${name}${type}`;
+    },
+  );
   if (narrowed === model || new RegExp(`^ +${column}\\??: .*\\bstring\\b`, "m").test(narrowed))
     throw new ScriptError(`Prisma's client declares ${table}.${column} in an unknown form.`);
   return narrowed;
@@ -52,7 +57,7 @@ function narrowColumn(model, table, column, values) {
  * Gives the columns with a list of values their types in the generated client. Only the types change. Prisma's enums
  * would need a migration on PostgreSQL, and would fail a whole query on one unknown value.
  */
-export function writeColumnTypes() {
+export function writeColumnTypes(): void {
   const tables = parseColumnValues(readFileSync(toRepoPath("prisma", "schema.prisma"), "utf8"));
   writeFileSync(toClientPath("columns.ts"), buildColumnsFile(tables));
   for (const [table, columns] of Object.entries(tables)) {

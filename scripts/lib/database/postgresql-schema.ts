@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { readFileSync, writeFileSync } from "node:fs";
 import { toRepoPath } from "../paths.ts";
 import { ScriptError } from "../script-error.ts";
@@ -6,14 +5,14 @@ import { ScriptError } from "../script-error.ts";
 const clientFolder = toRepoPath("core", "engine", "db", "generated", "internal");
 
 /** The schema for PostgreSQL, because Prisma can't read the provider from the environment. */
-export const toPostgresqlSchema = (schema) =>
+export const toPostgresqlSchema = (schema: string): string =>
   schema.replace('provider = "sqlite"', 'provider = "postgresql"');
 
 /**
  * Writes the client for PostgreSQL beside the one for SQLite. Prisma generates the same code for both, except for the
  * name of the database in four places, so both share their types.
  */
-export function writePostgresqlClient() {
+export function writePostgresqlClient(): void {
   const sqliteClient = readFileSync(`${clientFolder}/class.ts`, "utf8");
   const pattern = /(?<="activeProvider": "|provider = \\"|query_compiler_small_bg\.)sqlite/g;
   const matchCount = sqliteClient.match(pattern)?.length;

@@ -1,20 +1,19 @@
-// @ts-nocheck
 import { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3";
 import Sqlite from "better-sqlite3";
-import { diffSchemas } from "./schema-difference.ts";
+import { diffSchemas, type MigrationWriter } from "./schema-difference.ts";
 
-const compareByName = (a, b) => (a.name < b.name ? -1 : 1);
+/** A row of a pragma about columns or indexes. Its other fields are only compared. */
+type PragmaRow = { name: string; cid?: number; unique?: number };
 
-/** Writes and checks migrations for SQLite. */
-export const sqliteMigrations = {
+const compareByName = (a: PragmaRow, b: PragmaRow): number => (a.name < b.name ? -1 : 1);
+
+export const sqliteMigrations: MigrationWriter = {
   folder: "prisma/migrations",
   provider: "sqlite",
   write: (schemas) => diffSchemas(new PrismaBetterSqlite3({ url: ":memory:" }), schemas),
-  /** The structure of a database after these scripts, as text. */
   async readShape(scripts) {
     const db = new Sqlite(":memory:");
-    /** @returns {any[]} */
-    const runPragma = (text) => /** @type {any[]} */ (db.pragma(text));
+    const runPragma = (text: string) => db.prepare<[], PragmaRow>(`PRAGMA ${text}`).all();
     for (const sql of scripts) db.exec(sql);
     const names = db
       .prepare(

@@ -1,23 +1,23 @@
-// @ts-nocheck
 import { ScriptError } from "../script-error.ts";
 
 /** A signed-in client of Snapkeep's JSON API that works like a browser, with a cookie and an origin. */
 export class ApiClient {
-  #cookies = new Map();
+  #cookies = new Map<string, string>();
+  readonly baseUrl: string;
 
-  constructor(baseUrl) {
+  constructor(baseUrl: string) {
     this.baseUrl = baseUrl;
   }
 
-  get(path) {
+  get<Output>(path: string): Promise<Output> {
     return this.#call("GET", path);
   }
 
-  post(path, body) {
+  post<Output>(path: string, body: object): Promise<Output> {
     return this.#call("POST", path, body);
   }
 
-  async #call(method, path, body) {
+  async #call<Output>(method: string, path: string, body?: object): Promise<Output> {
     const response = await fetch(`${this.baseUrl}${path}`, {
       method,
       redirect: "manual",
@@ -31,20 +31,20 @@ export class ApiClient {
       signal: AbortSignal.timeout(60_000),
     });
     for (const cookie of response.headers.getSetCookie()) {
-      const [pair] = cookie.split(";");
-      this.#cookies.set(pair.split("=")[0], pair);
+      const [pair = ""] = cookie.split(";");
+      this.#cookies.set(pair.replace(/=.*/, ""), pair);
     }
     const text = await response.text();
     if (!response.ok)
       throw new ScriptError(`${method} ${path} answered ${response.status}: ${describeProblem(text)}`);
-    return text === "" ? null : JSON.parse(text);
+    return JSON.parse(text || "null");
   }
 }
 
 /** The message of a problem document, or the start of any other response. */
-function describeProblem(text) {
+function describeProblem(text: string): string {
   try {
-    const problem = JSON.parse(text);
+    const problem: { detail?: string; title?: string } = JSON.parse(text);
     return problem.detail ?? problem.title ?? text;
   } catch {
     return text.slice(0, 300);

@@ -1,11 +1,10 @@
-// @ts-nocheck
 import { mkdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { bundleInto, companionPrograms } from "../build/bundle.ts";
 import { toRepoPath } from "../paths.ts";
 
 /** The story contains all of core/, which Node loads many times faster from a bundle than from its sources. */
-async function bundleStory(demoFolder) {
+async function bundleStory(demoFolder: string): Promise<string> {
   const folder = path.join(demoFolder, "story");
   mkdirSync(folder);
   symlinkSync(toRepoPath("node_modules"), path.join(folder, "node_modules"));

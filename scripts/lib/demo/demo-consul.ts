@@ -21,6 +21,8 @@ async function startDatacenters(token: string): Promise<[ConsulCluster, ConsulCl
   return [first, second];
 }
 
+export type DemoConsul = Awaited<ReturnType<typeof main>>;
+
 async function main() {
   const token = randomUUID();
   const [first, second] = await startDatacenters(token);

@@ -1,8 +1,10 @@
-/** What a program of the demo reports to demo-children.ts. */
-type Message =
-  { kind: "doing"; text: string } | { kind: "ready"; result: object } | { kind: "failed"; text: string };
+import { toErrorText } from "../../../testing/programs/error-details.ts";
 
-const send = (message: Message): Promise<unknown> =>
+/** What a program of the demo reports to demo-children.ts. */
+export type DemoMessage<Result = object> =
+  { kind: "doing"; text: string } | { kind: "ready"; result: Result } | { kind: "failed"; text: string };
+
+const send = (message: DemoMessage): Promise<unknown> =>
   new Promise((resolve) => process.send?.(message, undefined, undefined, resolve));
 
 /** Shows the program's current activity in the demo's terminal. */
@@ -14,7 +16,7 @@ export async function runForDemo(main: () => Promise<object>): Promise<void> {
   try {
     await send({ kind: "ready", result: await main() });
   } catch (error) {
-    await send({ kind: "failed", text: error instanceof Error ? error.message : String(error) });
+    await send({ kind: "failed", text: toErrorText(error) });
     process.exit(1);
   }
 }

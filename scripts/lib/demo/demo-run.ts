@@ -1,4 +1,3 @@
-// @ts-nocheck
 // The demo, for `npm run demo`, `npm run dev` and `snapkeep demo`: starts a temporary Consul, plays the sample story, and
 // starts Snapkeep. Ctrl-C ends both.
 // --once            takes a snapshot of each datacenter instead of the story, and ends
@@ -7,42 +6,54 @@
 // DEMO_EVERY_HOURS  the time between the story's scheduled snapshots, for the pictures
 import path from "node:path";
 import { findConsul } from "../../../testing/consul-binary.mjs";
+import { toErrorText } from "../../../testing/programs/error-details.ts";
+import type { InstalledProgram } from "../../../testing/programs/find-program.ts";
 import { findNextFreePort, isPortFree, readWantedAddress } from "../port.ts";
-import { endOnSignals, stopAll } from "../run.ts";
+import { endOnSignals, type RunningCommand, stopAll, type Variables } from "../run.ts";
 import { progress, say, withStep } from "../say.ts";
 import { ScriptError } from "../script-error.ts";
 import { readServeArguments } from "../serve-arguments.mjs";
 import { withoutOwnSettings } from "../tests/test-sandbox.ts";
 import { takeLastLines } from "../text.ts";
 import { playStory, startConsul } from "./demo-children.ts";
+import type { DemoConsul } from "./demo-consul.ts";
 import { takeFirstSnapshots } from "./demo-first-snapshots.ts";
 import { makeDemoFolder, removeDemoFolder } from "./demo-folder.ts";
 import { startReceiver } from "./demo-receiver.ts";
 import { startSnapkeep } from "./demo-server.ts";
 
-/**
- * @typedef {object} Programs what differs between a checkout and a package
- * @property {string} command how the user starts the demo
- * @property {string} [server] the server's program
- * @property {boolean} [reloads] runs the server from its sources instead
- * @property {Record<string, string>} [env] more variables for the server
- * @property {string[]} consulArguments Node's arguments for demo-consul.ts
- * @property {(demoFolder: string) => Promise<string>} story gives the bundle of demo-story.ts
- * @property {() => Promise<unknown>} [build]
- * @property {(demoFolder: string) => string} [consulCache] the folder for a downloaded Consul
- */
+/** What differs between a checkout and a package. */
+type Programs = {
+  /** How the user starts the demo. */
+  command: string;
+  /** The server's program. */
+  server?: string;
+  /** Runs the server from its sources instead. */
+  reloads?: boolean;
+  /** More variables for the server. */
+  env?: Variables;
+  /** Node's arguments for demo-consul.ts. */
+  consulArguments: string[];
+  /** Gives the bundle of demo-story.ts. */
+  story: (demoFolder: string) => Promise<string>;
+  build?: () => Promise<unknown>;
+  /** The folder for a downloaded Consul. */
+  consulCache?: (demoFolder: string) => string;
+};
+type Address = { host: string; port: number };
+type Login = { username: string; password: string; role?: string };
 
-function readArguments(args) {
+function readArguments(args: string[]): { env: Variables; isOnce: boolean } {
   try {
     const { env, unknown } = readServeArguments(args.filter((argument) => argument !== "--once"));
     for (const argument of unknown) say(`Ignored unknown argument ${argument}.`);
     return { env, isOnce: args.includes("--once") };
   } catch (error) {
-    throw new ScriptError(error.message);
+    throw new ScriptError(toErrorText(error));
   }
 }
 
-async function choosePort(flags) {
+async function choosePort(flags: Variables): Promise<Address> {
   const { host, port, isExplicit } = readWantedAddress({ ...process.env, ...flags });
   if (await isPortFree(port, host)) return { host, port };
   if (isExplicit)
@@ -57,9 +68,12 @@ async function choosePort(flags) {
 }
 
 /** @returns the program for a temporary Consul, or null if the user has named a server. */
-async function fetchConsul({ command, consulCache }, folder) {
+async function fetchConsul(
+  { command, consulCache }: Programs,
+  folder: string,
+): Promise<InstalledProgram | null> {
   if (process.env.CONSUL_HTTP_ADDR?.trim()) return null;
-  return findConsul({ fetch: true, say, cacheFolder: consulCache?.(folder) }).catch((error) => {
+  return findConsul({ fetch: true, say, cacheFolder: consulCache?.(folder) }).catch((error: Error) => {
     throw new ScriptError(`${error.message}\nOr use your own Consul: CONSUL_HTTP_ADDR=<address> ${command}`);
   });
 }
@@ -68,7 +82,11 @@ async function fetchConsul({ command, consulCache }, folder) {
  * The variables for Snapkeep: the address of the temporary Consul, or the user's own variables for Consul. Never those of
  * a real Snapkeep on this host, whose database and archives the demo would use.
  */
-async function prepareConsul(binary, programs, folder) {
+async function prepareConsul(
+  binary: InstalledProgram | null,
+  programs: Programs,
+  folder: string,
+): Promise<{ env: Variables; consul: DemoConsul | null }> {
   if (binary === null) {
     say(`Using the Consul server at CONSUL_HTTP_ADDR (${process.env.CONSUL_HTTP_ADDR?.trim()}).`);
     const ofConsul = Object.entries(process.env).filter(([name]) => name.startsWith("CONSUL_"));
@@ -77,7 +95,7 @@ async function prepareConsul(binary, programs, folder) {
       consul: null,
     };
   }
-  const consul = await startConsul(programs, binary, folder);
+  const consul = await startConsul(programs.consulArguments, binary, folder);
   const { httpAddress, token } = consul.targets.dc1;
   say(`  Consul ${binary.version} at ${httpAddress}; leader of dc1 is ${consul.leader}`);
   return {
@@ -92,7 +110,7 @@ async function prepareConsul(binary, programs, folder) {
   };
 }
 
-function listCommandsToTry({ targets, otherPids }) {
+function listCommandsToTry({ targets, otherPids }: DemoConsul): string[] {
   const { httpAddress: address, token } = targets.dc1;
   const header = `-H "X-Consul-Token: ${token}"`;
   return [
@@ -103,8 +121,9 @@ function listCommandsToTry({ targets, otherPids }) {
   ];
 }
 
-function printClosing({ url, accounts: [{ username, password }, ...others], folder }) {
-  const makeBold = (text) => progress.paint("bold", text);
+function printClosing(url: string, [first, ...others]: Login[], folder: string): void {
+  const { username = "", password = "" } = first ?? {};
+  const makeBold = (text: string) => progress.paint("bold", text);
   const more = others.map(
     (other) => `\n    Or          ${other.username} with password ${other.password} (${other.role})`,
   );
@@ -118,11 +137,7 @@ function printClosing({ url, accounts: [{ username, password }, ...others], fold
 `);
 }
 
-/**
- * @param {string[]} args
- * @param {Programs} programs
- */
-export async function runDemo(args, programs) {
+export async function runDemo(args: string[], programs: Programs): Promise<void> {
   const { env, isOnce } = readArguments(args);
   const address = await choosePort(env);
   const folder = makeDemoFolder();
@@ -154,13 +169,16 @@ export async function runDemo(args, programs) {
 }
 
 /** Resolves if the server ends without a Ctrl-C. */
-async function waitForUnexpectedExit(server) {
+async function waitForUnexpectedExit(server: RunningCommand): Promise<ScriptError> {
   const { output } = await server.ended;
   return new ScriptError(`${takeLastLines(output, 20)}\n\nSnapkeep exited unexpectedly.`);
 }
 
 /** Starts the demo and prints its instructions. Resolves with the running server. */
-async function startDemo({ host, port, isOnce, folder }, programs) {
+async function startDemo(
+  { host, port, isOnce, folder }: Address & { isOnce: boolean; folder: string },
+  programs: Programs,
+): Promise<RunningCommand> {
   // Consul comes first, because the build takes minutes and is of no use without it.
   const binary = await fetchConsul(programs, folder);
   await programs.build?.();
@@ -174,7 +192,7 @@ async function startDemo({ host, port, isOnce, folder }, programs) {
   const address = { SNAPKEEP_HOST: host, SNAPKEEP_PORT: String(port) };
   const env = { ...ofConsul, ...programs.env, ...address, SNAPKEEP_DATA: dataFolder };
   const team =
-    story === null
+    story === null || consul === null
       ? null
       : await playStory(story, env, {
           consul: consul.targets,
@@ -189,7 +207,7 @@ async function startDemo({ host, port, isOnce, folder }, programs) {
   const url = `http://${host}:${port}`;
   const datacenters = consul === null ? undefined : Object.keys(consul.targets);
   const accounts = team ?? (await takeFirstSnapshots(url, setupToken, datacenters));
-  printClosing({ url, accounts, folder: dataFolder });
+  printClosing(url, accounts, dataFolder);
   const aboutAlerts = team === null ? "" : "Alerts take a few minutes, and appear here. ";
   if (!isOnce) say(`  ${aboutAlerts}Press Ctrl-C to stop the demo.`);
   return server;

@@ -1,15 +1,29 @@
-// @ts-nocheck
 import { createConnection } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { toRepoPath } from "../paths.ts";
-import { start } from "../run.ts";
+import { type RunningCommand, start, type Variables } from "../run.ts";
 import { say } from "../say.ts";
 import { ScriptError } from "../script-error.ts";
 import { serverEnvironment, serverFlags } from "../server-flags.mjs";
 import { takeLastLines } from "../text.ts";
 import { devArguments, devEnvironment } from "./dev-server.ts";
 
-function canConnect(port, host) {
+type Options = {
+  host: string;
+  port: number;
+  env: Variables;
+  /** Modules to run inside it first. */
+  preload?: string[];
+  program?: string;
+  /** A command that starts it. */
+  through?: string[];
+  /** It has a user, so it prints no token. */
+  isSetUp?: boolean;
+  /** Runs the sources instead, as `npm run dev` does, and shows their output. */
+  reloads?: boolean;
+};
+
+function canConnect(port: number, host: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = createConnection({ port, host }, () => {
       socket.destroy();
@@ -19,12 +33,7 @@ function canConnect(port, host) {
   });
 }
 
-/**
- * Starts the program of `npm start`, and waits until it listens and has printed its setup token. `preload`: modules to
- * run inside it first. `through`: a command that starts it. `isSetUp`: it has a user, so it prints no token.
- * `reloads`: runs the sources instead, as `npm run dev` does, and shows their output.
- * @param {{ host: string, port: number, env: Record<string, string | undefined>, preload?: string[], program?: string, through?: string[], isSetUp?: boolean, reloads?: boolean }} options
- */
+/** Starts the program of `npm start`, and waits until it listens and has printed its setup token. */
 export async function startSnapkeep({
   host,
   port,
@@ -34,15 +43,14 @@ export async function startSnapkeep({
   through = [],
   isSetUp = false,
   reloads = false,
-}) {
-  /** @type {string | null} */
-  let setupToken = null;
+}: Options): Promise<{ server: RunningCommand; setupToken: string | null }> {
+  let setupToken: string | null = null;
   const imports = [toRepoPath("scripts/lib/die-with-parent.mjs"), ...preload].flatMap((file) => [
     "--import",
     file,
   ]);
   const nodeArguments = reloads ? [...imports, ...devArguments] : [...serverFlags, ...imports, program];
-  const [command, ...args] = [...through, process.execPath, ...nodeArguments];
+  const [command = "", ...args] = [...through, process.execPath, ...nodeArguments];
   const server = start(command, args, {
     ipc: true,
     env: {
@@ -58,8 +66,7 @@ export async function startSnapkeep({
       if (reloads && !/^Setup (?:link|token): |isn't set up yet/.test(line)) say(line);
     },
   });
-  /** @type {{ output: string }[]} */
-  const deaths = [];
+  const deaths: { output: string }[] = [];
   void server.ended.then((end) => {
     deaths.push(end);
   });

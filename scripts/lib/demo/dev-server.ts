@@ -1,7 +1,7 @@
-// @ts-nocheck
 import { lstatSync } from "node:fs";
 import path from "node:path";
 import { toRepoPath } from "../paths.ts";
+import type { Variables } from "../run.ts";
 
 /** Node's arguments for a server that runs from its sources, and restarts when they change. */
 export const devArguments = [toRepoPath("scripts/lib/demo/watch-server.ts")];
@@ -17,12 +17,8 @@ const ownVariables = [
   "SNAPKEEP_DATABASE_URL_FILE",
 ];
 
-/**
- * @param {Record<string, string | undefined>} env
- * @param {string} checkout
- * @returns {string | null} what shows that the contributor has a Consul or data of their own
- */
-export function explainWhyNoDemo(env, checkout) {
+/** @returns what shows that the contributor has a Consul or data of their own */
+export function explainWhyNoDemo(env: Variables, checkout: string): string | null {
   const variable = ownVariables.find((name) => env[name]?.trim());
   if (variable !== undefined) return `${variable} is set`;
   const dataFolder = path.join(checkout, ".snapkeep");

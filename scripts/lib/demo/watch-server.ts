@@ -1,4 +1,3 @@
-// @ts-nocheck
 // Runs the server from its sources, and restarts it when they change. `node --watch` can't do this job: it makes each
 // thread post the modules that it loads to its parent, which takes them for the thread's result.
 import { watch } from "node:fs";
@@ -12,7 +11,7 @@ let server = startServer();
 let isRestarting = false;
 
 /** A change during the shutdown needs no restart of its own, because the new server reads all files. */
-async function restartServer() {
+async function restartServer(): Promise<void> {
   if (isRestarting) return;
   isRestarting = true;
   await server.stop();

@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -7,7 +6,7 @@ import { hashFiles, listFiles } from "../stamp.ts";
 import { matchesLockFile } from "./bootstrap.ts";
 import { explainInstallFailure } from "./install.ts";
 
-let folder;
+let folder: string;
 
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), "snapkeep-bootstrap-"));
@@ -15,7 +14,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-function write(name, text) {
+function write(name: string, text: string): void {
   mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
   writeFileSync(path.join(folder, name), text);
 }
@@ -47,7 +46,7 @@ describe("the stamp of a build", () => {
   it("changes with a file's content or name, and with nothing else", () => {
     write("app/a.ts", "one");
     write("app/a.test.ts", "test");
-    const isTest = (name) => name.endsWith(".test.ts");
+    const isTest = (name: string) => name.endsWith(".test.ts");
     const stamp = () => hashFiles(folder, listFiles(folder, ["app", "absent"], isTest));
     const first = stamp();
     write("app/a.ts", "one");

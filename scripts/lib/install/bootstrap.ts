@@ -1,4 +1,3 @@
-// @ts-nocheck
 import "../require-node.mjs";
 import { existsSync, readFileSync } from "node:fs";
 import { withLock } from "../../../testing/programs/lock.ts";
@@ -10,16 +9,17 @@ import { say, withStep } from "../say.ts";
 import { ScriptError } from "../script-error.ts";
 import { hashFiles, readStamp, removeStamp, writeStamp } from "../stamp.ts";
 import { downloadPackages, prismaEnvironment } from "./install.ts";
+import type { LockFile } from "./lock-file.ts";
 
 const packagesStamp = toRepoPath("node_modules", ".snapkeep-stamp");
 const generatedStamp = toRepoPath("core", "engine", "db", "generated", ".snapkeep-stamp");
 
 /** Some packages are for one platform, so that is a part of the stamp. */
-function computePackagesStamp() {
+function computePackagesStamp(): string {
   return hashFiles(repoRoot, ["package-lock.json"], `${process.platform}-${process.arch}`);
 }
 
-export function arePackagesReady() {
+export function arePackagesReady(): boolean {
   return readStamp(packagesStamp) === computePackagesStamp();
 }
 
@@ -27,7 +27,7 @@ export function arePackagesReady() {
  * Whether npm's record of node_modules matches the lock file. Optional packages and those for other platforms can be
  * missing.
  */
-export function matchesLockFile(wanted, installed) {
+export function matchesLockFile(wanted: LockFile["packages"], installed: LockFile["packages"]): boolean {
   return Object.entries(wanted).every(([name, entry]) => {
     if (name === "") return true;
     const there = installed[name];
@@ -37,7 +37,7 @@ export function matchesLockFile(wanted, installed) {
   });
 }
 
-function readPackages(file) {
+function readPackages(file: string): LockFile["packages"] | null {
   try {
     return JSON.parse(readFileSync(toRepoPath(file), "utf8")).packages ?? {};
   } catch {
@@ -46,7 +46,7 @@ function readPackages(file) {
 }
 
 /** A manual `npm install` is accepted if it is complete and was for this platform, which esbuild's binary shows. */
-async function isInstalledByHand() {
+async function isInstalledByHand(): Promise<boolean> {
   const wanted = readPackages("package-lock.json");
   const installed = readPackages("node_modules/.package-lock.json");
   if (wanted === null || installed === null || !matchesLockFile(wanted, installed)) return false;
@@ -54,7 +54,7 @@ async function isInstalledByHand() {
 }
 
 /** Makes node_modules match package-lock.json. Fast if it already does. */
-export async function ensurePackages() {
+export async function ensurePackages(): Promise<void> {
   if (arePackagesReady()) return;
   await withLock(
     "packages",
@@ -71,7 +71,7 @@ export async function ensurePackages() {
   );
 }
 
-function computeClientStamp() {
+function computeClientStamp(): string {
   const sources = [
     "prisma/schema.prisma",
     "prisma.config.ts",
@@ -81,18 +81,18 @@ function computeClientStamp() {
   return hashFiles(repoRoot, sources, readPrismaVersion());
 }
 
-function readPrismaVersion() {
+function readPrismaVersion(): string {
   return JSON.parse(readFileSync(toRepoPath("node_modules", "prisma", "package.json"), "utf8")).version;
 }
 
-export function isClientReady() {
+export function isClientReady(): boolean {
   return (
     existsSync(toRepoPath("node_modules", "prisma")) && readStamp(generatedStamp) === computeClientStamp()
   );
 }
 
 /** Generates the Prisma client into core/engine/db/generated if the schema has changed. */
-export async function ensureGenerated() {
+export async function ensureGenerated(): Promise<void> {
   if (isClientReady()) return;
   await withLock(
     "prisma",

@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { toRepoPath } from "../paths.ts";
 import { run } from "../run.ts";
 import { progress, say } from "../say.ts";
@@ -14,7 +13,7 @@ export const prismaEnvironment = {
 };
 
 /** Turns npm's output into a helpful sentence. */
-export function explainInstallFailure(output) {
+export function explainInstallFailure(output: string): string {
   if (/EUSAGE|in sync/.test(output)) {
     return "package-lock.json doesn't match package.json. Run `npm install`, then `node scripts/lock.ts`.";
   }
@@ -29,7 +28,7 @@ export function explainInstallFailure(output) {
 }
 
 /** `npm ci` without install scripts. Prisma's would download unused engines, and esbuild's API works without its own. */
-export async function downloadPackages() {
+export async function downloadPackages(): Promise<void> {
   // Without `include`, NODE_ENV=production in the user's shell would exclude the build tools. Their binaries are optional.
   const args = ["ci", "--include=dev", "--include=optional", "--ignore-scripts", "--no-audit", "--no-fund"];
   const step = progress.begin("Installing packages (npm ci)");

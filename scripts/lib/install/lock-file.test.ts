@@ -1,8 +1,7 @@
-// @ts-nocheck
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { toRepoPath } from "../paths.ts";
-import { completeLock, listMissingOptionals } from "./lock-file.ts";
+import { completeLock, type LockFile, listMissingOptionals } from "./lock-file.ts";
 
 describe("package-lock.json", () => {
   it("lists every optional package, so that `npm ci` works on each platform (else: node scripts/lock.ts)", () => {
@@ -11,7 +10,7 @@ describe("package-lock.json", () => {
   });
 
   it("installs no SVG files of the icons", () => {
-    const { packages } = JSON.parse(readFileSync(toRepoPath("package-lock.json"), "utf8"));
+    const { packages }: LockFile = JSON.parse(readFileSync(toRepoPath("package-lock.json"), "utf8"));
     const installed = Object.entries(packages).filter(([folder]) => folder.endsWith("/@tabler/icons"));
     expect(installed.map(([, entry]) => entry.resolved)).toEqual(["scripts/without-svg-icons"]);
   });

@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { commandMsMax, runCheckCommands } from "./check-commands.ts";
 
@@ -12,8 +11,7 @@ const command = `
   setInterval(() => {}, 60_000);
   console.log(process.pid);`;
 
-/** @type {Record<string, (pid: number) => unknown>} */
-const ends = {
+const ends: Record<string, (pid: number) => unknown> = {
   passes: (pid) => process.kill(pid, "SIGUSR2"),
   fails: (pid) => process.kill(pid, "SIGHUP"),
   hangs: () => vi.advanceTimersByTime(commandMsMax),
@@ -29,7 +27,7 @@ it.each([
 ])("a static check has a result if its command %s", async (story, expected) => {
   const tries = story.split(", then ");
   const result = await runCheckCommands("lint", [["--eval", command]], {
-    onLine: (pid) => void ends[tries.shift() ?? ""](Number(pid)),
+    onLine: (pid) => void ends[tries.shift() ?? ""]?.(Number(pid)),
   });
   expect(result).toMatchObject(expected);
   expect(tries).toEqual([]);

@@ -1,9 +1,6 @@
-// @ts-nocheck
-import { start } from "../run.ts";
+import { type CommandEnd, type RunOptions, start } from "../run.ts";
 import { takeBothEnds } from "../text.ts";
-import { createFailedResult, createPassedResult } from "./test-reports.ts";
-
-/** @typedef {{ env?: Record<string, string>, onLine: (line: string) => void }} Options */
+import { createFailedResult, createPassedResult, type TestResult } from "./test-reports.ts";
 
 /** The slowest of these commands takes under a minute on an idle host. */
 export const commandMsMax = 5 * 60_000;
@@ -13,12 +10,13 @@ const timedOut = `The command didn't finish within ${commandMsMax / 60_000} minu
  * Runs the commands of a static check until one fails. One that hangs gets a second try, because that says nothing about
  * the source: Node can deadlock while it exits (https://github.com/nodejs/node/issues/54918).
  *
- * @param {string} name
- * @param {string[][]} commands the arguments for Node
- * @param {Options} options
- * @returns {Promise<import("./test-reports.ts").Result>}
+ * @param commands the arguments for Node
  */
-export async function runCheckCommands(name, commands, options) {
+export async function runCheckCommands(
+  name: string,
+  commands: string[][],
+  options: RunOptions,
+): Promise<TestResult> {
   const result = createPassedResult();
   for (const args of commands) {
     const first = await runWithTimeout(args, options);
@@ -30,12 +28,8 @@ export async function runCheckCommands(name, commands, options) {
   return result;
 }
 
-/**
- * @param {string[]} args
- * @param {Options} options
- * @returns {Promise<{ code: number | null, output: string } | null>} null if it timed out
- */
-async function runWithTimeout(args, options) {
+/** @returns null if it timed out */
+async function runWithTimeout(args: string[], options: RunOptions): Promise<CommandEnd | null> {
   const command = start(process.execPath, args, options);
   let hasTimedOut = false;
   const timer = setTimeout(() => {

@@ -1,15 +1,27 @@
-// @ts-nocheck
+import type { ProgramId } from "../../../testing/programs/programs.ts";
 import { ensureBuilt } from "../../build.ts";
 import { codeFolders, toRepoPath } from "../paths.ts";
+import type { ProgressStep } from "../say.ts";
 import { runCheckCommands } from "./check-commands.ts";
-import { createPassedResult } from "./test-reports.ts";
-import { runBrowserTests, runVitest } from "./test-steps.ts";
+import { createPassedResult, type TestResult } from "./test-reports.ts";
+import { type CheckContext, runBrowserTests, runVitest } from "./test-steps.ts";
 
-const getToolPath = (...parts) => toRepoPath("node_modules", ...parts);
+export type TestCheck = {
+  id: string;
+  name: string;
+  /** The checks that must end first. */
+  after?: string[];
+  programs?: ProgramId[];
+  /** It runs test files, which the parts of a run share. */
+  hasFiles?: boolean;
+  run: (name: string, context: CheckContext, step: ProgressStep) => Promise<TestResult>;
+};
+
+const getToolPath = (...parts: string[]): string => toRepoPath("node_modules", ...parts);
 
 /** A check of the sources, which counts as one test. */
-function defineSourceCheck(id, name, commands) {
-  const run = (_, { environment }, step) =>
+function defineSourceCheck(id: string, name: string, commands: string[][]): TestCheck {
+  const run: TestCheck["run"] = (_, { environment }, step) =>
     runCheckCommands(name, commands, {
       env: environment,
       onLine: (line) => line.trim() !== "" && step.detail(line),
@@ -17,14 +29,16 @@ function defineSourceCheck(id, name, commands) {
   return { id, name, run };
 }
 
-/** @param {string[]} projects of vitest.config.ts */
+/** @param projects of vitest.config.ts */
 const createVitestRun =
-  (...projects) =>
+  (...projects: string[]): TestCheck["run"] =>
   (name, context, step) =>
     runVitest(name, projects, context, step);
-const checkMigrations = (database) => [[toRepoPath("scripts/migration.ts"), "--check", database]];
+const checkMigrations = (database: string): string[][] => [
+  [toRepoPath("scripts/migration.ts"), "--check", database],
+];
 /** `S3_TEST_ENDPOINT` names a server that runs already. */
-const s3 = process.env.S3_TEST_ENDPOINT ? [] : ["s3"];
+const s3: ProgramId[] = process.env.S3_TEST_ENDPOINT ? [] : ["s3"];
 
 const biome = [
   getToolPath("@biomejs/biome/bin/biome"),
@@ -40,11 +54,9 @@ const knip = ["--no-concurrent-recompilation", getToolPath("knip/bin/knip.js"), 
 
 /**
  * All checks of `npm test` in their order: first those that others wait for, and last those that can run at the same
- * time. test-plan.ts chooses among them. `after`: checks that must end first. `programs`: what it needs of
- * testing/programs/programs.ts. `hasFiles`: it runs test files, which the parts of a run share.
- * `run(name, { environment, filters, part }, step)` returns a result.
+ * time. test-plan.ts chooses among them.
  */
-export const checks = [
+export const checks: TestCheck[] = [
   {
     id: "quick",
     name: "guards and main job",

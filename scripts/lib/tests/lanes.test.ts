@@ -1,18 +1,18 @@
-// @ts-nocheck
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { runInLanes } from "./lanes.ts";
 
 it("a step that waits for another one leaves its lane to a later step", async () => {
-  const ends = new Map();
+  const ends = new Map<string, () => void>();
   const steps = [{ id: "build" }, { id: "e2e", after: ["build"] }, { id: "lint" }, { id: "unit" }];
   const all = runInLanes(
     steps,
     2,
-    ({ id }, before) => new Promise((resolve) => ends.set(id, () => resolve([...before, id].join(" > ")))),
+    ({ id }, before: string[]) =>
+      new Promise<string>((resolve) => ends.set(id, () => resolve([...before, id].join(" > ")))),
   );
-  const end = async (id) => {
-    ends.get(id)();
+  const end = async (id: string) => {
+    ends.get(id)?.();
     ends.delete(id);
     await nextTurn();
     return [...ends.keys()];

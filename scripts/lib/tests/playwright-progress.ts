@@ -1,29 +1,24 @@
-// @ts-nocheck
+import type { Reporter, Suite, TestCase } from "@playwright/test/reporter";
 import { formatFilesLeftLine } from "./files-left.ts";
 
-/** @typedef {import("@playwright/test/reporter").TestCase} TestCase */
-
 /** A reporter for Playwright that counts down the test files. */
-export default class PlaywrightProgress {
-  /** @type {Set<TestCase>} */
-  #waiting = new Set();
+export default class PlaywrightProgress implements Reporter {
+  #waiting = new Set<TestCase>();
   #total = 0;
 
-  /** @param {unknown} _config @param {import("@playwright/test/reporter").Suite} suite */
-  onBegin(_config, suite) {
+  onBegin(_config: unknown, suite: Suite): void {
     this.#waiting = new Set(suite.allTests());
     this.#total = this.#countFilesLeft();
     console.log(formatFilesLeftLine(this.#total, this.#total));
   }
 
-  /** @param {TestCase} test */
-  onTestEnd(test) {
+  onTestEnd(test: TestCase): void {
     const before = this.#countFilesLeft();
     this.#waiting.delete(test);
     if (this.#countFilesLeft() < before) console.log(formatFilesLeftLine(before - 1, this.#total));
   }
 
-  #countFilesLeft() {
+  #countFilesLeft(): number {
     return new Set([...this.#waiting].map((test) => test.location.file)).size;
   }
 }

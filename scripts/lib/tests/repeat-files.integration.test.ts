@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
@@ -35,7 +34,7 @@ it("a race and a killed file pass in a new process and are named, but a fault, a
     "integration/leak.mjs": leaking,
     "quick/race.mjs": racing,
   });
-  async function run(names, ...files) {
+  async function run(names: string[], ...files: string[]) {
     const reporters = ["--reporter=verbose", "--reporter=json", "--outputFile.json=report.json"];
     const args = ["run", ...names.map((name) => `--project=${name}`), ...reporters, ...files];
     const ended = await runNode([toRepoPath("node_modules/vitest/vitest.mjs"), ...args], { cwd: root });

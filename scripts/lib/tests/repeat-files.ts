@@ -1,20 +1,35 @@
-// @ts-nocheck
 import { takeLastLines } from "../text.ts";
-import { addResults, createFailedResult, judgeRun, readVitestReport } from "./test-reports.ts";
+import {
+  addResults,
+  createFailedResult,
+  judgeRun,
+  type RunnerEnd,
+  readVitestReport,
+  type TestResult,
+  type VitestFile,
+  type VitestReport,
+} from "./test-reports.ts";
 
-/** @typedef {{ report: { testResults: { name: string, status: string }[] }, code: number | null, output: string }} Run */
+type Run = RunnerEnd & { report: VitestReport };
+type Step = {
+  name: string;
+  root: string;
+  projects: string[];
+  run: (projects: string[], file: string) => Promise<Run>;
+};
 
 /** A newcomer's `npm test` gets no second try, so CI must not hide a failure in its projects. */
 const neverRepeated = ["unit", "quick"];
 
 /** Vitest's report leaves out errors outside of the tests, and a failed test already explains its exit code. */
-function hasErrorOutside(files, output) {
+function hasErrorOutside(files: VitestFile[], output: string): boolean {
   const count = Number(/Vitest caught (\d+) unhandled error/.exec(output)?.[1] ?? 0);
   const origins = [...output.matchAll(/This error originated in "(.+?)" test file/g)];
   // A process that dies is such an error, too, and only its unfinished tests name the file.
-  const died = files.filter((file) => file.assertionResults.some(({ status }) => status === "pending"));
+  const died = files.filter((file) => file.assertionResults?.some(({ status }) => status === "pending"));
   return (
-    died.length + origins.filter(([, origin]) => files.some(({ name }) => name.endsWith(origin))).length <
+    died.length +
+      origins.filter(([, origin = ""]) => files.some(({ name }) => name.endsWith(origin))).length <
     count
   );
 }
@@ -22,13 +37,12 @@ function hasErrorOutside(files, output) {
 /**
  * Repeats each failed file as a whole, in a new process. A second try of a single test would meet what its first try has
  * left in Consul and in the database.
- *
- * @param {Run} first
- * @param {{ name: string, root: string, projects: string[], run: (projects: string[], file: string) => Promise<Run> }} step
- * @returns {Promise<import("./test-reports.ts").Result>}
  */
-export async function repeatFailedFiles(first, { name, root, projects, run }) {
-  const read = (testResults) => readVitestReport({ testResults }, root);
+export async function repeatFailedFiles(
+  first: Run,
+  { name, root, projects, run }: Step,
+): Promise<TestResult> {
+  const read = (testResults: VitestFile[]) => readVitestReport({ testResults }, root);
   const files = first.report.testResults;
   const repeatable = projects.filter((project) => !neverRepeated.includes(project));
   const failed = repeatable.length === 0 ? [] : files.filter((file) => read([file]).failed > 0);

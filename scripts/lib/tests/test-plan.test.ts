@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { expect, it } from "vitest";
 import { filesOfPart } from "../../../testing/parts.ts";
 import { checks } from "./checks.ts";
@@ -6,7 +5,7 @@ import { planTests } from "./test-plan.ts";
 
 it("npm test needs no build, and no program but Consul", () => {
   const { chosen } = planTests([], checks);
-  expect(chosen.flatMap((check) => ("programs" in check ? check.programs : []))).toEqual(["consul"]);
+  expect(chosen.flatMap((check) => check.programs ?? [])).toEqual(["consul"]);
   expect(chosen.map(({ id }) => id)).not.toContain("build");
 });
 
@@ -16,7 +15,7 @@ it("--all and --long only leave out the step that the integration tests include"
 });
 
 it("a later part has all steps with test files and the build, and no check of the sources", () => {
-  const idsOf = (...args) => planTests(args, checks).chosen.map(({ id }) => id);
+  const idsOf = (...args: string[]) => planTests(args, checks).chosen.map(({ id }) => id);
   expect(idsOf("--all", "1/5")).toEqual(idsOf("--all"));
   expect(idsOf("--all", "2/5").join(" ")).toBe("unit build integration e2e postgresql");
   expect(idsOf("--long", "2/2")).toEqual(["long"]);

@@ -1,5 +1,7 @@
-// @ts-nocheck
+import type { Part } from "../../../testing/parts.ts";
 import { ScriptError } from "../script-error.ts";
+
+type PlannedStep = { id: string; after?: string[]; hasFiles?: boolean };
 
 const sourceSteps = ["unit", "types", "lint", "architecture", "wording", "dead-code", "migrations"];
 const slowSteps = ["postgresql-migrations", "build", "integration", "e2e", "postgresql"];
@@ -15,8 +17,8 @@ const runs = new Map([
 export const whatAllAdds =
   "`npm test -- --all` adds the build, the browser tests, PostgreSQL, S3, Azure, and the other tests with real servers.";
 
-/** @param {string} text such as 2/5 @returns {import("../../../testing/parts.ts").Part} */
-function parsePart(text) {
+/** @param text such as 2/5 */
+function parsePart(text: string): Part {
   const [index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(text)?.slice(1).map(Number) ?? [];
   if (index >= 1 && index <= count) return { index, count };
   throw new ScriptError(`Unknown option "${text}". To run the second of five parts, use 2/5.`);
@@ -24,23 +26,17 @@ function parsePart(text) {
 
 /**
  * Every part gets its share of the test files, and whatever they wait for. The other steps only run in the first part.
- *
- * @template {{ id: string, after?: string[], hasFiles?: boolean }} Step
- * @param {Step[]} steps
- * @returns {Step[]}
  */
-function selectStepsOfLaterPart(steps) {
+function selectStepsOfLaterPart<Step extends PlannedStep>(steps: Step[]): Step[] {
   const needed = steps.flatMap((step) => (step.hasFiles ? [step.id, ...(step.after ?? [])] : []));
   return steps.filter((step) => needed.includes(step.id));
 }
 
-/**
- * @template {{ id: string, after?: string[], hasFiles?: boolean }} Step
- * @param {string[]} args of `npm test`
- * @param {Step[]} steps
- * @returns {{ chosen: Step[], filters: string[], part: import("../../../testing/parts.ts").Part | null }}
- */
-export function planTests([option, ...rest], steps) {
+/** Gets the arguments of `npm test`. */
+export function planTests<Step extends PlannedStep>(
+  [option, ...rest]: string[],
+  steps: Step[],
+): { chosen: Step[]; filters: string[]; part: Part | null } {
   if (option === "--only") {
     const [id = "", ...filters] = rest;
     const chosen = steps.filter((step) => step.id === id);

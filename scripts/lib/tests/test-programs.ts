@@ -1,20 +1,17 @@
-// @ts-nocheck
 import { findProgram, MissingProgram, programsOfThisSystem } from "../../../testing/programs/find-program.ts";
-import { programs } from "../../../testing/programs/programs.ts";
+import { type ProgramId, programs } from "../../../testing/programs/programs.ts";
 import { say } from "../say.ts";
 
 /**
  * Finds or fetches the programs of a test run.
  *
- * @param {string[]} ids
- * @returns {Promise<{ variables: Record<string, string>, missing: string[] }>} the paths for the tests, and how to
- * install each program that couldn't be fetched
+ * @returns the paths for the tests, and how to install each program that couldn't be fetched
  */
-export async function fetchPrograms(ids) {
-  /** @type {Record<string, string>} */
-  const variables = {};
-  /** @type {string[]} */
-  const missing = [];
+export async function fetchPrograms(
+  ids: ProgramId[],
+): Promise<{ variables: Record<string, string>; missing: string[] }> {
+  const variables: Record<string, string> = {};
+  const missing: string[] = [];
   for (const id of programsOfThisSystem().filter((candidate) => ids.includes(candidate))) {
     try {
       variables[programs[id].variable] = (await findProgram(id, { fetch: true, say })).path;

@@ -97,7 +97,7 @@ describe("the counts of a test run", () => {
     const fine = { ...createEmptyResult(), passed: 5 };
     const judged = judgeRun("unit", fine, { code: 1, output: "Unhandled rejection" });
     expect(judged).toMatchObject({ passed: 5, failed: 1 });
-    expect(judged.failures[0].text).toContain("Unhandled rejection");
+    expect(judged.failures[0]?.text).toContain("Unhandled rejection");
   });
 
   it("adds up the results of all steps for the last line", () => {

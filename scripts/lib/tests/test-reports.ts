@@ -1,37 +1,64 @@
-// @ts-nocheck
 import { stripVTControlCharacters } from "node:util";
 import { takeLastLines } from "../text.ts";
 
-/**
- * The result of a test step. Results can be added.
- *
- * @typedef {object} Result
- * @property {number} passed
- * @property {number} failed
- * @property {number} skipped
- * @property {{ name: string, text: string }[]} failures
- * @property {string[]} skips names of skipped tests
- * @property {{ name: string, text: string }[]} retried tests that passed only on their second try, with the first failure
- */
+type Failure = { name: string; text: string };
+export type FileTime = { name: string; durationMs: number };
+export type TestCounts = { passed: number; failed: number; skipped: number };
+/** The result of a test step. Results can be added. */
+export type TestResult = TestCounts & {
+  failures: Failure[];
+  /** The names of skipped tests. */
+  skips: string[];
+  /** Tests that passed only on their second try, with the first failure. */
+  retried: Failure[];
+  times?: FileTime[];
+};
+export type RunnerEnd = { code: number | null; output: string };
 
-/** @returns {Result} */
-export function createEmptyResult() {
+// The fields that are read of the runners' JSON reports.
+type VitestTest = {
+  status: string;
+  title?: string;
+  fullName?: string;
+  failureMessages?: string[] | null;
+  tags?: string[];
+};
+export type VitestFile = {
+  name: string;
+  status?: string;
+  message?: string;
+  startTime?: number;
+  endTime?: number;
+  assertionResults?: VitestTest[];
+};
+export type VitestReport = { testResults: VitestFile[] };
+type PlaywrightError = { message?: string };
+type PlaywrightTest = {
+  status?: string;
+  annotations?: { type: string; description?: string }[];
+  results?: { duration?: number; errors?: PlaywrightError[] }[];
+};
+export type PlaywrightSuite = {
+  title: string;
+  specs?: { title: string; tests: PlaywrightTest[] }[];
+  suites?: PlaywrightSuite[];
+};
+export type PlaywrightReport = { suites?: PlaywrightSuite[]; errors?: PlaywrightError[] };
+
+export function createEmptyResult(): TestResult {
   return { passed: 0, failed: 0, skipped: 0, failures: [], skips: [], retried: [] };
 }
 
-/** @returns {Result} */
-export function createPassedResult() {
+export function createPassedResult(): TestResult {
   return { ...createEmptyResult(), passed: 1 };
 }
 
-/** @returns {Result} */
-export function createFailedResult(name, text) {
+export function createFailedResult(name: string, text: string): TestResult {
   return { ...createEmptyResult(), failed: 1, failures: [{ name, text }] };
 }
 
-/** @param {Result[]} results */
-export function addResults(results) {
-  const sum = (key) => results.reduce((total, result) => total + result[key], 0);
+export function addResults(results: TestResult[]): TestResult {
+  const sum = (key: keyof TestCounts) => results.reduce((total, result) => total + result[key], 0);
   return {
     passed: sum("passed"),
     failed: sum("failed"),
@@ -42,31 +69,30 @@ export function addResults(results) {
   };
 }
 
-export function formatTotals({ passed, failed, skipped }) {
+export function formatTotals({ passed, failed, skipped }: TestCounts): string {
   return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
 }
 
-function addFailure(result, name, text) {
+function addFailure(result: TestResult, name: string, text: string): void {
   result.failed += 1;
   result.failures.push({ name, text: stripVTControlCharacters(text) });
 }
 
-/** @param {string} earlier the failure of an earlier try, or an empty text */
-function addPass(result, name, earlier) {
+/** @param earlier the failure of an earlier try, or an empty text */
+function addPass(result: TestResult, name: string, earlier: string): void {
   result.passed += 1;
   if (earlier !== "") result.retried.push({ name, text: stripVTControlCharacters(earlier) });
 }
 
-/** @param {string} [reason] */
-function addSkip(result, name, reason) {
+function addSkip(result: TestResult, name: string, reason?: string): void {
   result.skipped += 1;
   result.skips.push(reason ? `${name} (${reason})` : name);
 }
 
 /** Reads Vitest's JSON report. A file that could not be loaded counts as one failure. */
-export function readVitestReport(report, root = "", platform = process.platform) {
+export function readVitestReport(report: VitestReport, root = "", platform = process.platform): TestResult {
   const result = createEmptyResult();
-  for (const file of report.testResults ?? []) {
+  for (const file of report.testResults) {
     const fileName = file.name.startsWith(root) ? file.name.slice(root.length).replace(/^\//, "") : file.name;
     const failedBefore = result.failed;
     for (const test of file.assertionResults ?? []) {
@@ -84,8 +110,8 @@ export function readVitestReport(report, root = "", platform = process.platform)
   return result;
 }
 
-function addBrowserTest(result, name, test) {
-  const formatErrors = (at) =>
+function addBrowserTest(result: TestResult, name: string, test: PlaywrightTest): void {
+  const formatErrors = (at: number) =>
     (test.results?.at(at)?.errors ?? []).map((error) => error.message ?? "").join("\n");
   if (test.status === "expected") addPass(result, name, "");
   else if (test.status === "flaky") addPass(result, name, formatErrors(0) || "It failed without a message.");
@@ -95,12 +121,12 @@ function addBrowserTest(result, name, test) {
 }
 
 /** Playwright's JSON report. Errors outside of a test (a global set-up that fails) count as failures. */
-export function readPlaywrightReport(report) {
+export function readPlaywrightReport(report: PlaywrightReport): TestResult {
   const result = createEmptyResult();
-  const visit = (suite, path) => {
+  const visit = (suite: PlaywrightSuite, path: string[]): void => {
     for (const spec of suite.specs ?? []) {
       const name = [...path, spec.title].filter((part) => part !== "").join(" › ");
-      for (const test of spec.tests ?? []) addBrowserTest(result, name, test);
+      for (const test of spec.tests) addBrowserTest(result, name, test);
     }
     for (const child of suite.suites ?? []) visit(child, [...path, child.title]);
   };
@@ -115,7 +141,7 @@ export function readPlaywrightReport(report) {
  * Combines a report with the exit code: a run that failed without a reason, or found no tests, must not count as
  * passed.
  */
-export function judgeRun(name, result, { code, output }) {
+export function judgeRun(name: string, result: TestResult, { code, output }: RunnerEnd): TestResult {
   const ran = result.passed + result.failed;
   if (code !== 0 && result.failed === 0) {
     return addResults([

@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { runTestRunner, silenceMsMax } from "./test-runner.ts";
 
@@ -14,7 +13,7 @@ const runner = `
   next();`;
 
 /** Lets almost the whole time limit pass after each test. `then` gets the runner's process ID. */
-const run = (then) =>
+const run = (then: (pid: number) => unknown) =>
   runTestRunner(["--eval", runner], {
     onProgress: (line) => {
       vi.advanceTimersByTime(silenceMsMax - 1);

@@ -1,6 +1,8 @@
-// @ts-nocheck
-import { start } from "../run.ts";
+import { start, type Variables } from "../run.ts";
 import { isFilesLeftLine } from "./files-left.ts";
+import type { RunnerEnd } from "./test-reports.ts";
+
+type Options = { env?: Variables; onProgress: (line: string) => void; onFailed: (line: string) => void };
 
 /**
  * Each test has its own timeout. This one is for a runner that hangs. On a busy host, all tests together can take
@@ -11,13 +13,14 @@ export const silenceMsMax = 10 * 60_000;
 /**
  * Runs a test runner until it ends or until no test has finished for too long.
  *
- * @param {string[]} args for Node
- * @param {{ env?: Record<string, string>, onProgress: (line: string) => void, onFailed: (line: string) => void }} options
- * @returns {Promise<{ code: number | null, output: string, hung: string | null }>} `hung`: why it was ended, or null
+ * @param args for Node
+ * @returns `hung`: why it was ended, or null
  */
-export async function runTestRunner(args, { env, onProgress, onFailed }) {
-  /** @type {string | null} */
-  let hung = null;
+export async function runTestRunner(
+  args: string[],
+  { env, onProgress, onFailed }: Options,
+): Promise<RunnerEnd & { hung: string | null }> {
+  let hung: string | null = null;
   const runner = start(process.execPath, args, {
     env,
     onLine: (line) => {

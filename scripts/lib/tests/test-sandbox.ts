@@ -1,14 +1,16 @@
-// @ts-nocheck
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { readFreeBytes } from "../free-bytes.mjs";
+import type { Variables } from "../run.ts";
+
+type Leftover = { pid: number; command: string };
 
 const keptVariables = new Set(["CONSUL_BIN"]);
 
 /** Removes the developer's own variables for Consul and Snapkeep, which must not affect tests or the demo. */
-export function withoutOwnSettings(env = process.env) {
+export function withoutOwnSettings(env: Variables = process.env): Variables {
   const names = Object.keys(env).filter(
     (name) => /^(CONSUL|SNAPKEEP)_/.test(name) && !keptVariables.has(name),
   );
@@ -22,7 +24,7 @@ const memoryBytesMin = 8 * 1024 ** 3;
  * Tests sync and remove many thousands of files, which is cheaper in memory. They start programs from their folders,
  * and a folder that the developer has chosen stays.
  */
-function chooseFastestFolder() {
+function chooseFastestFolder(): string {
   // The TMPDIR of macOS is so long that the path of a socket below it would exceed 104 bytes.
   if (process.platform === "darwin") return "/tmp";
   if (process.platform !== "linux" || process.env.TMPDIR !== undefined) return tmpdir();
@@ -37,15 +39,18 @@ function chooseFastestFolder() {
  * that leftover processes can be identified.
  */
 export class TestSandbox {
+  readonly folder: string;
+  /** Files that tests record for the search for secrets. */
+  readonly evidence: string;
+
   constructor(parentFolder = chooseFastestFolder()) {
     this.folder = mkdtempSync(path.join(realpathSync(parentFolder), "snapkeep-run-"));
     // Tests can start programs as another user, who needs access to the test's folder.
     chmodSync(this.folder, 0o711);
-    /** Files that tests record for the search for secrets. */
     this.evidence = path.join(this.folder, "evidence");
   }
 
-  createEnvironment() {
+  createEnvironment(): Variables {
     mkdirSync(this.evidence, { recursive: true });
     return {
       ...withoutOwnSettings(),
@@ -58,16 +63,16 @@ export class TestSandbox {
     };
   }
 
-  /** `{ pid, command }` of remaining processes. Only works on Linux. */
-  listLeftovers() {
+  /** The remaining processes. Only works on Linux. */
+  listLeftovers(): Leftover[] {
     if (process.platform !== "linux") return [];
     return readdirSync("/proc")
       .filter((name) => /^\d+$/.test(name) && Number(name) !== process.pid)
       .map((name) => ({ pid: Number(name), command: this.#readOwnCommand(name) }))
-      .filter(({ command }) => command !== null);
+      .filter((entry): entry is Leftover => entry.command !== null);
   }
 
-  #readOwnCommand(pid) {
+  #readOwnCommand(pid: string): string | null {
     try {
       const variables = readFileSync(`/proc/${pid}/environ`, "utf8").split("\0");
       if (!variables.some((variable) => variable.startsWith(`TMPDIR=${this.folder}`))) return null;
@@ -79,7 +84,7 @@ export class TestSandbox {
   }
 
   /** Waits a moment, kills the remaining processes and removes the folder. Resolves with the killed processes. */
-  async close(graceMs = 5_000) {
+  async close(graceMs = 5_000): Promise<Leftover[]> {
     const giveUpAt = Date.now() + graceMs;
     while (this.listLeftovers().length > 0 && Date.now() < giveUpAt) await sleep(100);
     const killed = this.listLeftovers();

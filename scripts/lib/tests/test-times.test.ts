@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { expect, it } from "vitest";
 import { listPlaywrightTimes, listVitestTimes, selectSlowest } from "./test-times.ts";
 
@@ -8,8 +7,13 @@ it("reports the time of each test file, by its path in the checkout", () => {
 });
 
 it("adds up all tries of a browser test's file, those of inner groups included", () => {
-  const specOf = (...durations) => ({ tests: [{ results: durations.map((duration) => ({ duration })) }] });
-  const suites = [{ title: "take.spec.ts", specs: [specOf(5, 7)], suites: [{ specs: [specOf(11)] }] }];
+  const specOf = (...durations: number[]) => ({
+    title: "a test",
+    tests: [{ results: durations.map((duration) => ({ duration })) }],
+  });
+  const suites = [
+    { title: "take.spec.ts", specs: [specOf(5, 7)], suites: [{ title: "a group", specs: [specOf(11)] }] },
+  ];
   expect(listPlaywrightTimes({ suites })).toEqual([{ name: "take.spec.ts", durationMs: 23 }]);
 });
 

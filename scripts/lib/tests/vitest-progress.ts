@@ -1,4 +1,3 @@
-// @ts-nocheck
 import { formatFilesLeftLine } from "./files-left.ts";
 
 /** A reporter for Vitest that counts down the test files. */
@@ -6,13 +5,12 @@ export default class VitestProgress {
   #total = 0;
   #ended = 0;
 
-  /** @param {readonly unknown[]} files */
-  onTestRunStart(files) {
+  onTestRunStart(files: readonly unknown[]): void {
     this.#total = files.length;
     console.log(formatFilesLeftLine(this.#total, this.#total));
   }
 
-  onTestModuleEnd() {
+  onTestModuleEnd(): void {
     this.#ended += 1;
     console.log(formatFilesLeftLine(this.#total - this.#ended, this.#total));
   }
