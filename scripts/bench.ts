@@ -1,4 +1,3 @@
-// @ts-nocheck
 // npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
 // --only a,b         of accidents, accidents-tenfold, folders, folders-tenfold,
 //                    values, values-tenfold, timeline, snapshots, usual, tenfold,
@@ -14,10 +13,10 @@
 import os from "node:os";
 import path from "node:path";
 import { parseArgs } from "node:util";
+import { deferAsync } from "#core/kernel/disposal.ts";
 import { findConsul } from "../testing/consul-binary.mjs";
 import { findProgram } from "../testing/programs/find-program.ts";
 import { measureAccidents } from "./bench/accident-figures.ts";
-import { measureAudit } from "./bench/audit-figures.ts";
 import { measureChanges } from "./bench/change-figures.ts";
 import { canStart } from "./bench/commands.ts";
 import { measureCrowd } from "./bench/crowd-figures.ts";
@@ -28,13 +27,12 @@ import { measureFolders } from "./bench/folder-figures.ts";
 import { measureIndexing } from "./bench/indexing-figures.ts";
 import { measureLive } from "./bench/live-figures.ts";
 import { measureLoad } from "./bench/load-figures.ts";
-import { measureLosses } from "./bench/loss-figures.ts";
 import { measureManyKeys, measureMemory, toMemoryFigures } from "./bench/memory.ts";
 import { measureRestores } from "./bench/restore-figures.ts";
 import { measureSearch } from "./bench/search-figures.ts";
 import { measureSnapshots } from "./bench/snapshot-figures.ts";
-import { openStage } from "./bench/stage.ts";
-import { toTable } from "./bench/statistics.ts";
+import { type BenchKit, type BenchStage, openStage } from "./bench/stage.ts";
+import { type BenchFigure, toTable } from "./bench/statistics.ts";
 import { measureTakeOver } from "./bench/take-over-figures.ts";
 import { measureTimeline } from "./bench/timeline-figures.ts";
 import { measureValues } from "./bench/value-figures.ts";
@@ -42,11 +40,24 @@ import { ensureBuilt, readAppFolder } from "./build.ts";
 import { bundle } from "./lib/build/bundle.ts";
 import { readFreeBytes } from "./lib/free-bytes.mjs";
 import { endOnSignals, stopAll } from "./lib/run.ts";
-import { say, withStep } from "./lib/say.ts";
+import { type ProgressStep, say, withStep } from "./lib/say.ts";
 import { runMain, ScriptError } from "./lib/script-error.ts";
 import { TestSandbox } from "./lib/tests/test-sandbox.ts";
 
-const findPostgresql = async () => (await findProgram("postgresql", { fetch: true, say })).path;
+type Size = typeof sizes.full;
+type Options = ReturnType<typeof readArguments>;
+type Part = (step: ProgressStep) => Promise<BenchFigure[]>;
+type Result = { figures: BenchFigure[]; failures: string[] };
+type TimedState = {
+  name: string;
+  sizeName: keyof Size["keys"];
+  kind: string;
+  rounds: number;
+  measure: (kit: BenchKit, step: ProgressStep) => Promise<BenchFigure[]>;
+};
+
+const findPostgresql = async (): Promise<string> =>
+  (await findProgram("postgresql", { fetch: true, say })).path;
 
 const names = [
   "accidents",
@@ -76,7 +87,7 @@ const names = [
 ];
 
 /** The states whose snapshots and restores are timed. A round of the larger ones takes minutes. */
-const timedStates = [
+const timedStates: TimedState[] = [
   { name: "accidents", sizeName: "usual", kind: "usual", rounds: 5, measure: measureAccidents },
   { name: "accidents-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureAccidents },
   { name: "folders", sizeName: "usual", kind: "usual", rounds: 5, measure: measureFolders },
@@ -86,9 +97,9 @@ const timedStates = [
   { name: "timeline", sizeName: "small", kind: "usual", rounds: 5, measure: measureTimeline },
   { name: "report", sizeName: "small", kind: "usual", rounds: 5, measure: measureEvidence },
   { name: "snapshots", sizeName: "usual", kind: "usual", rounds: 20, measure: measureSnapshots },
-  { name: "usual", kind: "usual", rounds: 5 },
-  { name: "tenfold", kind: "usual", rounds: 1 },
-  { name: "gigabyte", kind: "text", rounds: 1 },
+  { name: "usual", sizeName: "usual", kind: "usual", rounds: 5, measure: measureRestores },
+  { name: "tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureRestores },
+  { name: "gigabyte", sizeName: "gigabyte", kind: "text", rounds: 1, measure: measureRestores },
 ];
 
 /**
@@ -147,45 +158,43 @@ function readArguments() {
     size,
     baseline: values.baseline,
     build: !values["no-build"],
-    wanted: (name) => only.includes(name),
+    wanted: (name: string) => only.includes(name),
   };
 }
 
-async function checkMachine(size) {
+async function checkMachine(size: Size): Promise<void> {
   if (!(await canStart("curl", ["--version"])))
     throw new ScriptError("The bench needs curl, which isn't installed.");
   const freeBytes = readFreeBytes(os.tmpdir());
-  const formatGigabytes = (bytes) => (bytes / 1e9).toFixed(0);
+  const formatGigabytes = (bytes: number) => (bytes / 1e9).toFixed(0);
   if (freeBytes >= size.diskBytes) return;
   throw new ScriptError(
     `The bench needs ${formatGigabytes(size.diskBytes)} GB in ${os.tmpdir()}, and ${formatGigabytes(freeBytes)} GB are free there. Set TMPDIR to a larger disk, or use --quick.`,
   );
 }
 
-/** Consul collects its garbage as it does in production, not as in the tests. */
-const createBenchEnvironment = (sandbox) => ({ ...sandbox.createEnvironment(), GOGC: undefined });
-
-/** Opens a stage, runs `work` on it, and removes it. */
-async function withStage(sandbox, options, step, work) {
-  step.detail(`starting a Consul with ${options.keys} keys`);
-  const environment = { ...createBenchEnvironment(sandbox), NODE_ENV: undefined };
-  const stage = await openStage({ ...options, folder: sandbox.folder, environment });
-  try {
-    return await work(stage);
-  } finally {
-    await stage.close();
-  }
-}
-
 /** By name: a function that measures one part of the benchmark, and returns its figures. */
-function createParts({ runs: chosenRuns, size, fleet, baseline }, sandbox, consulBinary) {
+function createParts(
+  { runs: chosenRuns, size, fleet, baseline }: Options,
+  sandbox: TestSandbox,
+  consulBinary: string,
+): Map<string, Part> {
   const { folder } = sandbox;
-  const environment = createBenchEnvironment(sandbox);
+  // Consul collects its garbage as it does in production, not as in the tests.
+  const environment = { ...sandbox.createEnvironment(), GOGC: undefined };
   const fleetEnvironment = { ...environment, CONSUL_BIN: consulBinary, NODE_ENV: undefined };
   const runs = chosenRuns ?? 5;
-  const withNoiseStage = (name, keys, step, work) =>
-    withStage(sandbox, { name, kind: "noise", keys }, step, work);
-  const timedParts = timedStates.map(({ name, sizeName = name, kind, rounds, measure = measureRestores }) => {
+  /** Opens a stage, runs `work` on it, and removes it. */
+  async function withStage<Value>(
+    options: { name: string; kind: string; keys: number; notesPauses?: boolean },
+    step: ProgressStep,
+    work: (stage: BenchStage) => Promise<Value>,
+  ): Promise<Value> {
+    step.detail(`starting a Consul with ${options.keys} keys`);
+    await using stage = await openStage({ ...options, folder, environment });
+    return await work(stage);
+  }
+  const timedParts = timedStates.map(({ name, sizeName, kind, rounds, measure }): [string, Part] => {
     const kit = {
       label: name,
       hasLargeValues: kind === "text",
@@ -201,28 +210,35 @@ function createParts({ runs: chosenRuns, size, fleet, baseline }, sandbox, consu
       keys: size.keys[sizeName],
       notesPauses: /^(?:timeline|folders)/.test(name),
     };
-    return [name, (step) => withStage(sandbox, options, step, (stage) => measure({ ...kit, stage }, step))];
+    return [name, (step) => withStage(options, step, (stage) => measure({ ...kit, stage }, step))];
   });
-  return {
-    ...Object.fromEntries(timedParts),
-    crowd: (step) => withNoiseStage("crowd", size.keys.small, step, (stage) => measureCrowd({ stage }, step)),
+  const otherParts: Record<string, Part> = {
+    crowd: (step) =>
+      withStage({ name: "crowd", kind: "noise", keys: size.keys.small }, step, (stage) =>
+        measureCrowd(stage, step),
+      ),
     async memory(step) {
-      const measure = (name) =>
-        withNoiseStage(name, size.keys[name], step, (stage) => measureMemory({ stage }, step));
+      const measure = (name: "small" | "large") =>
+        withStage({ name, kind: "noise", keys: size.keys[name] }, step, (stage) =>
+          measureMemory(stage, step),
+        );
       return toMemoryFigures(await measure("small"), await measure("large"));
     },
     async keys(step) {
       const file = path.join(folder, "many-keys.snap");
       return [
         ...(await measureChanges({ runs, folder, file }, step)),
-        ...(await withNoiseStage("keys", 0, step, (stage) => measureManyKeys({ stage, file }))),
+        ...(await withStage({ name: "keys", kind: "noise", keys: 0 }, step, (stage) =>
+          measureManyKeys(stage, file),
+        )),
       ];
     },
     indexing: (step) => measureIndexing({ runs, keys: size.keys, folder, baseline }, step),
     search: () => measureSearch({ runs, keys: size.keys.usual, environment }),
-    audit: () => measureAudit({ entries: size.auditEntries, environment }),
+    // The audit log and the losses are loaded later, because core needs the database's client, which the build generates.
+    audit: async () => (await import("./bench/audit-figures.ts")).measureAudit(size.auditEntries, folder),
     "take-over": async () => measureTakeOver({ runs, folder, environment, programs: await findPostgresql() }),
-    losses: measureLosses,
+    losses: async () => (await import("./bench/losses/figures.ts")).measureLosses(),
     live: () => measureLive({ runs, sizes: size.liveKeys, environment }),
     load: () => measureLoad({ keys: size.keys.usual, minutes: size.loadMinutes, environment }),
     pages: (step) => measurePages({ folder, environment: fleetEnvironment }, step),
@@ -231,16 +247,17 @@ function createParts({ runs: chosenRuns, size, fleet, baseline }, sandbox, consu
       return measureFleet({ ...fleet, programs, folder, environment: fleetEnvironment }, step);
     },
   };
+  return new Map([...timedParts, ...Object.entries(otherParts)]);
 }
 
 /** Each figure is printed immediately, and a failed part doesn't affect the others. */
-async function measureAll(options, sandbox, consulBinary) {
-  const parts = createParts(options, sandbox, consulBinary);
-  const figures = [];
-  const failures = [];
-  for (const name of names.filter(options.wanted)) {
+async function measureAll(options: Options, sandbox: TestSandbox, consulBinary: string): Promise<Result> {
+  const parts = [...createParts(options, sandbox, consulBinary)].filter(([name]) => options.wanted(name));
+  const figures: BenchFigure[] = [];
+  const failures: string[] = [];
+  for (const [name, part] of parts) {
     try {
-      const measured = await withStep(`Measuring ${name}`, parts[name]);
+      const measured = await withStep(`Measuring ${name}`, part);
       for (const { cells } of measured) say(`  ${cells.filter((cell) => cell !== "").join(", ")}`);
       figures.push(...measured);
     } catch (error) {
@@ -252,7 +269,7 @@ async function measureAll(options, sandbox, consulBinary) {
   return { figures, failures };
 }
 
-function printResult({ figures, failures }) {
+function printResult({ figures, failures }: Result): void {
   if (failures.length > 0) say(`\nNot measured: ${failures.join(", ")}`);
   if (figures.length === 0) return;
   const head = ["what", "Snapkeep", "compared with", "ratio", "target", ""];
@@ -269,7 +286,7 @@ await runMain(async () => {
   else await bundle(readAppFolder());
   const cores = os.availableParallelism();
   say(
-    `${cores} cores, load ${os.loadavg()[0].toFixed(1)}, Node ${process.versions.node}, Consul ${consul.version}`,
+    `${cores} cores, load ${os.loadavg()[0]?.toFixed(1)}, Node ${process.versions.node}, Consul ${consul.version}`,
   );
   // On a disk: files in memory need no sync, and would count toward the fleet's memory limit.
   const sandbox = new TestSandbox(os.tmpdir());
@@ -277,13 +294,9 @@ await runMain(async () => {
     await stopAll({ graceMs: 3_000 });
     await sandbox.close(500);
   });
-  try {
-    const result = await measureAll(options, sandbox, consul.path);
-    printResult(result);
-    if (result.failures.length > 0) process.exitCode = 1;
-  } finally {
-    await stopAll();
-    await sandbox.close();
-  }
-  say(`\nLoad at the end: ${os.loadavg()[0].toFixed(1)}`);
+  await using _sandbox = deferAsync(() => stopAll().then(() => sandbox.close()));
+  const result = await measureAll(options, sandbox, consul.path);
+  printResult(result);
+  if (result.failures.length > 0) process.exitCode = 1;
+  say(`\nLoad at the end: ${os.loadavg()[0]?.toFixed(1)}`);
 });

@@ -11,6 +11,7 @@ import { inParallel, seedBigValues } from "../../testing/consul/consul-seed.ts";
 import { startConsulServer } from "../../testing/consul-cluster.ts";
 import { type ConsulTarget, callConsul, fetchArchive } from "../../testing/consul-http.ts";
 import { seedBytes } from "../../testing/data/seed-bytes.ts";
+import { toErrorText } from "../../testing/programs/error-details.ts";
 import { keysPerFolder, seedUsualState } from "./usual-state.ts";
 
 const [kind = "usual", keyCount = "200"] = process.argv.slice(2);
@@ -59,7 +60,7 @@ process.on("disconnect", () => process.exit(0));
 try {
   await main();
 } catch (error) {
-  process.send?.({ kind: "failed", text: error instanceof Error ? error.message : String(error) });
+  process.send?.({ kind: "failed", text: toErrorText(error) });
   process.exitCode = 1;
   process.disconnect?.();
 }

@@ -1,8 +1,9 @@
-// @ts-nocheck
 import { setTimeout as sleep } from "node:timers/promises";
+import type { ProgressStep } from "../lib/say.ts";
 import { timeCurl } from "./commands.ts";
 import { forgetPeak, readPeakBytes } from "./memory.ts";
-import { toRow } from "./statistics.ts";
+import type { BenchStage } from "./stage.ts";
+import { type BenchFigure, toRow } from "./statistics.ts";
 
 const takes = 20;
 /** One user's limit, in core/kernel/operations/limits.ts. */
@@ -15,14 +16,14 @@ const pageAsksEveryMs = 1_000;
 /**
  * Runs 20 snapshots and 10 downloads at once, and measures the peak memory and the response time of a simple request.
  */
-export async function measureCrowd({ stage }, step) {
+export async function measureCrowd(stage: BenchStage, step: ProgressStep): Promise<BenchFigure[]> {
   const { row } = await stage.take();
   const urls = [];
   for (let at = 0; at < downloads; at++) urls.push(await stage.createDownloadUrl(row.id));
   forgetPeak(stage);
   const startedAt = performance.now();
   let left = takes + downloads;
-  const countDown = async (work) => {
+  const countDown = async (work: Promise<unknown>) => {
     await work;
     left -= 1;
     step.detail(`${left} left`);
@@ -49,8 +50,8 @@ export async function measureCrowd({ stage }, step) {
   const seconds = ((performance.now() - startedAt) / 1_000).toFixed(0);
   const p99 = waits.sort((a, b) => a - b)[Math.floor(waits.length * 0.99)] ?? 0;
   const name = `${takes} snapshots and ${downloads} downloads at once`;
-  const size = `Archives of ${(row.archiveBytes / 1e6).toFixed(0)} MB; all of it took ${seconds} s.`;
-  const toFigure = (what, ours, text, isMet) =>
+  const size = `Archives of ${((row.archiveBytes ?? 0) / 1e6).toFixed(0)} MB; all of it took ${seconds} s.`;
+  const toFigure = (what: string, ours: string, text: string, isMet: boolean) =>
     toRow({ name: what, ours, target: { text, isMet }, note: size });
   return [
     toFigure(`${name}: memory`, `${(peak / 1e6).toFixed(0)} MB`, "< 350 MB", peak < 350e6),

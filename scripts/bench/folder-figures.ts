@@ -1,21 +1,24 @@
-// @ts-nocheck
-import { linkSync } from "node:fs";
-import path from "node:path";
 import { toRepoPath } from "../lib/paths.ts";
+import type { ProgressStep } from "../lib/say.ts";
 import { ScriptError } from "../lib/script-error.ts";
 import { readValueByHand, restoreFolderByHand } from "./by-hand.ts";
 import { timeCommand } from "./commands.ts";
-import { alternate, lostFolder, writeKeys } from "./rounds.ts";
-import { formatSeconds, toFigure, toRow } from "./statistics.ts";
+import { formatStoredTime, linkSnapshotFiles, openStageDatabase } from "./database.ts";
+import { alternate, lostFolder, pickTimes, type RoundResults, type RoundTimes, writeKeys } from "./rounds.ts";
+import type { BenchKit, BenchStage } from "./stage.ts";
+import { type BenchFigure, formatSeconds, toFigure, toRow } from "./statistics.ts";
 
 const deployedKeys = Array.from({ length: 20 }, (_, number) => `${lostFolder}setting-${number}`);
 const days = 7;
 const hourMs = 3_600_000;
 const pauseCpuMsMax = 300;
-const grant = { role: "folder", clusterId: "c-environment", datacenter: "dc1", folder: lostFolder };
+const grant = { role: "folder", clusterId: "c-environment", datacenter: "dc1", folder: lostFolder } as const;
 
 /** `snapkeep log` and `snapkeep revert` as whole processes, with a folder's token. */
-export async function measureFolders({ stage, label, runs, folder, consulBinary }, step) {
+export async function measureFolders(
+  { stage, label, runs, folder, consulBinary }: BenchKit,
+  step: ProgressStep,
+): Promise<BenchFigure[]> {
   const { text: token } = await stage.execute("tokens.create", { name: "bench", grants: [grant] });
   const latestId = await writeWeek(stage, step);
   const byHand = {
@@ -25,7 +28,7 @@ export async function measureFolders({ stage, label, runs, folder, consulBinary 
     folder,
   };
 
-  async function timeSnapkeep(args, expected) {
+  async function timeSnapkeep(args: string[], expected: string): Promise<RoundTimes> {
     const env = { SNAPKEEP_ADDR: stage.url, SNAPKEEP_TOKEN: token };
     await stage.ask("lap");
     const { ms, output } = await timeCommand(process.execPath, [toRepoPath("dist/snapkeep.mjs"), ...args], {
@@ -35,7 +38,7 @@ export async function measureFolders({ stage, label, runs, folder, consulBinary 
       throw new ScriptError(`snapkeep ${args[0]} printed: ${output.slice(-500)}`);
     return { ms, pauseCpuMs: (await stage.ask("lap")).pauseCpuMs };
   }
-  async function afterDeploy(rollBack) {
+  async function afterDeploy(rollBack: () => Promise<RoundTimes>): Promise<RoundTimes> {
     await writeKeys(stage, deployedKeys, "a bad deploy");
     const startedAt = performance.now();
     const result = await rollBack();
@@ -46,31 +49,31 @@ export async function measureFolders({ stage, label, runs, folder, consulBinary 
 
   const logs = await alternate(
     runs,
-    Object.entries({
+    {
       ours: () => timeSnapkeep(["log", lostFolder, "--since", `${days}d`], `from ${days * 24} snapshots`),
-      byHand: () => readValueByHand({ ...byHand, key: deployedKeys[0] }),
-    }),
+      byHand: () => readValueByHand({ ...byHand, key: `${lostFolder}setting-0` }),
+    },
     step,
   );
   const reverts = await alternate(
     runs,
-    Object.entries({
+    {
       ours: () =>
         afterDeploy(() =>
           timeSnapkeep(["revert", lostFolder, "--to", latestId, "--reason", "bench", "--yes"], " matches "),
         ),
       byHand: () => afterDeploy(() => restoreFolderByHand({ ...byHand, prefix: lostFolder })),
-    }),
+    },
     step,
   );
-  const toFigures = (name, results, against, target) => {
-    const pauseCpuMs = Math.max(...results.ours.map((result) => result.pauseCpuMs));
+  const toFigures = (name: string, results: RoundResults, against: string, target: number) => {
+    const pauseCpuMs = Math.max(...pickTimes(results, "ours", "pauseCpuMs"));
     return [
       toFigure({
         name: `${label}: ${name}`,
-        ours: results.ours.map(({ ms }) => ms),
+        ours: pickTimes(results, "ours"),
         against,
-        rival: results.byHand.map(({ ms }) => ms),
+        rival: pickTimes(results, "byHand"),
         target,
       }),
       toRow({
@@ -91,11 +94,8 @@ export async function measureFolders({ stage, label, runs, folder, consulBinary 
   ];
 }
 
-const openDatabase = async (stage) =>
-  new (await import("better-sqlite3")).default(path.join(stage.data, "snapkeep.db"));
-
 /** A revert is followed by a snapshot, which would slow down the next turn. */
-async function waitForSnapshotAfterRestore(stage) {
+async function waitForSnapshotAfterRestore(stage: BenchStage): Promise<void> {
   await stage.ask("job", { job: "checkRemovals" });
   await stage.waitForNewestSnapshot();
   await stage.finishBackgroundWork();
@@ -105,33 +105,29 @@ async function waitForSnapshotAfterRestore(stage) {
  * Takes one snapshot for each day, after a deploy. The other hours of that day share its files.
  * @returns the ID of the latest one
  */
-async function writeWeek(stage, step) {
-  const modelIds = [];
+async function writeWeek(stage: BenchStage, step: ProgressStep): Promise<string> {
+  const modelIds: string[] = [];
   for (let day = 0; day < days; day++) {
     step.detail(`snapshot ${day + 1} of ${days}`);
     await writeKeys(stage, deployedKeys, `deploy ${day}`);
     modelIds.unshift((await stage.take()).row.id);
     await stage.finishBackgroundWork();
   }
-  const db = await openDatabase(stage);
-  const getFile = (id, ending) => path.join(stage.data, "archives", `${id}.${ending}`);
+  using db = openStageDatabase(stage);
   const nowMs = Date.now();
   db.transaction(() => {
     for (let age = 1; age < days * 24; age++) {
-      const modelId = modelIds[Math.floor(age / 24)];
+      const modelId = modelIds[Math.floor(age / 24)] ?? "";
       const id = age % 24 === 0 ? modelId : `s-week${String(age).padStart(8, "0")}`;
-      const takenAt = new Date(nowMs - age * hourMs).toISOString().replace("Z", "+00:00");
+      const takenAt = formatStoredTime(nowMs - age * hourMs);
       for (const table of ["Snapshot", "SnapshotChange"]) {
-        const model = /** @type {object} */ (
-          db.prepare(`SELECT * FROM "${table}" WHERE id = ?`).get(modelId)
-        );
+        const model =
+          db.prepare<[string], object>(`SELECT * FROM "${table}" WHERE id = ?`).get(modelId) ?? {};
         const values = Object.keys(model).map((column) => `@${column}`);
         db.prepare(`INSERT OR REPLACE INTO "${table}" VALUES (${values})`).run({ ...model, id, takenAt });
       }
-      if (id !== modelId)
-        for (const ending of ["snap", "contents"]) linkSync(getFile(modelId, ending), getFile(id, ending));
+      if (id !== modelId) linkSnapshotFiles(stage, modelId, id);
     }
   }).immediate();
-  db.close();
-  return modelIds[0];
+  return modelIds[0] ?? "";
 }

@@ -48,7 +48,9 @@ async function measure(prepare: (run: number) => Promise<unknown>) {
   return { ...times, grownMb: (readMemoryKb("VmHWM") - beforeKb) / 1_000 };
 }
 
-const results = [];
+export type LiveCheckCost = Awaited<ReturnType<typeof measure>>;
+export type LiveCheckResult = { keys: number; quiet: LiveCheckCost; busy: LiveCheckCost };
+const results: LiveCheckResult[] = [];
 for (const [at, keys] of sizes.entries()) {
   await fill(sizes[at - 1] ?? 0, keys);
   await fill(0, 1_000);

@@ -51,6 +51,8 @@ async function measure(name: string, { hasWrites }: { hasWrites: boolean }) {
   };
 }
 
+export type ConsulLoad = Awaited<ReturnType<typeof measure>>;
+
 await takeSnapshot();
 const results = [
   await measure("no open page, no writes", { hasWrites: false }),

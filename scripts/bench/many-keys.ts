@@ -1,11 +1,6 @@
-// Writes an archive with a million small keys: 1,000 folders of 900 keys, and one of 100,000. With "next" after the
-// file: the same after every 97th key got another value and a folder was removed. The records are assembled byte by
-// byte, because encoding a million objects takes a minute.
 import { writeFileSync } from "node:fs";
 import { encodeMsgpack, writeArchive } from "#testing/data/archive-writer.ts";
 
-const [file = "", version = "first"] = process.argv.slice(2);
-const isNext = version === "next";
 const kvsType = 2;
 
 function encodeText(text: string): Buffer {
@@ -28,7 +23,7 @@ function encodeIndex(index: number): Buffer {
   return number;
 }
 
-function encodeRecord(key: string, index: number): Buffer {
+function encodeRecord(key: string, index: number, isNext: boolean): Buffer {
   const isChanged = isNext && index % 97 === 0;
   return Buffer.concat([
     field.start,
@@ -43,12 +38,25 @@ function encodeRecord(key: string, index: number): Buffer {
 }
 
 const padNumber = (number: number, digits: number) => String(number).padStart(digits, "0");
-const pieces: Buffer[] = [encodeMsgpack({ LastIndex: 1_000_000 })];
-for (let at = 0; at < 900_000; at++) {
-  if (isNext && Math.floor(at / 900) === 500) continue;
-  pieces.push(
-    encodeRecord(`apps/team-${padNumber(Math.floor(at / 900), 4)}/key-${padNumber(at % 900, 4)}`, at + 1),
-  );
+
+/**
+ * Writes an archive with a million small keys: 1,000 folders of 900 keys, and one of 100,000. With `isNext`: the same
+ * after every 97th key got another value and a folder was removed. The records are assembled byte by byte, because
+ * encoding a million objects takes a minute.
+ */
+export function writeManyKeys(file: string, isNext: boolean): void {
+  const pieces: Buffer[] = [encodeMsgpack({ LastIndex: 1_000_000 })];
+  for (let at = 0; at < 900_000; at++) {
+    if (isNext && Math.floor(at / 900) === 500) continue;
+    pieces.push(
+      encodeRecord(
+        `apps/team-${padNumber(Math.floor(at / 900), 4)}/key-${padNumber(at % 900, 4)}`,
+        at + 1,
+        isNext,
+      ),
+    );
+  }
+  for (let at = 0; at < 100_000; at++)
+    pieces.push(encodeRecord(`flat/key-${padNumber(at, 6)}`, 900_001 + at, isNext));
+  writeFileSync(file, writeArchive({ state: Buffer.concat(pieces) }));
 }
-for (let at = 0; at < 100_000; at++) pieces.push(encodeRecord(`flat/key-${padNumber(at, 6)}`, 900_001 + at));
-writeFileSync(file, writeArchive({ state: Buffer.concat(pieces) }));

@@ -1,22 +1,38 @@
-// @ts-nocheck
 import path from "node:path";
+import type { ProgressStep } from "../lib/say.ts";
 import { timeConsulSnapshotCommand } from "./commands.ts";
 import { forgetPeak, readPeakBytes } from "./memory.ts";
-import { alternate, deleteFolder, isAnswered, measureAfterLoss } from "./rounds.ts";
-import { formatSeconds, toFigure, toRow } from "./statistics.ts";
+import {
+  alternate,
+  deleteFolder,
+  isAnswered,
+  measureAfterLoss,
+  pickTimes,
+  type RoundResults,
+  type RoundTimes,
+  type TimeName,
+} from "./rounds.ts";
+import type { BenchKit, BenchStage } from "./stage.ts";
+import { type BenchFigure, formatSeconds, type TimeComparison, toFigure, toRow } from "./statistics.ts";
+
+type Rival = Pick<TimeComparison, "against" | "rival">;
 
 const memoryTargetBytes = 250e6;
-const snapshotTargets = { usual: 1, tenfold: 1.3 };
+const snapshotTargets: Record<string, number> = { usual: 1, tenfold: 1.3 };
 
 /**
  * A datacenter loses a folder or everything, and gets it back from Snapkeep or from Consul's own commands. With large
  * values, only a snapshot and the full restore over existing data are measured, because each side takes minutes.
  */
-export async function measureRestores({ stage, label, hasLargeValues, runs, folder, consulBinary }, step) {
+export async function measureRestores(
+  { stage, label, hasLargeValues, runs, folder, consulBinary }: BenchKit,
+  step: ProgressStep,
+): Promise<BenchFigure[]> {
   forgetPeak(stage);
   const idleBytes = await readPeakBytes(stage);
   const { row } = await stage.take();
-  const timeSnapshotCommand = (...args) => timeConsulSnapshotCommand({ consulBinary, stage }, ...args);
+  const timeSnapshotCommand = (...args: string[]) =>
+    timeConsulSnapshotCommand({ consulBinary, stage }, ...args);
   const restoreOnly = () => timeSnapshotCommand("restore", stage.getArchiveFile(row.id));
   const body = Buffer.from(stage.consul.emptyArchive, "base64");
   const deleteAll = () => isAnswered(stage, "snapshot", { method: "PUT", body });
@@ -25,7 +41,7 @@ export async function measureRestores({ stage, label, hasLargeValues, runs, fold
     return { saveMs, restoreMs: (await restoreOnly()).ms };
   };
   const restore = () => stage.restore(row.id);
-  const sides = Object.entries({
+  const sides = {
     full: () => measureAfterLoss(stage, deleteFolder, restore),
     consul: () => measureAfterLoss(stage, deleteFolder, saveAndRestore),
     ...(!hasLargeValues && {
@@ -34,106 +50,115 @@ export async function measureRestores({ stage, label, hasLargeValues, runs, fold
       partial: () => measureAfterLoss(stage, deleteFolder, () => stage.restoreDifferences(row.id)),
     }),
     take: () => takeAndIndex(stage),
-  });
+  };
   await stage.finishBackgroundWork();
   const results = await alternate(runs, sides, step);
-  const pickTimes = (side, name = "ms") => results[side].map((result) => result[name]);
   const comparisons = hasLargeValues
-    ? toLargeComparisons(pickTimes)
-    : toComparisons(pickTimes, snapshotTargets[label]);
-  const toTimeRow = (name, allMs) => toRow({ name, ours: formatSeconds(allMs) });
+    ? toLargeComparisons(results)
+    : toComparisons(results, snapshotTargets[label]);
+  const toTimeRow = (name: string, allMs: number[]) => toRow({ name, ours: formatSeconds(allMs) });
   return [
     ...comparisons.map((comparison) => toFigure({ ...comparison, name: `${label}: ${comparison.name}` })),
-    toTimeRow(`${label}: index after the snapshot`, pickTimes("take", "indexMs")),
-    toTimeRow(`${label}: background work after a full restore`, pickTimes("full", "backgroundMs")),
+    toTimeRow(`${label}: index after the snapshot`, pickTimes(results, "take", "indexMs")),
+    toTimeRow(`${label}: background work after a full restore`, pickTimes(results, "full", "backgroundMs")),
     toMemoryFigure(`${label}: memory before the first snapshot`, idleBytes),
     toMemoryFigure(`${label}: memory at its peak`, await readPeakBytes(stage)),
   ];
 }
 
-const compareWithSave = (pickTimes) => ({
+const compareWithSave = (results: RoundResults): Rival => ({
   against: "consul snapshot save",
-  rival: pickTimes("consul", "saveMs"),
+  rival: pickTimes(results, "consul", "saveMs"),
 });
-const compareWithSaveAndRestore = (pickTimes, name) => ({
+const compareWithSaveAndRestore = (results: RoundResults, name: TimeName): Rival => ({
   against: "save and restore",
-  rival: pickTimes("consul", name),
+  rival: pickTimes(results, "consul", name),
 });
-const toConfirmationComparison = (pickTimes) => ({
+const toConfirmationComparison = (results: RoundResults): TimeComparison => ({
   name: "full restore, from the confirmation",
-  ours: pickTimes("full", "sinceConfirmedMs"),
-  ...compareWithSaveAndRestore(pickTimes, "backMs"),
+  ours: pickTimes(results, "full", "sinceConfirmedMs"),
+  ...compareWithSaveAndRestore(results, "backMs"),
   target: 1.1,
 });
 
-function toComparisons(pickTimes, snapshotTarget) {
-  const compareWithRestore = (name) => ({
+function toComparisons(results: RoundResults, snapshotTarget: number | undefined): TimeComparison[] {
+  const compareWithRestore = (name: TimeName) => ({
     against: "consul snapshot restore",
-    rival: pickTimes("consulEmpty", name),
+    rival: pickTimes(results, "consulEmpty", name),
   });
-  const compareWithBoth = (name) => compareWithSaveAndRestore(pickTimes, name);
+  const compareWithBoth = (name: TimeName) => compareWithSaveAndRestore(results, name);
   return [
     {
       name: "empty servers, data is back",
-      ours: pickTimes("empty", "backMs"),
+      ours: pickTimes(results, "empty", "backMs"),
       ...compareWithRestore("backMs"),
       target: 1.25,
     },
     {
       name: "empty servers, from the confirmation",
-      ours: pickTimes("empty", "sinceConfirmedMs"),
+      ours: pickTimes(results, "empty", "sinceConfirmedMs"),
       ...compareWithRestore("backMs"),
     },
     {
       name: "empty servers, result checked",
-      ours: pickTimes("empty"),
+      ours: pickTimes(results, "empty"),
       ...compareWithRestore("ms"),
       target: 2.5,
     },
     {
       name: "full restore, data is back",
-      ours: pickTimes("full", "backMs"),
+      ours: pickTimes(results, "full", "backMs"),
       ...compareWithBoth("backMs"),
       target: 1.8,
     },
-    toConfirmationComparison(pickTimes),
-    { name: "full restore, result checked", ours: pickTimes("full"), ...compareWithBoth("ms"), target: 2.8 },
-    { name: "restore what differs", ours: pickTimes("partial"), ...compareWithBoth("ms") },
+    toConfirmationComparison(results),
+    {
+      name: "full restore, result checked",
+      ours: pickTimes(results, "full"),
+      ...compareWithBoth("ms"),
+      target: 2.8,
+    },
+    { name: "restore what differs", ours: pickTimes(results, "partial"), ...compareWithBoth("ms") },
     {
       name: "comparison with the live data",
-      ours: pickTimes("partial", "comparedMs"),
-      ...compareWithSave(pickTimes),
+      ours: pickTimes(results, "partial", "comparedMs"),
+      ...compareWithSave(results),
     },
-    { name: "snapshot", ours: pickTimes("take"), ...compareWithSave(pickTimes), target: snapshotTarget },
+    {
+      name: "snapshot",
+      ours: pickTimes(results, "take"),
+      ...compareWithSave(results),
+      target: snapshotTarget,
+    },
   ];
 }
 
-function toLargeComparisons(pickTimes) {
-  const restore = { against: "consul snapshot restore", rival: pickTimes("consul", "restoreMs") };
+function toLargeComparisons(results: RoundResults): TimeComparison[] {
+  const restore = { against: "consul snapshot restore", rival: pickTimes(results, "consul", "restoreMs") };
   return [
     {
       name: "full restore, data is back",
-      ours: pickTimes("full", "backMs"),
-      ...compareWithSaveAndRestore(pickTimes, "backMs"),
+      ours: pickTimes(results, "full", "backMs"),
+      ...compareWithSaveAndRestore(results, "backMs"),
     },
-    toConfirmationComparison(pickTimes),
+    toConfirmationComparison(results),
     {
       name: "full restore, result checked",
-      ours: pickTimes("full"),
-      ...compareWithSaveAndRestore(pickTimes, "ms"),
+      ours: pickTimes(results, "full"),
+      ...compareWithSaveAndRestore(results, "ms"),
     },
-    { name: "only sending the archive", ours: pickTimes("full", "sentMs"), ...restore },
-    { name: "snapshot", ours: pickTimes("take"), ...compareWithSave(pickTimes), target: 0.75 },
+    { name: "only sending the archive", ours: pickTimes(results, "full", "sentMs"), ...restore },
+    { name: "snapshot", ours: pickTimes(results, "take"), ...compareWithSave(results), target: 0.75 },
   ];
 }
 
-function toMemoryFigure(name, bytes) {
+function toMemoryFigure(name: string, bytes: number): BenchFigure {
   const target = { text: `≤ ${memoryTargetBytes / 1e6} MB`, isMet: bytes <= memoryTargetBytes };
   return toRow({ name, ours: `${Math.round(bytes / 1e6)} MB`, target });
 }
 
 /** A snapshot ends without its index. The first request for its contents waits until the index is stored. */
-async function takeAndIndex(stage) {
+async function takeAndIndex(stage: BenchStage): Promise<RoundTimes> {
   const { row, ms } = await stage.take();
   const endedAt = performance.now();
   await stage.execute("contents.summary", { id: row.id });

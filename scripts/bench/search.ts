@@ -48,6 +48,7 @@ const searches = {
   "one folder": "team-299",
   "300 folders": "team",
 };
+export type SearchTimes = Awaited<ReturnType<typeof measure>>;
 const results = [];
 for (const [name, q] of Object.entries(searches)) {
   const rounds = [];

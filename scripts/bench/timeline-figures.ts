@@ -1,10 +1,17 @@
-// @ts-nocheck
-import { linkSync } from "node:fs";
-import path from "node:path";
+import type { Database } from "better-sqlite3";
+import type { ProgressStep } from "../lib/say.ts";
 import { ScriptError } from "../lib/script-error.ts";
 import { toBaselineFigure, withComparedStages } from "./baseline.ts";
+import { formatStoredTime, linkSnapshotFiles, openStageDatabase } from "./database.ts";
 import { alternate, writeKeys } from "./rounds.ts";
-import { formatSeconds, toRow } from "./statistics.ts";
+import type { BenchKit, BenchStage } from "./stage.ts";
+import { type BenchFigure, formatSeconds, toRow } from "./statistics.ts";
+
+type Layout = {
+  change: string;
+  scope: string;
+  formatName: (age: number, number: number) => string | string[];
+};
 
 const folderCount = 999;
 const heartbeats = Array.from({ length: folderCount }, (_, number) => `workers/w-${number}/beat`);
@@ -17,7 +24,7 @@ const pauseCpuMsMax = 300;
 const dc = { clusterId: "c-environment", datacenter: "dc1" };
 
 /** For the longest pause: the groups of a summary with a certain age, each with one key. */
-const layouts = {
+const layouts: Record<string, Layout> = {
   heartbeats: { change: "changed", scope: "key", formatName: (_age, number) => `workers/w-${number}/beat` },
   "first-level folders": {
     change: "changed",
@@ -30,15 +37,20 @@ const layouts = {
     formatName: (age, number) => [`job-${age}-${number}/`, "status"],
   },
 };
-const formatId = (age) => `s-earlier${String(age).padStart(5, "0")}`;
+const formatId = (age: number): string => `s-earlier${String(age).padStart(5, "0")}`;
 
 /** The processor time of a datacenter's page, if each of 1,000 snapshots has overwritten keys in a thousand folders. */
-export async function measureTimeline(kit, step) {
+export async function measureTimeline(kit: BenchKit, step: ProgressStep): Promise<BenchFigure[]> {
   return withComparedStages(kit, async (stages) => {
     step.detail("writing the history");
-    await writeHistory(stages.map(([, stage]) => stage));
-    const measureLoads = (count) =>
-      stages.map(([name, stage]) => [name, async () => ({ cpuMs: await measurePageCpuMs(stage, count) })]);
+    await writeHistory(
+      kit.stage,
+      stages.map(([, stage]) => stage),
+    );
+    const measureLoads = (count: number) =>
+      Object.fromEntries(
+        stages.map(([name, stage]) => [name, async () => ({ cpuMs: await measurePageCpuMs(stage, count) })]),
+      );
     const first = await alternate(1, measureLoads(1), step);
     await assertDeployIsNamed(kit.stage);
     const later = await alternate(kit.runs, measureLoads(loadsPerRound), step);
@@ -51,13 +63,13 @@ export async function measureTimeline(kit, step) {
 }
 
 /** How long requests block the server, from the first one, which has to judge all summaries, to the oldest page. */
-async function measurePauses(stage, step) {
+async function measurePauses(stage: BenchStage, step: ProgressStep): Promise<BenchFigure[]> {
   const figures = [];
   for (const [name, layout] of Object.entries(layouts)) {
     step.detail(name);
-    await replaceSummaries(stage, layout);
+    replaceSummaries(stage, layout);
     await stage.ask("lap");
-    const readPage = (cursor) =>
+    const readPage = (cursor?: string) =>
       stage.execute("datacenters.timeline", { ...dc, since: "8d", limit: 200, cursor });
     let { nextCursor } = await readPage();
     const first = await stage.ask("lap");
@@ -77,8 +89,8 @@ async function measurePauses(stage, step) {
   return figures;
 }
 
-async function replaceSummaries(stage, { change, scope, formatName }) {
-  const db = await openDatabase(stage);
+function replaceSummaries(stage: BenchStage, { change, scope, formatName }: Layout): void {
+  using db = openStageDatabase(stage);
   const update = db.prepare('UPDATE "SnapshotChange" SET "kindsJson" = ?, "writesJson" = ? WHERE id = ?');
   db.transaction(() => {
     deleteVerdicts(db);
@@ -89,48 +101,42 @@ async function replaceSummaries(stage, { change, scope, formatName }) {
       update.run(JSON.stringify([counts]), JSON.stringify(writes), formatId(age));
     }
   }).immediate();
-  db.close();
 }
 
 /** As saving a summary does. Up to 1.9, there is no such table. */
-function deleteVerdicts(db) {
-  if (db.pragma('table_info("SnapshotBackground")').length > 0) db.exec('DELETE FROM "SnapshotBackground"');
-}
-
-async function openDatabase(stage) {
-  const { default: Sqlite } = await import("better-sqlite3");
-  return new Sqlite(path.join(stage.data, "snapkeep.db"));
+function deleteVerdicts(db: Database): void {
+  if (db.prepare('PRAGMA table_info("SnapshotBackground")').all().length > 0)
+    db.exec('DELETE FROM "SnapshotBackground"');
 }
 
 /** Takes three snapshots, of which the last has a deploy. The second is the model for the earlier ones. */
-async function writeHistory(stages) {
-  const snapshotIds = new Map(stages.map((stage) => [stage, []]));
+async function writeHistory(ours: BenchStage, stages: BenchStage[]): Promise<void> {
+  const snapshotIds = new Map<BenchStage, string[]>(stages.map((stage) => [stage, []]));
   for (const [round, keys] of [deployedKeys, [], deployedKeys].entries()) {
-    await writeKeys(stages[0], [...heartbeats, ...keys], `round ${round}`);
+    await writeKeys(ours, [...heartbeats, ...keys], `round ${round}`);
     for (const [stage, ids] of snapshotIds) ids.push((await stage.take()).row.id);
   }
-  for (const [stage, [, modelId]] of snapshotIds) {
+  for (const [stage, [, modelId = ""]] of snapshotIds) {
     await stage.finishBackgroundWork();
     // Loads the page's code, which shouldn't count.
     await measurePageCpuMs(stage, loadsPerRound);
-    await copyIntoPast(stage, modelId);
+    copyIntoPast(stage, modelId);
   }
 }
 
 /** Copies the rows as that version has stored them, so that each version reads its own summaries. */
-async function copyIntoPast(stage, modelId) {
-  const db = await openDatabase(stage);
-  const createCopier = (table) => {
-    const model = /** @type {object} */ (db.prepare(`SELECT * FROM "${table}" WHERE id = ?`).get(modelId));
+function copyIntoPast(stage: BenchStage, modelId: string): void {
+  using db = openStageDatabase(stage);
+  const createCopier = (table: string) => {
+    const model = db.prepare<[string], object>(`SELECT * FROM "${table}" WHERE id = ?`).get(modelId) ?? {};
     const values = Object.keys(model).map((column) => `@${column}`);
     const insert = db.prepare(`INSERT INTO "${table}" VALUES (${values})`);
-    return (changes) => insert.run({ ...model, ...changes });
+    return (changes: object) => insert.run({ ...model, ...changes });
   };
   const copySnapshot = createCopier("Snapshot");
   const copySummary = createCopier("SnapshotChange");
-  const getFile = (id, ending) => path.join(stage.data, "archives", `${id}.${ending}`);
   const nowMs = Date.now();
-  const formatTime = (age) => new Date(nowMs - age * snapshotEveryMs).toISOString().replace("Z", "+00:00");
+  const formatTime = (age: number) => formatStoredTime(nowMs - age * snapshotEveryMs);
   db.transaction(() => {
     deleteVerdicts(db);
     for (let age = 1; age <= earlierSnapshots; age++) {
@@ -138,19 +144,18 @@ async function copyIntoPast(stage, modelId) {
       const takenAt = formatTime(age);
       copySnapshot({ id, takenAt, startedAt: takenAt, source: "schedule" });
       copySummary({ id, takenAt, beforeId: formatId(age + 1), beforeAt: formatTime(age + 1) });
-      for (const ending of ["snap", "contents"]) linkSync(getFile(modelId, ending), getFile(id, ending));
+      linkSnapshotFiles(stage, modelId, id);
     }
   }).immediate();
-  db.close();
 }
 
-async function measurePageCpuMs(stage, loads) {
+async function measurePageCpuMs(stage: BenchStage, loads: number): Promise<number> {
   const startMs = await stage.ask("cpuMs");
   for (let load = 0; load < loads; load++) await stage.load("/datacenters/c-environment/dc1");
   return ((await stage.ask("cpuMs")) - startMs) / loads;
 }
 
-async function assertDeployIsNamed(stage) {
+async function assertDeployIsNamed(stage: BenchStage): Promise<void> {
   const { rows } = await stage.execute("datacenters.timeline", dc);
   const title = JSON.stringify(rows.find(({ snapshot }) => snapshot?.isLatest)?.change?.title);
   if (!/3 keys changed.*shop\//.test(title)) throw new ScriptError(`The deploy's row reads ${title}.`);

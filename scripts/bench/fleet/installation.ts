@@ -1,12 +1,15 @@
-// @ts-nocheck
 import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { startSnapkeep } from "../../lib/demo/demo-server.ts";
-import { toRepoPath } from "../../lib/paths.ts";
 import { findNextFreePort } from "../../lib/port.ts";
-import { runNode } from "../../lib/run.ts";
+import type { Variables } from "../../lib/run.ts";
 import { ScriptError } from "../../lib/script-error.ts";
-import { Stage, signIn } from "../stage.ts";
+import { runForResults } from "../commands.ts";
+import { type BenchConsul, BenchStage, bundlePreloads, signIn } from "../stage.ts";
+import type { FleetSizes } from "./sizes.ts";
+
+type Fleet = { folder: string; consul: BenchConsul; receiver: string; datacenters?: number };
+export type FleetInstallation = Awaited<ReturnType<typeof createInstallation>>;
 
 const host = "127.0.0.1";
 export const fleetSize = 50;
@@ -14,7 +17,13 @@ const destinations = ["first", "second"];
 const usualRules = { last: 24, hourly: 96, daily: 30, weekly: 12, monthly: 12, leastDays: 1 };
 
 /** A Snapkeep in `folder` with a fleet of clusters, which all have the address of one Consul server. */
-export async function createInstallation({ folder, consul, receiver, environment, datacenters = fleetSize }) {
+export async function createInstallation({
+  folder,
+  consul,
+  receiver,
+  environment,
+  datacenters = fleetSize,
+}: Fleet & { environment: Variables }) {
   const data = path.join(folder, "data");
   mkdirSync(data, { recursive: true });
   const env = {
@@ -23,14 +32,12 @@ export async function createInstallation({ folder, consul, receiver, environment
     SNAPKEEP_LOG_LEVEL: "error",
     CONSUL_HTTP_ADDR: consul.address,
   };
-  /** @type {string | null} */
-  let cookie = null;
+  const preload = await bundlePreloads(folder, true);
+  let cookie: string | null = null;
 
-  /** @param {string[]} through */
-  async function start(through = []) {
+  async function start(through: string[] = []): Promise<BenchStage> {
     const port = await findNextFreePort(8700, host);
     if (port === null) throw new ScriptError("No port from 8700 to 8799 is free.");
-    const preload = [toRepoPath("scripts/bench/inside.mjs"), toRepoPath("scripts/bench/fleet/pauses.mjs")];
     const { server, setupToken } = await startSnapkeep({
       host,
       port,
@@ -42,30 +49,34 @@ export async function createInstallation({ folder, consul, receiver, environment
     const url = `http://${host}:${port}`;
     cookie ??= await signIn(url, setupToken);
     // Consul outlives this server.
-    const stage = new Stage({ consul: { ...consul, stop: () => undefined }, server, url, data, cookie });
+    const stage = new BenchStage({
+      consul: { ...consul, stop: async () => undefined },
+      server,
+      url,
+      data,
+      cookie,
+    });
     await stage.ask("untilActive");
     return stage;
   }
 
-  async function seed(...args) {
-    const program = toRepoPath("scripts/bench/fleet/seed.ts");
-    const { code, output } = await runNode([program, ...args], { env });
-    if (code !== 0) throw new ScriptError(`The history could not be added:\n${output.slice(-2_000)}`);
-    return JSON.parse(output.slice(output.indexOf("{")));
-  }
+  const seed = (...args: string[]) =>
+    runForResults<FleetSizes>("fleet/seed.ts", args, env, "The history could not be added");
 
-  const stage = await start();
-  const made = await setUp(stage, { folder, consul, receiver, datacenters }).finally(() => stage.close());
+  await using stage = await start();
+  const made = await setUp(stage, { folder, consul, receiver, datacenters });
   return { ...made, folder, consul, receiver, start, seed };
 }
 
 /** Creates the settings through Snapkeep's operations, and the real rows of which the history is made. */
-async function setUp(stage, { folder, consul, receiver, datacenters }) {
-  await stage.findCluster();
-  const clusterIds = [(await stage.execute("clusters.list", {})).clusters[0].id];
+async function setUp(
+  stage: BenchStage,
+  { folder, consul, receiver, datacenters }: Required<Fleet>,
+): Promise<{ clusterIds: string[]; destinationIds: string[] }> {
+  const clusterIds = [await stage.findCluster()];
   const destinationIds = [];
   for (const name of destinations) {
-    const config = { kind: "folder", path: path.join(folder, name) };
+    const config = { kind: "folder", path: path.join(folder, name) } as const;
     mkdirSync(config.path);
     destinationIds.push(
       (await stage.execute("copies.saveDestination", { encryption: "none", name, config })).id,
@@ -76,7 +87,7 @@ async function setUp(stage, { folder, consul, receiver, datacenters }) {
   const first = (await stage.take()).row;
   const template = (await stage.take()).row;
   await stage.execute("snapshots.note", { id: template.id, note: "template" });
-  for (const job of ["summarize", "copy"]) await stage.ask("job", { job });
+  for (const job of ["summarize", "copy"] as const) await stage.ask("job", { job });
   await stage.remove(first.id);
   await stage.execute("alerts.saveChannel", { name: "on call", config: { kind: "slack", url: receiver } });
   // At the same time, because each new cluster starts a health check of all, unless one is running.

@@ -1,9 +1,8 @@
-// @ts-nocheck
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 
 /** The folder of this process's cgroup, and the names of its files for memory and swap. */
-function findOwnGroup() {
+function findOwnGroup(): { folder: string; memory: string; swap: string } {
   const groups = readFileSync("/proc/self/cgroup", "utf8");
   const [, first] = /^\d+:memory:(.*)$/m.exec(groups) ?? [];
   if (first !== undefined)
@@ -20,9 +19,8 @@ function findOwnGroup() {
  * Creates a cgroup below that of this process, in which the kernel kills what needs more than `bytes`.
  * @returns `through`: the command that starts a program in it. null: this host or this user can't create one.
  */
-export function createMemoryLimit(bytes) {
-  /** @type {string | null} */
-  let made = null;
+export function createMemoryLimit(bytes: number): (Disposable & { through: string[] }) | null {
+  let made: string | null = null;
   const remove = () => {
     if (made !== null) rmdirSync(made);
     made = null;
@@ -36,7 +34,10 @@ export function createMemoryLimit(bytes) {
     made = group;
     writeFileSync(path.join(group, memory), String(bytes), { flag: "r+" });
     if (existsSync(path.join(group, swap))) writeFileSync(path.join(group, swap), "0");
-    return { through: ["sh", "-c", 'echo $$ > "$0" && exec "$@"', path.join(group, "cgroup.procs")], remove };
+    return {
+      through: ["sh", "-c", 'echo $$ > "$0" && exec "$@"', path.join(group, "cgroup.procs")],
+      [Symbol.dispose]: remove,
+    };
   } catch {
     remove();
     return null;

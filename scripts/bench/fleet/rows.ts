@@ -1,5 +1,9 @@
-// @ts-nocheck
-import { toRow } from "../statistics.ts";
+import type { LapTimes } from "../inside.ts";
+import { type BenchFigure, toRow } from "../statistics.ts";
+import type { FleetLap } from "./round.ts";
+import type { FleetSizes } from "./sizes.ts";
+
+export type FleetRound = { laps: FleetLap[]; peakBytes: number; sizes: FleetSizes; backupBytes: number };
 
 const targets = { peakBytes: 350e6, pauseMs: 100, readMs: 200, memorySpread: 1.15, growth: 10 };
 /** These read a period of the user's choice, or simulate a year. No page waits for them. */
@@ -9,29 +13,42 @@ const rejections = ["not_found", "conflict", "invalid_input", "forbidden"];
 /** Shorter times vary too much for a ratio. */
 const shortestMs = 50;
 
-const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(0)} MB`;
-const formatCount = (number) => number.toLocaleString("en-US");
-const sortWorstFirst = (laps, getValue) => laps.toSorted((a, b) => getValue(b) - getValue(a));
+const formatMegabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(0)} MB`;
+const formatCount = (number: number | bigint): string => number.toLocaleString("en-US");
+const sortWorstFirst = (laps: FleetLap[], getValue: (lap: FleetLap) => number): FleetLap[] =>
+  laps.toSorted((a, b) => getValue(b) - getValue(a));
 
 /** The worst lap by one of its times. The note names all that miss the target. */
-function toTimeRow(name, laps, { ms, cpuMs, targetMs }) {
-  const formatLap = (lap) => `${lap[ms].toFixed(0)} ms, of CPU ${lap[cpuMs].toFixed(0)} ms (${lap.name})`;
+function toTimeRow(
+  name: string,
+  laps: FleetLap[],
+  { ms, cpuMs, targetMs }: { ms: keyof LapTimes; cpuMs: keyof LapTimes; targetMs: number },
+): BenchFigure {
+  const formatLap = (lap: FleetLap) =>
+    `${lap[ms].toFixed(0)} ms, of CPU ${lap[cpuMs].toFixed(0)} ms (${lap.name})`;
   const sorted = sortWorstFirst(laps, (lap) => lap[ms]);
   const missed = sorted.filter((lap) => lap[ms] > targetMs);
   return toFleetRow(
     name,
-    formatLap(sorted[0]),
+    sorted.map(formatLap)[0] ?? "",
     [`< ${targetMs} ms`, missed.length === 0],
     missed.slice(0, 12).map(formatLap).join("; "),
   );
 }
 
-/** @param {[string, boolean] | null} target */
-function toFleetRow(name, value, target = null, note = "") {
+function toFleetRow(
+  name: string,
+  value: string,
+  target: [string, boolean] | null = null,
+  note = "",
+): BenchFigure {
   return toRow({ name, ours: value, target: target && { text: target[0], isMet: target[1] }, note });
 }
 
-function toSizeRow(name, { sizes: { snapshots, copies, runs, auditEntries, tables }, backupBytes }) {
+function toSizeRow(
+  name: string,
+  { sizes: { snapshots, copies, runs, auditEntries, tables }, backupBytes }: FleetRound,
+): BenchFigure {
   const bytes = tables.reduce((sum, table) => sum + table.bytes, 0);
   const rows = `${formatCount(snapshots)} snapshots, ${formatCount(copies)} copies, ${formatCount(runs)} runs, ${formatCount(auditEntries)} audit entries`;
   const largest = tables.slice(0, 7).map((entry) => `${entry.table} ${formatMegabytes(entry.bytes)}`);
@@ -40,18 +57,22 @@ function toSizeRow(name, { sizes: { snapshots, copies, runs, auditEntries, table
 }
 
 /** The figures of one database. */
-export function toRows({ database, rounds: [year, tenfold], isLimited }) {
-  const formatName = (what) => `fleet on ${database}: ${what}`;
+export function toRows(database: string, [year, tenfold]: FleetRound[], isLimited: boolean): BenchFigure[] {
+  if (year === undefined || tenfold === undefined) throw new Error("The fleet needs two rounds.");
+  const formatName = (what: string) => `fleet on ${database}: ${what}`;
   const serving = year.laps.filter(({ kind }) => kind !== "start");
   const reads = serving.filter(({ kind, name }) => kind === "read" && !longReads.includes(name));
-  const rejected = serving.filter(({ error }) => rejections.includes(error?.code)).map(({ name }) => name);
+  const rejected = serving
+    .filter(({ error }) => rejections.includes(error?.code ?? ""))
+    .map(({ name }) => name);
   const failed = [...year.laps, ...tenfold.laps]
-    .filter(({ error }) => error && !rejections.includes(error.code))
-    .map(({ name, error }) => `${name}: ${error.text.slice(0, 200)}`);
+    .filter(({ error }) => error && !rejections.includes(error.code ?? ""))
+    .map(({ name, error }) => `${name}: ${error?.text.slice(0, 200)}`);
   const operations = serving.filter(({ kind }) => kind === "read" || kind === "change");
-  const computeGrowth = ({ name, ms }) =>
-    ms / Math.max(shortestMs, year.laps.find((lap) => lap.name === name).ms);
+  const computeGrowth = ({ name, ms }: FleetLap) =>
+    ms / Math.max(shortestMs, year.laps.find((lap) => lap.name === name)?.ms ?? 0);
   const [grown] = sortWorstFirst(tenfold.laps, computeGrowth);
+  const growth = Math.max(...tenfold.laps.map(computeGrowth));
   const spread = tenfold.peakBytes / year.peakBytes;
   const limit = isLimited ? "under a limit of 512 MB" : "without a limit, because no cgroup could be created";
   return [
@@ -86,9 +107,9 @@ export function toRows({ database, rounds: [year, tenfold], isLimited }) {
       `${formatMegabytes(tenfold.peakBytes)}, ${spread.toFixed(2)} times`,
       [`≤ ${targets.memorySpread}`, spread <= targets.memorySpread],
     ),
-    toFleetRow(formatName("tenfold, time"), `${computeGrowth(grown).toFixed(1)} times (${grown.name})`, [
+    toFleetRow(formatName("tenfold, time"), `${growth.toFixed(1)} times (${grown?.name})`, [
       `≤ ${targets.growth}`,
-      computeGrowth(grown) <= targets.growth,
+      growth <= targets.growth,
     ]),
   ];
 }

@@ -91,5 +91,5 @@ async function addNineTimesAsMany(): Promise<void> {
 
 await (step === "history" ? addHistory() : addNineTimesAsMany());
 await resetSpeedSettings(db);
-console.log(JSON.stringify(await readSizes(db)));
+console.log(JSON.stringify({ results: await readSizes(db) }));
 await db.close();

@@ -6,6 +6,8 @@ const tablesSql = {
   postgresql: `SELECT relname::text AS "table", pg_total_relation_size(relid) AS "bytes" FROM pg_stat_user_tables ORDER BY 2 DESC`,
 };
 
+export type FleetSizes = Awaited<ReturnType<typeof readSizes>>;
+
 /** The numbers of rows, and the bytes of each table with its indexes, largest first. */
 export async function readSizes({ prisma, dialect }: Database) {
   const tables = await prisma.$queryRawUnsafe<{ table: string; bytes: bigint }[]>(

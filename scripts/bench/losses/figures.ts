@@ -1,5 +1,6 @@
-// Prints as JSON how often the rule for losses sends ordinary life, and how often it sends an accident.
-// It fails if the rule is outside its limits, at either depth of the folders.
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { ScriptError } from "../../lib/script-error.ts";
+import { type BenchFigure, toRow } from "../statistics.ts";
 import { type Accident, accidentsAfterCleaning, mainAccidents, otherAccidents } from "./accidents.ts";
 import { createCluster, day, lastHour, listNumbersBelow, month } from "./cluster.ts";
 import { lives } from "./lives.ts";
@@ -20,6 +21,8 @@ async function measureLives({ root, label }: Depth): Promise<Map<string, Replay[
   for (const [name, life] of Object.entries(lives)) {
     const clusters = seeds.map(createCluster);
     for (const cluster of clusters) life(cluster);
+    // The simulation never waits, so Ctrl-C would have no effect until its end.
+    await nextTurn();
     const lifeReplays = await Promise.all(clusters.map((cluster) => replay(cluster, root)));
     replays.set(name, lifeReplays);
     const hours = lifeReplays.flatMap(({ alertHours }) => alertHours);
@@ -59,6 +62,7 @@ async function measureAccidents({ label }: Depth, replays: ReadonlyMap<string, R
       const byDate = await Promise.all(
         [0, 3, 20, 120].map((date) => playAccident(date, accident, replays.get(life) ?? [])),
       );
+      await nextTurn();
       if (name in mustBeSent) main.push(...byDate.slice(1).flat());
       figures.push([
         `${label}${name}: ${life}`,
@@ -73,7 +77,13 @@ async function measureAccidents({ label }: Depth, replays: ReadonlyMap<string, R
     faults.push(`The run "${label}accidents" missed an accident that has to be sent.`);
 }
 
-for (const depth of depths) await measureAccidents(depth, await measureLives(depth));
-
-process.stdout.write(`${[JSON.stringify({ figures }), ...faults].join("\n")}\n`);
-process.exitCode = faults.length === 0 ? 0 : 1;
+/**
+ * How often the rule for losses sends ordinary life in made-up clusters, and how often it sends an accident. It fails if
+ * the rule is outside its limits, at either depth of the folders.
+ */
+export async function measureLosses(): Promise<BenchFigure[]> {
+  for (const depth of depths) await measureAccidents(depth, await measureLives(depth));
+  if (faults.length > 0)
+    throw new ScriptError([...figures.map((figure) => figure.join(": ")), ...faults].join("\n"));
+  return figures.map(([name, text]) => toRow({ name: name.slice(0, 50), ours: text }));
+}

@@ -1,6 +1,6 @@
-// @ts-nocheck
 /** Preloaded into the measured server. Notes the longest pause of its event loop, by the clock and in CPU time. */
 import { existsSync, readFileSync } from "node:fs";
+import type { LapTimes } from "../inside.ts";
 
 const ownThread = "/proc/thread-self/schedstat";
 const hasOwnTime = existsSync(ownThread);
@@ -12,7 +12,7 @@ const readTimes = () => ({ ms: performance.now(), cpuMs: readCpuMs() });
 let began = readTimes();
 let last = began;
 let longest = { pauseMs: 0, pauseCpuMs: 0 };
-function notePause() {
+function notePause(): void {
   const next = readTimes();
   longest = {
     pauseMs: Math.max(longest.pauseMs, next.ms - last.ms),
@@ -23,10 +23,11 @@ function notePause() {
 setInterval(notePause, 10).unref();
 
 /** The times since the last call. */
-globalThis[Symbol.for("snapkeep.bench.lap")] = () => {
+function takeLap(): LapTimes {
   notePause();
   const lap = { ms: last.ms - began.ms, cpuMs: last.cpuMs - began.cpuMs, ...longest };
   began = last;
   longest = { pauseMs: 0, pauseCpuMs: 0 };
   return lap;
-};
+}
+Reflect.set(globalThis, Symbol.for("snapkeep.bench.lap"), takeLap);
