@@ -4,7 +4,7 @@ import path from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
-import { generateIdentity, identityToRecipient } from "age-encryption";
+import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import Sqlite from "better-sqlite3";
 import { expect, it } from "vitest";
 import { markerName } from "#core/backup/destinations/ownership/marker.ts";
@@ -56,8 +56,12 @@ const sha256 = (bytes: Buffer) => createHash("sha256").update(bytes).digest("hex
 const sumOf = (bytes: Buffer) => sha256(Buffer.from(sha256(bytes), "hex"));
 const database = new Sqlite(":memory:").exec(`CREATE TABLE "Setting" ("key", "value")`).serialize();
 const other = Buffer.from("other bytes");
+const otherKit = await generateX25519Identity();
 const encryptedForOtherKit = await buffer(
-  encrypt(Readable.from([other]), [await identityToRecipient(await generateIdentity())]),
+  encrypt(Readable.from([other]), {
+    recipients: [await identityToRecipient(otherKit)],
+    identities: [otherKit],
+  }),
 );
 
 function pack(part: number, { about, files, replaced, signedAs, signedBy = key }: PartChange) {
@@ -260,7 +264,7 @@ it.each<[string, string, BackupChange]>([
     {
       parts: [],
       objects: { [toPartObjectName(laterId, 0, true)]: encryptedForOtherKit },
-      choice: { identities: [await generateIdentity()] },
+      choice: { identities: [await generateX25519Identity()] },
     },
   ],
   ["the storage fails", "storage_failed", { writeFault: [databaseName, "storage_failed"] }],

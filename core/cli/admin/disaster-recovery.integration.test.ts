@@ -92,13 +92,13 @@ async function livedOnce(): Promise<Left> {
   }
   const rows = await snapkeep.listRows();
   const copies = newFolder();
-  const recipients = [await identityToRecipient(recoveryKey)];
+  const keys = { recipients: [await identityToRecipient(recoveryKey)], identities: [recoveryKey] };
   // The names all have the same second, and the download changes the files' times, so only the archives tell their order.
   const takenAt = rows[0]?.takenAt ?? "";
   for (const row of rows) {
     const file = path.join(copies, `${buildCopyObjectName({ ...row, takenAt, clusterName: "prod" })}.age`);
     mkdirSync(path.dirname(file), { recursive: true });
-    await writeFile(file, encrypt(piecesOf(readFileSync(snapkeep.archivePath(row.id))), recipients));
+    await writeFile(file, encrypt(piecesOf(readFileSync(snapkeep.archivePath(row.id))), keys));
   }
   await snapkeep.stop();
   const archives = newFolder();

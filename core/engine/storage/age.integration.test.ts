@@ -14,7 +14,7 @@ it("the program age decrypts a copy with the key of any recipient", async () => 
   const identities = [await generateX25519Identity(), await generateX25519Identity()];
   const recipients = await Promise.all(identities.map(identityToRecipient));
   const pieces = Array.from({ length: 4 }, () => randomBytes(50_000));
-  const copy = await buffer(encrypt(Readable.from(pieces), recipients));
+  const copy = await buffer(encrypt(Readable.from(pieces), { recipients, identities }));
   const keyFile = path.join(makeTempFolder("snapkeep-age-"), "key.txt");
   for (const identity of identities) {
     writeFileSync(keyFile, identity);

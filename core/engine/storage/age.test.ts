@@ -32,7 +32,7 @@ const sizes = [0, 1, piece - 1, piece, piece + 1, 3 * piece, 300_000];
 describe("an encrypted copy", () => {
   it.each(sizes)("of %i bytes is opened by the library with either key", async (size) => {
     const plain = randomBytes(size);
-    const encrypted = await all(encrypt(inPieces(plain, 50_000), recipients));
+    const encrypted = await all(encrypt(inPieces(plain, 50_000), { recipients, identities }));
     for (const identity of identities) {
       const decrypter = new Decrypter();
       decrypter.addIdentity(identity);
@@ -51,7 +51,7 @@ describe("an encrypted copy", () => {
 
   it("fails to decrypt, wherever it was changed or cut", async () => {
     const plain = randomBytes(3 * piece + 10);
-    const encrypted = await all(encrypt(inPieces(plain, 50_000), recipients));
+    const encrypted = await all(encrypt(inPieces(plain, 50_000), { recipients, identities }));
     const position = fc.integer({ min: 0, max: encrypted.length - 1 });
     await fc.assert(
       fc.property(position, fc.boolean(), async (at, isCut) => {
@@ -64,7 +64,9 @@ describe("an encrypted copy", () => {
   });
 
   it("can't be decrypted with another key", async () => {
-    const encrypted = await all(encrypt(inPieces(Buffer.from("x"), 1), [recipients[0] ?? ""]));
+    const encrypted = await all(
+      encrypt(inPieces(Buffer.from("x"), 1), { recipients: recipients.slice(0, 1), identities }),
+    );
     expect(await words(all(decrypt(inPieces(encrypted, 100), [identities[1] ?? ""])))).toContain(
       "no matching key",
     );

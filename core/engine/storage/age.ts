@@ -51,12 +51,20 @@ async function* splitIntoPieces(
   yield [joinParts(), true];
 }
 
-/** Encrypts for all of these recipients (`age1…`). Any of their identities can decrypt it. */
+export type DriverKeys = {
+  /** Who can decrypt new copies (`age1…`). */
+  recipients: readonly string[];
+  /** The keys that decrypt copies, including those from before a change of keys. */
+  identities: readonly string[];
+};
+
+/** Encrypts for all recipients. The library only reveals a file's key to one of them, so its identity is needed, too. */
 export async function* encrypt(
   source: AsyncIterable<Buffer>,
-  recipients: readonly string[],
+  { recipients, identities }: DriverKeys,
 ): AsyncGenerator<Buffer> {
-  const { header, fileKey } = await makeHeader(recipients);
+  const header = await makeHeader(recipients);
+  const fileKey = await decryptFileKey(header, identities);
   const nonce = randomBytes(nonceBytes);
   const key = derivePayloadKey(fileKey, nonce);
   yield Buffer.concat([header, nonce]);
@@ -69,19 +77,11 @@ export async function* encrypt(
   }
 }
 
-async function makeHeader(recipients: readonly string[]): Promise<{ header: Buffer; fileKey: Uint8Array }> {
+async function makeHeader(recipients: readonly string[]): Promise<Buffer> {
   const encrypter = new Encrypter();
   for (const recipient of recipients) encrypter.addRecipient(recipient);
-  let fileKey: Uint8Array | undefined;
-  encrypter.addRecipient({
-    wrapFileKey(key) {
-      fileKey = Uint8Array.from(key);
-      return [];
-    },
-  });
-  const empty = Buffer.from(await encrypter.encrypt(new Uint8Array()));
-  if (fileKey === undefined) throw new Error("the library gave no key");
-  return { header: empty.subarray(0, findHeaderEnd(empty) ?? 0), fileKey };
+  const emptyFile = Buffer.from(await encrypter.encrypt(new Uint8Array()));
+  return emptyFile.subarray(0, findHeaderEnd(emptyFile) ?? 0);
 }
 
 /**

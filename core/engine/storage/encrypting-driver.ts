@@ -1,14 +1,7 @@
 import { Readable } from "node:stream";
-import { calculateEncryptedSize, decrypt, encrypt } from "./age.ts";
+import { calculateEncryptedSize, type DriverKeys, decrypt, encrypt } from "./age.ts";
 import type { RemovableDriver } from "./contract.ts";
 import { wrapPutToDestroySource } from "./destroying-source.ts";
-
-export type DriverKeys = {
-  /** Who can decrypt new copies. */
-  recipients: readonly string[];
-  /** The keys that decrypt copies, including those from before a change of keys. */
-  identities: readonly string[];
-};
 
 /** The suffix of encrypted copies. Only files with it are decrypted. */
 export const encryptedSuffix = ".age";
@@ -34,21 +27,18 @@ function createDerivedStream(source: Readable, chunks: AsyncGenerator<Buffer>): 
 }
 
 /** A destination that encrypts copies with names ending in `.age`. Other objects stay unencrypted. */
-export function createEncryptingDriver(
-  driver: RemovableDriver,
-  { recipients, identities }: DriverKeys,
-): RemovableDriver {
+export function createEncryptingDriver(driver: RemovableDriver, keys: DriverKeys): RemovableDriver {
   return {
     ...driver,
     put: wrapPutToDestroySource((name, source, options) => {
       if (!name.endsWith(encryptedSuffix)) return driver.put(name, source, options);
-      const encrypted = createDerivedStream(source, encrypt(source, recipients));
+      const encrypted = createDerivedStream(source, encrypt(source, keys));
       return driver.put(name, encrypted, { ...options, bytes: calculateEncryptedSize(options.bytes) });
     }),
     async open(name, version) {
       const source = await driver.open(name, version);
       if (source === null || !name.endsWith(encryptedSuffix)) return source;
-      return createDerivedStream(source, decrypt(source, identities));
+      return createDerivedStream(source, decrypt(source, keys.identities));
     },
   };
 }

@@ -1,4 +1,4 @@
-export { decrypt } from "./age.ts";
+export { type DriverKeys, decrypt } from "./age.ts";
 export type {
   ArchiveByteRange,
   ArchiveStore,
@@ -13,7 +13,7 @@ export type {
   StoredObject,
 } from "./contract.ts";
 export { type AddressOptions, parseDestinationAddress } from "./driver-address.ts";
-export { createEncryptingDriver, type DriverKeys, encryptedSuffix } from "./encrypting-driver.ts";
+export { createEncryptingDriver, encryptedSuffix } from "./encrypting-driver.ts";
 export {
   describeUnresponsiveFolder,
   isAnyFolderBlocked,

@@ -26,7 +26,7 @@ it("names the keys of each step and of now, and leaves out neighbours, locks and
   await fixture.take();
   await fixture.write({ "shop/level": "info", "shop/old": "1", "shop/same": "1" });
   const first = await fixture.take();
-  await fixture.write({ "shop/same": "1", "shop-admin/a": "1", "/shop/a": "1" });
+  await fixture.write({ "shop/same": "1", "shop-admin/a": "1", ...fixture.slashedKeys });
   const { ID } = await callConsul<{ ID: string }>(fixture.target, "PUT", "/v1/session/create", {});
   await callConsul(fixture.target, "PUT", `/v1/kv/shop/leader?acquire=${ID}`, "a");
   await fixture.take(undefined, "not before a step");

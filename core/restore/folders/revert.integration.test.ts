@@ -43,7 +43,7 @@ describe("a revert", () => {
   it("restores and deletes in its folder alone, and its undo brings the deploy back", async () => {
     await fixture.write({ "shop-admin/level": "info", shop: "a key" });
     const { token, id, before, deployed } = await deploy("shop/");
-    await fixture.write({ "shop-admin/level": "warn", "shop-admin/new": "1", "/shop/new": "1" });
+    await fixture.write({ "shop-admin/level": "warn", "shop-admin/new": "1", ...fixture.slashedKeys });
     const readOthers = async () =>
       [...(await readTree(fixture.target))].filter(([key]) => !key.startsWith("shop/"));
     const others = await readOthers();
