@@ -186,11 +186,21 @@ test("other records are shown field by field", async ({ page }) => {
   await expect(rules.locator("ins").first()).toContainText('policy = "write"');
 });
 
-test("a key is found by a part of its name", async ({ page }) => {
+test("a key is found by a part of its name, which limits the counts and the export", async ({ page }) => {
   await openPair(page);
   await search(page).fill("payment_");
   await expect(page.getByText("No key starts with this text.")).toBeVisible();
   await expect(options(page)).toHaveText([/payment_key/]);
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("1 difference matching “payment_”");
+  await expect(page.getByRole("button", { name: "All 1", exact: true })).toBeVisible();
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Export matching diff" }).click(),
+  ]);
+  expect(JSON.parse(readFileSync(await download.path(), "utf8"))).toMatchObject({
+    pattern: "payment_",
+    differences: [{ label: `${root}/config/payment_key` }],
+  });
 });
 
 test("an address of 1.7.0 opens its record, although it doesn't name the type", async ({ page }) => {

@@ -76,7 +76,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
       run(prependStep(operations[name as keyof Operations], claim), caller, input, request),
   });
   const services = createServices({ ...base, approvals }, limits, options);
-  const { comparisons, contents, drivers, health, oldDatabase, proxy } = services;
+  const { comparisons, contents, differences, drivers, health, oldDatabase, proxy } = services;
   const { readSettings, snapshots, supervisor, tickets } = services;
   const { alertStore, copyStore, lossStore } = services;
   await migrateStoredData({ db, box, clusters, contents, clock, readSettings, store: lossStore });
@@ -190,7 +190,7 @@ async function start(options: RuntimeOptions, opened: (() => unknown)[]) {
     matchEndpoint: createEndpointMatcher(endpoints),
     callEndpoint: createEndpointCaller({ execute, isStopping: () => isStopping }),
     openApi: createOpenApi({ version, baseUrl, operations, endpoints }),
-    streams: createStreams({ tickets, snapshots, comparisons, audit, contents, clock }),
+    streams: createStreams({ tickets, snapshots, comparisons, differences, audit, contents, clock }),
     consulApi: createConsulApi({ clusters, health, snapshots, tokens, audit, baseUrl, execute }),
     /** The setup token to print if there are no users yet. */
     setupToken: await access.issueSetupTokenIfNoUsers(),

@@ -150,9 +150,17 @@ export const revealDifferenceInput = keyInput.extend({
   reason: revealReason,
 });
 
+const differenceSearch = z.object({
+  pattern: z.string().max(2_000),
+  keyMatch: z.enum(["folder", "start", "inside"]),
+});
+export type DifferenceSearch = z.infer<typeof differenceSearch>;
+
 /** A single-use URL for a JSON stream with the redactions of the page: `{"url": …}`. */
 export const exportDifferencesInput = comparisonRef.extend({
   /** Only the keys in this folder, which has its final slash. */
   folder: z.string().max(2_000).endsWith("/").optional(),
+  /** Only the keys and records that this search of the outline finds. */
+  search: differenceSearch.optional(),
 });
 export const comparisonExportTicket = z.object({ url: z.string(), expiresAt: z.string() });

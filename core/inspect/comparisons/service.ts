@@ -177,12 +177,13 @@ export function createComparisonService(deps: ComparisonDeps) {
       };
     },
 
-    /** Every difference as a row, or only the keys of one folder, in order, churn left out; for an export. */
-    async *streamRows(id: string, folder?: string) {
+    /** Every difference as a row, or only those of one folder or search, in order, churn left out; for an export. */
+    async *streamRows(id: string, folder?: string, isSearched = (_: DifferenceLine) => true) {
       const isExported = ({ kind, id: keyId }: DifferenceLine): boolean =>
         folder === undefined ||
         (kind === "kv" && hasKeyPrefix(Buffer.from(keyId, "base64url"), Buffer.from(folder)));
-      for await (const line of streamLines(id)) if (isExported(line)) yield toDifferenceRow(line);
+      for await (const line of streamLines(id))
+        if (isExported(line) && isSearched(line)) yield toDifferenceRow(line);
     },
     streamLines,
     /** The same for any two archives, without keeping a comparison. @throws AppError `archive_invalid` */

@@ -49,7 +49,10 @@ function parseFolderPattern(pattern: string): string | null {
 }
 
 /** @throws AppError `invalid_input` */
-function createFilter({ kind, changes, pattern = "", keyMatch }: Filter, survey: DifferenceSurvey) {
+export function createDifferenceFilter(
+  { kind, changes, pattern = "", keyMatch }: Omit<Filter, "churn">,
+  survey: DifferenceSurvey,
+) {
   const keyPattern = {
     folder: toFolderPattern(pattern),
     start: pattern,
@@ -141,35 +144,46 @@ export async function readDifferenceOutline(
   }
   const outline = await countByFolder(await open(), { ...filter, keyMatch: "start" });
   const isPrefix = Boolean(parsePrefixPattern(pattern));
-  if (!isPrefix || outline.folders.some(({ kind }) => kind === "kv")) return outline;
+  if (!isPrefix || outline.search?.kinds.some(({ kind }) => kind === "kv")) return outline;
   return countByFolder(await open(), { ...filter, keyMatch: "inside" });
+}
+
+type KindCounts = Map<string, DifferenceOutline["kinds"][number]>;
+
+function countKind(kinds: KindCounts, line: DifferenceLine): void {
+  kinds.getOrInsertComputed(line.kind, () => ({
+    kind: line.kind,
+    title: formatKindTitle(line),
+    count: 0,
+  })).count += 1;
 }
 
 async function countByFolder(
   { lines, survey, place }: OutlineSource,
   filter: Filter,
 ): Promise<DifferenceOutline> {
-  const matches = createFilter(filter, survey);
-  const keyFolder = filter.keyMatch === "folder" ? parseFolderPattern(filter.pattern ?? "") : null;
-  const isCounted =
-    keyFolder === null
-      ? () => true
-      : createFilter({ pattern: filter.pattern, keyMatch: "folder", churn: true }, survey);
+  const { pattern = "", keyMatch } = filter;
+  const matches = createDifferenceFilter(filter, survey);
+  const keyFolder = keyMatch === "folder" ? parseFolderPattern(pattern) : null;
+  const hasSearchedName = pattern === "" ? null : createDifferenceFilter({ pattern, keyMatch }, survey);
   const findFolderId = createFolderIdAssigner();
   const folders = new Map<string, OutlineFolder>();
-  const kinds = new Map<string, DifferenceOutline["kinds"][number]>();
+  const kinds: KindCounts = new Map();
+  const searchedKinds: KindCounts = new Map();
+  let searchedTotal = 0;
   const counts = { total: 0, churn: 0 };
   for await (const compared of lines) {
     const placement = place(compared);
     if (placement === null) continue;
     const { line, section, itemId } = placement;
     const id = findFolderId(placement);
-    if (!isCounted(line)) continue;
+    const isSearched = hasSearchedName?.(line) ?? false;
+    if (keyFolder !== null && !isSearched) continue;
     counts[section === "churn" ? "churn" : "total"] += 1;
     if (section === "churn" && !filter.churn) continue;
-    const kind = kinds.get(line.kind) ?? { kind: line.kind, title: formatKindTitle(line), count: 0 };
-    kinds.set(line.kind, kind);
-    kind.count += 1;
+    countKind(kinds, line);
+    if (isSearched) countKind(searchedKinds, line);
+    if (isSearched && section !== "churn") searchedTotal += 1;
     const folder = folders.getOrInsertComputed(id, () => createFolder(id, placement));
     folder.size += 1;
     if (!matches(line)) continue;
@@ -184,10 +198,11 @@ async function countByFolder(
   const matching = [...folders.values()].filter(({ count }) => count > 0);
   const rowsPerFolder = Math.ceil(outlineRows / matching.length);
   for (const { count, rows } of matching) if (count > smallFolderRows) rows.splice(rowsPerFolder);
+  const search = { pattern, total: searchedTotal, kinds: sortKeysFirst([...searchedKinds.values()]) };
   return {
     ...counts,
-    keyMatch: filter.keyMatch,
-    ...(keyFolder !== null && { keyFolder }),
+    keyMatch,
+    ...(keyFolder === null ? pattern !== "" && { search } : { keyFolder }),
     kinds: sortKeysFirst([...kinds.values()]),
     folders: sortKeysFirst(matching),
   };
@@ -201,7 +216,7 @@ export async function readFolderRows(
   { lines, survey, place }: OutlineSource,
   request: FolderRowsRequest,
 ): Promise<FolderRows> {
-  const matches = createFilter(request, survey);
+  const matches = createDifferenceFilter(request, survey);
   const findFolderId = createFolderIdAssigner();
   const rows: OutlineRow[] = [];
   let position = 0;

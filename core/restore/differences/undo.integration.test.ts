@@ -183,8 +183,10 @@ it("each deepest folder of a change is a group, and a search for one counts only
   expect(await search("config/prod/sho")).toMatchObject({
     keyMatch: "start",
     total: 6,
+    search: { total: 4, kinds: [{ count: 4 }] },
     folders: [{ count: 4 }],
   });
+  expect(await search("relay")).toMatchObject({ keyMatch: "inside", search: { total: 1 } });
   const { key } = await snapkeep.execute("datacenters.timeline", { ...dc, key: "config/prod/shop" });
   expect(key).toMatchObject({ folder: app });
 });

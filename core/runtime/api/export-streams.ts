@@ -11,6 +11,7 @@ import { formatByteSize, formatCountWithNoun } from "#core/kernel/text/format-te
 import { exportInput } from "#core/platform/audit/contract.ts";
 import { auditExportTypes, formatAuditExportName } from "#core/platform/audit/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
+import type { DifferenceService } from "#core/restore/differences/index.ts";
 import {
   assertStillAllowed,
   createTicketSubject,
@@ -19,7 +20,7 @@ import {
 } from "./ticket-redeemer.ts";
 
 const storedExport = defineStoredJson("the filter of an export", exportInput);
-const storedDifferences = defineStoredJson("the folder of exported differences", exportDifferencesInput);
+const storedDifferences = defineStoredJson("the filter of exported differences", exportDifferencesInput);
 const storedFolder = defineStoredJson("the folder of a download", exportFolderInput);
 
 /** A text that is sent in parts. */
@@ -31,9 +32,14 @@ type Export = {
   finished: (sentBytes: number, complete: boolean, error?: unknown) => Promise<unknown>;
 };
 
+export type ExportStreamDeps = TicketRedeemerDeps & {
+  contents: ContentsService;
+  differences: Pick<DifferenceService, "loadSearchFilter">;
+};
+
 /** The streams that write a text while they send it. */
 export function createExportStreams(
-  { snapshots, contents, comparisons, audit }: TicketRedeemerDeps & { contents: ContentsService },
+  { snapshots, contents, comparisons, differences, audit }: ExportStreamDeps,
   { redeem, loadTicketScopes, runAndAuditRefusal }: TicketRedeemer,
 ) {
   return {
@@ -62,7 +68,7 @@ export function createExportStreams(
     /** The results of a comparison, as parts of one JSON text. @throws AppError `ticket_invalid` or `not_found`. */
     async exportDifferences(text: string, caller: TicketOwner, request: RequestContext): Promise<Export> {
       const { objectId, correlationId, contextJson } = await redeem("export", text, caller, request);
-      const { folder } = storedDifferences.read(contextJson);
+      const { folder, search } = storedDifferences.read(contextJson);
       const target = { id: objectId, label: objectId, scopes: await loadTicketScopes("export", objectId) };
       const auditSubject = createTicketSubject(
         "snapshot.exportDifferences",
@@ -71,18 +77,25 @@ export function createExportStreams(
         target,
         correlationId,
       );
-      const { a, b, summary } = await runAndAuditRefusal(auditSubject, () => {
+      const { a, b, summary, isSearched } = await runAndAuditRefusal(auditSubject, async () => {
         const comparison = comparisons.get(objectId);
         assertStillAllowed(caller, "snapshot.read", [comparison.a, comparison.b]);
-        return comparisons.runIfPostponedAndGet(objectId);
+        return {
+          ...(await comparisons.runIfPostponedAndGet(objectId)),
+          isSearched: search && (await differences.loadSearchFilter(objectId, search)),
+        };
       });
+      const isWhole = folder === undefined && search === undefined;
       return {
         contentType: "application/json; charset=utf-8",
         fileName: "differences.json",
         pieces: streamDifferencesJson(
           // The summary counts the whole datacenter.
-          JSON.stringify(folder === undefined ? { a, b, summary } : { a, b, folder }).slice(0, -1),
-          comparisons.streamRows(objectId, folder),
+          JSON.stringify(isWhole ? { a, b, summary } : { a, b, folder, pattern: search?.pattern }).slice(
+            0,
+            -1,
+          ),
+          comparisons.streamRows(objectId, folder, isSearched),
         ),
         // The export was recorded when the ticket was created, so only a failure is added.
         finished: async (sentBytes, complete) =>

@@ -52,7 +52,12 @@ it.each<[Exclude<TicketKind, "folder-export">, string, string, UserCaller]>([
   const tickets = createTicketService({ ...fixture.services, store: createAccessStore(fixture.db) });
   const runIfPostponedAndGet = vi.fn(async () => comparison);
   const comparisons = { ...fixture.services.comparisons, get: () => comparison, runIfPostponedAndGet };
-  const streams = createStreams({ ...fixture.services, tickets, comparisons });
+  const streams = createStreams({
+    ...fixture.services,
+    tickets,
+    comparisons,
+    differences: { loadSearchFilter: vi.fn() },
+  });
   const context = kind === "upload" ? upload : { format: "csv", id: "s-1" };
   const { text } = await tickets.issue(
     { kind, context, objectId: "s-1", userId: "ada", correlationId: "x" },

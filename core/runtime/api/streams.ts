@@ -4,25 +4,19 @@ import {
   formatSnapshotAuditLabel,
   uploadContext,
 } from "#core/backup/snapshots/index.ts";
-import type { ContentsService } from "#core/inspect/contents/index.ts";
 import type { RequestContext, TicketOwner } from "#core/kernel/operations/operation.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import { computeReach } from "#core/platform/access/contract.ts";
 import type { TicketUse } from "#core/platform/access/index.ts";
 import { formatInterruptedDetail } from "#core/platform/audit/names.ts";
-import { createExportStreams } from "./export-streams.ts";
-import {
-  assertStillAllowed,
-  createTicketRedeemer,
-  createTicketSubject,
-  type TicketRedeemerDeps,
-} from "./ticket-redeemer.ts";
+import { createExportStreams, type ExportStreamDeps } from "./export-streams.ts";
+import { assertStillAllowed, createTicketRedeemer, createTicketSubject } from "./ticket-redeemer.ts";
 
 const storedUpload = defineStoredJson("the details of an upload", uploadContext);
 
 /** The functions for the streams of server/: check a ticket, transfer the data, record the outcome. */
-export function createStreams(deps: TicketRedeemerDeps & { contents: ContentsService }) {
+export function createStreams(deps: ExportStreamDeps) {
   const { snapshots, audit } = deps;
   const redeemer = createTicketRedeemer(deps);
   const { redeem, loadTicketScopes, writeRefusal, runAndAuditRefusal } = redeemer;

@@ -86,15 +86,17 @@ export function formatComparisonTitle(
   lostWrites: DifferenceList | undefined,
   times: Times,
 ): string {
-  const place = outline.keyFolder === undefined ? "" : ` in ${outline.keyFolder}`;
-  if (lostWrites !== undefined && place === "") {
+  const { keyFolder, search } = outline;
+  const folderText = keyFolder === undefined ? "" : ` in ${keyFolder}`;
+  const filterText = search === undefined ? folderText : ` matching “${search.pattern}”`;
+  if (lostWrites !== undefined && filterText === "") {
     // Records that are back after an accident aren't writes that the datacenter has lost.
     const count =
       outline.total - (lostWrites.leftOut.find(({ reason }) => reason === "returned")?.count ?? 0);
     return count === 0 ? "Lost writes" : `${formatCountWithNoun(count, "write")} may be lost`;
   }
   const { a, b } = comparison;
-  const differences = formatCountWithNoun(outline.total, "difference") + place;
+  const differences = formatCountWithNoun((search ?? outline).total, "difference") + filterText;
   if (a.snapshotId !== null && b.snapshotId !== null)
     return `${differences} between ${formatSideTimes(comparison, times).join(" and ")}`;
   return `${differences} since the ${formatMinute((a.snapshotId === null ? b : a).takenAt, times)} snapshot`;
