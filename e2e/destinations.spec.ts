@@ -222,6 +222,7 @@ test("a destination for one datacenter is encrypted before its first file, and g
     await expect.poll(async () => (await saved())?.databaseUse).toBe("none");
     await page.getByRole("button", { name: "Actions for share" }).click();
     await page.getByRole("menuitem", { name: "Remove…" }).click();
+    await expect(dialog).toContainText("No snapshot is stored only there.");
     await dialog.getByRole("button", { name: "Remove share" }).click();
     await expect(page.getByText("No destinations yet")).toBeVisible();
   } finally {

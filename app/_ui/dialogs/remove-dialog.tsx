@@ -15,10 +15,12 @@ type Props = {
   onRemoved?: () => void;
   /** Explains the consequences. */
   children: ReactNode;
+  /** Stands below that paragraph. */
+  details?: ReactNode;
 };
 
 /** Asks before removing a setting. */
-export function RemoveDialog({ what, remove, onRemoved, children, ...common }: Props) {
+export function RemoveDialog({ what, remove, onRemoved, children, details, ...common }: Props) {
   const removal = useActionAndRefresh(remove, (output) =>
     toastIfAwaitingApproval(output) ? common.onClose() : (onRemoved ?? common.onClose)(),
   );
@@ -33,6 +35,7 @@ export function RemoveDialog({ what, remove, onRemoved, children, ...common }: P
       onAct={removal.mutate}
     >
       <p>{children}</p>
+      {details}
     </ActionDialog>
   );
 }

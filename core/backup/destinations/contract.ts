@@ -168,6 +168,30 @@ export const copyRulesPreviewInput = z.object({
 });
 export type CopyRulesPreviewInput = z.input<typeof copyRulesPreviewInput>;
 
+export const removableArchivesInput = z.object({
+  id: z.string().min(1).max(60),
+  giveUpDays: z.coerce.number().int().min(0).max(3_650),
+});
+/** It is an upper limit, because an archive that a loss or a restore needs stays. */
+export const removableArchives = z.object({ count: z.number(), bytes: z.number() });
+export type RemovableArchives = z.infer<typeof removableArchives>;
+
+/** The snapshots that neither the archive disk nor another destination has, including deleted ones. */
+export const soleCopies = z.object({
+  count: z.number(),
+  /** The first five, newest first. */
+  latest: z.array(
+    z.object({
+      snapshotId: z.string(),
+      clusterId: z.string().nullable(),
+      clusterName: z.string(),
+      datacenter: z.string().nullable(),
+      takenAt: z.string(),
+    }),
+  ),
+});
+export type SoleCopies = z.infer<typeof soleCopies>;
+
 /** The key of the recovery kit, shown this once. */
 export const recoveryKit = z.object({ recoveryKey: z.string() });
 export const confirmKitInput = z.object({

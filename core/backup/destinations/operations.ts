@@ -20,7 +20,10 @@ import {
   destinationRef,
   editDestinationInput,
   recoveryKit,
+  removableArchives,
+  removableArchivesInput,
   snapshotFromCopy,
+  soleCopies,
   tryDestinationInput,
 } from "./contract.ts";
 import type { DestinationService } from "./service.ts";
@@ -36,6 +39,13 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     label: (await destinationService.requireDestination(id)).name,
   });
   const manageDefaults = { permission: "destination.manage", output: destinationRef } as const;
+  const previewDefaults = {
+    uses: "preview",
+    permission: "destination.manage",
+    audit: "none",
+    auditAction: "destination.preview",
+    target: () => destinationsTarget,
+  } as const;
   return {
     "copies.destinations": defineOperation({
       api: ["GET /destinations", "List destinations"],
@@ -88,14 +98,27 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     }),
     "copies.preview": defineOperation({
       api: ["GET /destinations/{id}/preview", "Preview which copies new rules would delete"],
-      uses: "preview",
+      ...previewDefaults,
       input: copyRulesPreviewInput,
       output: retentionEffect,
-      permission: "destination.manage",
-      audit: "none",
-      auditAction: "destination.preview",
-      target: () => destinationsTarget,
       run: (_, input) => destinationService.preview(input),
+    }),
+    "copies.removableArchives": defineOperation({
+      api: [
+        "GET /destinations/{id}/removable-archives",
+        "Count the local archives that a new `giveUpDays` would remove",
+      ],
+      ...previewDefaults,
+      input: removableArchivesInput,
+      output: removableArchives,
+      run: (_, { id, giveUpDays }) => destinationService.countRemovableArchives(id, giveUpDays),
+    }),
+    "copies.soleCopies": defineOperation({
+      api: ["GET /destinations/{id}/sole-copies", "Count the snapshots that only a destination has"],
+      ...previewDefaults,
+      input: destinationRef,
+      output: soleCopies,
+      run: (_, { id }) => destinationService.readSoleCopies(id),
     }),
     "copies.removeDestination": defineOperation({
       api: ["DELETE /destinations/{id}", "Remove a destination; existing copies are kept"],

@@ -43,8 +43,20 @@ export function summarizeChangedSettings(
       rules,
       outliveDays,
     })),
+    localArchiveRules: listNewLocalArchiveRules(before, after),
   };
 }
+
+/** A new destination has no copies yet, so it has nothing to count. */
+const listNewLocalArchiveRules = (before: ProtectionSettings, after: ProtectionSettings) =>
+  after.destinations
+    .map(({ id, enabled, giveUpDays }) => {
+      const old = before.destinations.find((destination) => destination.id === id);
+      if (old === undefined || !enabled || giveUpDays === null) return null;
+      const isSooner = !old.enabled || old.giveUpDays === null || giveUpDays < old.giveUpDays;
+      return isSooner ? { destinationId: id, giveUpDays } : null;
+    })
+    .filter((rules) => rules !== null);
 
 function listNewSnapshotRules(after: ProtectionSettings, weakenings: readonly Weakening[]) {
   const datacenters = weakenings.filter(({ topic }) => topic === "retention");

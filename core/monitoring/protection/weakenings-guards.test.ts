@@ -12,7 +12,7 @@ import {
 import type { ProtectionSettings } from "./protection.ts";
 import { findWeakenings } from "./weakenings.ts";
 
-// Waiting requests have a hash of these texts. If you reword one, map it to its released words in request-state.ts.
+// Waiting requests store these texts as their basis. If you reword one, keep its released words as its `basis`.
 
 const now = new Date("2027-03-01T12:00:00Z");
 const found = (before: Partial<ProtectionSettings>, after: Partial<ProtectionSettings>) =>
@@ -68,7 +68,10 @@ describe("a schedule", () => {
     ["once an hour", "0 * * * *"],
     ["once a year", "0 0 1 1 *"],
   ])("that runs %s is weaker", (_, cron) => {
-    expect(of([{}], [{ cron }])).toBe(`take snapshots less often: ${cron} instead of */30 * * * *`);
+    expect(found({ schedules: [schedule()] }, { schedules: [schedule({ cron })] })[0]).toMatchObject({
+      text: expect.stringMatching(/^take snapshots less often: “[^*]+” instead of “Every 30 minutes”$/),
+      basis: `take snapshots less often: ${cron} instead of */30 * * * *`,
+    });
     expect(of([{ cron }], [{}])).toBeNull();
   });
 
@@ -290,7 +293,10 @@ it.each<[Row<typeof destination>, Row<typeof destination>, string | null]>([
 it.each<[Row<typeof schedule>[], string | null]>([
   [[], "remove the drill schedule"],
   [[{ enabled: false }], "disable the drill schedule"],
-  [[{ cron: "0 4 1 * *" }], "run drills less often: 0 4 1 * * instead of 0 4 * * 1"],
+  [
+    [{ cron: "0 4 1 * *" }],
+    "run drills less often: “At 04:00, on day 1 of the month” instead of “At 04:00, only on Monday”",
+  ],
   [[{ cron: "0 4 * * *" }], null],
 ])("weekly drills that become %o are weaker: %s", (changes, text) => {
   const weekly = schedule({ ...dc1, cron: "0 4 * * 1" });

@@ -3,7 +3,7 @@ import { ruleNames } from "#core/backup/retention/names.ts";
 import { computeRpoMinutes } from "#core/backup/schedules/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import { measureYearlyRuns } from "#core/kernel/time/cron.ts";
+import { describeCron, measureYearlyRuns } from "#core/kernel/time/cron.ts";
 import {
   type ChannelSettings,
   type ClusterSettings,
@@ -17,9 +17,11 @@ import {
 } from "./protection.ts";
 
 /** `text`: a part of a sentence, "disable the schedule". The datacenter "" stands for all without their own settings. */
-export type Weakening = Datacenter & { topic: keyof Protection; text: string };
-/** false: it isn't weaker in this way. */
-type Texts = (string | false)[];
+export type Weakening = Datacenter & { topic: keyof Protection } & Wording;
+/** `basis`: the words by which a waiting request recognizes the weakening. They can't change without a migration. */
+type Wording = { text: string; basis: string };
+/** false: it isn't weaker in this way. A string is both the text and the basis. */
+type Texts = (string | Wording | false)[];
 
 /**
  * Every way in which a change weakens the protection of a datacenter. It compares the settings that apply, whichever
@@ -52,7 +54,9 @@ export function findWeakenings(
         now,
       );
       return (Object.keys(textsByTopic) as (keyof Protection)[]).flatMap((topic) =>
-        (textsByTopic[topic] ?? []).filter((text) => text !== false).map((text) => ({ ...dc, topic, text })),
+        (textsByTopic[topic] ?? [])
+          .filter((text) => text !== false)
+          .map((text) => ({ ...dc, topic, ...(typeof text === "string" ? { text, basis: text } : text) })),
       );
     });
   });
@@ -146,7 +150,12 @@ function findScheduleWeakenings(
   const old = measureYearlyRuns(before, now);
   const next = measureYearlyRuns(after, now);
   const isRarer = next.longestGapMs > old.longestGapMs || next.runs < old.runs;
-  return [isRarer && `${work} less often: ${after.cron} instead of ${before.cron}`];
+  return [
+    isRarer && {
+      text: `${work} less often: “${describeCron(after.cron)}” instead of “${describeCron(before.cron)}”`,
+      basis: `${work} less often: ${after.cron} instead of ${before.cron}`,
+    },
+  ];
 }
 
 function findRetentionWeakenings(before: RetentionSettings | null, after: RetentionSettings | null): Texts {

@@ -5,6 +5,8 @@ const fieldChange = z.object({
   field: z.string(),
   before: z.string().nullable(),
   after: z.string().nullable(),
+  /** Only for a cron expression: both schedules in words. */
+  words: z.object({ before: z.string().nullable(), after: z.string().nullable() }).optional(),
 });
 export type FieldChange = z.infer<typeof fieldChange>;
 
@@ -32,6 +34,8 @@ export const shownChange = z.object({
   copyRules: z.array(
     z.object({ destinationId: z.string(), outliveDays: count, rules: keptRules.nullable() }),
   ),
+  /** The destinations whose copies would replace local archives sooner, and after how many days. */
+  localArchiveRules: z.array(z.object({ destinationId: z.string(), giveUpDays: count })).optional(),
 });
 export type ShownChange = z.infer<typeof shownChange>;
 

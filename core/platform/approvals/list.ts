@@ -5,6 +5,7 @@ import { evaluateAccess } from "#core/platform/access/contract.ts";
 import { describeRequestPublicly, getApprovalScopes } from "./audience.ts";
 import type { ApprovalList, ShownChange } from "./contract.ts";
 import { getRequestKindName } from "./kinds.ts";
+import { addCronWords } from "./request-details.ts";
 import { isOwnRequest, parseRequesterAccess } from "./requester.ts";
 import type { WaitingRequest } from "./store.ts";
 
@@ -38,7 +39,10 @@ export function toListedRequest(
     at: request.at.toISOString(),
     expiresAt: request.expiresAt.toISOString(),
     isOwn: isOwnRequest(request, caller),
-    change: mayDecide ? request.change : undefined,
+    change:
+      mayDecide && request.change
+        ? { ...request.change, fields: request.change.fields.map(addCronWords) }
+        : undefined,
     ...(getRequestKindName(request) === "plan" && {
       recoveryId: request.basis,
       ...(canReadPlan && { reason: request.reason }),

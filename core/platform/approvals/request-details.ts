@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { isRecord } from "#core/kernel/collections/is-record.ts";
 import type { AuditChanges } from "#core/kernel/operations/audit-changes.ts";
+import { describeCron } from "#core/kernel/time/cron.ts";
 import { type FieldChange, shownChange } from "./contract.ts";
 
 export const requestDetails = shownChange.partial().extend({
@@ -18,6 +19,16 @@ export function listFieldChanges(changes: AuditChanges | null | undefined): Fiel
   return [...new Set([...after.keys(), ...before.keys()])]
     .map((field) => ({ field, before: before.get(field) ?? null, after: after.get(field) ?? null }))
     .filter((change) => change.before !== change.after);
+}
+
+/** The browser has no library that puts every schedule into words. */
+export function addCronWords(change: FieldChange): FieldChange {
+  const { field, before, after } = change;
+  if (!field.endsWith("cron")) return change;
+  return {
+    ...change,
+    words: { before: before && describeCron(before), after: after && describeCron(after) },
+  };
 }
 
 function flattenFields(fields: Record<string, unknown>, prefix = ""): Map<string, string | null> {

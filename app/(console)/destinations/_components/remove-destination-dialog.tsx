@@ -1,7 +1,15 @@
 "use client";
+import { useQuery } from "@tanstack/react-query";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
+import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
+import { Note } from "#app/_ui/status/note.tsx";
+import { formatShortSnapshotName } from "#app/_ui/text/snapshot-name.ts";
+import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { formatMoreSuffix } from "#core/restore/partial/sentence.ts";
 import { removeDestination } from "../actions.ts";
+import { soleCopiesQuery } from "../queries.ts";
 
 type Props = { destination: Destination; opened: boolean; onClose: () => void };
 
@@ -10,6 +18,7 @@ export function RemoveDestinationDialog({ destination, ...common }: Props) {
     <RemoveDialog
       what={destination.name}
       remove={() => removeDestination({ id: destination.id })}
+      details={<SoleCopiesNote id={destination.id} />}
       {...common}
     >
       Snapkeep stops copying to this destination and removes it from the list. Existing copies are not
@@ -21,5 +30,23 @@ export function RemoveDestinationDialog({ destination, ...common }: Props) {
         </b>
       )}
     </RemoveDialog>
+  );
+}
+
+function SoleCopiesNote({ id }: { id: string }) {
+  const times = useTimeFormatters();
+  const { data, error } = useQuery(soleCopiesQuery(id));
+  if (error !== null) return <ErrorNote title="Could not check which snapshots only it has." error={error} />;
+  if (data === undefined) return <p className="t2">Checking which snapshots only it has…</p>;
+  const { count, latest } = data;
+  if (count === 0) return <p className="t2">No snapshot is stored only there.</p>;
+  return (
+    <Note
+      tone="warn"
+      title={`${formatCountWithNoun(count, "snapshot is", "snapshots are")} stored only there:`}
+    >
+      {latest.map((copy) => formatShortSnapshotName(copy, times)).join(", ")}
+      {formatMoreSuffix(count - latest.length)}
+    </Note>
   );
 }

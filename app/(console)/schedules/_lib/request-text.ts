@@ -26,10 +26,11 @@ export function formatSettingName(field: string): string {
   return `${name.charAt(0).toUpperCase()}${name.slice(1)}`;
 }
 
-export function formatSettingValue(field: string, value: string | null): string {
+/** @param words a cron expression in words. */
+export function formatSettingValue(field: string, value: string | null, words?: string | null): string {
   if (value === null) return "not set";
   if (field === "restoreApproval") return value === "none" ? "not required" : "required";
-  if (field.endsWith("cron")) return describeCronRepeat(value, value);
+  if (field.endsWith("cron")) return describeCronRepeat(value, words ?? value);
   return value === "true" ? "on" : value === "false" ? "off" : value;
 }
 

@@ -114,10 +114,20 @@ describe("copies with their own retention rules", () => {
   });
 
   it("stay longer than their snapshots, and leave no file or row when they expire", async () => {
-    await save({ rules: { daily: 3, leastDays: 0 }, outliveDays: 0 });
+    const { id } = await save({ rules: { daily: 3, leastDays: 0 }, outliveDays: 0 });
     const ids = await takeDays(2);
+    const countRemovable = (giveUpDays: number) =>
+      snapkeep.execute("copies.removableArchives", { id, giveUpDays });
+    const { archiveBytes } = await snapkeep.execute("snapshots.get", { id: ids[0] ?? "" });
+    expect(await countRemovable(0)).toEqual({ count: 1, bytes: archiveBytes });
+    expect(await countRemovable(9)).toEqual({ count: 0, bytes: 0 });
+    expect(await snapkeep.execute("copies.soleCopies", { id })).toEqual({ count: 0, latest: [] });
     await snapkeep.execute("snapshots.delete", { id: ids[0] ?? "" });
     const more = await takeDays(1);
+    expect(await snapkeep.execute("copies.soleCopies", { id })).toMatchObject({
+      count: 1,
+      latest: [{ snapshotId: ids[0] }],
+    });
     expect(there()).toEqual([...ids, ...more].sort());
     await takeDays(1);
     expect(there()).not.toContain(ids[0]);

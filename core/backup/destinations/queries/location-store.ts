@@ -87,6 +87,23 @@ export function createLocationStore({ prisma }: Pick<Database, "prisma">) {
       return count;
     },
     listOnlyCopies,
+    /** Unlike those, these include the copies of deleted snapshots and all found ones, which prevent no removal. */
+    async readSoleCopies(destinationId: string, latestMax: number) {
+      const rows = await prisma.$queryRaw<{ id: string }[]>`
+        SELECT MIN("id") AS "id" FROM "Copy" AS "c"
+        WHERE "destinationId" = ${destinationId} AND "state" IN ('good', 'unreadable')
+          AND NOT EXISTS (SELECT 1 FROM "Snapshot" AS "s"
+            WHERE "s"."id" = "c"."snapshotId" AND "s"."awayAt" IS NULL AND "s"."state" <> 'corrupt')
+          AND NOT EXISTS (SELECT 1 FROM "Copy" AS "o"
+            WHERE "o"."snapshotId" = "c"."snapshotId" AND "o"."state" = 'good' AND "o"."destinationId" <> ${destinationId})
+        GROUP BY "snapshotId" ORDER BY MAX("takenAt") DESC`;
+      const latest = await prisma.copy.findMany({
+        where: { id: { in: rows.slice(0, latestMax).map(({ id }) => id) } },
+        select: { snapshotId: true, clusterId: true, clusterName: true, datacenter: true, takenAt: true },
+        orderBy: { takenAt: "desc" },
+      });
+      return { count: rows.length, latest };
+    },
     /**
      * Lets unencrypted copies wait to be replaced by encrypted ones. Each row keeps its file until then. Copies without
      * a local archive stay until they expire, and locked ones until they can be deleted.

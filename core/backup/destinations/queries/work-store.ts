@@ -12,6 +12,21 @@ const buildDueFilters = (now: Date) => [
 
 /** Finds the copier's work: what to write, read again, repair, remove locally or download. */
 export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "dialect">) {
+  const buildRemovableArchivesSql = (destinationId: string, takenBefore: Date, fetchedBefore: Date) => ({
+    sql: `FROM "Snapshot" AS "s" CROSS JOIN "Copy"
+      WHERE "s"."id" IN (SELECT "id" FROM "Snapshot" WHERE "foundIn" = ?
+          UNION SELECT "id" FROM "Snapshot" WHERE "takenAt" < ?)
+        AND "s"."id" = "snapshotId" AND ${dialect.unindexed('"destinationId"')} = ? AND "Copy"."state" = 'good' AND "s"."state" IN ('verified', 'stale')
+        AND "s"."awayAt" IS NULL AND NOT "s"."pinned"
+        AND CASE WHEN "isFound" THEN "s"."foundIn" = "destinationId" AND "Copy"."id" <> "destinationId" || '/' || "s"."id"
+          ELSE "s"."takenAt" < ? END
+        AND ("s"."fetchedAt" IS NULL OR "s"."fetchedAt" < ?)
+        AND "s"."id" IS DISTINCT FROM (SELECT "id" FROM "Snapshot" AS "n" WHERE "n"."clusterId" IS NOT DISTINCT FROM "s"."clusterId"
+          AND "n"."datacenter" IS NOT DISTINCT FROM "s"."datacenter" AND "n"."state" = 'verified'
+          AND "n"."foundIn" IS NOT DISTINCT FROM "s"."foundIn" ORDER BY "takenAt" DESC, "id" DESC LIMIT 1)`,
+    values: [destinationId, takenBefore, destinationId, takenBefore, fetchedBefore],
+  });
+
   return {
     /**
      * Good snapshots that a destination should have but doesn't, newest first. Archives of other programs don't count
@@ -125,27 +140,21 @@ export function createWorkStore({ prisma, dialect }: Pick<Database, "prisma" | "
           AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = "Copy"."snapshotId") LIMIT ${copyBatchSize}`,
     /** Copies whose local archive may be removed, oldest first. */
     async listCopiesWithRemovableArchive(destinationId: string, takenBefore: Date, fetchedBefore: Date) {
+      const { sql, values } = buildRemovableArchivesSql(destinationId, takenBefore, fetchedBefore);
       const copyIdRows = await prisma.$queryRawUnsafe<{ id: string }[]>(
-        `SELECT "Copy"."id" FROM "Snapshot" AS "s" CROSS JOIN "Copy"
-        WHERE "s"."id" IN (SELECT "id" FROM "Snapshot" WHERE "foundIn" = ?
-            UNION SELECT "id" FROM "Snapshot" WHERE "takenAt" < ?)
-          AND "s"."id" = "snapshotId" AND ${dialect.unindexed('"destinationId"')} = ? AND "Copy"."state" = 'good' AND "s"."state" IN ('verified', 'stale')
-          AND "s"."awayAt" IS NULL AND NOT "s"."pinned"
-          AND CASE WHEN "isFound" THEN "s"."foundIn" = "destinationId" AND "Copy"."id" <> "destinationId" || '/' || "s"."id"
-            ELSE "s"."takenAt" < ? END
-          AND ("s"."fetchedAt" IS NULL OR "s"."fetchedAt" < ?)
-          AND "s"."id" IS DISTINCT FROM (SELECT "id" FROM "Snapshot" AS "n" WHERE "n"."clusterId" IS NOT DISTINCT FROM "s"."clusterId"
-            AND "n"."datacenter" IS NOT DISTINCT FROM "s"."datacenter" AND "n"."state" = 'verified'
-            AND "n"."foundIn" IS NOT DISTINCT FROM "s"."foundIn" ORDER BY "takenAt" DESC, "id" DESC LIMIT 1)
-        ORDER BY "s"."takenAt" LIMIT ${copyBatchSize}`,
-        destinationId,
-        takenBefore,
-        destinationId,
-        takenBefore,
-        fetchedBefore,
+        `SELECT "Copy"."id" ${sql} ORDER BY "s"."takenAt" LIMIT ${copyBatchSize}`,
+        ...values,
       );
       const rows = await prisma.copy.findMany({ where: { id: { in: copyIdRows.map(({ id }) => id) } } });
       return rows.sort((a, b) => a.takenAt.getTime() - b.takenAt.getTime());
+    },
+    async countRemovableArchives(destinationId: string, takenBefore: Date, fetchedBefore: Date) {
+      const { sql, values } = buildRemovableArchivesSql(destinationId, takenBefore, fetchedBefore);
+      const [sums] = await prisma.$queryRawUnsafe<{ count: unknown; bytes: unknown }[]>(
+        `SELECT COUNT(*) AS "count", CAST(COALESCE(SUM("s"."archiveBytes"), 0) AS BIGINT) AS "bytes" ${sql}`,
+        ...values,
+      );
+      return { count: Number(sums?.count), bytes: Number(sums?.bytes) };
     },
     /**
      * Archives that exist only as copies although they are pinned, or although this destination no longer allows

@@ -101,7 +101,7 @@ export const auditActionTexts: Readonly<Record<string, WordingSource>> = {
   "destination.encrypt": "set the encryption keys of {destination}",
   "destination.list": "list the destinations",
   "destination.make_kit": "create a recovery kit for {destination}",
-  "destination.preview": "preview the rules of a destination",
+  "destination.preview": "preview a change of a destination",
   "destination.remove": "remove {destination}",
   "destination.retry": "retry the pending copies to {destination}",
   "destination.set": createAddOrChangeWording("{destination}"),
