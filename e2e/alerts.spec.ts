@@ -24,6 +24,7 @@ test("a channel is added, tested, shown with its error, and removed", async ({ p
     const dialog = page.getByRole("dialog");
     await dialog.getByRole("combobox", { name: "Type" }).click();
     await page.getByRole("option", { name: "Slack" }).click();
+    await expect(dialog.getByLabel("Name", { exact: true })).toHaveValue("Slack");
     await dialog.getByLabel("Name", { exact: true }).fill("on call");
     await dialog.getByLabel("URL").fill("no address");
     const saveAndTest = dialog.getByRole("button", { name: "Save and test" });

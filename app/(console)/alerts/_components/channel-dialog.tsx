@@ -22,7 +22,7 @@ import {
   type Severity,
 } from "#core/monitoring/channels/names.ts";
 import { type ChannelDraft, fetchChannel, toChannelDraft } from "../_lib/channel-draft.ts";
-import { channelHelpTexts } from "../_lib/channel-text.ts";
+import { channelHelpTexts, suggestChannelName } from "../_lib/channel-text.ts";
 import { useSaveAndTestChannel } from "../_lib/use-save-channel.ts";
 import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
@@ -38,9 +38,10 @@ type Config = TryChannelInput["config"];
 
 /** Shows a channel's settings without its secrets, which must be entered again when another setting changes. */
 export function ChannelDialog({ saved: edited, ...common }: Props) {
-  const conditions = useQuery(channelsQuery).data?.conditions ?? [];
+  const { conditions = [], channels = [] } = useQuery(channelsQuery).data ?? {};
   const [draft, setDraft] = useState(toChannelDraft(edited));
-  const { name, kind, config: typed, scope: dc, leastSeverity, enabled } = draft;
+  const { kind, config: typed, scope: dc, leastSeverity, enabled } = draft;
+  const name = draft.name ?? suggestChannelName(kind, channels);
   const only = draft.only === "all" ? [] : draft.only;
   const updateDraft = (fields: Partial<ChannelDraft>) => setDraft((before) => ({ ...before, ...fields }));
   const check = useConflictCheck(edited, {
@@ -76,17 +77,22 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
   // The server reads an empty list as all alerts.
   const hasNoAlerts = draft.only.length === 0 && getsAlerts;
   const tests = (isTyped || hasFailedTest) && enabled;
+  function saveDraft(withTest: boolean): void {
+    // After a failed test, the channel exists, and the suggestion would be the next free name.
+    updateDraft({ name });
+    save.mutate({ tests: withTest });
+  }
   return (
     <ActionDialog
       {...common}
       title={saved === null ? "Add notification channel" : `Edit ${saved.name}`}
       size={560}
       act={save}
-      onAct={() => save.mutate({ tests })}
+      onAct={() => saveDraft(tests)}
       verb={tests ? "Save and test" : "Save"}
       hint={
         tests && (
-          <Button disabled={save.isPending} onClick={() => save.mutate({ tests: false })}>
+          <Button disabled={save.isPending} onClick={() => saveDraft(false)}>
             Save only
           </Button>
         )

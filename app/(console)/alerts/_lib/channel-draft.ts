@@ -5,7 +5,8 @@ import type { ChannelKind, Severity } from "#core/monitoring/channels/names.ts";
 import { channelsQuery } from "../queries.ts";
 
 export type ChannelDraft = {
-  name: string;
+  /** null: the user hasn't typed one, so it follows the type. */
+  name: string | null;
   kind: ChannelKind;
   config: Record<string, string>;
   scope: DatacenterChoice | null;
@@ -17,7 +18,7 @@ export type ChannelDraft = {
 };
 
 export const toChannelDraft = (saved: ChannelView | null): ChannelDraft => ({
-  name: saved?.name ?? "On-call",
+  name: saved?.name ?? null,
   kind: saved?.kind ?? "email",
   config: saved?.settings ?? {},
   scope: toDatacenterChoice(saved),

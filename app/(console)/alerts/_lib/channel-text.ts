@@ -4,7 +4,7 @@ import { states } from "#app/_ui/status/states.ts";
 import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { isConditionChosen } from "#core/monitoring/alerts/names.ts";
-import { type ChannelKind, severities } from "#core/monitoring/channels/names.ts";
+import { type ChannelKind, channelKindLabels, severities } from "#core/monitoring/channels/names.ts";
 
 /** Where to find the required values. */
 export const channelHelpTexts: Record<ChannelKind, string> = {
@@ -86,4 +86,13 @@ export function describeChannelAlerts({
     notice: "all alerts",
   }[leastSeverity];
   return `${severityText}${scopeText}${only.length === 0 ? "" : `, limited to ${formatCountWithNoun(only.length, "alert type")}`}`;
+}
+
+/** `Slack`, or `Slack 2` if a channel has that name. */
+export function suggestChannelName(kind: ChannelKind, channels: readonly { name: string }[]): string {
+  const label = channelKindLabels[kind];
+  let suggestion = label;
+  for (let number = 2; channels.some(({ name }) => name === suggestion); number += 1)
+    suggestion = `${label} ${number}`;
+  return suggestion;
 }
