@@ -194,3 +194,30 @@ it.each([
     out: expect.stringContaining("! database"),
   });
 });
+
+it("a role for a datacenter that its cluster doesn't have comes with a warning", async () => {
+  const now = new Date();
+  const dc1 = { clusterId: "c-stage", clusterName: "stage", datacenter: "dc1" };
+  await db.prisma.snapshot.create({
+    data: {
+      id: "s-stage",
+      mode: "consistent",
+      correlationId: "x-2",
+      ...dc1,
+      state: "verified",
+      source: "manual",
+      byName: "ada",
+      takenAt: now,
+      startedAt: now,
+    },
+  });
+  expect((await createToken("--cluster", "stage", "--datacenter", "dc1")).errors).not.toContain(
+    "no datacenter",
+  );
+  expect(await createToken("--cluster", "stage", "--datacenter", "cd1")).toMatchObject({
+    code: 0,
+    errors: expect.stringContaining(
+      "stage has no datacenter named cd1, so the role allows nothing yet. Datacenters: dc1.",
+    ),
+  });
+});

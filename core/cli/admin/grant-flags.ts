@@ -1,6 +1,8 @@
 import { roles } from "#core/platform/access/names.ts";
 import type { LocalRuntime } from "#core/runtime/index.ts";
 import { UsageError } from "../exit.ts";
+import { type CommandIo, printToStderr } from "../io.ts";
+import { escapeForTerminal } from "../terminal/escape.ts";
 
 type Values = {
   role?: string | undefined;
@@ -10,8 +12,19 @@ type Values = {
 };
 
 /** Parses `--role R [--cluster NAME [--datacenter DC [--folder PATH/]…]]`. @throws UsageError */
-export async function resolveGrantFlags(local: LocalRuntime, values: Values) {
+export async function resolveGrantFlags(local: LocalRuntime, values: Values, io: CommandIo) {
   const grant = await resolveRoleAndScope(local, values);
+  if (grant.datacenter !== null) {
+    const names = await local.listDatacenterNames(grant.clusterId);
+    // No error, because a script can give a role before the datacenter has joined, or before Snapkeep's first start.
+    if (names.length > 0 && !names.includes(grant.datacenter))
+      await printToStderr(
+        io,
+        escapeForTerminal(
+          `${values.cluster} has no datacenter named ${grant.datacenter}, so the role allows nothing yet. Datacenters: ${names.join(", ")}.`,
+        ),
+      );
+  }
   return [...new Set(values.folder ?? [undefined])].map((folder) => ({ ...grant, folder }));
 }
 

@@ -28,7 +28,7 @@ async function createAndPrintToken(args: readonly string[], io: CommandIo): Prom
   const format = parseFormatFlag(values, command.actions.create.flags);
   const lifeDays = parseLifeFlags(values);
   return withDatabase(async (local) => {
-    const grants = await resolveGrantFlags(local, values);
+    const grants = await resolveGrantFlags(local, values, io);
     const created = await local.execute("tokens.create", { name, grants, lifeDays });
     if (format === "json") await io.out.write(`${JSON.stringify(created)}\n`);
     else {

@@ -81,7 +81,7 @@ async function createUserAndPrintPassword(args: readonly string[], io: CommandIo
   const format = parseFormatFlag(values, userCommand.actions.create.flags);
   const [name = ""] = requirePositionals(positionals, 1, 1, "the username");
   return withDatabase(async (local) => {
-    const grants = await resolveGrantFlags(local, values);
+    const grants = await resolveGrantFlags(local, values, io);
     const breakGlass = values["break-glass"] === true;
     const created = await local.execute("people.create", { name, grants, breakGlass });
     if (format === "json") {

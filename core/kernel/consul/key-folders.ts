@@ -19,7 +19,8 @@ export function findCommonFolder(folder: string, name: string): string {
  */
 export function findFolderNameFault(name: string): string | null {
   const segments: string[] = [];
-  for (const segment of name.split("/"))
+  // `orders/*` means the keys in `orders/`, and not a folder with a star as its name.
+  for (const segment of name.replace(/(?<!\*)\*+$/, "").split("/"))
     if (segment === "..") segments.pop();
     else if (segment !== "" && segment !== ".") segments.push(segment);
   if (segments.join("").trim() === "") return "Enter a folder below the root, such as config/orders/.";
@@ -29,7 +30,9 @@ export function findFolderNameFault(name: string): string | null {
     ? "doesn't start with a slash"
     : name.endsWith("/")
       ? "has no //, . or .. in it"
-      : "ends with a slash";
+      : name.endsWith("*")
+        ? "has no wildcard"
+        : "ends with a slash";
   return `The name of a folder ${rule}. Did you mean ${segments.join("/").trim().replace(/\/$/, "")}/?`;
 }
 
