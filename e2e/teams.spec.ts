@@ -71,6 +71,13 @@ test("a member finds a changed line, and undoes only that change with three clic
   await step.getByRole("button", { name: "1 key changed" }).click();
   await expect(step).toContainText(/pool:.*min: 1.*max: 40 → 4.*cache:.*ttl: 60 → 0/);
   await expectGoodLooks(page, "a member's folder", [phone, laptop]);
+  const revert = page.getByRole("button", { name: "Put this folder back to here…" }).first();
+  const overlapPx = await revert.evaluate((button) => {
+    button.style.fontSize = "24px";
+    const neighborEnd = button.previousElementSibling?.getBoundingClientRect().right ?? Number.NaN;
+    return neighborEnd - button.getBoundingClientRect().left;
+  });
+  expect(overlapPx, "with large text").toBeLessThanOrEqual(0);
   await step.getByRole("button", { name: "Undo only this change…" }).click();
   const dialog = page.getByRole("dialog");
   await expect(dialog.getByLabel("Reason")).toBeFocused();
