@@ -58,3 +58,11 @@ type OwnFolder = { clusterId: string; datacenter: string; folder: string };
 
 export const buildFolderHref = ({ clusterId, datacenter, folder }: OwnFolder): string =>
   `${foldersPath}?${new URLSearchParams({ cluster: clusterId, datacenter, folder })}`;
+
+/** How a request for a revert can end without its approval. */
+export const revertRequestEndTexts = {
+  declined: "The request was declined.",
+  withdrawn: "The request was withdrawn.",
+  expired: "Nobody approved it in time.",
+  outdated: "The request is outdated.",
+};

@@ -12,6 +12,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { FolderRevert } from "#core/restore/folders/contract.ts";
+import { revertRequestEndTexts } from "#core/restore/folders/names.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
 import { applyRevert } from "../actions.ts";
 import { revertQuery } from "../queries.ts";
@@ -19,13 +20,6 @@ import { RevertPlan } from "./revert-plan.tsx";
 import { RevertResult } from "./revert-result.tsx";
 
 type Props = { id: string; onClose: () => void };
-
-const requestEndTexts: Partial<Record<string, string>> = {
-  declined: "The request was declined.",
-  withdrawn: "The request was withdrawn.",
-  expired: "Nobody approved it in time.",
-  outdated: "The request is outdated.",
-};
 
 /** The plan arrives after the dialog has chosen what to focus. */
 const focusReason = (field: HTMLElement | null): void => field?.querySelector("textarea")?.focus();
@@ -73,7 +67,6 @@ function RevertForm({ revert, onClose }: { revert: FolderRevert; onClose: () => 
   const [reason, setReason] = useState("");
   const [isAccepted, setIsAccepted] = useState(false);
   const apply = useActionAndRefresh(applyRevert);
-  const requestEnd = requestEndTexts[requestState ?? ""];
   return (
     <ActionForm
       act={apply}
@@ -88,8 +81,8 @@ function RevertForm({ revert, onClose }: { revert: FolderRevert; onClose: () => 
       failed={approvalText === null ? "Could not start the revert." : "Could not request approval."}
       blocked={refusalText !== null && !isAccepted ? "Confirm the warning first." : validateReason(reason)}
     >
-      {requestEnd !== undefined && (
-        <Note tone="warn" role="status" title={requestEnd}>
+      {(requestState === "declined" || requestState === "expired") && (
+        <Note tone="warn" role="status" title={revertRequestEndTexts[requestState]}>
           Nothing was written.
         </Note>
       )}

@@ -9,6 +9,7 @@ import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-t
 import { type ApprovalService, listRequestedFolders } from "#core/platform/approvals/index.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { FolderRestoreRow } from "#core/restore/folders/contract.ts";
+import { revertRequestEndTexts } from "#core/restore/folders/names.ts";
 import { describeExpiringTokens, groupTokensByExpiryDay } from "../conditions/api-token-alerts.ts";
 import { formatUtcTimestamp } from "../conditions/condition-text.ts";
 
@@ -128,14 +129,6 @@ function toRestoreEvent(scope: FolderScope, id: string, rows: [RestoreRow, ...Re
   return { type: "restore", id, folder, title, detail: sentences.filter(Boolean).join(" ") };
 }
 
-const requestEndTexts = {
-  approved: "The revert was approved.",
-  declined: "The revert was declined, and nothing was written.",
-  withdrawn: "The request was withdrawn, and nothing was written.",
-  expired: "Nobody approved it in time, and nothing was written.",
-  outdated: "The request is outdated, and nothing was written.",
-};
-
 /** @returns why an event that a channel was told of has ended. "open": it hasn't. null: nothing is resolved. */
 export async function explainEventEnd(
   { losses, approvals }: FolderEventDeps,
@@ -143,7 +136,9 @@ export async function explainEventEnd(
 ): Promise<string | null> {
   if (type === "request") {
     const state = await approvals.findRequestState(id);
-    return state === "waiting" ? "open" : state && requestEndTexts[state];
+    if (state === "waiting") return "open";
+    if (state === "approved") return "The revert was approved.";
+    return state && `${revertRequestEndTexts[state]} Nothing was written.`;
   }
   const part = type === "loss" ? await losses.readFolderPart(id, folder) : null;
   if (part === null) return null;

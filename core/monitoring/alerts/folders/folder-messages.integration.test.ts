@@ -112,7 +112,7 @@ it("a team hears of its waiting revert and the decision, and of its expiring tok
   ]);
   const { waiting: requests } = await snapkeep.execute("approvals.list", {});
   await snapkeep.execute("approvals.decline", { id: requests[0]?.id ?? "", reason: "billing needs it" });
-  expect(await readOrders()).toEqual(["alarm.resolved: The revert was declined, and nothing was written."]);
+  expect(await readOrders()).toEqual(["alarm.resolved: The request was declined. Nothing was written."]);
 
   for (const [name, folder] of [
     ["orders-ci", orders],
