@@ -10,6 +10,7 @@ import type {
   FolderSnapshotRow,
 } from "#core/restore/folders/contract.ts";
 import { countChangedKeys, findStartOfPeriod } from "#core/restore/folders/names.ts";
+import { describeDifferingKeys } from "#core/restore/partial/names.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
 import { describeUnprintedKeys, formatFolderDatacenter, formatKeyInFolder } from "./folder-text.ts";
 
@@ -111,7 +112,8 @@ function describeRestore(row: FolderRestoreRow, nowMs: number): string {
     revert: `reverted ${keys} to ${snapshot}`,
     undo: `undid the restore of ${keys}`,
   };
-  const action = `${actions[row.kind]}${row.isComplete ? "" : " (incomplete)"}`;
+  const fault = row.differingKeyCount ? describeDifferingKeys(row.differingKeyCount) : "incomplete";
+  const action = `${actions[row.kind]}${row.isComplete ? "" : ` (${fault})`}`;
   return `${escapeForTerminal(row.byName ?? "someone")} ${action}${row.reason ? `: ${quote(row.reason)}` : ""}`;
 }
 

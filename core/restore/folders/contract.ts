@@ -134,6 +134,8 @@ const restoreRow = z.object({
   keyCount: z.number().nullable(),
   /** False: it is still running, did only a part of its work, or its result is unknown. */
   isComplete: z.boolean(),
+  /** Only for a revert that ran to its end: how many keys of the folder then differed from the snapshot, if any did. */
+  differingKeyCount: z.number().optional(),
   /** For a confined caller, these two are null unless the folder role has reverted a folder of theirs. */
   byName: z.string().nullable(),
   reason: z.string().nullable(),

@@ -103,6 +103,8 @@ describe("a revert", () => {
       missing: { count: 1, names: [folder + name] },
     });
     expect((await readTree(fixture.target, folder)).get(folder + name)).toEqual(written);
+    const { rows } = await fixture.snapkeep.execute("folders.log", { folder }, token);
+    expect(rows[0]).toMatchObject({ kind: "revert", isComplete: false, differingKeyCount: 1 });
   });
 
   it.each([12, 150])("names all %i keys that differ, also in the audit log", async (count) => {

@@ -1,5 +1,7 @@
 // Lists and limits, without zod: the browser imports these.
 
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+
 /** The kinds besides keys. Each has its own endpoint in Consul. */
 export const restorableKinds = [
   "prepared-query",
@@ -101,3 +103,7 @@ export const listWhollyRevertedFolders = (selections: readonly object[]): string
   listRevertedFolders(
     listRevertSelections(selections).filter(({ only, change }) => only === undefined && change === undefined),
   );
+
+/** What the comparison after a revert has found. */
+export const describeDifferingKeys = (count: number): string =>
+  formatCountWithNoun(count, "key differs", "keys differ");

@@ -32,3 +32,24 @@ it("shows only the folders of a restore from the differences as names, and each 
   expect(toPlainText(title)).toBe("ada restored 3 keys from shop/, Other folders and 1 more");
   expect(title.filter(({ isName }) => isName)).toEqual([{ text: "shop/", isName: true }]);
 });
+
+it.each([
+  [{ folder: "shop/" }, "1 key differs from the snapshot"],
+  [{ prefix: "shop/" }, "some records were skipped"],
+])("says why a restore of %o is partial", (selection, text) => {
+  const row = buildPartialRestoreRow({
+    approval: null,
+    id: "v-1",
+    state: "partial",
+    appliedAt: new Date(0),
+    byName: "ada",
+    reason: "",
+    selectionJson: JSON.stringify([selection]),
+    countsJson: JSON.stringify({
+      update: 3,
+      applied: 3,
+      missing: { count: 1, names: ["shop/a"], todos: [] },
+    }),
+  });
+  expect(JSON.stringify(row.detail)).toContain(text);
+});

@@ -20,9 +20,11 @@ import {
   describePlanWrites,
   formatListedWrites,
   formatSelectionNames,
+  listRevertedFolders,
   parseSelections,
   parseStoredPlanFacts,
 } from "#core/restore/partial/index.ts";
+import { describeDifferingKeys } from "#core/restore/partial/names.ts";
 import type { Phrase, SnapshotOrigin, TimelineRow } from "../contract.ts";
 import {
   buildPhrase,
@@ -353,6 +355,14 @@ function buildPartialRestoreTitle(partialRestore: PartialRestoreEntry): Phrase {
     : buildPhrase(`Partial restore by ${byName}${undoText}`, what);
 }
 
+/** A revert is also partial if it has written its whole plan, and someone else has written another key. */
+function describePartialRestoreState(partialRestore: PartialRestoreEntry): string {
+  const { state } = partialRestore;
+  if (state === "partial" && listRevertedFolders(parseSelections(partialRestore)).length > 0)
+    return `${describeDifferingKeys(parseStoredPlanFacts(partialRestore).missing.count)} from the snapshot`;
+  return partialRestoreStateTexts[state] ?? "";
+}
+
 export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): TimelineRow {
   return createTimelineRow({
     id: partialRestore.id,
@@ -361,7 +371,7 @@ export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): Tim
     href: `/recoveries/${partialRestore.id}`,
     title: buildPartialRestoreTitle(partialRestore),
     detail: joinWithCommas(
-      partialRestoreStateTexts[partialRestore.state] ?? "",
+      describePartialRestoreState(partialRestore),
       partialRestore.approval !== null && `approved by ${partialRestore.approval.endedByName}`,
       partialRestore.reason,
     ),

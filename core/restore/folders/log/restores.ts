@@ -50,6 +50,17 @@ function toSharedFields({ ownFolders }: Reader, plan: PartialRestoreRecord) {
   return { type: "restore" as const, id: isVisible ? plan.id : null, snapshotTakenAt };
 }
 
+/** 0 also if it is unknown. Of many keys, only the first are named, and the others can be in another team's folder. */
+function countDifferingKeys(plan: PartialRestoreRecord, folder: string): number {
+  const { revert, missing } = parseStoredPlanFacts(plan);
+  if (revert === null || plan.state === "applying" || plan.state === "interrupted") return 0;
+  if (listRevertedFolders(parseSelections(plan)).every((name) => name.startsWith(folder)))
+    return missing.count;
+  return missing.count > missing.names.length
+    ? 0
+    : missing.names.filter((name) => name.startsWith(folder)).length;
+}
+
 async function readPartialRestoreRow(
   { partialRestores }: RestoreRowDeps,
   reader: Reader,
@@ -66,6 +77,7 @@ async function readPartialRestoreRow(
     folderToken !== null &&
     (approval === null || (approval.byTokenId ?? approval.byUserId) === folderToken.id);
   const mayLackKeys = missing.count > missing.names.length || doFoldersOverlap([folder], missing.names);
+  const differingKeyCount = countDifferingKeys(plan, folder);
   const isNamed =
     ownFolders === null ||
     (isByFolderRole && listRevertedFolders(selections).some((name) => isInFolders(name, ownFolders)));
@@ -76,6 +88,7 @@ async function readPartialRestoreRow(
     at: plan.appliedAt?.toISOString() ?? "",
     keyCount,
     isComplete: !mayLackKeys && plan.state !== "applying" && plan.state !== "interrupted",
+    ...(differingKeyCount > 0 && { differingKeyCount }),
     ...(isNamed ? { byName: approval?.byName ?? plan.byName, reason: plan.reason } : anonymous),
   };
 }

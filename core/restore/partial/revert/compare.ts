@@ -1,8 +1,7 @@
-import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { streamLiveKeys } from "../keys/list-keys.ts";
 import { isLock } from "../keys/locks.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
-import { differingNamesMax, listWhollyRevertedFolders } from "../names.ts";
+import { describeDifferingKeys, differingNamesMax, listWhollyRevertedFolders } from "../names.ts";
 import { toUnrestoredItems } from "../outcome/missing.ts";
 import type { PartialRestoreOutcome } from "../outcome/outcome.ts";
 import { hashPlanValue } from "../planning/plan-archive.ts";
@@ -68,7 +67,7 @@ export function applyComparison(
       },
       facts: { ...facts, missing: differences },
     };
-  const count = formatCountWithNoun(differences.count, "key differs", "keys differ");
+  const count = describeDifferingKeys(differences.count);
   const hasWrites = outcome.state !== "applied" || facts.counts.applied + facts.counts.matched > 0;
   return {
     outcome: {

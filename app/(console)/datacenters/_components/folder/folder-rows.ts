@@ -5,6 +5,7 @@ import type {
   FolderRestoreRow,
   FolderSnapshotRow,
 } from "#core/restore/folders/contract.ts";
+import { describeDifferingKeys } from "#core/restore/partial/names.ts";
 
 export type FolderRow = FolderLog["rows"][number];
 
@@ -30,7 +31,7 @@ export const countIncludedRestores = (
 
 /** `maria put this folder back to 16:00` */
 export function describeRestore(
-  { kind, byName, keyCount, snapshotTakenAt, isComplete }: FolderRestoreRow,
+  { kind, byName, keyCount, snapshotTakenAt, isComplete, differingKeyCount }: FolderRestoreRow,
   formatTime: (at: string) => string,
 ): string {
   const keys = formatCountWithNoun(keyCount ?? 0, "key");
@@ -41,5 +42,8 @@ export function describeRestore(
     partial: [`restored ${keys} here`, "began to restore keys here"],
     undo: ["undid a restore here", "began to undo a restore here"],
   }[kind];
-  return `${byName ?? "Someone"} ${isComplete ? done : begun}`;
+  const name = byName ?? "Someone";
+  if (differingKeyCount !== undefined)
+    return `${name} ${done}, but ${describeDifferingKeys(differingKeyCount)}`;
+  return `${name} ${isComplete ? done : begun}`;
 }
