@@ -1,7 +1,7 @@
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type { AlertFinding, AlertOutcome, ConditionAction, ConditionContext } from "./condition.ts";
-import type { CredentialExpiry, MonitoredDatacenter } from "./system-status.ts";
+import type { CredentialExpiry, MonitoredDatacenter, SnapkeepStatus } from "./system-status.ts";
 
 /** Longer than an election, which takes seconds. */
 export const electionPatienceMs = 60_000;
@@ -89,6 +89,23 @@ export function findExpiryAlerts(
       },
     )
     .filter((finding) => finding !== null);
+}
+
+/** A cluster has one such alert, which is about the certificate that expires first. */
+export function findCertificateAlerts(
+  certificates: SnapkeepStatus["certificates"],
+  nowMs: number,
+): AlertFinding[] {
+  const findings = certificates
+    .toSorted((first, other) => first.validUntil.localeCompare(other.validUntil))
+    .flatMap((certificate) => {
+      const what = certificate.isClient ? "client certificate" : "CA certificate";
+      const detail = `Snapkeep can't connect to Consul over TLS without a valid ${what}.`;
+      return findExpiryAlerts([certificate], nowMs, what, detail);
+    });
+  return findings.filter(
+    (finding) => finding === findings.find(({ clusterId }) => clusterId === finding.clusterId),
+  );
 }
 
 export const formatUtcTimestamp = (at: string): string =>

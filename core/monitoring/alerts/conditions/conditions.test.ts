@@ -288,6 +288,24 @@ it("Snapkeep itself is watched, too", async () => {
   ]);
 });
 
+it.each([
+  [48, 96, "CA certificate"],
+  [96, 48, "client certificate"],
+  [9_000, 48, "client certificate"],
+])(
+  "of a CA with %i hours left and a client with %i, one alert names the %s",
+  async (caHours, clientHours, what) => {
+    const cluster = { clusterId: "c-1", clusterName: "prod" };
+    const certificates = [
+      { ...cluster, validUntil: ago(-caHours) },
+      { ...cluster, validUntil: ago(-clientHours), isClient: true },
+    ];
+    expect(await listAlertLines({}, { certificates })).toEqual([
+      expect.stringContaining(`The ${what} of prod expires`),
+    ]);
+  },
+);
+
 it("a cluster that never answered is unreachable after a minute", async () => {
   const unreached = (minutes: number) => [
     { clusterId: "c-2", clusterName: "stage", problem: "connection refused", since: ago(minutes / 60) },

@@ -23,7 +23,7 @@ import {
   describeImportedOnly,
   destinationsLinkAction,
   electionPatienceMs,
-  findExpiryAlerts,
+  findCertificateAlerts,
   formatDatacenterInCluster,
   formatUtcTimestamp,
   releaseLinkAction,
@@ -367,14 +367,8 @@ export const alertConditions = {
     find: findDestinationExposureAlerts,
   },
   certificate: {
-    label: "CA certificate expiring",
-    find: ({ snapkeep, nowMs }) =>
-      findExpiryAlerts(
-        snapkeep.certificates,
-        nowMs,
-        "CA certificate",
-        "Snapkeep can't connect to Consul over TLS without a valid CA certificate.",
-      ),
+    label: "Certificate expiring",
+    find: ({ snapkeep, nowMs }) => findCertificateAlerts(snapkeep.certificates, nowMs),
   },
   token: {
     label: "ACL token rejected or expiring",

@@ -79,7 +79,8 @@ export type SnapkeepStatus = {
   recordsFault: string | null;
   /** Archives that the history doesn't list; null: not known yet. */
   unlisted: number | null;
-  certificates: readonly CredentialExpiry[];
+  /** Of each cluster's CA, and of Snapkeep as its client. */
+  certificates: readonly (CredentialExpiry & { isClient?: boolean })[];
   tokens: readonly CredentialExpiry[];
   /** Clusters that have never responded, so that their datacenters are unknown. */
   unreached: readonly UnreachedCluster[];
@@ -297,11 +298,10 @@ export function createSystemStatusReader(deps: {
               ...(await fetchTokenValidity(cluster)),
             })),
         ),
-        certificates: clusterViews.map(({ id, name, caPem, caValidUntil }) => ({
-          clusterId: id,
-          clusterName: name,
-          ...toValidity(readCertificate(caPem)?.validFrom, caValidUntil),
-        })),
+        certificates: clusterViews.flatMap(({ id: clusterId, name: clusterName, caPem, clientCertPem }) => [
+          { clusterId, clusterName, ...readCertificateValidity(caPem) },
+          { clusterId, clusterName, isClient: true, ...readCertificateValidity(clientCertPem) },
+        ]),
       },
     };
   }
@@ -336,3 +336,8 @@ const toValidity = (from: string | null | undefined, until: string | null | unde
   validUntil: until ?? "never",
   ...(from && until ? { lifetimeMs: Date.parse(until) - Date.parse(from) } : {}),
 });
+
+function readCertificateValidity(pem: string): Validity {
+  const certificate = pem === "" ? null : readCertificate(pem);
+  return toValidity(certificate?.validFrom, certificate && new Date(certificate.validTo).toISOString());
+}
