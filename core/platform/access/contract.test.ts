@@ -197,3 +197,10 @@ describe("an account's name and password", () => {
     expect(lengths).toEqual([false, true, true, false]);
   });
 });
+
+it("names the folder role to a member who has lost it", () => {
+  expect(evaluateAccess({ grants: [] }, "folder.restore")).toEqual({
+    allowed: false,
+    reason: "Requires the folder, restorer or administrator role",
+  });
+});

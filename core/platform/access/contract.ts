@@ -74,9 +74,11 @@ const isCoveredByFolderGrants = (
   permissionsOfRole.folder.includes(permission) &&
   (scopes ?? []).every((scope) => grants.some((grant) => isRoleValidInScope(grant, scope)));
 
-/** "restorer or administrator". */
-export const formatNeededRoles = (permission: Permission): string =>
-  formatOrList(rolesWithoutFolder.filter((role) => permissionsOfRole[role].includes(permission)));
+/** "restorer or administrator". Only a folder's permissions name the folder role, which is too narrow for any other. */
+export function formatNeededRoles(permission: Permission): string {
+  const candidates = permission.startsWith("folder.") ? roles : rolesWithoutFolder;
+  return formatOrList(candidates.filter((role) => permissionsOfRole[role].includes(permission)));
+}
 
 /**
  * Whether these roles allow an action. A pure function, so that pages and the server give the same answer.

@@ -35,6 +35,8 @@ export const chainBreaks = [
 export const exportFormats = ["csv", "jsonl", "sheet"] as const;
 export type ExportFormat = (typeof exportFormats)[number];
 
+const formatEditedValue = (value: string): string => (value === "second-person" ? "required" : value);
+
 /** "Object Lock days: 30 → 0", or "token: changed" for a secret. */
 export const formatAuditEdit = ({
   label,
@@ -44,7 +46,10 @@ export const formatAuditEdit = ({
   label: string;
   before: string | null;
   after: string;
-}): string => (before === null ? `${label}: ${after}` : `${label}: ${before} → ${after}`);
+}): string =>
+  before === null
+    ? `${label}: ${after}`
+    : `${label}: ${formatEditedValue(before)} → ${formatEditedValue(after)}`;
 
 /** The detail of an incomplete download. Reports find signed entries by these words, so they can never change. */
 export const formatInterruptedDetail = (sentBytes: number | "%"): string =>

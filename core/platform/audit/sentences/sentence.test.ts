@@ -107,3 +107,10 @@ it("an edit lists only what changed, also inside stored JSON, and a secret witho
     "key: changed",
   ]);
 });
+
+it("calls an approval required, although the edit keeps the value of the API", () => {
+  const changes = { before: { restoreApproval: "second-person" }, after: { restoreApproval: "none" } };
+  const edits = listFieldEdits({ changes });
+  expect(edits).toMatchObject([{ before: "second-person" }]);
+  expect(edits.map(formatAuditEdit)).toEqual(["approval for restores: required → none"]);
+});
