@@ -5,7 +5,7 @@ import { evaluateAccess } from "#core/platform/access/contract.ts";
 import { describeRequestPublicly, getApprovalScopes } from "./audience.ts";
 import type { ApprovalList, ShownChange } from "./contract.ts";
 import { getRequestKindName } from "./kinds.ts";
-import { addCronWords } from "./request-details.ts";
+import { describeIfCron } from "./request-details.ts";
 import { isOwnRequest, parseRequesterAccess } from "./requester.ts";
 import type { WaitingRequest } from "./store.ts";
 
@@ -41,7 +41,7 @@ export function toListedRequest(
     isOwn: isOwnRequest(request, caller),
     change:
       mayDecide && request.change
-        ? { ...request.change, fields: request.change.fields.map(addCronWords) }
+        ? { ...request.change, fields: request.change.fields.map(describeIfCron) }
         : undefined,
     ...(getRequestKindName(request) === "plan" && {
       recoveryId: request.basis,

@@ -22,7 +22,7 @@ export function listFieldChanges(changes: AuditChanges | null | undefined): Fiel
 }
 
 /** The browser has no library that puts every schedule into words. */
-export function addCronWords(change: FieldChange): FieldChange {
+export function describeIfCron(change: FieldChange): FieldChange {
   const { field, before, after } = change;
   if (!field.endsWith("cron")) return change;
   return {
