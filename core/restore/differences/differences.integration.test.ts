@@ -119,6 +119,11 @@ it("a search that starts no key looks inside the names, if it is asked to", asyn
     expect.arrayContaining(["new/a", expect.stringContaining("added")]),
   );
 
+  // The config entry shop isn't in the folder shop/, so that the folder's export would lack it.
+  const shop = await execute("comparisons.outline", { id, pattern: "shop", keyMatch: "auto" });
+  expect(shop.keyFolder).toBeUndefined();
+  expect(shop.search?.kinds.map(({ kind }) => kind)).toEqual(["kv", "config-entry"]);
+
   const request = { id, pattern: "config/1" };
   const { folders, keyMatch } = await execute("comparisons.outline", { ...request, keyMatch: "auto" });
   const { rows } = await execute("comparisons.folderRows", {

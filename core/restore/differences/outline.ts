@@ -199,10 +199,12 @@ async function countByFolder(
   const rowsPerFolder = Math.ceil(outlineRows / matching.length);
   for (const { count, rows } of matching) if (count > smallFolderRows) rows.splice(rowsPerFolder);
   const search = { pattern, total: searchedTotal, kinds: sortKeysFirst([...searchedKinds.values()]) };
+  // A policy or a config entry can have a folder's name, but isn't in that folder.
+  const isFolder = keyFolder !== null && search.kinds.every(({ kind }) => kind === "kv");
   return {
     ...counts,
     keyMatch,
-    ...(keyFolder === null ? pattern !== "" && { search } : { keyFolder }),
+    ...(isFolder ? { keyFolder } : pattern !== "" && { search }),
     kinds: sortKeysFirst([...kinds.values()]),
     folders: sortKeysFirst(matching),
   };

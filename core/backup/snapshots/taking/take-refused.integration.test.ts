@@ -132,14 +132,17 @@ describe("if Consul can't be reached", () => {
     await expectNothingStored(row);
   });
 
-  describe("a snapshot that Consul replaced before it was read", () => {
+  describe("a snapshot that Consul lost before it was read", () => {
     const text =
       "failed to open snapshot: open /data/raft/snapshots/2-16-1/meta.json: no such file or directory";
     const refused = { kind: "answer-at-once", status: 500, text } as const;
     const asked = () => proxy.requests.filter(({ url }) => url.startsWith("/v1/snapshot")).length;
 
-    it("is requested again immediately", async () => {
-      await proxy.use(refused, { path: "/v1/snapshot", times: 2 });
+    it.each([
+      text,
+      "failed to decode response: read tcp 10.0.0.2:36259->10.0.0.1:8300: read: connection reset by peer",
+    ])("is requested again immediately after: %s", async (text) => {
+      await proxy.use({ ...refused, text }, { path: "/v1/snapshot", times: 2 });
       expect(await snapkeep.take()).toMatchObject({ state: "verified" });
       expect(asked()).toBe(3);
     });

@@ -36,6 +36,8 @@ const errorPatterns = {
   /** Raft refuses before it writes anything. */
   noSnapshotYet: /nothing new to snapshot|cannot take snapshot now/i,
   snapshotOvertaken: /failed to open snapshot/i,
+  /** An agent that forwards a snapshot lost its connection before the first byte. Consul 2.0.4 does that now and then. */
+  snapshotReset: /^failed to decode response: .*connection reset by peer$/i,
   keyNameInvalid: /invalid key name/i,
   keyNotFound: /doesn't exist/,
   indexStale: /index is stale/,

@@ -59,6 +59,9 @@ const texts: Record<ConsulErrorName, string[]> = {
   ],
   timedOut: ["failed to read snapshot file: read tcp 10.0.0.1:8500: i/o timeout"],
   snapshotOvertaken: ["failed to open snapshot: no such file or directory"],
+  snapshotReset: [
+    "failed to decode response: read tcp 10.0.0.2:36259->10.0.0.1:8300: read: connection reset by peer",
+  ],
   keyNameInvalid: ["invalid key name, keys should respect the format"],
   keyNotFound: ['key "shop/a" doesn\'t exist'],
   indexStale: ['failed to set key "shop/a", index is stale'],

@@ -98,7 +98,7 @@ export function createSnapshotEndpoint(deps: {
       // A snapshot can take Consul half an hour. An address that doesn't respond must not block for that long.
       if (lastFailure !== null && !(await isResponding(address))) continue;
       try {
-        const { snapshot, refusal } = await retryIfOvertaken(() => requestOnce(address), request.signal);
+        const { snapshot, refusal } = await retryIfInterrupted(() => requestOnce(address), request.signal);
         if (snapshot !== undefined) {
           if (request.address === undefined) addressOrder.recordResponder(request.datacenter, address.text);
           return snapshot;
@@ -182,14 +182,17 @@ function toSnapshot(
 const triesMax = 4;
 const longestPauseMs = 600;
 
-/** Retries while parallel snapshots get in the way. Returns the last response in any case. */
-async function retryIfOvertaken<Outcome extends { refusal?: ConsulTextResponse }>(
+/** Retries while parallel snapshots or a reset between agents get in the way. Returns the last response in any case. */
+async function retryIfInterrupted<Outcome extends { refusal?: ConsulTextResponse }>(
   ask: () => Promise<Outcome>,
   signal: AbortSignal,
 ): Promise<Outcome> {
   for (let tries = 1; ; tries += 1) {
     const outcome = await ask();
-    if (tries === triesMax || !hasConsulErrorText("snapshotOvertaken", outcome.refusal?.text)) return outcome;
+    const text = outcome.refusal?.text;
+    const isInterrupted =
+      hasConsulErrorText("snapshotOvertaken", text) || hasConsulErrorText("snapshotReset", text);
+    if (tries === triesMax || !isInterrupted) return outcome;
     // A random pause, so that the same requests don't collide again.
     await sleep(Math.random() * longestPauseMs, undefined, { signal });
   }
