@@ -72,7 +72,8 @@ export function ActionForm(props: ActionFormProps) {
         )}
       </div>
       <ModalFooter hint={blocked ?? hint}>
-        <Button onClick={onClose} data-autofocus={isSafeFirst || undefined}>
+        {/* A request that was sent can't be taken back. */}
+        <Button onClick={onClose} disabled={act.isPending} data-autofocus={isSafeFirst || undefined}>
           Cancel
         </Button>
         <Button

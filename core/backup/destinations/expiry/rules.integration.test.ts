@@ -122,6 +122,9 @@ describe("copies with their own retention rules", () => {
     expect(await countRemovable(0)).toEqual({ count: 1, bytes: archiveBytes });
     expect(await countRemovable(9)).toEqual({ count: 0, bytes: 0 });
     expect(await snapkeep.execute("copies.soleCopies", { id })).toEqual({ count: 0, latest: [] });
+    await expect(snapkeep.execute("copies.soleCopies", { id: "e-mistyped" })).rejects.toMatchObject({
+      code: "not_found",
+    });
     await snapkeep.execute("snapshots.delete", { id: ids[0] ?? "" });
     const more = await takeDays(1);
     expect(await snapkeep.execute("copies.soleCopies", { id })).toMatchObject({
