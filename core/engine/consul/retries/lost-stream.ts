@@ -2,7 +2,7 @@ import { isAppError } from "#core/kernel/errors.ts";
 import { stripForwardingPrefix } from "../errors/consul-texts.ts";
 
 /**
- * Whether an agent has forwarded the request on a stream that the other server had closed. Consul 2.0.4 reportedly
+ * Whether an agent has forwarded the request on a stream that the other server had closed. Consul 2.0.4
  * closes idle ones, and the next request then gets a new stream.
  */
 export const isLostStream = (text: string): boolean =>
