@@ -58,6 +58,8 @@ export function toAgentConfig(input: AgentConfigInput): Record<string, unknown> 
     log_level: "info",
     // With -dev, it would also wake up twenty times a second for gossip, although it usually has no peers.
     ...(input.mode === "dev" ? { gossip_lan: { gossip_interval: "500ms", probe_interval: "500ms" } } : {}),
+    // The manual's workaround. This version closes idle streams, and a failed ping takes a whole datacenter offline.
+    ...(input.consulVersion === "2.0.4" ? { limits: { rpc_handshake_timeout: "1h" } } : {}),
     leave_on_terminate: false,
     ...(input.acl === null ? {} : { acl: toAcl(input, input.acl) }),
     ...(input.tls === null ? {} : toTls(input.consulVersion, input.tls)),
