@@ -1,4 +1,5 @@
 import type { Locator, Page } from "@playwright/test";
+import { isAtLeast } from "#core/kernel/consul/consul-version.ts";
 import { callConsul } from "#testing/consul-http.ts";
 import { expectGoodLooks, laptop, phone } from "./support/accessible.ts";
 import { take } from "./support/acts.ts";
@@ -17,12 +18,12 @@ const writes: Record<string, readonly [string, string]> = {
   "values/windows": [options(2500, "\r\n"), options(7777, "\n")],
   "values/spaces": ["a b\r\nc\n", "a\tb \r\nc"],
   "values/latin": ["name=Mueller", "name=Müller"],
-  "values/latin ": ["a", "a"],
 };
 
 let page: Page;
 let errors: string[];
 let snapshotId: string;
+let hasSpacedName: boolean;
 
 const selected = (): Locator => page.getByRole("region", { name: "Selected version" });
 const readClipboard = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
@@ -51,6 +52,9 @@ test.beforeAll(async ({ browser, world }) => {
   });
   page = await context.newPage();
   errors = watchConsole(page);
+  // Consul 1.22 and later refuses a name that ends with a space.
+  hasSpacedName = !isAtLeast(world.federation.primary.servers[0]?.version ?? "", 1, 22);
+  if (hasSpacedName) writes["values/latin "] = ["a", "a"];
   for (const version of [0, 1] as const) {
     const operations = Object.entries(writes).map(([Key, values]) => ({
       KV: { Verb: "set", Key, Value: Buffer.from(values[version], "latin1").toString("base64") },
@@ -106,5 +110,5 @@ test("Latin-1 reads as text, and a space at the end of a name is visible", async
   await selected().getByRole("button", { name: "Copy value as base64" }).click();
   await expect.poll(readClipboard).toBe(Buffer.from("name=Müller", "latin1").toString("base64"));
   await page.goto(`/snapshots/${snapshotId}?prefix=${Buffer.from("values/").toString("base64url")}`);
-  await expect(page.getByRole("treeitem").locator('[data-name="SP"]')).toHaveCount(1);
+  await expect(page.getByRole("treeitem").locator('[data-name="SP"]')).toHaveCount(hasSpacedName ? 1 : 0);
 });

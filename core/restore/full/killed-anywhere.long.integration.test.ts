@@ -15,5 +15,6 @@ it(
       // A soak repeats this file for each of its seeds.
       numRuns: isSoaking ? 3 : 12,
       endOnFailure: !isSoaking,
+      plugins: [fc.defaultReporter({ includeErrorInReport: true })],
     }),
 );
