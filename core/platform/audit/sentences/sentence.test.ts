@@ -78,6 +78,7 @@ it.each<[string, string, Partial<SentenceEntry>, string]>([
   ["restore.request", "dc1 in prod from s-1", { ...system("expiry"), outcome: "failed" }, "Snapkeep ended the expired request to restore dc1 in prod from s-1"],
   ["snapshot.delete", "dc1, s-1", system("retention"), "Retention deleted snapshot s-1 of dc1"],
   ["snapshot.take", "dc1, s-1", system("restart"), "Snapkeep (after a restart) took a snapshot of dc1"],
+  ["snapshot.take", "dc1, s-1", system("restore follow-up"), "Snapkeep (after a restore) took a snapshot of dc1"],
   ["snapshot.take", "dc1 in prod from s-1", {}, "ada took a safety snapshot of dc1 in prod"],
   ["snapshot.take", "dc1 in prod from s-2 (rollback of r-1)", {}, "ada took a safety snapshot of dc1 in prod"],
   ["snapshot.dismiss", "dc1 in prod", alone, "ada dismissed the offer of a snapshot for dc1"],

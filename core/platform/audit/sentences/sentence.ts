@@ -14,6 +14,7 @@ const systemActors = new Map([
   ["snapkeep", "Snapkeep"],
   ["expiry", "Snapkeep"],
   ["restart", "Snapkeep (after a restart)"],
+  ["restore follow-up", "Snapkeep (after a restore)"],
   ["schedule", "The scheduler"],
   ["retention", "Retention"],
   ["removal check", "Loss detection"],
