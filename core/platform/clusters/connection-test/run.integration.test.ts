@@ -69,6 +69,8 @@ it("warns if an edited cluster's address leads to none of its servers", async ()
   await waitFor("the health check to find dc1", () =>
     snapkeep.execute("datacenters.check", { clusterId: id, datacenter: "dc1" }).catch(() => null),
   );
+  // Tests pause the rounds that would read its servers, and a snapshot has them, too.
+  await snapkeep.takeIndexed({ clusterId: id, datacenter: "dc1" });
   const readTitles = async (address: string) =>
     (await snapkeep.execute("clusters.test", { ...connection, id, addresses: [address] })).checks
       .map(({ title }) => title)
