@@ -9,7 +9,7 @@ import { leaveSignals } from "./lib/run.ts";
 import { say } from "./lib/say.ts";
 import { runMain, ScriptError } from "./lib/script-error.ts";
 
-/** An installation can consist of the build alone, without sources. */
+/** An installation can have a build without its sources. */
 async function prepare(): Promise<void> {
   if (isBuilt()) {
     if (existsSync(toRepoPath("server", "main.ts")) && !isBuildFresh())

@@ -54,8 +54,8 @@ export function simulateRetentionYear(
 }
 
 /**
- * Groups the runs of a year, newest first, so that only the latest of a group can matter to the rules. The last runs are
- * alone, then a group is an hour while hourly rules apply, and before that a day. For a run each minute, that leaves one
+ * Groups the runs of a year, newest first, so that only the latest of a group can matter to the rules. The last runs have
+ * one each, then a group is an hour while hourly rules apply, and before that a day. For a run each minute, that leaves one
  * in a thousand.
  */
 function groupPastYearRuns(

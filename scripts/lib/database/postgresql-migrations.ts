@@ -11,7 +11,7 @@ import { say } from "../say.ts";
 import { toPostgresqlSchema } from "./postgresql-schema.ts";
 import { diffSchemas, type MigrationWriter } from "./schema-difference.ts";
 
-/** Tables and indexes that are added to migrations by hand, because Prisma doesn't support them. */
+/** Tables and indexes that are added to migrations manually, because Prisma doesn't support them. */
 const byHand = "^(AuditSearch|Snapshot_search_idx)";
 
 /**

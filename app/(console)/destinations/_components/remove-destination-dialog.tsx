@@ -35,7 +35,7 @@ export function RemoveDestinationDialog({ destination, ...common }: Props) {
 
 function SoleCopiesNote({ id }: { id: string }) {
   const times = useTimeFormatters();
-  // Read anew for each dialog, but not after the removal, when the destination is gone.
+  // Read again for each dialog, but not after the removal, when the destination is gone.
   const { data, error } = useQuery({ ...soleCopiesQuery(id), staleTime: "static", gcTime: 0 });
   if (error !== null) return <ErrorNote title="Could not check which snapshots only it has." error={error} />;
   if (data === undefined) return <p className="t2">Checking which snapshots only it has…</p>;
