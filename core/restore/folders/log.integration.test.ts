@@ -1,12 +1,13 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
 import { hourMs } from "#core/kernel/time/durations.ts";
-import { callConsul } from "#testing/consul-http.ts";
+import { callConsul, fetchArchive } from "#testing/consul-http.ts";
 import { deleteTree, partialRestoreWords } from "#testing/fixtures/partial-restore-fixture.ts";
 import { openPipelineFixture, type PipelineFixture } from "#testing/fixtures/pipeline-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { userWith } from "#testing/runtime.ts";
 import { askRecords } from "#testing/test-records.ts";
+import { uploadArchive } from "#testing/upload-archive.ts";
 import type { FolderChanges, FolderLog } from "./contract.ts";
 
 let fixture: PipelineFixture;
@@ -45,6 +46,17 @@ it("names the keys of each step and of now, and leaves out neighbours, locks and
     [first, ["added shop/level", "added shop/old", "added shop/same"]],
   ]);
   expect(await countValueEntries()).toBe(0);
+});
+
+it("has a folder that only a labelled file has, which can be reverted to it", async () => {
+  await fixture.write({ "legacy/host": "mail" });
+  const archive = await fetchArchive(fixture.target);
+  await deleteTree(fixture.target, "legacy/");
+  await fixture.take();
+  const fileId = await uploadArchive(fixture.snapkeep, archive, fixture.dc);
+  const [step] = listSteps(await fixture.readLog({ folder: "legacy/" }));
+  expect(step).toMatchObject({ before: { snapshotId: fileId }, counts: { removed: 1 } });
+  expect((await fixture.plan("legacy/", fileId)).counts.create).toBe(1);
 });
 
 it("shows values to restorers, with secrets redacted and an audit entry", async () => {

@@ -18,9 +18,8 @@ const toPeriodFilter = ({ from, until }: LogPeriod) => ({
 });
 
 export function createFolderStore({ prisma }: Database) {
-  /** An upload can be from anywhere, and a stale snapshot can be older than the one before it. */
-  const toLoggedFilter = (dc: Datacenter) =>
-    ({ ...pickScope(dc), state: "verified", mode: { not: "file" } }) as const;
+  /** A stale snapshot can be older than the one before it. */
+  const toLoggedFilter = (dc: Datacenter) => ({ ...pickScope(dc), state: "verified" }) as const;
   const select = {
     id: true,
     takenAt: true,
