@@ -1,7 +1,7 @@
 import { toSafeFolderName } from "#core/backup/destinations/index.ts";
 import { readArchiveOutline } from "#core/engine/archive/changes/index.ts";
-import { type Inspection, inspectArchive } from "#core/engine/archive/index.ts";
-import { isLargeFall, lostRecordsMin } from "#core/inspect/changes/index.ts";
+import { inspectArchive } from "#core/engine/archive/index.ts";
+import { lostRecordsMin } from "#core/inspect/changes/index.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
@@ -11,7 +11,6 @@ import {
   missedForMs,
   type RestoreCandidate,
 } from "#core/restore/full/choice/index.ts";
-import type { SnapshotChoice } from "#core/restore/full/contract.ts";
 import { createRunFingerprinter } from "../contents/fingerprinter.ts";
 import { UsageError } from "../exit.ts";
 import { describeLoadProblem } from "../inspect/load-text.ts";
@@ -64,9 +63,7 @@ export async function findLatestInFolder(
     if (report.ok && problem?.isCertain !== true) {
       const earlier = candidates.slice(at + 1);
       await printMarkedArchives(listed.slice(0, listed.indexOf(candidate)), candidate, io);
-      if (search.isForRestore)
-        assertLatestIsRecommended(await findLatestAndCompleteSnapshots(candidate, earlier, open));
-      await assertNotEmptied({ ...candidate, inspection }, earlier, open);
+      if (earlier.length > 0) await assertNotDepleted(candidate, earlier, open, search.isForRestore);
       const keys = formatCountWithNoun(inspection.kv.count, "key");
       await printToStderr(
         io,
@@ -119,12 +116,6 @@ async function printMarkedArchives(
   }
 }
 
-/** A folder doesn't record whether a loss of data was intended, so even an old loss stops the restore. */
-function assertLatestIsRecommended(choice: SnapshotChoice): void {
-  if (choice.pick !== "latest")
-    throw new UsageError(formatSnapshotChoice(choice, "Use a file name instead of latest:"));
-}
-
 function matchesSearch({ cluster, datacenter }: FolderArchive, search: FolderSearch): boolean {
   const matchesFlag = (name: string | null, flagValue: string | undefined) =>
     flagValue === undefined || name === toSafeFolderName(flagValue.trim());
@@ -169,51 +160,21 @@ function formatDatacenterChoice({ file, cluster, datacenter, takenMs }: FolderAr
   );
 }
 
-/** Nodes, instances and tokens come and go, so they don't count. */
-const countStableRecords = ({ kv, counts }: Inspection): number =>
-  kv.count + counts.configEntries + counts.aclPolicies + counts.serviceNames;
-
-const formatArchiveChoice = ({ file, takenMs }: FolderArchive, records: number): string =>
-  `  ${escapeForTerminal(file)} (${formatUtcMinuteForTerminal(takenMs)}, ${formatCountWithNoun(records, "key or record", "keys and records")})`;
-
-/**
- * Schedules and safety snapshots also save a datacenter after its accident. This compares the latest archive with the
- * last one before it that isn't nearly empty.
- * @param earlier newest first
- * @throws UsageError if most records are gone, because only the user knows whether that was intended.
- */
-async function assertNotEmptied(
-  latest: FolderArchive & { inspection: Inspection },
-  earlier: readonly FolderArchive[],
-  open: (file: string) => Promise<ArchiveFile>,
-): Promise<void> {
-  const latestRecords = countStableRecords(latest.inspection);
-  for (const earlierArchive of earlier) {
-    // An earlier copy may need another recovery kit.
-    const inspected = await open(earlierArchive.file)
-      .then((archive) => inspectArchive(archive.open()))
-      .catch(() => null);
-    const earlierRecords = inspected?.report.ok ? countStableRecords(inspected.inspection) : 0;
-    if (isLargeFall(earlierRecords, latestRecords))
-      throw new UsageError(
-        `The latest archive lacks most of an earlier archive's data, so it may be from after an accident. Use a file name instead of latest:\n${formatArchiveChoice(latest, latestRecords)}\n${formatArchiveChoice(earlierArchive, earlierRecords)}`,
-      );
-    if (earlierRecords >= lostRecordsMin) return;
-  }
-}
-
 /** Each archive is read completely, and a month can have thousands. */
 const sampleSize = 12;
 
 /**
- * Chooses the archive to restore from a sample of the month before the latest one. The IDs in the result are paths.
+ * Schedules also save a datacenter after its accident. This compares the latest archive with those before it, back to one
+ * that isn't nearly empty. A restore also takes a sample of the month.
  * @param earlier newest first
+ * @throws UsageError if most records are gone, because a folder doesn't record whether that was intended.
  */
-async function findLatestAndCompleteSnapshots(
+async function assertNotDepleted(
   latest: FolderArchive,
   earlier: readonly FolderArchive[],
   open: (file: string) => Promise<ArchiveFile>,
-): Promise<SnapshotChoice> {
+  isForRestore: boolean,
+): Promise<void> {
   async function readCandidate({ file, takenMs }: FolderArchive): Promise<RestoreCandidate> {
     // An earlier copy may be damaged, or need another recovery kit.
     const outline = await open(file)
@@ -223,21 +184,28 @@ async function findLatestAndCompleteSnapshots(
   }
 
   const latestCandidate = await readCandidate(latest);
+  const sample: (RestoreCandidate | null)[] = earlier.map(() => null);
+  for (const [at, archive] of earlier.entries()) {
+    sample[at] = await readCandidate(archive);
+    const { keys = 0, config = 0, services = 0 } = sample[at].counts;
+    if (keys + config + services >= lostRecordsMin) break;
+  }
   const inMonth = earlier.filter(({ takenMs }) => takenMs >= latest.takenMs - missedForMs).length;
-  const sample: (RestoreCandidate | null)[] = earlier.slice(0, inMonth + 1).map(() => null);
-  let positionsToRead = pickSamplePositions(sample.length);
+  let positionsToRead = isForRestore ? pickSamplePositions(Math.min(inMonth + 1, earlier.length)) : [];
   for (let round = 0; ; round += 1) {
     for (const [at, archive] of earlier.entries())
-      if (positionsToRead.includes(at)) sample[at] = await readCandidate(archive);
-    const choice = chooseSnapshot(
-      latestCandidate,
-      sample.filter((candidate) => candidate !== null),
-    );
+      if (positionsToRead.includes(at)) sample[at] ??= await readCandidate(archive);
+    const candidates = sample.filter((candidate) => candidate !== null);
+    const choice = chooseSnapshot(latestCandidate, candidates, { sinceMs: 0 });
+    if (choice.pick === "latest") return;
     // An unread archive that is newer than the complete one can be complete, too. Each round reads the
     // middle of that unread range, as in a binary search.
-    const completeAt = choice.pick === "latest" ? 0 : sample.indexOf(choice.complete);
+    const completeAt = sample.indexOf(choice.complete);
     const unreadAt = sample.slice(0, completeAt).findLastIndex((candidate) => candidate !== null) + 1;
-    if (unreadAt === completeAt || round === sampleSize) return describeSnapshotChoice(choice);
+    if (unreadAt === completeAt || round === sampleSize)
+      throw new UsageError(
+        formatSnapshotChoice(describeSnapshotChoice(choice), "Use a file name instead of latest:"),
+      );
     positionsToRead = [Math.floor((unreadAt + completeAt) / 2)];
   }
 }
@@ -246,4 +214,4 @@ async function findLatestAndCompleteSnapshots(
 const pickSamplePositions = (length: number): number[] =>
   Array.from({ length: sampleSize }, (_, step) =>
     Math.max(step, Math.round(length ** (step / (sampleSize - 1))) - 1),
-  );
+  ).filter((position) => position < length);
