@@ -83,7 +83,7 @@ async function readRaftIndexesOfTies(
 }
 
 /** A copy can be damaged, or need another recovery kit. That is reported if it is chosen. */
-const tryInspectStart = (file: string, keys: readonly string[], io: CommandIo) =>
+export const tryInspectStart = (file: string, keys: readonly string[], io: CommandIo) =>
   openInFolder(file, keys, io)
     .then((archive) => inspectArchive(readArchiveStart(archive)))
     .catch(() => null);

@@ -65,7 +65,7 @@ it.each<[string, Files, string[], string]>([
   ["of the named datacenter", { a: first, b: ofDc2 }, ["--datacenter", "dc1"], "a"],
   [
     "of the named cluster",
-    { [copy(1, "prod_eu/dc1")]: first, [copy(2)]: second },
+    { [copy(1, "prod_eu/dc1")]: first, [copy(2)]: ofDay(2, { servers: ["z"] }) },
     ["--cluster", "prod eu"],
     copy(1, "prod_eu/dc1"),
   ],
@@ -139,6 +139,12 @@ it.each<[string, Files, string[], string]>([
   ],
   ["most keys gone", { a: withKeys(1, 40), b: withKeys(2, 19) }, [], "after an accident"],
   ["several empty archives", { a: withKeys(1, 40), b: ofDay(2), c: ofDay(3) }, [], "40 keys and records"],
+  [
+    "later copies of a renamed cluster, whose servers were replaced since",
+    { [copy(1)]: first, [copy(2, "eu/dc1")]: second, [copy(3, "eu/dc1")]: ofDay(3, { servers: ["z"] }) },
+    ["--cluster", "prod"],
+    copy(3, "eu/dc1"),
+  ],
   ["two datacenters", { a: first, b: ofDc2 }, [], "several datacenters"],
   [
     "two clusters",
