@@ -1,6 +1,7 @@
 import type { SnapshotPage } from "#core/backup/snapshots/contract.ts";
 import { callConsul, fetchArchive, writeKey } from "#testing/consul-http.ts";
-import { stored } from "./support/acts.ts";
+import { withUnknownServers } from "#testing/data/dated-archive.ts";
+import { stored, take } from "./support/acts.ts";
 import { expect, test } from "./support/fixtures.ts";
 
 const uploads = "/api/v1/snapshots?source=upload";
@@ -22,7 +23,11 @@ async function choose(
   await dialog.getByRole("button", { name: "Upload", exact: true }).click();
 }
 
-test("an archive from Consul's own API is verified and listed after its upload", async ({ page, world }) => {
+test("an archive from Consul's own API is verified, joins its datacenter, and is pinned", async ({
+  page,
+  world,
+}) => {
+  await take(page, { datacenter: "dc1" });
   const archive = await fetchArchive(world.dc1);
   await choose(page, "from-the-shelf.snap", archive);
   const dialog = page.getByRole("dialog");
@@ -31,6 +36,7 @@ test("an archive from Consul's own API is verified and listed after its upload",
   await expect(page.getByText("Verified").first()).toBeVisible();
   const { rows } = await stored<SnapshotPage>(page, uploads);
   expect(rows[0]).toMatchObject({ state: "verified", source: "upload", archiveBytes: archive.length });
+  expect(rows[0]).toMatchObject({ clusterId: expect.any(String), datacenter: "dc1", pinned: true });
 
   await choose(page, "once-more.snap", archive);
   await expect(dialog).toContainText("already stored as");
@@ -47,7 +53,7 @@ test("an unlabelled upload shows its file name, and is compared with the datacen
   world,
 }) => {
   await writeKey(world.dc1, "unlabelled/key", "in the file");
-  const buffer = await fetchArchive(world.dc1);
+  const buffer = withUnknownServers(await fetchArchive(world.dc1));
   await callConsul(world.dc1, "DELETE", "/v1/kv/unlabelled/?recurse");
   await page.goto("/snapshots");
   await page.getByRole("button", { name: "Upload" }).first().click();

@@ -228,6 +228,7 @@ export function createNewSnapshots(deps: {
         archives,
         deletion: deps.deletion,
         findOtherWriter: deps.findOtherWriter,
+        clusters,
         store,
         outcomes,
         clock,
@@ -245,7 +246,11 @@ export function createNewSnapshots(deps: {
       const job = jobs.start(id, {
         progress: createTransferProgress(clock, context.bytes),
         run: async (job) => {
-          result = await runUpload(uploadDeps, { row: created, source, subject, reach }, job);
+          result = await runUpload(
+            uploadDeps,
+            { row: created, source, subject, reach, findsDatacenter: context.findDatacenter },
+            job,
+          );
         },
       });
       await job.done;

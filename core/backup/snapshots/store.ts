@@ -26,7 +26,7 @@ export type ClusterAssignment = {
   clusterId: string;
   clusterName: string;
   datacenter: string | null;
-} & Partial<Pick<Snapshot, "tokenAccessorId" | "requestLine">>;
+} & Partial<Pick<Snapshot, "tokenAccessorId" | "requestLine" | "pinned">>;
 
 const inProgress = { state: { in: ["taking", "uploading"] } } as const;
 

@@ -123,7 +123,11 @@ it.each<[string, SecondImport, string | null, boolean]>([
     isOffered,
   ]);
   const isAssigned = clusterId === dc1.clusterId;
-  expect([await isHeld(fixture), out.includes("now assigned to prod/dc1")]).toEqual([isAssigned, isAssigned]);
+  expect(out.includes("now assigned to prod/dc1")).toBe(isAssigned);
+  expect([await isHeld(fixture), row.pinned]).toEqual([
+    isAssigned && from === "archives",
+    isAssigned && from !== "archives",
+  ]);
 });
 
 it("a returned archive displaces nothing, and is held until it is released", async () => {

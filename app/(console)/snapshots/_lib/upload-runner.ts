@@ -14,7 +14,7 @@ import {
   type UploadItem,
 } from "./upload-store.ts";
 
-/** The origin of the archives, which the files don't contain, and a note for all of them. */
+/** The datacenter that the user has chosen, if any, and a note for all files. */
 export type UploadFacts = { clusterId: string | null; datacenter: string | null; note: string };
 
 let running = false;
@@ -57,7 +57,10 @@ async function sendUpload(item: UploadItem, facts: UploadFacts): Promise<void> {
   const abort = new AbortController();
   aborts.set(key, abort);
   patchUpload(key, { phase: "asking" });
-  const ticket = awaitActionData(beginUpload({ fileName: file.name, bytes: file.size, ...facts }));
+  const labelling = { findDatacenter: true, pin: facts.clusterId !== null };
+  const ticket = awaitActionData(
+    beginUpload({ fileName: file.name, bytes: file.size, ...facts, ...labelling }),
+  );
   const result = await ticket.then(
     ({ url }) => sendFileAndTrackProgress(item, url, abort.signal),
     toRejectedResult,

@@ -71,26 +71,27 @@ export function createClusterAssigner(store: SnapshotStore, { clusters, holdEarl
           : toNamedClusterAssignment(archive, options),
       );
     },
-    /** The same for a snapshot in the history. Its archive is in the archive folder, wherever the imported file is. */
+    /** The same for a snapshot in the history. A file from elsewhere says nothing about the database, so a pin is enough. */
     async chooseClusterForKnownSnapshot(
       row: SnapshotRecord,
       options: AssignOptions,
     ): Promise<ClusterAssignment | null> {
       if (row.clusterId !== null) return null;
-      const originalAssignment = options.isInStore ? await findOriginalAssignment(row) : null;
-      return holdEarlierIfAssigned(originalAssignment ?? toNamedClusterAssignment(row, options));
+      const namedAssignment = toNamedClusterAssignment(row, options);
+      if (!options.isInStore) return namedAssignment && { ...namedAssignment, pinned: true };
+      return holdEarlierIfAssigned((await findOriginalAssignment(row)) ?? namedAssignment);
     },
   };
 }
 
-type ClusterList = { list: () => Promise<readonly { id: string; name: string }[]> };
+export type ClusterList = { list: () => Promise<readonly { id: string; name: string }[]> };
 type Matches = Awaited<ReturnType<SnapshotStore["listDatacentersWithServers"]>>;
 
 /**
- * Finds the datacenter of an archive that a restored database doesn't know: the only one whose snapshots have one of its
- * servers. The raft address has to match, too, because a clone that was connected after the backup has the same IDs.
+ * Finds the datacenter of a file: the only one whose snapshots have one of its servers.
+ * The raft address has to match, too, because a clone that was connected after the backup has the same IDs.
  */
-function createDatacenterFinder(store: SnapshotStore, clusters: ClusterList) {
+export function createDatacenterFinder(store: SnapshotStore, clusters: ClusterList) {
   // The query reads the whole history, and most archives have the same servers.
   const matchesByServers = new Map<string, Matches>();
 

@@ -91,6 +91,22 @@ it.each(ways)("%s archive that is intact is good", async (_, add) => {
   ]);
 });
 
+const server = { Suffrage: 0, ID: "server-1", Address: "127.0.0.1:8300" };
+const meta = { Configuration: { Servers: [server] } };
+
+it.each<[string, object, string, string | null]>([
+  ["its servers are known", { findDatacenter: true }, server.ID, "c"],
+  ["the sender doesn't ask for that", {}, server.ID, null],
+  ["its servers are unknown", { findDatacenter: true }, "server-9", null],
+])("an upload without a label gets a label and a pin if %s: %j", async (_, change, ID, clusterId) => {
+  const fixture = await newFixture();
+  await fixture.addCluster("c");
+  const metaJson = JSON.stringify({ Configuration: { Servers: [{ ...server, ID }] } });
+  await fixture.addSnapshots({ taken: { clusterId: "c", metaJson } });
+  await upload(fixture, writeArchive({ meta }), { ...change, clusterId: null });
+  expect(await fixture.snapshots.get(id)).toMatchObject({ clusterId, pinned: clusterId !== null });
+});
+
 it.each(ways)("%s archive that is cut off leaves no row and no file", async (_, add) => {
   const fixture = await newFixture();
   const outcome = await refusal(add(fixture, good.subarray(0, -4)));

@@ -127,10 +127,10 @@ function FactFields({ from, onFrom, note, onNote }: FactsProps) {
     <>
       <DatacenterSelect
         label="Taken from"
-        none="Not specified"
+        none="Detect from the file's servers"
         value={from}
         onChange={onFrom}
-        description="If you choose a datacenter, its retention rules apply to the file, and can delete it."
+        description="A file that joins a datacenter is pinned, so that retention doesn't delete it."
       />
       <TextInput
         label={
