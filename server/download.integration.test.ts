@@ -361,6 +361,32 @@ describe("an archive missing in the folder", () => {
   });
 });
 
+describe("an archive that has rotted on the disk", () => {
+  it.each([0, 4])(
+    "with %i large keys, fails before its end, and is then known as damaged",
+    async (length) => {
+      for (const index of Array.from({ length }).keys())
+        await writeKey(consul.target(), `rot/${index}`, seedBytes(`rot/${index}`, 500_000));
+      const row = await snapkeep.takeIndexed();
+      await callConsul(consul.target(), "DELETE", "/v1/kv/rot/?recurse");
+      const rotten = readFileSync(snapkeep.archivePath(row.id));
+      rotten.write("ROT!", rotten.length >> 1);
+      writeFileSync(snapkeep.archivePath(row.id), rotten);
+      const url = await ticketFor(row.id);
+      const correlationId = await lastIntent(row.id);
+      const download = fetch(`${server.origin}${url}`, { headers: { Cookie: server.cookie } });
+      await expect(download.then((response) => response.bytes())).rejects.toThrow();
+      expect(await snapkeep.snapshotRow(row.id)).toMatchObject({ state: "corrupt" });
+      expect(await waitForOutcome(correlationId)).toMatchObject({ outcome: "failed" });
+      const { headers, body } = await get(await ticketFor(row.id));
+      expect([headers["content-disposition"], body.length]).toEqual([
+        expect.stringContaining("damaged-"),
+        rotten.length,
+      ]);
+    },
+  );
+});
+
 describe("an archive that was cut on the disk", () => {
   it("is sent unchanged, under another name and without the original checksum", async () => {
     const row = await snapkeep.takeIndexed();

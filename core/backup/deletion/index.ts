@@ -1,2 +1,2 @@
-export { type CopyCondition, verifyStoredCopy } from "./read-back.ts";
+export { type CopyCondition, hashStream, verifyStoredCopy } from "./read-back.ts";
 export { backupPrefix, createDeletion, type DeletionService, testObjectPrefix } from "./service.ts";

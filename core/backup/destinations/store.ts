@@ -82,8 +82,14 @@ export function createCopyStore({ prisma, dialect }: Database) {
      * time.
      */
     listLateCopies: (before: Date) =>
-      prisma.$queryRawUnsafe<Pick<Copy, "clusterId" | "datacenter" | "destinationId" | "state" | "text">[]>(
-        `SELECT "c"."clusterId", "c"."datacenter", "destinationId", "state", "text"
+      prisma.$queryRawUnsafe<
+        (Pick<Copy, "clusterId" | "datacenter" | "destinationId" | "state" | "text"> & {
+          lostSnapshotId: string | null;
+        })[]
+      >(
+        `SELECT "c"."clusterId", "c"."datacenter", "destinationId", "state", "text",
+          (SELECT "s"."id" FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."state" = 'corrupt'
+            AND NOT EXISTS (SELECT 1 FROM "Copy" AS "o" WHERE "o"."snapshotId" = "s"."id" AND "o"."state" = 'good')) AS "lostSnapshotId"
         ${buildBadCopiesSql(
           dialect,
           `("copiedAt" IS NULL OR "attempts" > 0) AND COALESCE("startedAt", "takenAt") < ?

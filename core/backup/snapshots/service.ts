@@ -1,4 +1,3 @@
-import type { Readable } from "node:stream";
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
@@ -14,13 +13,13 @@ import { createJobs, type StartedBy } from "#core/platform/jobs/index.ts";
 import { createIntegrityChecks } from "./checking/integrity.ts";
 import { createMountCheck } from "./checking/mount-check.ts";
 import { createUnlistedCounter } from "./checking/unlisted.ts";
-import { type SnapshotDetail, savesPerHourMax, statesWithArchive } from "./contract.ts";
+import { type SnapshotDetail, savesPerHourMax } from "./contract.ts";
 import { createArchiveOpener } from "./downloading/open-archive.ts";
 import { createRemoteArchives } from "./downloading/remote-archives.ts";
 import { createSnapshotEdits } from "./edits.ts";
 import { createSnapshotHistory } from "./history/history.ts";
 import { toSnapshotDetail } from "./history/rows.ts";
-import { asLocal, isRemoteOnly } from "./names.ts";
+import { isRemoteOnly } from "./names.ts";
 import { createNewSnapshots } from "./new-snapshots.ts";
 import { createSnapshotStore, type SnapshotRecord } from "./store.ts";
 import { createSnapshotCleanup } from "./storing/crash-cleanup.ts";
@@ -105,6 +104,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
     clock,
     log,
     archives,
+    localArchives: deps.archives,
     store,
     mountCheck,
     saveEnd: jobs.saveEnd,
@@ -171,7 +171,16 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
 
   /** Downloads an archive that only exists as copies. `get` returns the progress. */
   async function downloadArchiveIfRemote(id: string): Promise<void> {
-    if (isRemoteOnly(await requireRow(id))) await remoteArchives.downloadIfRemote(id);
+    if (isRemoteOnly(await requireRow(id))) await remoteArchives.downloadIfNeeded(id);
+  }
+
+  /**
+   * Replaces a damaged or missing archive with a copy, and verifies it.
+   * @throws AppError if no copy has its checksum. The existing file then stays.
+   */
+  async function repairArchive(id: string): Promise<void> {
+    if (await remoteArchives.downloadIfNeeded(id, ({ state }) => state === "corrupt"))
+      await integrity.verifyUnlessRunning(id);
   }
 
   return {
@@ -195,6 +204,8 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
      */
     async prepareDownload(id: string): Promise<void> {
       await opening.refreshArchiveState(id);
+      // If that fails or takes long, the download is the damaged file, under a name that says so.
+      if (await store.hasCopy(id)) await waitAtMost(repairArchive(id), copyFailureWaitMs);
       const download = downloadArchiveIfRemote(id);
       if (await waitAtMost(download, copyFailureWaitMs)) await download;
     },
@@ -216,15 +227,7 @@ export function createSnapshotService(deps: SnapshotServiceDeps) {
       });
     },
 
-    /**
-     * Replaces a damaged or missing archive and verifies it.
-     * @throws AppError if the data differs. The existing file then stays.
-     */
-    async replaceArchive(id: string, source: Readable): Promise<void> {
-      await remoteArchives.storeIfChecksumMatches(id, source, () => undefined);
-      await store.updateIfInState(id, [...statesWithArchive], asLocal);
-      await integrity.verifyUnlessRunning(id);
-    },
+    repairArchive,
 
     /** Adds an archive to the history without moving it. */
     adopt: createFoundArchiveImporter({

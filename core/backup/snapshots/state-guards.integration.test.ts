@@ -50,8 +50,16 @@ const remove: Step<Fixture> = (r) => refusal(r.snapshots.remove("s"));
 const loseCopies: Step<Fixture> = (r) => r.snapshots.markUnavailable("s", "No copy is left.");
 const repairWith =
   (bytes: Buffer): Step<Fixture> =>
-  (r) =>
-    refusal(r.snapshots.replaceArchive("s", Readable.from([bytes])));
+  (r) => {
+    r.snapshots.setCopyReader((_id, put) => put(Readable.from([bytes]), "nas"));
+    return refusal(r.snapshots.repairArchive("s"));
+  };
+const download: Step<Fixture> = (r) => r.snapshots.prepareDownload("s");
+const withCopy: Step<Fixture> = async (r) => {
+  await r.addDestinations({ a: {} });
+  await r.addCopies({ "s@a": {} });
+  r.snapshots.setCopyReader((_id, put) => put(Readable.from([archive]), "a"));
+};
 const taking = set({ state: "taking" });
 const deleting = set({ state: "deleting" });
 
@@ -82,6 +90,13 @@ it.each<[string, string, Step<Fixture>[]]>([
   ["verified", "a copy repairs it", [cut, open, repairWith(archive)]],
   ["verified", "a wrong copy is offered for it", [repairWith(Buffer.from("other"))]],
   ["corrupt", "its only copies are lost", [set({ awayAt: ago(0) }), loseCopies]],
+  [
+    "verified",
+    "its only copies are lost, and its archive is put back",
+    [set({ awayAt: ago(0) }), removeFile, loseCopies, write(archive), download],
+  ],
+  ["verified", "it only has copies, and its archive is put back", [set({ awayAt: ago(0) }), download]],
+  ["verified", "it is damaged, has a copy, and is about to be downloaded", [withCopy, cut, download]],
   ["verified", "its copies are lost, but it is local", [loseCopies]],
   ["verified", "a crash has left its whole archive", [taking, restart]],
   ["failed", "a crash has left a part of it", [taking, cut, restart]],

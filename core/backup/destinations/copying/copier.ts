@@ -95,7 +95,7 @@ export function createCopier(deps: CopierDeps) {
     log,
     verifyCopy: checks.verifyBeforeDeletion,
   });
-  const repair = createArchiveRepair({ snapshots, clock, log, fromCopies });
+  const repair = createArchiveRepair({ snapshots, clock, log });
   const destinationJobs = createOneJobPerKey();
   const roundTurns = createTurns();
   const getNow = (): Date => new Date(clock.nowMs());

@@ -11,7 +11,7 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
-import { isArchiveMissing, isRemoteOnly, missingArchiveCode, statesWithArchive } from "../names.ts";
+import { asLocal, isArchiveMissing, isRemoteOnly, missingArchiveCode, statesWithArchive } from "../names.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import { classifyStaleness } from "../storing/outcomes.ts";
 import { toSnapshotAuditTarget } from "../targets.ts";
@@ -28,6 +28,8 @@ const sizesAtOnce = 64;
 export type IntegrityDeps = {
   store: SnapshotStore;
   archives: ArchiveStore;
+  /** Without the archives that only exist as copies. */
+  localArchives: Pick<ArchiveStore, "stat">;
   mountCheck: MountCheck;
   saveEnd: (end: JobEnd) => Promise<void>;
   isInTransaction: () => boolean;
@@ -98,7 +100,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
     }
     const columns =
       fault === null
-        ? { state: classifyStaleness(row), failureCode: null, failureText: null }
+        ? { state: classifyStaleness(row), failureCode: null, failureText: null, ...asLocal }
         : { state: "corrupt" as const, failureCode: fault.code, failureText: fault.text };
     const { id } = row;
     const target = toSnapshotAuditTarget(row);
@@ -223,7 +225,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
     for await (const rows of store.readUnusablePages())
       for (const row of rows) {
         if (rounds.signal.aborted) return;
-        const facts = await archives.stat(row.id);
+        const facts = await deps.localArchives.stat(row.id);
         if (facts === null || (!isArchiveMissing(row) && isDeepStrictEqual(damagedFiles.get(row.id), facts)))
           continue;
         const { state } = await checkSizeAndSaveState(row, facts);

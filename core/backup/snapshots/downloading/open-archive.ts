@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import type { ArchiveByteRange, ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
@@ -57,6 +58,29 @@ export function createArchiveOpener({
     return `${id}.snap is missing from the archive folder. If you put it back, Snapkeep verifies it and uses it again.`;
   }
 
+  /**
+   * Reads a whole archive, and holds back its last piece until the checksum is known, so that no client mistakes a
+   * damaged file for a complete one. @throws AppError `archive_invalid` once the damage is recorded.
+   */
+  async function* yieldIfIntact(
+    { id, archiveSha256 }: SnapshotRecord,
+    source: AsyncIterable<Buffer>,
+  ): AsyncGenerator<Buffer> {
+    const hash = createHash("sha256");
+    let lastPiece: Buffer | undefined;
+    for await (const piece of source) {
+      hash.update(piece);
+      if (lastPiece !== undefined) yield lastPiece;
+      lastPiece = piece;
+    }
+    if (lastPiece !== undefined && hash.digest("hex") === archiveSha256) return yield lastPiece;
+    await recheckArchive(id);
+    throw new AppError({
+      code: "archive_invalid",
+      userMessage: "The archive no longer matches its checksum.",
+    });
+  }
+
   /** The archive's data, with the facts for the headers of a download. @throws AppError `not_found`. */
   async function openArchive(id: string) {
     const { found: snapshot, bytes, changedAtMs } = await checkAndRequireArchive(id);
@@ -74,6 +98,7 @@ export function createArchiveOpener({
       tokenAccessorId: snapshot.tokenAccessorId,
       raftIndex: snapshot.raftIndex === null ? null : Number(snapshot.raftIndex),
       open: (range?: ArchiveByteRange) => archives.open(id, range),
+      yieldIfIntact: (source: AsyncIterable<Buffer>) => yieldIfIntact(snapshot, source),
     };
   }
 

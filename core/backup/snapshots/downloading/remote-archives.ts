@@ -1,12 +1,12 @@
 import { AsyncResource } from "node:async_hooks";
 import { createHash } from "node:crypto";
 import type { Readable } from "node:stream";
-import type { DeletionService } from "#core/backup/deletion/index.ts";
+import { type DeletionService, hashStream } from "#core/backup/deletion/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
 import { AppError, isAppError, toAppError } from "#core/kernel/errors.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { asLocal, isRemoteOnly, statesWithArchive } from "../names.ts";
-import type { SnapshotStore } from "../store.ts";
+import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 
 /** Passes each copy of an archive to `put` until one succeeds. @throws AppError if none does. */
 export type CopyReader = (
@@ -37,11 +37,10 @@ export function createRemoteArchives(deps: {
 
   /** Writes an archive again. @throws AppError if the data differs. The existing file then stays. */
   async function storeIfChecksumMatches(
-    id: string,
+    { id, archiveSha256 }: SnapshotRecord,
     source: Readable,
     onBytes: (bytes: number) => void,
   ): Promise<void> {
-    const expectedSha256 = (await store.find(id))?.archiveSha256;
     const writer = await archives.create(id);
     const hash = createHash("sha256");
     try {
@@ -50,7 +49,7 @@ export function createRemoteArchives(deps: {
         await writer.write(chunk as Buffer);
         onBytes((chunk as Buffer).length);
       }
-      if (hash.digest("hex") !== expectedSha256) {
+      if (hash.digest("hex") !== archiveSha256) {
         const userMessage = "The copy doesn't match the original archive.";
         throw new AppError({ code: "storage_failed", userMessage });
       }
@@ -61,33 +60,43 @@ export function createRemoteArchives(deps: {
     }
   }
 
-  async function downloadFromCopies(id: string, bytes: number): Promise<void> {
-    await readFromCopies(id, async (source, from) => {
-      const progress = { from, bytesDone: 0, bytes };
-      const running = fetches.get(id);
-      if (running !== undefined) running.progress = progress;
-      await storeIfChecksumMatches(id, source, (newBytes) => {
-        progress.bytesDone += newBytes;
+  /** A file that someone has put back needs no copy. */
+  async function downloadFromCopies(row: SnapshotRecord): Promise<void> {
+    const { id } = row;
+    const localSha256 = await archives
+      .open(id)
+      .then(hashStream)
+      .catch(() => undefined);
+    if (localSha256 !== row.archiveSha256)
+      await readFromCopies(id, async (source, from) => {
+        const progress = { from, bytesDone: 0, bytes: Number(row.archiveBytes ?? 0n) };
+        const running = fetches.get(id);
+        if (running !== undefined) running.progress = progress;
+        await storeIfChecksumMatches(row, source, (newBytes) => {
+          progress.bytesDone += newBytes;
+        });
       });
-    });
     const fetched = { ...asLocal, fetchedAt: new Date(clock.nowMs()) };
     // The snapshot was deleted meanwhile, and its secrets must not stay.
     if (!(await store.updateIfInState(id, [...statesWithArchive], fetched)))
       await deps.deletion.removeUnlistedArchive(id);
   }
 
-  /** All callers share one download, which continues without them. @returns false if the archive is already here. */
-  async function downloadIfRemote(id: string): Promise<boolean> {
+  /** All callers share one download, which continues without them. @returns false if none is needed. */
+  async function downloadIfNeeded(
+    id: string,
+    isNeeded: (row: SnapshotRecord) => boolean = isRemoteOnly,
+  ): Promise<boolean> {
+    const row = await store.find(id);
     const running = fetches.get(id);
     if (running !== undefined) {
       await running.done;
       return true;
     }
-    const row = await store.find(id);
-    if (row === null || !isRemoteOnly(row)) return false;
+    if (row === null || !isNeeded(row)) return false;
     const startDownloadFromCopies = (): Promise<void> => {
       faults.delete(id);
-      const done = downloadFromCopies(id, Number(row.archiveBytes ?? 0n)).finally(() => fetches.delete(id));
+      const done = downloadFromCopies(row).finally(() => fetches.delete(id));
       done.catch((error: unknown) => faults.set(id, toAppError(error).userMessage));
       fetches.set(id, { done, progress: null });
       return done;
@@ -118,7 +127,7 @@ export function createRemoteArchives(deps: {
         return await archives.open(id, range, part);
       } catch (error) {
         const isMissing = isAppError(error) && error.code === "not_found" && part === "archive";
-        if (!isMissing || !(await downloadIfRemote(id))) throw error;
+        if (!isMissing || !(await downloadIfNeeded(id))) throw error;
         return archives.open(id, range, part);
       }
     },
@@ -127,7 +136,6 @@ export function createRemoteArchives(deps: {
   return {
     /** The archive store for all other code. */
     archives: archivesWithRemote,
-    storeIfChecksumMatches,
     setCopyReader(reader: CopyReader): void {
       readFromCopies = reader;
     },
@@ -136,7 +144,7 @@ export function createRemoteArchives(deps: {
       fetching: fetches.get(id)?.progress ?? null,
       fetchFault: faults.get(id) ?? null,
     }),
-    downloadIfRemote,
+    downloadIfNeeded,
     /**
      * An archive can exist although its row says otherwise: after a stop, or with an older database. It stays, and is
      * among the first to be verified again. Removing it requires reading a copy first.

@@ -35,7 +35,7 @@ it.each([
   const { remote, store, archiveFile, folder } = await fixtureWith(away, copy);
   const before = Buffer.from("the local file");
   writeFileSync(archiveFile("s"), before);
-  await refusal(remote.downloadIfRemote("s"));
+  await refusal(remote.downloadIfNeeded("s"));
   expect(readFileSync(archiveFile("s"))).toEqual(replaces ? copy : before);
   expect(readdirSync(path.join(folder, "archives"))).toEqual(["s.snap"]);
   expect(await store.find("s")).toMatchObject({ awayAt: replaces ? null : earlier });
@@ -75,6 +75,6 @@ it.each<[string, SnapshotChange, boolean, SnapshotChange]>([
 
 it("a snapshot that is being deleted doesn't become local through a download", async () => {
   const { remote, store } = await fixtureWith({ ...away, state: "deleting" });
-  await refusal(remote.downloadIfRemote("s"));
+  await refusal(remote.downloadIfNeeded("s"));
   expect(await store.find("s")).toMatchObject(away);
 });

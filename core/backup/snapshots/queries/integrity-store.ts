@@ -30,9 +30,8 @@ export function createIntegrityStore(db: Database) {
         orderBy: { checkedAt: { sort: "asc", nulls: "first" } },
         select: { id: true, archiveBytes: true },
       }),
-    /** Local archives that are missing or damaged. */
-    readUnusablePages: () =>
-      readInPages((page) => prisma.snapshot.findMany(page({ state: "corrupt", awayAt: null }))),
+    /** Snapshots whose archive is missing or damaged. */
+    readUnusablePages: () => readInPages((page) => prisma.snapshot.findMany(page({ state: "corrupt" }))),
     /** The first verification doesn't count, or many new snapshots would leave nothing of the daily limit. */
     async sumBytesReadSince(time: Date, now: Date): Promise<number> {
       const readAgain = [

@@ -236,6 +236,11 @@ describe("the alerts for a datacenter", () => {
       ["warning copies: 2 copies of dc1 in prod can't be used."],
     ],
     [
+      "with a snapshot that has no good archive left",
+      { copies: { bad: 1, text: "The copy is missing.", lostSnapshotIds: ["s-1"] } },
+      ["warning copies: 1 snapshot of dc1 in prod can't be restored."],
+    ],
+    [
       "whose last successful restore or drill is old",
       { lastProven: { at: ago(24 * 40), ms: null } },
       ["warning proof: No restore or drill of dc1 in prod has succeeded since 2026-11-09 12:00 UTC."],

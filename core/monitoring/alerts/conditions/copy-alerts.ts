@@ -1,4 +1,4 @@
-import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
 import {
   createPerDatacenterFinder,
@@ -13,8 +13,15 @@ const createWarning = (key: string, words: { title: string; detail: string }): A
 });
 
 const createBadCopiesFinder = (openKeys: ReadonlySet<string>) =>
-  createPerDatacenterFinder(({ copies: { bad, text }, awaitedDestinations }, name) => {
+  createPerDatacenterFinder(({ copies: { bad, text, lostSnapshotIds = [] }, awaitedDestinations }, name) => {
     if (bad === 0) return null;
+    if (lostSnapshotIds.length > 0)
+      return {
+        severity: "warning",
+        title: `${formatCountWithNoun(lostSnapshotIds.length, "snapshot")} of ${name} can't be restored.`,
+        detail: `No good archive or copy is left of ${formatShortList(lostSnapshotIds, 5)}. If you have an intact file, put it back.`,
+        action: destinationsLinkAction,
+      };
     // The alert of a destination that works again stays open until its copies have caught up.
     if (awaitedDestinations?.every((id) => openKeys.has(`destination/${id}`))) return "as before";
     const what = bad === 1 ? `A copy of ${name}` : `${bad} copies of ${name}`;

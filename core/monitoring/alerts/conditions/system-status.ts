@@ -66,8 +66,8 @@ export type MonitoredDatacenter = {
   sizes: readonly number[];
   /** The latest snapshot that a drill or a restore has proven. */
   lastProven: { at: string; ms: number | null } | null;
-  /** Copies that are bad, or that have failed for a day, and the reason. */
-  copies: { bad: number; text: string | null };
+  /** Copies that are bad, or that have failed for a day, the reason, and the snapshots without any good archive. */
+  copies: { bad: number; text: string | null; lostSnapshotIds?: string[] };
   /** The destinations of those copies, if all of them are only late. */
   awaitedDestinations?: readonly string[] | undefined;
   /** Copies whose lock ends within a day because it could not be extended. */
@@ -272,7 +272,13 @@ export function createSystemStatusReader(deps: {
         ahead: latest.ahead.get(key) ?? null,
         lastAttempt: latest.attempts.get(key) ?? null,
         sizes: latest.sizes.get(key) ?? [],
-        copies: { bad: lateCopies.length, text: findFirstFaultText(lateCopies) },
+        copies: {
+          bad: lateCopies.length,
+          text: findFirstFaultText(lateCopies),
+          lostSnapshotIds: [...new Set(lateCopies.map((copy) => copy.lostSnapshotId))].filter(
+            (id) => id !== null,
+          ),
+        },
         awaitedDestinations: lateCopies.every(({ state }) => state === "waiting" || state === "copying")
           ? [...new Set(lateCopies.map(({ destinationId }) => destinationId))]
           : undefined,
