@@ -2,9 +2,10 @@ import type { ConditionContext } from "#core/monitoring/alerts/conditions/condit
 
 /** For tests that only need facts: all other sources are empty. */
 export const emptyAlertSources: ConditionContext["sources"] = {
-  tokens: { listExpiring: async () => [] },
+  tokens: { listEndedByHashes: async () => [], listExpiring: async () => [] },
   alertStore: {
     listOpenAlerts: async () => [],
+    listFailingChannels: async () => [],
     findLastActor: async () => null,
     hasPendingCopies: async () => false,
   },

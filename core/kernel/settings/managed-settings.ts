@@ -1,13 +1,24 @@
 import { createConflictError } from "../errors.ts";
+import type { Datacenter } from "../operations/scope.ts";
 import type { FollowedFiles } from "./follow-files.ts";
 
 /** The credentials of a cluster, destination or channel that come from files, by field. */
 export type FileCredentials = FollowedFiles<Readonly<Record<string, string>>>;
+/** `label`: `orders in prod/dc1`. `channelFault`: why the files of its channel weren't used. */
+export type ManagedTeam = Datacenter & {
+  label: string;
+  tokenHashes: readonly string[];
+  channelFault: string | undefined;
+};
 /** Where saved settings differ from the file: fields that it omits, and new locations that weren't applied. */
 type Deviations = {
   keptFields: readonly string[];
   refusedMoves: readonly string[];
   leftovers: readonly string[];
+  /** Their tokens and datacenters can end at any time, so each check of alerts looks at them. */
+  teams?: readonly ManagedTeam[];
+  /** There is no file, but teams are left from one. */
+  lacksFile?: boolean;
 };
 export type ManagedSettings = ReturnType<typeof createManagedSettings>;
 

@@ -7,6 +7,7 @@ import { getExpiryCutoff, type SeenClock } from "#core/kernel/time/clock.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
 import { judgeAlertsNoLongerFound, saveAlertChanges } from "./alert-changes.ts";
+import { isAboutFailingChannel } from "./conditions/channel-alerts.ts";
 import type { ConditionContext } from "./conditions/condition.ts";
 import { findConditions } from "./conditions/find-conditions.ts";
 import { findStalledAlertCheck } from "./conditions/stalled-work.ts";
@@ -20,7 +21,7 @@ import {
   type SendableAlert,
   selectPendingMessages,
 } from "./notifications/pending-messages.ts";
-import { readReceipts, toJsonWithLatestMessage } from "./notifications/receipts.ts";
+import { readAlertReceipts, toJsonWithLatestMessage } from "./notifications/receipts.ts";
 import { listUndeliveredLossAlerts } from "./notifications/undelivered-losses.ts";
 import { createSilenceFinder, getSilenceState } from "./silences/silence.ts";
 import type { AlertStore, ChannelRecord } from "./store.ts";
@@ -138,8 +139,15 @@ export function createAlertChecker(deps: WatchDeps) {
     tx: Tx,
   ): Promise<void> {
     if (!channel.enabled || isHeartbeatKind(channel.kind) || hasFolders(channel)) return;
-    const getReceipt = await readReceipts(store, { channel, open: alerts.open, now }, tx);
-    for (const { kind, alarms: messageAlerts } of selectPendingMessages(channel, alerts, getReceipt, now)) {
+    const getReceipt = await readAlertReceipts(store, { channel, open: alerts.open, now }, tx);
+    // It would only learn that it fails once it works again.
+    const open = alerts.open.filter((alert) => !isAboutFailingChannel(alert, channel.id));
+    for (const { kind, alarms: messageAlerts } of selectPendingMessages(
+      channel,
+      { ...alerts, open },
+      getReceipt,
+      now,
+    )) {
       await deliveries.queueMessage(
         channel,
         buildAlertMessage(kind, messageAlerts, deps.link, formatLabel),

@@ -19,6 +19,7 @@ import {
 } from "#core/monitoring/channels/index.ts";
 import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
+import { buildFolderHref } from "#core/restore/folders/names.ts";
 import { type AlertListDeps, createAlertList } from "./alert-list.ts";
 import { toAuditedChannel } from "./audited.ts";
 import { conditionNames, getConditionKind } from "./conditions/find-conditions.ts";
@@ -223,6 +224,11 @@ export function createAlertService(deps: Deps) {
         byName,
         hasFolders(channel) ? "messages about your folders" : "alerts",
       );
+      const [folder] = parseChannelFolders(channel);
+      const { clusterId, datacenter } = channel;
+      // Members can't open the alerts.
+      if (folder !== undefined && clusterId !== null && datacenter !== null)
+        message.link = new URL(buildFolderHref({ clusterId, datacenter, folder }), deps.link).href;
       const sent = await deliveries.sendNow(channel, message);
       if (sent?.state === "waiting")
         throw createConflictError(

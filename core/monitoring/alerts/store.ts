@@ -1,6 +1,8 @@
+import { z } from "zod";
 import type { Alarm, Channel, Delivery, Prisma } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
+import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { sortByName } from "#core/kernel/text/compare-names.ts";
 import { type Silence, type SilenceScope, storedSilences } from "./silences/silence.ts";
 
@@ -13,6 +15,10 @@ type About = { targetId?: string; clusterId?: string | null; datacenter?: string
 
 const endedShown = 30;
 const silencesKey = "alerts.silences";
+const failuresKey = "alerts.channel-failures";
+const storedFailures = defineStoredJson("the failed attempts of channels", z.record(z.string(), z.number()));
+/** One failed attempt is ordinary life. */
+const failingAttemptsMin = 2;
 
 /** The evidence report counts an alert with its worst severity. */
 const withCriticalTitle = <Row extends Partial<Pick<AlertRecord, "severity" | "title">>>(row: Row): Row =>
@@ -20,6 +26,20 @@ const withCriticalTitle = <Row extends Partial<Pick<AlertRecord, "severity" | "t
 
 export function createAlertStore({ prisma, transaction }: Database) {
   const readSilences = async (tx: Tx) => storedSilences.readOr(await readSetting(tx, silencesKey), []);
+
+  const readFailures = async (tx: Tx) => storedFailures.readOr(await readSetting(tx, failuresKey), {});
+
+  /** Counts a channel's failed attempts in a row. Anything else starts again at 0. */
+  async function countFailures(channelId: string, hasFailed: boolean, tx: Tx): Promise<void> {
+    const { [channelId]: before = 0, ...others } = await readFailures(tx);
+    const count = hasFailed ? Math.min(before + 1, failingAttemptsMin) : 0;
+    if (count !== before)
+      await writeSetting(
+        tx,
+        failuresKey,
+        JSON.stringify(count === 0 ? others : { ...others, [channelId]: count }),
+      );
+  }
 
   /** A silence ends with its cluster, unless an alert about that cluster is still open. */
   async function listSilences(tx: Tx = prisma): Promise<Silence[]> {
@@ -89,9 +109,22 @@ export function createAlertStore({ prisma, transaction }: Database) {
 
     listChannels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }).then(sortByName),
     findChannel: (id: string, tx: Tx = prisma) => tx.channel.findUnique({ where: { id } }),
-    putChannel: (row: ChannelRecord, tx: Tx) =>
-      tx.channel.upsert({ where: { id: row.id }, create: row, update: row }),
-    removeChannel: (id: string, tx: Tx) => tx.channel.delete({ where: { id } }),
+    async putChannel(row: ChannelRecord, tx: Tx) {
+      await countFailures(row.id, false, tx);
+      return tx.channel.upsert({ where: { id: row.id }, create: row, update: row });
+    },
+    async removeChannel(id: string, tx: Tx) {
+      await countFailures(id, false, tx);
+      return tx.channel.delete({ where: { id } });
+    },
+    countFailures,
+    async listFailingChannels(): Promise<Pick<ChannelRecord, "id" | "name">[]> {
+      const failures = await readFailures(prisma);
+      const ids = Object.keys(failures).filter((id) => failures[id] === failingAttemptsMin);
+      if (ids.length === 0) return [];
+      const where = { id: { in: ids }, enabled: true };
+      return sortByName(await prisma.channel.findMany({ where, select: { id: true, name: true } }));
+    },
 
     createDelivery: (row: Prisma.DeliveryUncheckedCreateInput, tx: Tx = prisma) =>
       tx.delivery.create({ data: row }),
@@ -114,9 +147,9 @@ export function createAlertStore({ prisma, transaction }: Database) {
         select: { channelId: true, channelName: true, at: true, state: true },
       }),
     /** A channel's messages that were written at these times. */
-    listChannelMessagesByTimes: (channelId: string, times: readonly string[], tx: Tx) =>
+    listChannelMessagesByTimes: (channelId: string, times: readonly string[], tx: Tx = prisma) =>
       tx.delivery.findMany({ where: { channelId, at: { in: times.map((time) => new Date(time)) } } }),
-    async findLastSentTime(channelId: string, tx: Tx): Promise<Date | null> {
+    async findLastSentTime(channelId: string, tx: Tx = prisma): Promise<Date | null> {
       const where = { channelId, state: "sent" } as const;
       return (await tx.delivery.aggregate({ where, _max: { finishedAt: true } }))._max.finishedAt;
     },

@@ -17,7 +17,7 @@ it.each<[ConditionName, string, boolean, (typeof viewer)[]]>([
   expect(createAlertVisibilityFilter({ grants })({ condition, ...scope })).toBe(isSeen);
 });
 
-it.each<ConditionName>(["audit-feed", "audit-chain", "exposure", "settings", "proxy"])(
+it.each<ConditionName>(["audit-feed", "audit-chain", "exposure", "settings", "channels", "proxy"])(
   "the alert %s is shown to an administrator, but not to a viewer of everything",
   (condition) => {
     const isSeenAs = (role: string) =>

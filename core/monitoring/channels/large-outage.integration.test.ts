@@ -62,7 +62,7 @@ it.each(["ntfy", "teams", "slack"] as const)(
       await sendToChannel(config, outage(count), createTargetPolicy(true));
     expect(taken).toHaveLength(3);
     const largest = taken[2] ?? "";
-    expect(largest).toMatch(/dc2999 in .* and 2999 more/);
+    expect(largest).toMatch(/dc2999 in .* \(1 of 3000 alerts\)/);
     const counted = Number(/and (\d+) more: https:\/\/snapkeep\.test\/alerts/.exec(largest)?.[1]);
     const listed = largest.match(/connection refused/g)?.length ?? 0;
     expect(listed).toBeGreaterThan(10);

@@ -5,7 +5,7 @@ import type { Severity } from "./names.ts";
 it.each<[ChannelMessage["kind"], Severity[], string]>([
   ["raised", ["warning"], "A warning alert."],
   ["raised", ["critical"], "Critical: A critical alert."],
-  ["raised", ["warning", "critical"], "Critical: A critical alert and 1 more"],
+  ["raised", ["warning", "critical"], "Critical: A critical alert (1 of 2 alerts)"],
   ["repeated", ["warning"], "Reminder: A warning alert."],
   ["repeated", ["critical"], "Critical (reminder): A critical alert."],
   ["resolved", ["critical"], "Resolved: A critical alert."],

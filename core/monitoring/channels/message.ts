@@ -64,13 +64,13 @@ const criticalHeadlinePrefixes = {
 } as const;
 const lineCharsMax = 1_000;
 
-/** "prod/dc1 has no leader and 29 more" */
+/** "prod/dc1 has no leader (1 of 30 alerts)" */
 export function formatAlertsTitle(alerts: readonly Pick<AlertText, "title">[]): string {
   const [first] = alerts;
   if (first === undefined) return "";
   return alerts.length === 1
     ? first.title
-    : `${first.title.replace(/\.$/, "")} and ${alerts.length - 1} more`;
+    : `${first.title.replace(/\.$/, "")} (1 of ${alerts.length} alerts)`;
 }
 
 /** The first line of a message in chat and mail: the title of its worst alert, and the number of the others. */

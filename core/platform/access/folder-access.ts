@@ -2,12 +2,14 @@
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import type { Permission } from "#core/kernel/operations/permission.ts";
 import { type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
-import { evaluateAccess } from "./contract.ts";
+import { computeReach, evaluateAccess } from "./contract.ts";
 
-/** The folders for which the caller has the folder role in a datacenter. */
+/** The folders for which the caller has the folder role in a datacenter. A token only has those that its creator still has. */
 export function listOwnFolders(caller: Caller, dc: Scope): string[] {
-  const grants = caller.kind === "system" ? [] : caller.grants;
-  const folders = grants.filter((grant) => toScopeKey(grant) === toScopeKey(dc)).map(({ folder }) => folder);
+  if (caller.kind === "system") return [];
+  const grants = caller.grants.filter(({ role }) => role === "folder");
+  const scopes = computeReach({ ...caller, grants }, "folder.restore") ?? [];
+  const folders = scopes.filter((scope) => toScopeKey(scope) === toScopeKey(dc)).map(({ folder }) => folder);
   return [...new Set(folders)].filter((folder) => folder !== undefined);
 }
 

@@ -45,6 +45,10 @@ export const tokenView = z.object({
   /** The client's address at the last use. */
   lastUsedBy: z.string().nullable(),
   revokedAt: z.string().nullable(),
+  canReturn: z
+    .boolean()
+    .optional()
+    .describe("It has left the settings file, and returns with its line until it is revoked."),
   /** The last request for Consul's API that Snapkeep doesn't serve, if there was one in the last 14 days. */
   unserved: z.object({ at: z.string(), request: z.string() }).nullable(),
   state: z.enum(["active", "expired", "revoked", "maker gone"]),

@@ -1,21 +1,17 @@
-import { z } from "zod";
-import { readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
+import { isDeepStrictEqual } from "node:util";
+import type { Tx } from "#core/engine/db/index.ts";
 import { newTokenId } from "#core/kernel/ids.ts";
 import { toAuditChanges } from "#core/kernel/operations/audit-changes.ts";
 import type { Grant } from "#core/kernel/operations/permission.ts";
-import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { type AuditService, createSystemSubject } from "#core/platform/audit/index.ts";
 import { shownChars, tokenAuditFields } from "./names.ts";
 import { parseTokenGrants } from "./service.ts";
-import type { TokenRow, TokenStore } from "./store.ts";
+import { type TokenRow, type TokenStore, toReplacedHash } from "./store.ts";
 
 /** A token whose secret Snapkeep has never seen. */
 export type DeclaredToken = Pick<TokenRow, "name" | "hash" | "expiresAt"> & { grants: readonly Grant[] };
 export type DeclaredTokens = ReturnType<typeof createDeclaredTokens>;
-
-const removedIdsKey = "tokens.removed-from-file";
-const storedIds = defineStoredJson("the tokens that have left the settings file", z.array(z.string()));
 
 const isSameToken = (row: TokenRow, { name, hash, expiresAt, grants }: DeclaredToken): boolean =>
   row.hash === hash &&
@@ -50,7 +46,7 @@ export function createDeclaredTokens(deps: {
   /** @param earlier the row that had the same secret. */
   async function createToken(token: DeclaredToken, earlier: TokenRow | null, makerName: string, tx: Tx) {
     const { grants, ...fields } = token;
-    if (earlier !== null) await store.changeHash(earlier.id, `replaced ${earlier.id}`, tx);
+    if (earlier !== null) await store.changeHash(earlier.id, toReplacedHash(earlier.id), tx);
     const row = await store.create(
       {
         ...fields,
@@ -72,14 +68,17 @@ export function createDeclaredTokens(deps: {
   }
 
   return {
+    hasAny: async (byName: string, tx: Tx): Promise<boolean> =>
+      (await store.listDeclared(byName, tx)).length > 0,
+
     /**
      * Revokes the tokens that are no longer declared, and creates the new ones. A token's roles never change, so a changed
      * entry gets a new row for the same secret. A token that an administrator has revoked never returns.
      * @returns the declared tokens whose secret another token has.
      */
     async apply(tokens: readonly DeclaredToken[], byName: string, tx: Tx): Promise<DeclaredToken[]> {
-      const storedText = await readSetting(tx, removedIdsKey);
-      const removedIds = new Set(storedIds.readOr(storedText, []));
+      const idsBefore = await store.readRemovedIds(tx);
+      const removedIds = new Set(idsBefore);
       for (const row of await store.listDeclared(byName, tx)) {
         if (tokens.some((token) => isSameToken(row, token))) continue;
         await writeAuditEntry(
@@ -96,8 +95,7 @@ export function createDeclaredTokens(deps: {
         if (earlier === null || removedIds.delete(earlier.id)) await createToken(token, earlier, byName, tx);
         else if (earlier.makerId !== null || earlier.makerName !== byName) foreignTokens.push(token);
       }
-      const text = JSON.stringify([...removedIds]);
-      if (text !== (storedText ?? "[]")) await writeSetting(tx, removedIdsKey, text);
+      if (!isDeepStrictEqual(removedIds, idsBefore)) await store.writeRemovedIds(removedIds, tx);
       return foreignTokens;
     },
   };

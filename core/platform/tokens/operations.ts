@@ -45,7 +45,7 @@ export function createTokenOperations(tokens: TokenService) {
       },
       run: async (context, input) => {
         const before = await tokens.get(input.id, context.caller);
-        const revokedAt = before.revokedAt ?? (await tokens.revoke(input.id, context.tx));
+        const revokedAt = await tokens.revoke(input.id, context.tx);
         context.changed(before, { ...before, revokedAt });
         return { id: input.id };
       },

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { type Tx, toJson } from "#core/engine/db/index.ts";
 import { createTokenSecret, hashToken } from "#core/kernel/encryption/token-secret.ts";
-import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newTokenId } from "#core/kernel/ids.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import type { Grant } from "#core/kernel/operations/permission.ts";
@@ -24,7 +24,7 @@ import {
   tokenPrefix,
   tokenView,
 } from "./contract.ts";
-import type { TokenRow, TokenStore } from "./store.ts";
+import { type TokenRow, type TokenStore, toReplacedHash } from "./store.ts";
 
 const storedGrants = defineStoredJson("the roles of an API token", grantsSchema);
 
@@ -130,12 +130,20 @@ export function createTokenService(deps: {
       return (await Promise.all(rows.map(toView))).filter(({ state }) => state === "active");
     },
 
+    /** Those of these tokens that are revoked or expired. */
+    listEndedByHashes: async (hashes: readonly string[]): Promise<TokenView[]> =>
+      hashes.length === 0
+        ? []
+        : Promise.all((await store.listEndedByHashes(hashes, new Date(clock.nowMs()))).map(toView)),
+
     /** All tokens for callers who manage access, otherwise their own. */
     async list(caller: Caller): Promise<TokenView[]> {
       const canSeeAll =
         caller.kind === "system" || evaluateAccess(caller, "access.manage", [everywhere]).allowed;
       const rows = await store.list(canSeeAll ? null : caller.kind === "person" ? caller.userId : "");
-      return Promise.all(rows.map(toView));
+      const removedIds = await store.readRemovedIds();
+      const views = await Promise.all(rows.map(toView));
+      return views.map((view) => (removedIds.has(view.id) ? { ...view, canReturn: true } : view));
     },
 
     /**
@@ -189,8 +197,20 @@ export function createTokenService(deps: {
       return toView(row);
     },
 
-    /** @returns the time of the revocation. */
+    /**
+     * Ends a token for good, also one that has left the settings file.
+     * @returns when it stopped working.
+     * @throws AppError `conflict` if its secret has moved to another token, which would go on working.
+     */
     async revoke(id: string, tx: Tx): Promise<string> {
+      const row = await store.find(id);
+      if (row?.hash === toReplacedHash(id))
+        throw createConflictError(
+          `A newer token has taken over this secret. Revoke the latest token with the prefix ${row.prefix}.`,
+        );
+      const removedIds = await store.readRemovedIds(tx);
+      if (removedIds.delete(id)) await store.writeRemovedIds(removedIds, tx);
+      if (row?.revokedAt) return row.revokedAt.toISOString();
       const now = new Date(clock.nowMs());
       await store.revoke(id, now, tx);
       return now.toISOString();

@@ -86,7 +86,7 @@ export function createReverts(deps: RevertDeps) {
     const id = findFolderCallerId(caller, "folder.restore", scopes);
     return {
       userId: findCallerUserId(caller),
-      folderToken:
+      folderCaller:
         id === null
           ? null
           : { id, isOwnSnapshot: await folders.isOwnRecentSnapshot(caller, scopes, snapshotId) },

@@ -17,7 +17,7 @@ export function createFolderService(
   return {
     ...createFolderSnapshots({ ...deps, store }),
     readLog,
-    createEndedRestoreReader: (dc: Datacenter, earliest: Date) =>
-      createEndedRestoreReader({ ...deps, store }, dc, earliest),
+    createEndedRestoreReader: (dc: Datacenter, teams: { folders: readonly string[]; earliest: Date }) =>
+      createEndedRestoreReader({ ...deps, store }, dc, teams),
   };
 }

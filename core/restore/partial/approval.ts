@@ -8,8 +8,8 @@ import { assertPlanReadable, parseSelections, parseStoredPlanFacts, type StoredP
 import { hasAclSelection } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
 
-/** Who applies a plan. `folderToken`: only the folder role allows it. Each such token or user has their own share. */
-export type PlanApplier = { userId: string | null; folderToken?: StoredPlanFacts["folderToken"] };
+/** Who applies a plan. `folderCaller`: only the folder role allows it. Each such token or user has their own share. */
+export type PlanApplier = { userId: string | null; folderCaller?: StoredPlanFacts["folderCaller"] };
 
 /** Whether a partial restore needs approval like a full one: if it deletes, or changes permissions or many keys. */
 export function createApprovalCheck(deps: {
@@ -35,14 +35,14 @@ export function createApprovalCheck(deps: {
    */
   async function findWhyApprovalIsNeeded(
     plan: PartialRestoreRecord,
-    { userId, folderToken = null }: PlanApplier,
+    { userId, folderCaller = null }: PlanApplier,
     userName: string,
   ): Promise<string | null> {
     assertPlanReadable(plan);
     const { clusterId, datacenter } = plan;
     if (clusterId === null || (await clusters.get(clusterId)).restoreApproval !== "second-person")
       return null;
-    if (folderToken?.isOwnSnapshot === true) return null;
+    if (folderCaller?.isOwnSnapshot === true) return null;
     if (hasAclSelection(parseSelections(plan))) return "can change ACL records";
     const { keys, counts } = parseStoredPlanFacts(plan);
     if (counts.delete > 0) return "deletes keys or records";
@@ -56,7 +56,7 @@ export function createApprovalCheck(deps: {
     const earlierKeyCount = unapprovedRestores
       .map(parseStoredPlanFacts)
       .filter(
-        (other) => other.folderToken?.id === folderToken?.id && other.folderToken?.isOwnSnapshot !== true,
+        (other) => other.folderCaller?.id === folderCaller?.id && other.folderCaller?.isOwnSnapshot !== true,
       )
       .reduce((sum, other) => sum + (other.keys?.written ?? 0), 0);
     const keyCount = Math.min(keys.all, (await readLatestKeyCount(clusterId, datacenter)) ?? keys.all);
@@ -83,7 +83,7 @@ export function createApprovalCheck(deps: {
       plan: PartialRestoreRecord,
       requester: Pick<PartialRestoreRecord, "byUserId" | "byName">,
     ): Promise<string | null> {
-      const applier = { userId: requester.byUserId, folderToken: parseStoredPlanFacts(plan).folderToken };
+      const applier = { userId: requester.byUserId, folderCaller: parseStoredPlanFacts(plan).folderCaller };
       const cause = await findWhyApprovalIsNeeded(plan, applier, requester.byName);
       return cause === null ? null : `Approval is required, because this plan ${cause}.`;
     },

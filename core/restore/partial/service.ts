@@ -38,7 +38,7 @@ import {
 import { createPartialRestoreJobs } from "./jobs.ts";
 import { noUnrestoredItems } from "./outcome/missing.ts";
 import { createPartialRestoreFiles } from "./plan-files/files.ts";
-import { countWritesInFolder } from "./plan-files/folder-writes.ts";
+import { countWritesInFolders } from "./plan-files/folder-writes.ts";
 import { readCreatedAcls, readPlanItemsPage } from "./plan-files/items.ts";
 import { createPlanCleanup } from "./plan-files/plan-cleanup.ts";
 import {
@@ -173,8 +173,8 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       store.hasApplied({ snapshotId, selectionJson: JSON.stringify(selections) }),
     explainApprovalNeed: approval.explainApprovalNeed,
     explainRequest: approval.explainRequest,
-    countWritesInFolder: (plan: PartialRestoreRecord, folder: string) =>
-      countWritesInFolder(files, plan, folder),
+    countWritesInFolders: (plan: PartialRestoreRecord, folders: readonly string[]) =>
+      countWritesInFolders(files, plan, folders),
     values: createPlanValues({ snapshots, clusters, health, fingerprintKey, clock, db, files, guard }),
     buildAddFoldersRequest: async (id: string, choose: ResolvePlanChoice) =>
       buildAddFoldersRequest(files, await loadRecord(id), choose),
@@ -199,7 +199,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         servers: [],
         listedAt: null,
         revert: null,
-        folderToken: by.folderToken ?? null,
+        folderCaller: by.folderCaller ?? null,
         fixedFailureText: "",
         isOutage: false,
         snapshotTakenAt: archive.takenAt.toISOString(),
@@ -253,7 +253,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const facts = parseStoredPlanFacts(claimed);
       const countsJson = toFactsJson({
         ...facts,
-        folderToken: by.isApproved ? facts.folderToken : (by.folderToken ?? null),
+        folderCaller: by.isApproved ? facts.folderCaller : (by.folderCaller ?? null),
         unacceptedText: checkWarningsAccepted(facts.warnings, input, by.isApproved),
         revert: facts.revert && { ...facts.revert, refusal: null },
       });

@@ -164,7 +164,7 @@ export function createSessions(deps: {
       }
       const problem =
         outcome.error === null
-          ? describeProviderProblem(outcome.problem, name)
+          ? `${describeProviderProblem(outcome.problem, name)} ${outcome.groupsText ?? ""}`.trim()
           : `The sign-in with ${name} failed. ${outcome.error}`;
       const problemText = outcome.who === null ? problem : `${outcome.who}: ${problem}`;
       const words = refusalRows.countAndGetDetailToLog(request.address, problemText);

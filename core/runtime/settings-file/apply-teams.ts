@@ -3,14 +3,14 @@ import { z } from "zod";
 import { readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
 import { listOutermostFolders } from "#core/kernel/consul/key-folders.ts";
 import { isAppError } from "#core/kernel/errors.ts";
+import type { ManagedTeam } from "#core/kernel/settings/managed-settings.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { replaceChannelSettings } from "#core/monitoring/channels/names.ts";
 import type { AccessService } from "#core/platform/access/index.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { DeclaredTokens } from "#core/platform/tokens/index.ts";
-import { fillInSavedSecrets } from "./empty-files.ts";
 import { settingsFileCallerName } from "./leftovers.ts";
-import { describeUnknownCluster, filterEntryFileFields, type SettingsFile } from "./read-settings-file.ts";
+import { describeUnknownCluster, type SettingsFile } from "./read-settings-file.ts";
 import { readSavedItems, type SavedItem, type SavedItemDeps } from "./saved-items.ts";
 import { formatTeamName, type TeamEntry } from "./team-entries.ts";
 
@@ -20,8 +20,8 @@ export type TeamDeps = {
   declaredTokens: DeclaredTokens;
 };
 type Deps = TeamDeps & SavedItemDeps & { tx: Tx };
-type Teams = Pick<SettingsFile, "teams" | "fileFields">;
-type ResolvedTeam = TeamEntry & { index: number; clusterId: string };
+type Teams = Pick<SettingsFile, "teams" | "teamChannelFaults">;
+type ResolvedTeam = TeamEntry & { index: number; clusterId: string; channelFault: string | undefined };
 
 const channelIdsKey = "settings-file-team-channels";
 const storedChannelIds = defineStoredJson("the channels of teams", z.record(z.string(), z.string()));
@@ -30,46 +30,42 @@ const storedChannelIds = defineStoredJson("the channels of teams", z.record(z.st
 const toTeamKey = ({ name, clusterId, datacenter }: ResolvedTeam): string =>
   `${name} ${clusterId}/${datacenter}`;
 
-/** @returns its ID. An unchanged channel isn't saved again. */
+/** Without a usable `channel`, it keeps its saved address and secret. @returns its ID. An unchanged one isn't saved again. */
 async function saveTeamChannel(
   team: ResolvedTeam,
-  { fileFields }: Teams,
   saved: SavedItem | undefined,
-  { execute, configs }: Deps,
+  { execute }: Deps,
 ): Promise<string> {
-  const { clusterId, datacenter, folders } = team;
-  const emptyFields = filterEntryFileFields(fileFields, "teams", team.index).filter(({ isEmpty }) => isEmpty);
-  const { config } = fillInSavedSecrets(
-    { config: team.channel },
-    emptyFields,
-    saved && configs.get(saved.id),
-  );
-  const name = `Team ${formatTeamName(team)}`.slice(0, 60);
-  const isUnchanged = isDeepStrictEqual(
-    [saved?.name, saved?.folders, saved?.config],
-    [name, folders, config],
-  );
-  if (saved !== undefined && isUnchanged) return saved.id;
-  const input = {
-    id: saved?.id,
-    name,
+  const { clusterId, datacenter, folders, channel } = team;
+  const fields = {
+    name: `Team ${formatTeamName(team)}`.slice(0, 60),
     clusterId,
     datacenter,
     folders,
-    config: config && replaceChannelSettings(config),
+    enabled: true,
   };
+  if (
+    saved !== undefined &&
+    isDeepStrictEqual(saved, { ...saved, ...fields, config: channel ?? saved.config })
+  )
+    return saved.id;
+  const input = { ...fields, id: saved?.id, config: channel && replaceChannelSettings(channel) };
   return ((await execute("alerts.saveChannel", input)) as { id: string }).id;
 }
 
-async function applyChannels(teams: readonly ResolvedTeam[], read: Teams, deps: Deps) {
+async function applyChannels(teams: readonly ResolvedTeam[], deps: Deps) {
   const storedText = await readSetting(deps.tx, channelIdsKey);
   const idsBefore = storedChannelIds.readOr(storedText, {});
-  const channelTeams = teams.filter(({ channel }) => channel !== undefined);
   const ids: Record<string, string> = {};
   const idByIndex = new Map<number, string>();
   const faults: string[] = [];
   const channels = Object.keys(idsBefore).length === 0 ? [] : await readSavedItems("channels", deps);
   const findChannel = (key: string) => channels.find(({ id }) => id === idsBefore[key]);
+  const channelTeams = teams.filter(
+    (team) =>
+      team.channel !== undefined ||
+      (team.channelFault !== undefined && findChannel(toTeamKey(team)) !== undefined),
+  );
   for (const key of Object.keys(idsBefore)) {
     const channel = findChannel(key);
     if (channel !== undefined && !channelTeams.some((team) => toTeamKey(team) === key))
@@ -77,7 +73,7 @@ async function applyChannels(teams: readonly ResolvedTeam[], read: Teams, deps: 
   }
   for (const team of channelTeams)
     try {
-      const id = await saveTeamChannel(team, read, findChannel(toTeamKey(team)), deps);
+      const id = await saveTeamChannel(team, findChannel(toTeamKey(team)), deps);
       ids[toTeamKey(team)] = id;
       idByIndex.set(team.index, id);
     } catch (error) {
@@ -100,7 +96,14 @@ export async function applyTeams(read: Teams, deps: Deps) {
   for (const [index, team] of read.teams.entries()) {
     const clusterId = await deps.clusters.findIdByNameOrId(team.cluster);
     if (clusterId === null) faults.push(`teams.${index}: ${describeUnknownCluster(team.cluster)}`);
-    else teams.push({ ...team, index, clusterId, folders: listOutermostFolders(team.folders) });
+    else
+      teams.push({
+        ...team,
+        index,
+        clusterId,
+        channelFault: read.teamChannelFaults.get(index),
+        folders: listOutermostFolders(team.folders),
+      });
   }
   const toGrants = ({ clusterId, datacenter, folders }: ResolvedTeam) =>
     folders.map((folder) => ({ role: "folder" as const, clusterId, datacenter, folder }));
@@ -117,6 +120,32 @@ export async function applyTeams(read: Teams, deps: Deps) {
     faults.push(
       `teams: the token sha256:${hash.slice(0, 6)}… of ${name} was created elsewhere. Generate a new one`,
     );
-  const channels = await applyChannels(teams, read, deps);
-  return { channelIds: channels.idByIndex, faults: [...faults, ...channels.faults] };
+  const channels = await applyChannels(teams, deps);
+  const managedTeams = teams.map(
+    (team): ManagedTeam => ({
+      label: formatTeamName(team),
+      clusterId: team.clusterId,
+      datacenter: team.datacenter,
+      tokenHashes: team.tokens.map(({ hash }) => hash),
+      channelFault:
+        team.channelFault &&
+        `${team.channelFault} Until a start can read it, the channel ${channels.idByIndex.has(team.index) ? "keeps its saved address and secret" : "is left out"}.`,
+    }),
+  );
+  return { channelIds: channels.idByIndex, managedTeams, faults: [...faults, ...channels.faults] };
+}
+
+/**
+ * A start without a file says nothing about teams, so their tokens and channels stay. Only the file has their groups.
+ * @returns whether anything of a team is left.
+ */
+export async function keepTeamsWithoutFile(
+  { groupRoles, declaredTokens }: TeamDeps,
+  tx: Tx,
+): Promise<boolean> {
+  const hasMembers = await groupRoles.setTeamRoles(null, settingsFileCallerName, tx);
+  const channelIds = storedChannelIds.readOr(await readSetting(tx, channelIdsKey), {});
+  return (
+    hasMembers || Object.keys(channelIds).length > 0 || declaredTokens.hasAny(settingsFileCallerName, tx)
+  );
 }

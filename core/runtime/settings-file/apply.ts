@@ -8,7 +8,7 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { Keyring } from "../keyring/keyring.ts";
 import { getSettingsEntryName } from "./ambiguities.ts";
-import { applyTeams, type TeamDeps } from "./apply-teams.ts";
+import { applyTeams, keepTeamsWithoutFile, type TeamDeps } from "./apply-teams.ts";
 import { addDefaults, listDifferingFields } from "./entry-fields.ts";
 import {
   type LastApplied,
@@ -53,12 +53,10 @@ export async function applySettingsFile(file: string | null, deps: Deps): Promis
   const { db, managed, clusters, log } = deps;
   const before = await readSetting(db.prisma, marksSettingKey);
   if (file === null) {
-    await deps.together(async (execute, tx) => {
-      await applyTeams({ teams: [], fileFields: [] }, { ...deps, execute, tx, configs: new Map() });
-    });
+    const lacksFile = await db.transaction((tx) => keepTeamsWithoutFile(deps, tx));
+    managed.setDeviations({ ...managed.getDeviations(), lacksFile });
     if (before === null) return;
-    if (before !== "")
-      log.warn("started without the settings file of the last start, so its teams have no access");
+    if (before !== "") log.warn("started without the settings file of the last start");
     await writeSetting(db.prisma, marksSettingKey, "");
     await writeLastAppliedSettingsFile(db.prisma, null);
     return;
@@ -103,6 +101,7 @@ export async function applySettingsFile(file: string | null, deps: Deps): Promis
     managed.setDeviations({
       keptFields: await describeKeptFields(savedEntries, { execute, configs }),
       leftovers,
+      teams: teams.managedTeams,
       refusedMoves: savedEntries.map(({ refusedMove }) => refusedMove).filter((text) => text !== null),
     });
   });

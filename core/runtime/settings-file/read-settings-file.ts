@@ -9,6 +9,7 @@ import { listInputFaults } from "#core/kernel/operations/parse-input.ts";
 import { listUnknownFields } from "#core/kernel/operations/unknown-fields.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { saveChannelInput } from "#core/monitoring/alerts/contract.ts";
+import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import { clusterInput } from "#core/platform/clusters/contract.ts";
 import { saveDrillScheduleInput } from "#core/restore/drills/contract.ts";
 import { describeRepeatedEntries } from "./ambiguities.ts";
@@ -96,6 +97,8 @@ export type SettingsFile = {
   /** Duplicate or unknown settings and similar mistakes, as parts of sentences. A file that is in use can have them. */
   doubts: string[];
   fileFields: FileField[];
+  /** Why the files of a team's channel can't be used, by the team's position. Such a team has no `channel` here. */
+  teamChannelFaults: ReadonlyMap<number, string>;
 };
 
 /** A file that can't be applied. `rawSettings` is undefined if it isn't JSON. */
@@ -125,7 +128,9 @@ export function tryReadSettingsFile(file: string): SettingsFile | InvalidSetting
   const notes: FileNotes = { doubts: [...repeats], fileFields: [], unreadFields: new Map() };
   // Only editors read this field.
   if (isRecord(value)) delete value.$schema;
-  const rawSettings = omitRefusedNulls(settingsFileSchema, resolveFileFields(value, notes));
+  const resolvedSettings = resolveFileFields(value, notes);
+  const teamChannelFaults = removeUnusableTeamChannels(resolvedSettings, notes);
+  const rawSettings = omitRefusedNulls(settingsFileSchema, resolvedSettings);
   const { doubts, fileFields, unreadFields } = notes;
   // The schema itself refuses the unknown fields of the file and of its entries.
   for (const path of listUnknownFields(settingsFileSchema, rawSettings).filter(
@@ -139,7 +144,16 @@ export function tryReadSettingsFile(file: string): SettingsFile | InvalidSetting
     const { teams, ...settings } = data;
     doubts.push(...describeRepeatedEntries(settings, lines));
     if (unreadFields.size === 0)
-      return { settings, teams, rawSettings, written, text: JSON.stringify(rawSettings), doubts, fileFields };
+      return {
+        settings,
+        teams,
+        rawSettings,
+        written,
+        text: JSON.stringify(rawSettings),
+        doubts,
+        fileFields,
+        teamChannelFaults,
+      };
   }
   const schemaFaults = listInputFaults(settingsFileSchema, rawSettings)
     .filter(({ path }) => !unreadFields.has(path.join(".")))
@@ -156,6 +170,28 @@ export function readSettingsFile(file: string): SettingsFile {
 
 /** `unreadFields`: why a file can't be read, by the position of the field that it was to fill. */
 type FileNotes = Pick<SettingsFile, "doubts" | "fileFields"> & { unreadFields: Map<string, string> };
+
+/** One team's secret file must not stop everyone's backups. @returns the fault of each removed channel, by its team. */
+function removeUnusableTeamChannels(
+  rawSettings: unknown,
+  { fileFields, unreadFields }: FileNotes,
+): Map<number, string> {
+  const faults = new Map<number, string>();
+  for (const [index, team] of listRawEntries(rawSettings, "teams").entries()) {
+    const prefix = `teams.${index}.channel.`;
+    const invalidFields =
+      channelConfig.safeParse(team.channel).error?.issues.map(({ path }) => path[0]) ?? [];
+    if (isRecord(team.channel) && !isBareToken(String(team.channel.token ?? ""))) invalidFields.push("token");
+    for (const { setting, field, isEmpty } of fileFields)
+      if (setting.startsWith(prefix) && (isEmpty || invalidFields.includes(field)))
+        faults.set(index, `${setting}: the file ${isEmpty ? "is empty" : `has no valid ${field}`}.`);
+    for (const [position, fault] of unreadFields)
+      if (position.startsWith(prefix) && unreadFields.delete(position))
+        faults.set(index, ensureFullStop(fault));
+    if (faults.has(index)) delete team.channel;
+  }
+  return faults;
+}
 
 /** Settings that are paths themselves, and whose files are read when they are used. */
 const paths: readonly string[] = ["caFile"];
@@ -184,7 +220,7 @@ function resolveFileFields(value: unknown, notes: FileNotes, at: readonly string
           return [field, undefined];
         }
         fileFields.push({ setting, field, file: inner, isEmpty: secret === "" });
-        if (field === "token" && !isBareToken(secret))
+        if (field === "token" && at[0] !== "teams" && !isBareToken(secret))
           doubts.push(`the file of ${setting} must contain only a token`);
         if (Object.hasOwn(value, field) && Reflect.get(value, field) !== null)
           doubts.push(`${setting} and ${field} set the same value`);

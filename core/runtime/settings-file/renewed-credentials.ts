@@ -57,6 +57,8 @@ export function followCredentials(
       parseOrThrow(channelConfig, { ...config, ...texts }),
     );
   for (const [index, id] of teamChannelIds) {
+    // It has kept its saved address, and a file that returns may have the secret of another one.
+    if (teams[index]?.channel === undefined) continue;
     const fields = filterEntryFileFields(fileFields, "teams", index).filter(({ field }) =>
       credentialFields.channels.includes(field),
     );

@@ -113,7 +113,7 @@ function TokenState({ token }: { token: TokenView }) {
     case "expired":
       return <span className="t3">Expired</span>;
     case "revoked":
-      return <span className="t3">Revoked</span>;
+      return <span className="t3">{token.canReturn ? "Left the settings file" : "Revoked"}</span>;
     case "maker gone":
       return <StateText state="warning" word="Rejected" detail="its creator was removed or disabled" />;
     default:
@@ -133,7 +133,7 @@ function TokenMenu({ token, onRevoke }: { token: TokenView; onRevoke: Props["onR
           label: "Revoke…",
           icon: IconTrash,
           danger: true,
-          disabledReason: token.revokedAt === null ? refusal : "Already revoked",
+          disabledReason: token.revokedAt === null || token.canReturn ? refusal : "Already revoked",
           onSelect: () => onRevoke(token),
         },
       ]}

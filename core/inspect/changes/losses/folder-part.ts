@@ -14,6 +14,8 @@ import { isLossBack, isLossIntended } from "./state.ts";
 export type FolderPart = {
   /** The keys whose names don't exist again. null: it is unknown. */
   absentCount: number | null;
+  /** Whether it is known that fewer than half of its keys are absent. */
+  keepsMostKeys: boolean;
   state: "open" | "back" | "backByName" | "intended";
 };
 
@@ -23,38 +25,46 @@ const getPath = ({ place: keyPath }: MissingPart): string => keyPath?.text ?? ""
 export const listPartsNearFolder = (parts: readonly MissingPart[], folder: string): MissingPart[] =>
   parts.filter((part) => part.kind === "kv" && doFoldersOverlap([getPath(part)], [folder]));
 
-async function countKeysInFolder(index: ContentsIndex, hashes: Buffer, folder: string): Promise<number> {
-  if (hashes.length === 0) return 0;
-  const names = toNameSet(hashes);
-  const keys = createMissingKeyFinder(index, (key) => isKeyInNameSet(names, key));
-  return (await keys.readNameHashes([toFolderKeyPath(folder)])).length / hashBytes;
-}
-
-/** @param index of the loss's snapshot */
-export async function judgeFolderPart(
+/** Prepares the loss's names once for all folders. @param index of the loss's snapshot */
+export function createFolderPartJudge(
   loss: StoredLoss & { missing: MissingRecordSet },
-  folder: string,
   index: ContentsIndex,
-): Promise<FolderPart> {
+) {
   const { missing, partlyMarkedAt } = loss;
-  const absentCount = isLossBack(loss)
-    ? 0
-    : await countKeysInFolder(index, groupKeysByState(missing).absent, folder);
-  // A key with another value isn't back.
-  if (
-    absentCount > 0 ||
-    (!isLossBack(loss) && (await countKeysInFolder(index, listExistingKeys(missing), folder)) > 0)
-  )
-    return { absentCount, state: isLossIntended(loss) ? "intended" : "open" };
-  // The keys that were marked have become a loss of their own.
-  const isMarked =
-    partlyMarkedAt !== null && (await countKeysInFolder(index, missing.back?.keys ?? noKeys, folder)) === 0;
-  return { absentCount, state: isMarked ? "intended" : isLossBackByName(loss) ? "backByName" : "back" };
+  /** @param hashes null: all keys count. */
+  function createKeyCounter(hashes: Buffer | null) {
+    const names = hashes && toNameSet(hashes);
+    const keys = createMissingKeyFinder(index, (key) => names === null || isKeyInNameSet(names, key));
+    return async (folder: string): Promise<number> =>
+      hashes?.length === 0 ? 0 : (await keys.readNameHashes([toFolderKeyPath(folder)])).length / hashBytes;
+  }
+  const countAll = createKeyCounter(null);
+  const countAbsent = createKeyCounter(isLossBack(loss) ? noKeys : groupKeysByState(missing).absent);
+  const countExisting = createKeyCounter(isLossBack(loss) ? noKeys : listExistingKeys(missing));
+  const countBack = createKeyCounter(missing.back?.keys ?? noKeys);
+
+  return async function judgeFolderPart(folder: string): Promise<FolderPart> {
+    const absentCount = await countAbsent(folder);
+    const counts = {
+      absentCount,
+      keepsMostKeys: absentCount === 0 || 2 * absentCount < (await countAll(folder)),
+    };
+    // A key with another value isn't back.
+    if (absentCount > 0 || (await countExisting(folder)) > 0)
+      return { ...counts, state: isLossIntended(loss) ? "intended" : "open" };
+    // The keys that were marked have become a loss of their own.
+    const isMarked = partlyMarkedAt !== null && (await countBack(folder)) === 0;
+    return { ...counts, state: isMarked ? "intended" : isLossBackByName(loss) ? "backByName" : "back" };
+  };
 }
 
 /** Without the index of its snapshot, a folder's part only ends with the whole loss. */
 export function estimateFolderPart(loss: StoredLoss, folder: string): FolderPart {
   const parts = listPartsNearFolder(selectAbsentParts(loss.parts), folder);
   const absentCount = parts.every((part) => getPath(part).startsWith(folder)) ? sumPartCounts(parts) : null;
-  return { absentCount, state: isLossIntended(loss) ? "intended" : isLossBack(loss) ? "backByName" : "open" };
+  return {
+    absentCount,
+    keepsMostKeys: false,
+    state: isLossIntended(loss) ? "intended" : isLossBack(loss) ? "backByName" : "open",
+  };
 }

@@ -20,6 +20,12 @@ export function describeExpiringTokens(day: string, tokens: readonly TokenView[]
       };
 }
 
+/** Why no token that is in use expires on this day any more. */
+export const explainTokenExpiryEnd = (day: string, nowMs: number): string =>
+  Date.parse(day) <= nowMs
+    ? "That day has come. Tokens that weren't replaced have expired."
+    : "No token that is in use expires then any more.";
+
 /** One alert for all tokens of a day, so that forty teams that began together aren't forty alerts. */
 export async function findExpiringApiTokens({ sources }: ConditionContext): Promise<AlertFinding[]> {
   return [...groupTokensByExpiryDay(await sources.tokens.listExpiring())].map(([day, tokens]) => ({

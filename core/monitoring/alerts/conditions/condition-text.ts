@@ -1,6 +1,12 @@
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
-import type { AlertFinding, AlertOutcome, ConditionAction, ConditionContext } from "./condition.ts";
+import type {
+  AlertFinding,
+  AlertOutcome,
+  AlertWording,
+  ConditionAction,
+  ConditionContext,
+} from "./condition.ts";
 import type { CredentialExpiry, MonitoredDatacenter, SnapkeepStatus } from "./system-status.ts";
 
 /** Longer than an election, which takes seconds. */
@@ -113,3 +119,9 @@ export const formatUtcTimestamp = (at: string): string =>
 
 export const destinationsLinkAction = createLinkAction("Destinations", "/destinations");
 export const releaseLinkAction = createLinkAction("Release…", "/schedules#kept");
+
+export const listReasons = ({ reasons }: AlertWording): string[] => reasons?.split(",") ?? [];
+
+/** An alert with several causes must not hide a new one, such as snapshots that stop after a cleanup that can wait. */
+export const hasMoreReasons = (now: AlertWording, sent: AlertWording): boolean =>
+  listReasons(now).some((reason) => !listReasons(sent).includes(reason));

@@ -45,6 +45,7 @@ export type ConditionContext = SystemStatus & {
   sources: {
     alertStore: {
       listOpenAlerts: () => Promise<readonly { key: string; since: Date }[]>;
+      listFailingChannels: () => Promise<readonly { id: string; name: string }[]>;
       findLastActor: (
         actions: string[],
         since: Date,
@@ -87,7 +88,7 @@ export type ConditionContext = SystemStatus & {
       readonly { id: string; name: string; use: DatabaseUse; isRefused: boolean; fault: string | null }[]
     >;
     managed: Pick<ManagedSettings, "getDeviations" | "getManagedReason" | "getSettingsFileWarning">;
-    tokens: Pick<TokenService, "listExpiring">;
+    tokens: Pick<TokenService, "listEndedByHashes" | "listExpiring">;
     supervisor: Pick<Supervisor, "listWorkerStates">;
     proxyFault: () => Promise<string | null>;
     /** Whether the database was checked since the start. */

@@ -15,6 +15,7 @@ import { findAddressAlerts } from "./address-alerts.ts";
 import { findExpiringApiTokens } from "./api-token-alerts.ts";
 import { findChainBreaks } from "./audit-chain-alerts.ts";
 import { findAuditFeedProblems } from "./audit-feed-alerts.ts";
+import { findFailingChannels } from "./channel-alerts.ts";
 import type { AlertFinding, ConditionKind } from "./condition.ts";
 import {
   chooseSnapshotAction,
@@ -26,6 +27,7 @@ import {
   findCertificateAlerts,
   formatDatacenterInCluster,
   formatUtcTimestamp,
+  hasMoreReasons,
   releaseLinkAction,
   unloadableSnapshotText,
 } from "./condition-text.ts";
@@ -39,7 +41,7 @@ import { findRepairAlerts } from "./repair-alerts.ts";
 import { findWaitingRequests, findWaitingReverts } from "./request-alerts.ts";
 import { findSettingsFileAlerts } from "./settings-file-alerts.ts";
 import { findSizeProblems } from "./size-alerts.ts";
-import { findStalledWork, hasMoreStalledTasks } from "./stalled-work.ts";
+import { findStalledWork } from "./stalled-work.ts";
 import { findTokenProblems } from "./token-alerts.ts";
 
 /** After this, neither a comparison nor a user can clarify the outcome of a restore or the reason for a request. */
@@ -375,9 +377,16 @@ export const alertConditions = {
     find: findTokenProblems,
   },
   "api-token": { label: "API token expiring", seenWith: "access.manage", find: findExpiringApiTokens },
+  channels: {
+    label: "Notification channel failing",
+    seenWith: "alert.manage",
+    hasSpread: hasMoreReasons,
+    find: findFailingChannels,
+  },
   settings: {
     label: "Settings file",
     seenWith: "cluster.manage",
+    hasSpread: hasMoreReasons,
     find: findSettingsFileAlerts,
   },
   proxy: {
@@ -397,7 +406,7 @@ export const alertConditions = {
   workers: {
     label: "Background work stopped",
     isShared: true,
-    hasSpread: hasMoreStalledTasks,
+    hasSpread: hasMoreReasons,
     find: ({ sources }) => findStalledWork(sources.supervisor.listWorkerStates()),
   },
 } as const satisfies Record<string, ConditionKind>;

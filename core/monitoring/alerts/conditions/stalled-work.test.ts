@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hasMoreStalledTasks } from "./stalled-work.ts";
+import { hasMoreReasons } from "./condition-text.ts";
 
 const reworded = (reasons: string) => ({ title: "Other words.", detail: "", reasons });
 
@@ -8,5 +8,5 @@ it.each([
   ["fewer workers", "retention", false],
   ["another worker", "copies,schedules", true],
 ])("judges a reworded alert about %s", (_, reasons, isSentAgain) => {
-  expect(hasMoreStalledTasks(reworded(reasons), reworded("retention,copies"))).toBe(isSentAgain);
+  expect(hasMoreReasons(reworded(reasons), reworded("retention,copies"))).toBe(isSentAgain);
 });

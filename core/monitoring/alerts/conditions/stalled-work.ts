@@ -1,7 +1,7 @@
 import { stalledAfterMinutes, type WorkerState } from "#core/kernel/workers/supervisor.ts";
 import type { WorkerName } from "#core/kernel/workers/worker-names.ts";
 import type { AlertContent, AlertOutcomeRule, AlertWording } from "./condition.ts";
-import { createLinkAction } from "./condition-text.ts";
+import { createLinkAction, listReasons } from "./condition-text.ts";
 
 /** Each completes "Snapkeep can't …". The most urgent one comes first, because it becomes the title. */
 const taskTexts: Record<WorkerName, string> = {
@@ -37,12 +37,6 @@ const orListFormat = new Intl.ListFormat("en-GB", { type: "disjunction" });
 
 const isStalled = ({ state }: WorkerState): boolean => state === "hangs" || state === "fails";
 
-const extractWorkerNames = ({ reasons }: AlertWording): string[] => reasons?.split(",") ?? [];
-
-/** A warning about a cleanup that can wait must not hide that snapshots have stopped, too. */
-export const hasMoreStalledTasks = (now: AlertWording, sent: AlertWording): boolean =>
-  extractWorkerNames(now).some((name) => !extractWorkerNames(sent).includes(name));
-
 function describeStalledWorkers(workers: readonly WorkerState[], ending: string): AlertWording {
   const stalledTasks = new Set(workers.map(({ name }) => taskTexts[name]));
   const [first, ...others] = Object.values(taskTexts).filter((task) => stalledTasks.has(task));
@@ -76,7 +70,7 @@ export function findStalledAlertCheck(workers: readonly WorkerState[]) {
 export const judgeStallOutcome: AlertOutcomeRule = (alert, { sources }) => {
   const unproven = sources.supervisor
     .listWorkerStates()
-    .filter(({ name, state }) => state !== "works" && extractWorkerNames(alert).includes(name));
+    .filter(({ name, state }) => state !== "works" && listReasons(alert).includes(name));
   if (unproven.length === 0) return { type: "works" };
   return {
     type: "stays",

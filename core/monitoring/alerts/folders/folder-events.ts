@@ -1,16 +1,26 @@
 // What a channel with folders is told. A text names one of its folders, and nothing outside of them: no key, no other
 // team, and no count of the whole loss or restore.
 import { z } from "zod";
-import { type LossService, listPartsNearFolder } from "#core/inspect/changes/index.ts";
+import {
+  isNoticeOrSmaller,
+  type LossService,
+  listPartsNearFolder,
+  secondLookMs,
+} from "#core/inspect/changes/index.ts";
 import { doFoldersOverlap, isInFolders } from "#core/kernel/consul/key-folders.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
+import { severities } from "#core/monitoring/channels/names.ts";
 import { type ApprovalService, listRequestedFolders } from "#core/platform/approvals/index.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import type { FolderRestoreRow } from "#core/restore/folders/contract.ts";
 import { revertRequestEndTexts } from "#core/restore/folders/names.ts";
-import { describeExpiringTokens, groupTokensByExpiryDay } from "../conditions/api-token-alerts.ts";
+import {
+  describeExpiringTokens,
+  explainTokenExpiryEnd,
+  groupTokensByExpiryDay,
+} from "../conditions/api-token-alerts.ts";
 import { formatUtcTimestamp } from "../conditions/condition-text.ts";
 
 /** `label`: `prod/dc1` */
@@ -23,10 +33,14 @@ export const folderEvent = z.object({
   folder: z.string(),
   title: z.string(),
   detail: z.string(),
+  severity: z.enum(severities).default("warning"),
+  /** The absent keys of a loss, if that is known. */
+  count: z.number().nullable().default(null),
 });
-export type FolderEvent = z.infer<typeof folderEvent>;
+/** `isGrowing`: its loss has taken in keys that a deploy may still write again. */
+export type FolderEvent = z.infer<typeof folderEvent> & { isGrowing?: boolean };
 export type FolderEventDeps = {
-  losses: Pick<LossService, "listConfirmed" | "readFolderPart">;
+  losses: Pick<LossService, "listConfirmed" | "createFolderPartReader">;
   approvals: Pick<ApprovalService, "listOpenChanges" | "findRequestState">;
 };
 type Loss = Awaited<ReturnType<LossService["listConfirmed"]>>[number];
@@ -42,11 +56,14 @@ const formatFolders = (folders: readonly string[], { label }: FolderScope): stri
 export async function findLossEvent(
   { losses }: FolderEventDeps,
   scope: FolderScope,
-  { id, startedAt, parts }: Loss,
-  folder: string,
+  { id, startedAt, grewAt, parts, currentLevel }: Loss,
+  { folder, now }: { folder: string; now: Date },
 ): Promise<FolderEvent | null> {
   if (listPartsNearFolder(parts, folder).length === 0) return null;
-  const part = await losses.readFolderPart(id, folder);
+  const isNotice = isNoticeOrSmaller(currentLevel);
+  const isGrowing = Math.abs(now.getTime() - grewAt.getTime()) < secondLookMs;
+  if (isNotice && isGrowing) return null;
+  const part = await (await losses.createFolderPartReader(id))?.(folder);
   // If all names are back, it may have been a deploy.
   if (part?.state !== "open" || part.absentCount === 0) return null;
   const verb =
@@ -57,6 +74,9 @@ export async function findLossEvent(
     type: "loss",
     id,
     folder,
+    severity: isNotice && part.keepsMostKeys ? "notice" : "warning",
+    count: part.absentCount,
+    isGrowing,
     title: `${formatFolders([folder], scope)} ${verb}.`,
     detail: `Snapkeep noticed the deletion at ${formatUtcTimestamp(startedAt.toISOString())}. The folder's history shows it, and you can put the folder back there.`,
   };
@@ -69,6 +89,8 @@ export function findRequestEvent(scope: FolderScope, request: Request): FolderEv
   return {
     type: "request",
     id: request.id,
+    severity: "warning",
+    count: null,
     folder,
     title: `A revert of ${formatFolders(folders, scope)} is waiting for approval.`,
     detail: "Nothing is written until a restorer approves it.",
@@ -86,6 +108,8 @@ export function listTokenEvents(scope: FolderScope, expiringTokens: readonly Tok
   return [...groupTokensByExpiryDay(ownTokens)].map(([day, tokens]) => ({
     type: "tokens",
     id: day,
+    severity: "warning",
+    count: null,
     folder: tokens.map(findOwnFolder)[0] ?? "",
     title: describeExpiringTokens(day, tokens).title,
     detail: `In use: ${formatShortList(
@@ -95,25 +119,11 @@ export function listTokenEvents(scope: FolderScope, expiringTokens: readonly Tok
   }));
 }
 
-/** One event for each restore, with all folders that it wrote in. */
-export function listRestoreEvents(scope: FolderScope, rows: readonly RestoreRow[]): FolderEvent[] {
-  const rowsByRestore = Map.groupBy(rows, ({ kind, at }) => `${kind === "undo" ? "undo" : "restore"}-${at}`);
-  return [...rowsByRestore].flatMap(([id, [first, ...others]]) =>
-    first === undefined ? [] : toRestoreEvent(scope, id, [first, ...others]),
-  );
-}
-
-function toRestoreEvent(scope: FolderScope, id: string, rows: [RestoreRow, ...RestoreRow[]]): FolderEvent {
-  const [{ kind, folder, snapshotTakenAt, byName }] = rows;
-  const isComplete = rows.every((row) => row.isComplete);
-  const keys = formatCountWithNoun(
-    rows.reduce((sum, { keyCount }) => sum + (keyCount ?? 0), 0),
-    "key",
-  );
-  const name = formatFolders(
-    rows.map((row) => row.folder),
-    scope,
-  );
+export function toRestoreEvent(scope: FolderScope, row: RestoreRow): FolderEvent {
+  const { kind, at, folder, snapshotTakenAt, byName, isComplete, keyCount } = row;
+  const id = `${kind === "undo" ? "undo" : "restore"}-${at}`;
+  const keys = formatCountWithNoun(keyCount ?? 0, "key");
+  const name = formatFolders([folder], scope);
   const title = {
     full: `A full restore ${isComplete ? "has" : "may have"} replaced ${name}.`,
     revert: `${byName ?? "Someone"} reverted ${keys} of ${name}.`,
@@ -126,26 +136,40 @@ function toRestoreEvent(scope: FolderScope, id: string, rows: [RestoreRow, ...Re
       `It used the ${formatUtcTimestamp(snapshotTakenAt)} snapshot.`,
     !isComplete && "Some keys may differ, so check the folder's history.",
   ];
-  return { type: "restore", id, folder, title, detail: sentences.filter(Boolean).join(" ") };
+  return {
+    type: "restore",
+    id,
+    folder,
+    severity: "notice",
+    count: null,
+    title,
+    detail: sentences.filter(Boolean).join(" "),
+  };
 }
 
-/** @returns why an event that a channel was told of has ended. "open": it hasn't. null: nothing is resolved. */
+/** @returns why an event that is no longer found has ended. null: it hasn't. */
 export async function explainEventEnd(
   { losses, approvals }: FolderEventDeps,
+  { folders }: FolderScope,
   { type, id, folder }: FolderEvent,
+  now: Date,
 ): Promise<string | null> {
+  if (!folders.includes(folder)) return "This channel no longer gets the messages about that folder.";
+  if (type === "tokens") return explainTokenExpiryEnd(id, now.getTime());
   if (type === "request") {
     const state = await approvals.findRequestState(id);
-    if (state === "waiting") return "open";
+    if (state === "waiting") return null;
     if (state === "approved") return "The revert was approved.";
-    return state && `${revertRequestEndTexts[state]} Nothing was written.`;
+    return state === null
+      ? "The request is no longer pending."
+      : `${revertRequestEndTexts[state]} Nothing was written.`;
   }
-  const part = type === "loss" ? await losses.readFolderPart(id, folder) : null;
-  if (part === null) return null;
+  const part = await (await losses.createFolderPartReader(id))?.(folder);
   return {
-    open: "open",
+    open: null,
     back: "The keys are back.",
     backByName: "The keys exist again, but not all values were compared.",
     intended: "The deletion was marked as intended.",
-  }[part.state];
+    forgotten: "Snapkeep no longer follows this deletion. The keys may still be missing.",
+  }[part?.state ?? "forgotten"];
 }

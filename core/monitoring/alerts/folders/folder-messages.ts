@@ -1,17 +1,20 @@
 import { hash } from "node:crypto";
 import { z } from "zod";
 import { readSetting, writeSetting } from "#core/engine/db/index.ts";
-import { memoizeByKey } from "#core/kernel/collections/once-per-key.ts";
+import { memoize, memoizeByKey } from "#core/kernel/collections/once-per-key.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { buildManualTopicHref } from "#core/kernel/text/manual-links.ts";
 import type { ChannelMessage } from "#core/monitoring/channels/index.ts";
+import { isMoreSevere } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import type { TokenService } from "#core/platform/tokens/index.ts";
 import type { FolderService } from "#core/restore/folders/index.ts";
 import { buildFolderHref } from "#core/restore/folders/names.ts";
 import type { DeliveryQueue } from "../notifications/deliveries.ts";
+import { chooseMessageKind } from "../notifications/pending-messages.ts";
+import { latestMessage, type ReceiptStore, readReceipts } from "../notifications/receipts.ts";
 import type { AlertStore, ChannelRecord } from "../store.ts";
 import { hasFolders, parseChannelFolders } from "./channel-folders.ts";
 import {
@@ -22,12 +25,12 @@ import {
   findLossEvent,
   findRequestEvent,
   folderEvent,
-  listRestoreEvents,
   listTokenEvents,
+  toRestoreEvent,
 } from "./folder-events.ts";
 
 type Deps = FolderEventDeps & {
-  store: Pick<AlertStore, "listChannels" | "transaction">;
+  store: Pick<AlertStore, "listChannels" | "transaction"> & ReceiptStore;
   deliveries: Pick<DeliveryQueue, "queueMessage">;
   folders: Pick<FolderService, "createEndedRestoreReader">;
   tokens: Pick<TokenService, "listExpiring">;
@@ -36,10 +39,19 @@ type Deps = FolderEventDeps & {
   link: string;
 };
 
-const sentEvent = folderEvent.extend({ since: z.string() });
-type SentEvent = z.infer<typeof sentEvent>;
-/** `open`: the events whose end the channel hasn't been told. `restoresUntil`: the start of the last restore that was read. */
-const channelState = z.object({ open: z.array(sentEvent), restoresUntil: z.string() });
+/** `latest` null: the channel has got no message with this text. If it is absent, the message at `since` is the latest. */
+const openEvent = folderEvent
+  .extend({ since: z.string(), latest: latestMessage.nullable().optional() })
+  .transform(({ latest, ...event }) => ({
+    ...event,
+    latest: latest === undefined ? { at: event.since } : latest,
+  }));
+type OpenEvent = z.infer<typeof openEvent>;
+/**
+ * `open`: the events that haven't ended. `restoresUntil`: the start of the last restore that was read. Without it, they
+ * count from when the channel was saved.
+ */
+const channelState = z.object({ open: z.array(openEvent), restoresUntil: z.string().optional() });
 type ChannelState = z.infer<typeof channelState>;
 /** By the ID of the channel with its datacenter. */
 const storedStates = defineStoredJson(
@@ -52,80 +64,147 @@ const statesKey = "alerts.folder-messages";
 type Team = { channel: ChannelRecord; key: string; scope: FolderScope; state: ChannelState; from: Date };
 type RestoreReader = Awaited<ReturnType<FolderService["createEndedRestoreReader"]>>;
 
-const isSameEvent = (a: Omit<FolderEvent, "title" | "detail">, b: FolderEvent): boolean =>
+const isSameEvent = (a: FolderEvent, b: FolderEvent): boolean =>
   a.type === b.type && a.id === b.id && a.folder === b.folder;
 
+/** The folder is hashed, because PagerDuty limits the length. */
+const toEventKey = (scope: FolderScope, { type, id, folder }: FolderEvent): string =>
+  `${toScopeKey(scope)}/folder-${type}/${id}/${hash("sha256", folder).slice(0, 12)}`;
+
+const toOpenEvent = ({ isGrowing: _, ...event }: FolderEvent, since: string): OpenEvent => ({
+  ...event,
+  since,
+  latest: null,
+});
+
+/** An event is news again if it has become a warning, or if its count has doubled and then stood. */
+function updateEvent(known: OpenEvent, current: FolderEvent): OpenEvent {
+  const count = known.count ?? current.count;
+  const hasDoubled = count !== null && !current.isGrowing && (current.count ?? 0) >= 2 * count;
+  if (isMoreSevere(current.severity, known.severity)) return toOpenEvent(current, known.since);
+  return hasDoubled
+    ? toOpenEvent({ ...current, severity: known.severity }, known.since)
+    : { ...known, count };
+}
+
+/** A team can't close an incident in Snapkeep, so a notice opens none. */
+const isSentTo = ({ kind }: ChannelRecord, { severity }: FolderEvent): boolean =>
+  kind !== "pagerduty" || severity !== "notice";
+
 /**
- * Queues the messages of the channels with folders. They are no alerts, so the platform team's pages, metrics and
- * channels don't change with the number of teams. A message and the note that it was queued are saved together.
+ * Queues the messages of the channels with folders, by the same receipts as alerts. They aren't stored as alerts, so the
+ * platform team's pages, metrics and channels don't change with the number of teams.
  */
 export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<void> {
-  const { store } = deps;
+  const { store, losses, approvals } = deps;
 
-  const readFacts = async () => ({
-    losses: await deps.losses.listConfirmed(),
-    requests: await deps.approvals.listOpenChanges(),
+  /** What one check reads once for all teams. */
+  const readFacts = async (now: Date) => ({
+    now,
+    confirmedLosses: await losses.listConfirmed(),
+    requests: await approvals.listOpenChanges(),
     tokens: await deps.tokens.listExpiring(),
+    losses: { ...losses, createFolderPartReader: memoize(losses.createFolderPartReader) },
+    approvals,
   });
   type Facts = Awaited<ReturnType<typeof readFacts>>;
 
-  async function findLastingEvents(scope: FolderScope, { losses, requests, tokens }: Facts) {
+  async function findLastingEvents(scope: FolderScope, facts: Facts) {
+    const { confirmedLosses, requests, tokens, now } = facts;
     const events = [
       ...requests.map((request) => findRequestEvent(scope, request)),
       ...listTokenEvents(scope, tokens),
     ];
-    for (const loss of losses.filter((candidate) => toScopeKey(candidate) === toScopeKey(scope)))
-      for (const folder of scope.folders) events.push(await findLossEvent(deps, scope, loss, folder));
+    for (const loss of confirmedLosses.filter((candidate) => toScopeKey(candidate) === toScopeKey(scope)))
+      for (const folder of scope.folders)
+        events.push(await findLossEvent(facts, scope, loss, { folder, now }));
     return events.filter((event) => event !== null);
   }
 
-  async function findNews(
-    { scope, state, from }: Team,
-    facts: Facts,
-    readRestores: RestoreReader,
-    now: Date,
-  ) {
-    const addTime = (event: FolderEvent): SentEvent => ({ ...event, since: now.toISOString() });
+  async function findOpenAndEndedEvents({ scope, state }: Team, facts: Facts) {
     const events = await findLastingEvents(scope, facts);
-    const raised = events
-      .filter((event) => !state.open.some((sent) => isSameEvent(sent, event)))
-      .map(addTime);
-    const open = [...raised];
-    const resolved: SentEvent[] = [];
-    for (const sent of state.open.filter(({ folder }) => scope.folders.includes(folder))) {
-      const end = events.some((event) => isSameEvent(sent, event))
-        ? "open"
-        : await explainEventEnd(deps, sent);
-      if (end === "open") open.push(sent);
-      else if (end !== null) resolved.push({ ...sent, detail: end });
+    const open: OpenEvent[] = [];
+    const ended: OpenEvent[] = [];
+    for (const known of state.open) {
+      const current = events.find((event) => isSameEvent(known, event));
+      const end = current === undefined ? await explainEventEnd(facts, scope, known, facts.now) : null;
+      if (end === null) open.push(current === undefined ? known : updateEvent(known, current));
+      else if (known.latest !== null) ended.push({ ...known, detail: end });
     }
-    const { rows, until } = await readRestores(scope.folders, from);
-    const restore = listRestoreEvents(scope, rows).map(addTime);
+    const newEvents = events.filter((event) => !state.open.some((known) => isSameEvent(known, event)));
     return {
-      state: {
-        open: open.toSorted((a, b) => a.since.localeCompare(b.since)),
-        restoresUntil: until.toISOString(),
-      },
-      eventsByKind: { raised, resolved, restore },
+      open: [...open, ...newEvents.map((event) => toOpenEvent(event, facts.now.toISOString()))],
+      ended,
     };
+  }
+
+  /** Also notes the message and its receipt in each event, so that one that has arrived costs no more statements. */
+  async function selectEventsToRaise({ channel, scope }: Team, open: readonly OpenEvent[], now: Date) {
+    const awaitedEvents = open.filter(
+      (event) => isSentTo(channel, event) && isMoreSevere(event.severity, event.latest?.received ?? null),
+    );
+    const toTopic = (event: OpenEvent) => ({
+      ...event,
+      key: toEventKey(scope, event),
+      latest: event.latest ?? undefined,
+    });
+    const getReceipt = await readReceipts(store, { channel, topics: awaitedEvents.map(toTopic), now });
+    const raised: OpenEvent[] = [];
+    for (const event of awaitedEvents) {
+      const { severity, latest } = event;
+      const receipt = getReceipt(toTopic(event));
+      const topic = { severity, lastSentAt: latest?.at, getsReminders: false };
+      if (chooseMessageKind(channel, topic, receipt, now) === "raised") {
+        raised.push(event);
+        event.latest = { at: now.toISOString() };
+      } else event.latest = latest && { ...latest, received: receipt.received };
+    }
+    return raised;
   }
 
   function buildMessage(
     kind: ChannelMessage["kind"],
     scope: FolderScope,
-    events: SentEvent[],
+    events: OpenEvent[],
   ): ChannelMessage {
-    const alerts = events.map(({ type, id, folder, ...text }) => ({
-      ...text,
-      // PagerDuty limits its length.
-      key: `${toScopeKey(scope)}/folder-${type}/${id}/${hash("sha256", folder).slice(0, 12)}`,
-      severity: type === "restore" ? ("notice" as const) : ("warning" as const),
-      link: new URL(buildFolderHref({ ...scope, folder }), deps.link).href,
-      ...(type === "tokens" && {
-        manual: new URL(buildManualTopicHref("alert", "api-token"), deps.link).href,
-      }),
-    }));
+    const hasSeveralFolders = new Set(events.map(({ folder }) => folder)).size > 1;
+    const alerts = events.map((event) => {
+      const { type, folder, severity, title, detail, since } = event;
+      const link = new URL(buildFolderHref({ ...scope, folder }), deps.link).href;
+      return {
+        key: toEventKey(scope, event),
+        severity,
+        title,
+        // Chats and mails only show the link of the message.
+        detail: hasSeveralFolders ? `${detail} ${link}`.trim() : detail,
+        since,
+        link,
+        ...(type === "tokens" &&
+          kind === "raised" && {
+            manual: new URL(buildManualTopicHref("alert", "api-token"), deps.link).href,
+          }),
+      };
+    });
     return { id: newDeliveryId(), kind, alarms: alerts, link: alerts[0]?.link ?? deps.link };
+  }
+
+  async function findNews(team: Team, facts: Facts, readRestores: RestoreReader) {
+    const { channel, scope, from } = team;
+    const { open, ended: resolved } = await findOpenAndEndedEvents(team, facts);
+    const raised = await selectEventsToRaise(team, open, facts.now);
+    const { rows, until } = await readRestores(scope.folders, from);
+    const restore = rows
+      .map((row) => toOpenEvent(toRestoreEvent(scope, row), facts.now.toISOString()))
+      .filter((event) => isSentTo(channel, event));
+    const eventsByKind = { restore, resolved, raised };
+    // A chat has to end with what is open now.
+    const kinds = (["restore", "resolved", "raised"] as const).filter(
+      (kind) => eventsByKind[kind].length > 0,
+    );
+    return {
+      state: { open, restoresUntil: until.toISOString() },
+      messages: kinds.map((kind) => buildMessage(kind, scope, eventsByKind[kind])),
+    };
   }
 
   async function listTeams(channels: ChannelRecord[], states: Record<string, ChannelState>, now: Date) {
@@ -138,45 +217,43 @@ export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<vo
       const label = `${cluster.name}/${datacenter}`;
       const scope = { clusterId: cluster.id, datacenter, label, folders: parseChannelFolders(channel) };
       const key = `${channel.id} ${toScopeKey(scope)}`;
-      const state = states[key] ?? { open: [], restoresUntil: channel.updatedAt.toISOString() };
+      const state = states[key] ?? { open: [] };
+      const until = new Date(state.restoresUntil ?? channel.updatedAt);
       // After the clock was set back, a time in the future would hide restores.
-      const from = new Date(Math.min(Date.parse(state.restoresUntil), now.getTime()));
-      teams.push({ channel, key, scope, state, from });
+      teams.push({ channel, key, scope, state, from: until < now ? until : now });
     }
     return teams;
   }
 
   return async function queueFolderMessages(now) {
-    const channels = (await store.listChannels()).filter((channel) => channel.enabled && hasFolders(channel));
+    const channels = (await store.listChannels()).filter(hasFolders);
+    if (channels.length === 0) return;
     const storedText = await store.transaction((tx) => readSetting(tx, statesKey));
-    // The state of the last channel has to go, too. Otherwise, it would get the restores from while it was disabled.
-    if (channels.length === 0 && (storedText ?? "{}") === "{}") return;
     const teams = await listTeams(channels, storedStates.readOr(storedText, {}), now);
-    const facts = await readFacts();
+    const enabledTeams = teams.filter(({ channel }) => channel.enabled);
+    const facts = await readFacts(now);
     const getRestoreReader = memoizeByKey<[Datacenter], Promise<RestoreReader>>(toScopeKey, (dc) => {
-      const times = teams
-        .filter(({ scope }) => toScopeKey(scope) === toScopeKey(dc))
-        .map(({ from }) => from.getTime());
-      return deps.folders.createEndedRestoreReader(dc, new Date(Math.min(...times)));
+      const teamsOfDc = enabledTeams.filter(({ scope }) => toScopeKey(scope) === toScopeKey(dc));
+      return deps.folders.createEndedRestoreReader(dc, {
+        folders: teamsOfDc.flatMap(({ scope }) => scope.folders),
+        earliest: new Date(Math.min(...teamsOfDc.map(({ from }) => from.getTime()))),
+      });
     });
-    const states: Record<string, ChannelState> = {};
-    const messages: [ChannelRecord, ChannelMessage][] = [];
-    for (const team of teams) {
-      const { channel, key, scope } = team;
-      const { state, eventsByKind } = await findNews(team, facts, await getRestoreReader(scope), now);
-      states[key] = state;
-      // A chat has to end with what is open now.
-      for (const kind of ["restore", "resolved", "raised"] as const) {
-        // Nothing would close an incident about a restore.
-        if (eventsByKind[kind].length === 0 || (kind === "restore" && channel.kind === "pagerduty")) continue;
-        messages.push([channel, buildMessage(kind, scope, eventsByKind[kind])]);
-      }
+    // A disabled channel gets the ends of its events later, but not the restores from that time.
+    const states: Record<string, ChannelState> = Object.fromEntries(
+      teams.map(({ key, state: { open } }) => [key, { open }]),
+    );
+    const messagesByChannel = new Map<ChannelRecord, ChannelMessage[]>();
+    for (const team of enabledTeams) {
+      const { state, messages } = await findNews(team, facts, await getRestoreReader(team.scope));
+      states[team.key] = state;
+      if (messages.length > 0) messagesByChannel.set(team.channel, messages);
     }
     const text = JSON.stringify(states);
-    if (text === storedText) return;
+    if (text === storedText && messagesByChannel.size === 0) return;
     await store.transaction(async (tx) => {
-      for (const [channel, message] of messages)
-        await deps.deliveries.queueMessage(channel, message, now, tx);
+      for (const [channel, messages] of messagesByChannel)
+        for (const message of messages) await deps.deliveries.queueMessage(channel, message, now, tx);
       await writeSetting(tx, statesKey, text);
     });
   };

@@ -1,6 +1,7 @@
 import { setTimeout as after } from "node:timers/promises";
 import type { Tx } from "#core/engine/db/index.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
+import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
 import { type SecretBox, tryDecryptSecret } from "#core/kernel/encryption/secret-box.ts";
 import { formatFullMessage, toAppError } from "#core/kernel/errors.ts";
@@ -13,6 +14,7 @@ import { type Clock, isPlannedTimeDue } from "#core/kernel/time/clock.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import { type ChannelConfig, channelConfig } from "#core/monitoring/channels/contract.ts";
 import { type AlertText, type ChannelMessage, sendToChannel } from "#core/monitoring/channels/index.ts";
+import { hasFolders } from "../folders/channel-folders.ts";
 import type { AlertStore, ChannelRecord, DeliveryRecord } from "../store.ts";
 import { dropReplacedAlerts } from "./replaced-messages.ts";
 import { parseStoredMessage, reconcileResolvedMessages, type StoredMessage } from "./resolved-messages.ts";
@@ -23,6 +25,8 @@ const storedConfig = defineStoredJson("the settings of a notification channel", 
 const retryDelaysMs = [1, 5, 15, 60, 180, 360, 720].map((minutes) => minutes * minuteMs);
 /** Proxies in front of Snapkeep time out after a minute, but a mail server can need ten. */
 const testWaitMs = 30_000;
+/** Exchange Online takes three mails at a time, which leaves one for the platform's channels. */
+const teamMailsAtOnce = 2;
 
 export type DeliveryQueue = ReturnType<typeof createDeliveryQueue>;
 
@@ -49,6 +53,8 @@ export function createDeliveryQueue(deps: {
 }) {
   const { store, box, targets, clock, log } = deps;
   const lanes = createOneJobPerKey();
+  const mailTurns = createTurns();
+  const mailCountsByHost = new Map<string, number>();
   const stopping = new AbortController();
   const getNow = () => new Date(clock.nowMs());
 
@@ -57,6 +63,17 @@ export function createDeliveryQueue(deps: {
       id,
       storedConfig.read(box.decrypt(sealedConfig, getChannelConfigContext(id))),
     );
+
+  /** The mails of teams take turns at their server. Other work starts at once. */
+  function waitForMailTurn(channel: ChannelRecord | undefined, work: () => Promise<void>): Promise<void> {
+    const config =
+      channel?.kind === "email" && hasFolders(channel) ? tryDecryptChannelConfig(box, channel) : null;
+    if (config?.kind !== "email") return work();
+    const host = config.host.toLowerCase();
+    const count = mailCountsByHost.get(host) ?? 0;
+    mailCountsByHost.set(host, count + 1);
+    return mailTurns.inTurn(work, `${host} ${count % teamMailsAtOnce}`);
+  }
 
   async function sendDelivery(delivery: DeliveryRecord): Promise<void> {
     if (deps.isRehearsal)
@@ -79,7 +96,10 @@ export function createDeliveryQueue(deps: {
         arrived: (alert) => arrived.push(alert),
         signal: stopping.signal,
       });
-      await saveDeliveryResult(delivery, "sent", { text, attempts: delivery.attempts + 1 });
+      await store.transaction(async (tx) => {
+        await saveDeliveryResult(delivery, "sent", { text, attempts: delivery.attempts + 1 }, tx);
+        await store.countFailures(channel.id, false, tx);
+      });
     } catch (error) {
       // An attempt that ends with the process is repeated by the next one.
       if (!stopping.signal.aborted) await saveFailedAttempt(delivery, { channel, message, arrived, error });
@@ -104,8 +124,17 @@ export function createDeliveryQueue(deps: {
     const outcome = { text, attempts: delivery.attempts + 1, messageJson: JSON.stringify(left) };
     // A test isn't retried, because the user is waiting for its result.
     const waitMs = delivery.kind === "test" ? undefined : retryDelaysMs[delivery.attempts];
-    if (waitMs === undefined) await saveDeliveryResult(delivery, "failed", outcome);
-    else await store.updateDelivery(delivery.id, { ...outcome, nextTryAt: new Date(clock.nowMs() + waitMs) });
+    await store.transaction(async (tx) => {
+      if (waitMs === undefined) await saveDeliveryResult(delivery, "failed", outcome, tx);
+      else
+        await store.updateDelivery(
+          delivery.id,
+          { ...outcome, nextTryAt: new Date(clock.nowMs() + waitMs) },
+          tx,
+        );
+      // A receiver that takes a part of a large message works.
+      await store.countFailures(channel.id, arrived.length === 0, tx);
+    });
   }
 
   const saveDeliveryResult = async (
@@ -142,14 +171,18 @@ export function createDeliveryQueue(deps: {
         await trimOrWithdrawDelivery(delivery, "The alert was resolved before it could be sent.");
     });
 
+  const isDue = ({ id, nextTryAt }: DeliveryRecord): boolean =>
+    !lanes.isBusy(id) && isPlannedTimeDue(nextTryAt, getNow(), Math.max(...retryDelaysMs));
+
   /** Sends one message after the other, because the end of an alert depends on whether its start arrived. */
   async function sendDueDeliveries(channelId: string): Promise<void> {
     while (!stopping.signal.aborted) {
-      await withdrawObsoleteMessages(channelId);
-      const next = (await store.listWaitingDeliveries(channelId)).find(
-        ({ id, nextTryAt }) =>
-          !lanes.isBusy(id) && isPlannedTimeDue(nextTryAt, getNow(), Math.max(...retryDelaysMs)),
-      );
+      let waiting = await store.listWaitingDeliveries(channelId);
+      if (waiting.length > 1 || waiting[0]?.kind === "resolved") {
+        await withdrawObsoleteMessages(channelId);
+        waiting = await store.listWaitingDeliveries(channelId);
+      }
+      const next = waiting.find(isDue);
       if (next === undefined) return;
       await sendDelivery(next);
     }
@@ -180,8 +213,13 @@ export function createDeliveryQueue(deps: {
 
     /** Starts sending all messages that are due, independently for each channel. */
     async startSendingQueued(): Promise<void> {
-      const channels = new Set((await store.listWaitingDeliveries()).map(({ channelId }) => channelId));
-      for (const id of channels) void startUnlessSending(id, () => sendDueDeliveries(id));
+      const ids = new Set(
+        (await store.listWaitingDeliveries()).filter(isDue).map(({ channelId }) => channelId),
+      );
+      if (ids.size === 0) return;
+      const channels = new Map((await store.listChannels()).map((channel) => [channel.id, channel]));
+      for (const id of ids)
+        void startUnlessSending(id, () => waitForMailTurn(channels.get(id), () => sendDueDeliveries(id)));
     },
 
     /**
@@ -189,9 +227,10 @@ export function createDeliveryQueue(deps: {
      * @returns the result. If there is no response yet, sending continues.
      */
     async sendNow(channel: ChannelRecord, message: ChannelMessage): Promise<DeliveryRecord | null> {
-      const sending = startUnlessSending(message.id, async () =>
-        sendDelivery(await queueMessage(channel, message, getNow())),
-      );
+      const sending = startUnlessSending(message.id, async () => {
+        const delivery = await queueMessage(channel, message, getNow());
+        await waitForMailTurn(channel, () => sendDelivery(delivery));
+      });
       await Promise.race([sending, after(testWaitMs, undefined, { ref: false })]);
       return store.findDelivery(message.id);
     },

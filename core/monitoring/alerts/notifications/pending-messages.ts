@@ -48,6 +48,30 @@ export function listSubscribedAlerts(channel: ChannelRecord): ReadonlySet<string
 }
 
 /**
+ * What a channel needs about an open alert or a team's event. What never arrived is tried again when a reminder would
+ * be due, even if it gets no reminders.
+ */
+export function chooseMessageKind(
+  { repeatHours }: ChannelRecord,
+  topic: Pick<SendableAlert, "severity" | "sends"> & {
+    lastSentAt: string | undefined;
+    getsReminders: boolean;
+  },
+  { received, awaited }: AlertReceipt,
+  now: Date,
+): "raised" | "repeated" | "none" {
+  const { severity, sends, lastSentAt, getsReminders } = topic;
+  const isDue =
+    sends !== "once" &&
+    lastSentAt !== undefined &&
+    repeatHours > 0 &&
+    // If the clock was set back, the last time is in the future.
+    Math.abs(now.getTime() - Date.parse(lastSentAt)) >= repeatHours * hourMs;
+  if (!isMoreSevere(severity, received)) return isDue && getsReminders ? "repeated" : "none";
+  return isDue || isMoreSevere(severity, awaited) ? "raised" : "none";
+}
+
+/**
  * Selects the messages for a channel, in groups: alerts that are worse than what it has received or is waiting for,
  * alerts that are due for a reminder, and the end of alerts that it may have received. The alerts of one cause are sent
  * as one, under the key that the channel got first.
@@ -60,13 +84,7 @@ export function selectPendingMessages(
 ): { kind: Kind; alarms: AlertRecord[] }[] {
   const getLastSentTime = (alert: AlertRecord): string | undefined =>
     parseLatestMessages(alert)[channel.id]?.at;
-  const isReminderDue = (at: string | undefined): boolean =>
-    at !== undefined &&
-    channel.repeatHours > 0 &&
-    // If the clock was set back, the last time is in the future.
-    Math.abs(now.getTime() - Date.parse(at)) >= channel.repeatHours * hourMs;
-  const deservesReminders = ({ condition, since, sends, severity }: SendableAlert): boolean => {
-    if (sends === "once") return false;
+  const deservesReminders = ({ condition, since, severity }: SendableAlert): boolean => {
     if (severity === "critical") return true;
     const { remindsForMs } = getConditionKind(condition);
     return remindsForMs === undefined || Math.abs(now.getTime() - since.getTime()) < remindsForMs;
@@ -83,12 +101,8 @@ export function selectPendingMessages(
     })
     .filter((alert) => alert !== null);
   const byKind = Map.groupBy(wanted, (alert) => {
-    const { received, awaited } = getReceipt(alert);
-    const needsReminder = isReminderDue(getLastSentTime(alert)) && deservesReminders(alert);
-    if (!isMoreSevere(alert.severity, received)) return needsReminder ? "repeated" : "none";
-    // What never arrived is tried again even if it needs no reminders.
-    const needsRetry = isReminderDue(getLastSentTime(alert)) && alert.sends !== "once";
-    return needsRetry || isMoreSevere(alert.severity, awaited) ? "raised" : "none";
+    const topic = { ...alert, lastSentAt: getLastSentTime(alert), getsReminders: deservesReminders(alert) };
+    return chooseMessageKind(channel, topic, getReceipt(alert), now);
   });
   const groups = [
     { kind: "raised" as const, alarms: byKind.get("raised") ?? [] },

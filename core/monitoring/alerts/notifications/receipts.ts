@@ -1,13 +1,14 @@
 import { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import type { AlertText } from "#core/monitoring/channels/index.ts";
 import { findWorstSeverity, type Severity, severities } from "#core/monitoring/channels/names.ts";
 import { getConditionKind } from "../conditions/find-conditions.ts";
 import type { AlertRecord, AlertStore, ChannelRecord, DeliveryRecord } from "../store.ts";
 import { parseStoredMessage, toOccurrenceKey } from "./resolved-messages.ts";
 
 /** The latest message about an alert for one channel. Its delivery has the same time, and says what became of it. */
-const latestMessage = z.object({
+export const latestMessage = z.object({
   at: z.string(),
   severity: z.enum(severities).optional(),
   /** The highest severity that the channel had received before. */
@@ -29,20 +30,39 @@ export const toJsonWithLatestMessage = (
 /** The highest severities of an alert that a channel has received, and that it is waiting for. */
 export type AlertReceipt = { received: Severity | null; awaited: Severity | null };
 
-/**
- * Reads what has become of a channel's messages about open alerts. A message whose last attempt has failed is awaited
- * until the channel is saved or works again, because another one would fail in the same way.
- */
-export async function readReceipts(
-  store: Pick<AlertStore, "findLastSentTime" | "listChannelMessagesByTimes">,
+/** What a channel is told of: an alert, or an event in a team's folder. */
+type Topic = Pick<AlertText, "key" | "severity" | "since"> & {
+  latest: LatestMessage | undefined;
+  /** Whether it has become worse than a message has said. */
+  hasSpread?: (sent: AlertText) => boolean;
+};
+export type ReceiptStore = Pick<AlertStore, "findLastSentTime" | "listChannelMessagesByTimes">;
+
+export async function readAlertReceipts(
+  store: ReceiptStore,
   { channel, open, now }: { channel: ChannelRecord; open: readonly AlertRecord[]; now: Date },
   tx: Tx,
 ): Promise<(alert: AlertRecord) => AlertReceipt> {
-  const times = [
-    ...new Set(
-      open.map((alert) => parseLatestMessages(alert)[channel.id]?.at).filter((at) => at !== undefined),
-    ),
-  ];
+  const toTopic = (alert: AlertRecord): Topic => ({
+    ...alert,
+    since: alert.since.toISOString(),
+    latest: parseLatestMessages(alert)[channel.id],
+    hasSpread: (sent) => getConditionKind(alert.condition).hasSpread?.(alert, sent) === true,
+  });
+  const getReceipt = await readReceipts(store, { channel, topics: open.map(toTopic), now }, tx);
+  return (alert) => getReceipt(toTopic(alert));
+}
+
+/**
+ * Reads what has become of a channel's messages. A message whose last attempt has failed is awaited until the channel
+ * is saved or works again, because another one would fail in the same way.
+ */
+export async function readReceipts(
+  store: ReceiptStore,
+  { channel, topics, now }: { channel: ChannelRecord; topics: readonly Topic[]; now: Date },
+  tx?: Tx,
+): Promise<(topic: Topic) => AlertReceipt> {
+  const times = [...new Set(topics.map(({ latest }) => latest?.at).filter((at) => at !== undefined))];
   const rows = times.length === 0 ? [] : await store.listChannelMessagesByTimes(channel.id, times, tx);
   const sentAt = rows.some(({ state }) => state === "failed")
     ? await store.findLastSentTime(channel.id, tx)
@@ -53,19 +73,17 @@ export async function readReceipts(
     finishedAt === null || (finishedAt.getTime() > repairedMs && finishedAt <= now);
   const mentions = Map.groupBy(rows.flatMap(listAlertsWithArrivalState), toOccurrenceKey);
 
-  return (alert) => {
-    const latest = parseLatestMessages(alert)[channel.id];
+  return (topic) => {
+    const { latest } = topic;
     if (latest === undefined) return { received: null, awaited: null };
-    const alertMentions = mentions.get(toOccurrenceKey({ key: alert.key, since: alert.since.toISOString() }));
+    const alertMentions = mentions.get(toOccurrenceKey(topic));
     // An alert can outlast the history of notifications.
     if (alertMentions === undefined)
       return {
-        received: findWorstSeverity([latest.received, latest.severity ?? alert.severity]),
+        received: findWorstSeverity([latest.received, latest.severity ?? topic.severity]),
         awaited: null,
       };
-    const current = alertMentions.filter(
-      (sent) => !getConditionKind(alert.condition).hasSpread?.(alert, sent),
-    );
+    const current = alertMentions.filter((sent) => !topic.hasSpread?.(sent));
     if (current.length === 0) return { received: null, awaited: null };
     // Only what a channel has received gets a reminder.
     const received = current.filter(({ hasArrived, row }) => hasArrived || row.kind === "repeated");

@@ -1,7 +1,7 @@
 import { isHeartbeatKind, isMoreSevere } from "#core/monitoring/channels/names.ts";
 import type { AlertRecord, AlertStore } from "../store.ts";
 import { isSubscribedTo } from "./pending-messages.ts";
-import { readReceipts } from "./receipts.ts";
+import { readAlertReceipts } from "./receipts.ts";
 
 /** The open alerts about losses that a channel subscribes to, and that none has received with their severity. */
 export async function listUndeliveredLossAlerts(store: AlertStore, now: Date): Promise<AlertRecord[]> {
@@ -15,7 +15,7 @@ export async function listUndeliveredLossAlerts(store: AlertStore, now: Date): P
       channels.some((channel) => channel.enabled && isSubscribedTo(channel, alert)),
     );
     for (const channel of channels) {
-      const getReceipt = await readReceipts(store, { channel, open: undeliveredAlerts, now }, tx);
+      const getReceipt = await readAlertReceipts(store, { channel, open: undeliveredAlerts, now }, tx);
       undeliveredAlerts = undeliveredAlerts.filter((alert) =>
         isMoreSevere(alert.severity, getReceipt(alert).received),
       );

@@ -353,8 +353,14 @@ const table: Record<ConditionName, Row[]> = {
     },
     {
       fault: asked("tokens", { listExpiring: gives([{ name: "ci", expiresAt: ago(0) }]) }),
-      ends: { "it has expired": [{}, "no message"] },
+      ends: { "it has expired": [{}, "have expired"] },
       isDeferrable: true,
+    },
+  ],
+  channels: [
+    {
+      fault: asked("alertStore", { listFailingChannels: gives([{ id: "n-1", name: "chat" }]) }),
+      ends: { "it works or is saved": [{}, "works again, or was saved"] },
     },
   ],
   "audit-chain": [

@@ -1,5 +1,6 @@
 import type { RestoreRecord } from "#core/restore/full/index.ts";
 import { judgeAddressOutcome } from "../conditions/address-alerts.ts";
+import { explainTokenExpiryEnd } from "../conditions/api-token-alerts.ts";
 import { chainAlertDays } from "../conditions/audit-chain-alerts.ts";
 import type { AlertOutcome, AlertOutcomeRule, ConditionContext, OpenAlert } from "../conditions/condition.ts";
 import { endBecause } from "../conditions/condition-text.ts";
@@ -102,12 +103,13 @@ const rules: Record<ConditionName, AlertOutcomeRule> = {
   exposure: judgeExposureOutcome,
   certificate: resolveAlways,
   token: judgeTokenOutcome,
-  // Tokens that have expired are no resolution.
-  "api-token": (alert, { nowMs }) =>
-    Date.parse(getLastKeySegment(alert)) <= nowMs
-      ? { type: "expires" }
-      : endBecause("No token that is in use expires then any more."),
-  settings: resolveAlways,
+  "api-token": (alert, { nowMs }) => endBecause(explainTokenExpiryEnd(getLastKeySegment(alert), nowMs)),
+  channels: () => endBecause("Each of these channels works again, or was saved or removed."),
+  // Without the file, nothing says whether a team's entry works.
+  settings: (alert, { sources }) =>
+    getLastKeySegment(alert) === "teams" && sources.managed.getDeviations().lacksFile
+      ? { type: "stays" }
+      : { type: "works" },
   workers: judgeStallOutcome,
   proxy: () => endBecause("A proxy is trusted now, or no request has come through one for a day."),
 };

@@ -57,18 +57,24 @@ export function createGroupRoleService(deps: {
     /**
      * Also gives each user the roles that the groups of their last sign-in have now, so that no open session outlives
      * its team. Only a sign-in gives the default role.
+     * @param roles null: the teams are unknown, so users keep their groups for the time when they are known again.
+     * @returns whether a user has such a group.
      */
-    async setTeamRoles(roles: readonly GroupRole[], byName: string, tx: Tx): Promise<void> {
-      teamRoles = roles;
+    async setTeamRoles(roles: readonly GroupRole[] | null, byName: string, tx: Tx): Promise<boolean> {
+      teamRoles = roles ?? [];
+      let hasGroupWithoutRole = false;
       for (const user of await store.listUsers(tx)) {
         if (user.groupsJson === "[]") continue;
-        const granted = await resolve(storedGroups.readOr(user.groupsJson, []), null);
+        const groups = storedGroups.readOr(user.groupsJson, []);
+        const resolved = (await resolve(groups, null)) ?? noGroup;
+        const granted = roles === null ? { ...resolved, groups } : resolved;
+        hasGroupWithoutRole ||= granted.groups.length > resolved.groups.length;
         const isUnchanged =
-          granted !== null &&
           toGrantsJson(granted.grants) === user.grantsJson &&
           JSON.stringify(granted.groups) === user.groupsJson;
         if (!isUnchanged) await assign(user, granted, byName, tx);
       }
+      return hasGroupWithoutRole;
     },
   };
 }

@@ -1,4 +1,6 @@
 import type { Grant } from "#core/kernel/operations/permission.ts";
+import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
+import { formatShortList } from "#core/kernel/text/format-text.ts";
 import type { GroupRole, OidcSettings } from "./oidc-settings.ts";
 
 /** The identity provider's verified claims about a user. */
@@ -14,6 +16,13 @@ export function extractGroups(claims: Claims, claim: string): string[] {
   return Array.isArray(claimValue)
     ? claimValue.filter((group): group is string => typeof group === "string")
     : [];
+}
+
+/** For the administrator who has to find out why no group matches. */
+export function describeReceivedGroups(claims: Claims, claim: string): string {
+  if (getNestedClaim(claims, claim) === undefined) return `The claim ${claim} was missing.`;
+  const groups = extractGroups(claims, claim).map((group) => `"${toShortPrintableLine(group, 100)}"`);
+  return `The claim ${claim} had ${formatShortList(groups, 10) || "no groups"}.`;
 }
 
 /**

@@ -18,6 +18,7 @@ import { fetchDiscoveryDocument, toProviderAccountId, toProviderConfig } from ".
 import {
   type Claims,
   deriveProviderUserName,
+  describeReceivedGroups,
   didProviderOmitGroups,
   extractGroups,
   findUndecidedChecks,
@@ -33,6 +34,8 @@ type ProviderAttempt = SignInAttempt & {
   problem: ProviderProblem | null;
   /** The name that the provider gave, for the log. */
   who: string | null;
+  /** Which groups arrived, if none has a role. */
+  groupsText?: string;
 };
 
 /** Timeout for the whole exchange with the provider. */
@@ -40,8 +43,14 @@ const exchangeMs = 20_000;
 
 export type ProviderOutcome =
   | { caller: UserCaller; setCookies: string[]; next: string }
-  /** `error`: what the provider or the sign-in library said. It is for administrators, and not for the user. */
-  | { problem: ProviderProblem; who: string | null; error: string | null; setCookies: string[] };
+  /** `error`: what the provider or the sign-in library said. It and `groupsText` are only for administrators. */
+  | {
+      problem: ProviderProblem;
+      who: string | null;
+      groupsText?: string | undefined;
+      error: string | null;
+      setCookies: string[];
+    };
 
 /** Signs in with the identity provider: the redirect there, and the callback. */
 export function createProviderSignIn(deps: {
@@ -90,6 +99,8 @@ export function createProviderSignIn(deps: {
     if (!undecided.domain && !isAllowedDomain(claims, settings)) attempt.problem = "domain";
     else if (!undecided.groups && granted === null)
       attempt.problem = areGroupsOmitted ? "many-groups" : "groups";
+    if (attempt.problem === "groups")
+      attempt.groupsText = describeReceivedGroups(claims, settings.groupsClaim);
     if (attempt.problem !== null) {
       await revokeAccess(claims);
       return false;
@@ -198,8 +209,9 @@ export function createProviderSignIn(deps: {
       const caller = await deps.authenticate(new Headers({ cookie: toCookieHeader(setCookies) }));
       if (caller !== null && attempt.problem === null)
         return { caller, setCookies, next: toSafeNextPath(target) };
-      const { who } = attempt;
-      if (attempt.problem !== null) return { problem: attempt.problem, who, error: null, setCookies };
+      const { who, groupsText } = attempt;
+      if (attempt.problem !== null)
+        return { problem: attempt.problem, who, groupsText, error: null, setCookies };
       const parameters = Object.fromEntries(new URLSearchParams(target.split("?")[1]));
       const problem = answer === null ? "unreachable" : toProviderProblem(parameters.error);
       const error = problem === "refused" ? (firstError ?? describeProviderError(parameters)) : null;

@@ -1,3 +1,4 @@
+import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { doFoldersOverlap, isInFolders } from "#core/kernel/consul/key-folders.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import {
@@ -15,10 +16,12 @@ import type { LogRequest } from "./request.ts";
 
 export type RestoreRowDeps = {
   store: FolderStore;
-  partialRestores: Pick<PartialRestoreService, "countWritesInFolder" | "loadApprovals">;
+  partialRestores: Pick<PartialRestoreService, "countWritesInFolders" | "loadApprovals">;
 };
 type Reader = Pick<LogRequest, "folder" | "ownFolders">;
 type Restores = Awaited<ReturnType<typeof listRestores>>;
+type PlanReader = ReturnType<typeof createPlanReader>;
+type ReadPlan = Awaited<ReturnType<PlanReader>>;
 
 const anonymous = { byName: null, reason: null };
 
@@ -27,6 +30,16 @@ const listRestores = async (store: FolderStore, dc: Datacenter, period: LogPerio
   applied: await store.listPartialRestores(dc, "appliedAt", period),
   undone: await store.listPartialRestores(dc, "undoneAt", period),
 });
+
+/** Reads each plan once, for all the folders that ask for it. */
+const createPlanReader = ({ partialRestores }: RestoreRowDeps, folders: readonly string[]) =>
+  memoize(async (plan: PartialRestoreRecord) => ({
+    plan,
+    facts: parseStoredPlanFacts(plan),
+    selections: parseSelections(plan),
+    approval: (await partialRestores.loadApprovals([plan.id]))(plan.id),
+    getWrites: await partialRestores.countWritesInFolders(plan, folders),
+  }));
 
 const toFullRestoreRow = (
   { ownFolders }: Reader,
@@ -42,47 +55,41 @@ const toFullRestoreRow = (
 });
 
 /** What the rows of a partial restore and of its undo have in common. */
-function toSharedFields({ ownFolders }: Reader, plan: PartialRestoreRecord) {
-  const folders = listRevertedFolders(parseSelections(plan));
+function toSharedFields({ ownFolders }: Reader, { plan, facts, selections }: ReadPlan) {
+  const folders = listRevertedFolders(selections);
   const isVisible =
     ownFolders === null || (folders.length > 0 && folders.every((folder) => isInFolders(folder, ownFolders)));
-  const { snapshotTakenAt } = parseStoredPlanFacts(plan);
+  const { snapshotTakenAt } = facts;
   return { type: "restore" as const, id: isVisible ? plan.id : null, snapshotTakenAt };
 }
 
 /** 0 also if it is unknown. Of many keys, only the first are named, and the others can be in another team's folder. */
-function countDifferingKeys(plan: PartialRestoreRecord, folder: string): number {
-  const { revert, missing } = parseStoredPlanFacts(plan);
+function countDifferingKeys({ plan, facts, selections }: ReadPlan, folder: string): number {
+  const { revert, missing } = facts;
   if (revert === null || plan.state === "applying" || plan.state === "interrupted") return 0;
-  if (listRevertedFolders(parseSelections(plan)).every((name) => name.startsWith(folder)))
-    return missing.count;
+  if (listRevertedFolders(selections).every((name) => name.startsWith(folder))) return missing.count;
   return missing.count > missing.names.length
     ? 0
     : missing.names.filter((name) => name.startsWith(folder)).length;
 }
 
-async function readPartialRestoreRow(
-  { partialRestores }: RestoreRowDeps,
-  reader: Reader,
-  plan: PartialRestoreRecord,
-): Promise<FolderRestoreRow | null> {
+function toPartialRestoreRow(reader: Reader, readPlan: ReadPlan): FolderRestoreRow | null {
   const { folder, ownFolders } = reader;
-  const { written: keyCount } = await partialRestores.countWritesInFolder(plan, folder);
+  const { plan, facts, selections, approval, getWrites } = readPlan;
+  const keyCount = getWrites(folder).written;
   if (keyCount === 0) return null;
-  const { folderToken, missing } = parseStoredPlanFacts(plan);
-  const selections = parseSelections(plan);
-  const approval = (await partialRestores.loadApprovals([plan.id]))(plan.id);
+  const { folderCaller, missing } = facts;
   // A restorer can request approval for a team's plan.
   const isByFolderRole =
-    folderToken !== null &&
-    (approval === null || (approval.byTokenId ?? approval.byUserId) === folderToken.id);
+    folderCaller !== null &&
+    (approval === null || (approval.byTokenId ?? approval.byUserId) === folderCaller.id);
   const mayLackKeys = missing.count > missing.names.length || doFoldersOverlap([folder], missing.names);
-  const differingKeyCount = countDifferingKeys(plan, folder);
+  const differingKeyCount = countDifferingKeys(readPlan, folder);
   const isNamed =
     ownFolders === null ||
     (isByFolderRole && listRevertedFolders(selections).some((name) => isInFolders(name, ownFolders)));
   return {
-    ...toSharedFields(reader, plan),
+    ...toSharedFields(reader, readPlan),
     // A revert of a subfolder or of some keys hasn't put this folder back.
     kind: isInFolders(folder, listWhollyRevertedFolders(selections)) ? "revert" : "partial",
     at: plan.appliedAt?.toISOString() ?? "",
@@ -93,16 +100,13 @@ async function readPartialRestoreRow(
   };
 }
 
-async function readUndoRow(
-  { partialRestores }: RestoreRowDeps,
-  reader: Reader,
-  plan: PartialRestoreRecord,
-): Promise<FolderRestoreRow | null> {
-  const { undone: keyCount } = await partialRestores.countWritesInFolder(plan, reader.folder);
+function toUndoRow(reader: Reader, readPlan: ReadPlan): FolderRestoreRow | null {
+  const { plan, getWrites } = readPlan;
+  const keyCount = getWrites(reader.folder).undone;
   if (keyCount === 0) return null;
   const { byName, reason } = (reader.ownFolders === null ? listUndos(plan) : []).at(-1) ?? anonymous;
   return {
-    ...toSharedFields(reader, plan),
+    ...toSharedFields(reader, readPlan),
     kind: "undo",
     at: plan.undoneAt?.toISOString() ?? "",
     keyCount,
@@ -112,10 +116,10 @@ async function readUndoRow(
   };
 }
 
-async function readRows(deps: RestoreRowDeps, reader: Reader, { full, applied, undone }: Restores) {
+async function readRows(readPlan: PlanReader, reader: Reader, { full, applied, undone }: Restores) {
   const rows: (FolderRestoreRow | null)[] = full.map((restore) => toFullRestoreRow(reader, restore));
-  for (const plan of applied) rows.push(await readPartialRestoreRow(deps, reader, plan));
-  for (const plan of undone) rows.push(await readUndoRow(deps, reader, plan));
+  for (const plan of applied) rows.push(toPartialRestoreRow(reader, await readPlan(plan)));
+  for (const plan of undone) rows.push(toUndoRow(reader, await readPlan(plan)));
   return rows.filter((row) => row !== null);
 }
 
@@ -124,11 +128,21 @@ export const readRestoreRows = async (
   deps: RestoreRowDeps,
   request: LogRequest,
   period: LogPeriod,
-): Promise<FolderRestoreRow[]> => readRows(deps, request, await listRestores(deps.store, request.dc, period));
+): Promise<FolderRestoreRow[]> =>
+  readRows(
+    createPlanReader(deps, [request.folder]),
+    request,
+    await listRestores(deps.store, request.dc, period),
+  );
 
-/** Lists a datacenter's restores once for all its teams. @param earliest the earliest time that one of them asks for. */
-export async function createEndedRestoreReader(deps: RestoreRowDeps, dc: Datacenter, earliest: Date) {
+/** Reads a datacenter's restores once for all its teams, with all their folders and the earliest time that one asks for. */
+export async function createEndedRestoreReader(
+  deps: RestoreRowDeps,
+  dc: Datacenter,
+  { folders, earliest }: { folders: readonly string[]; earliest: Date },
+) {
   const restores = await listRestores(deps.store, dc, { from: earliest, until: null });
+  const readPlan = createPlanReader(deps, folders);
   /**
    * The restores that began after a time, as the members of these folders see them. One restore writes to a datacenter
    * at a time, so none is skipped if the next check continues with `until`. While one is running, there are none.
@@ -144,7 +158,7 @@ export async function createEndedRestoreReader(deps: RestoreRowDeps, dc: Datacen
     )
       return { rows, until: from };
     for (const folder of ownFolders)
-      for (const row of await readRows(deps, { folder, ownFolders }, { full, applied, undone }))
+      for (const row of await readRows(readPlan, { folder, ownFolders }, { full, applied, undone }))
         rows.push({ ...row, folder });
     const startTimes = [
       ...full.map(({ firstByteSentAt }) => firstByteSentAt),

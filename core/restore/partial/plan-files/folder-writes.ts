@@ -1,4 +1,4 @@
-import { hasKeyPrefix } from "#core/engine/archive/contents-index/index.ts";
+import { listEnclosingFolders } from "#core/kernel/consul/key-folders.ts";
 import { countWrites } from "../names.ts";
 import { parseStoredPlanFacts } from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
@@ -8,31 +8,41 @@ import { type ItemResultName, loadPlanResults } from "./results.ts";
 
 const writtenResults: readonly ItemResultName[] = ["applied", "unknown", "undone", "undo_conflict"];
 
-/** How many keys in a folder a partial restore has written or deleted, or may have, and how many of them were undone. */
-export async function countWritesInFolder(
+/** How many keys a partial restore has written or deleted, or may have, and how many of them were undone. */
+type FolderWrites = { written: number; undone: number };
+
+/** One character for each byte, because a key needn't be valid UTF-8. */
+const toByteText = (folder: string): string => Buffer.from(folder).toString("latin1");
+
+/** Reads the plan's files at most once. @returns a function that gives the counts of one of these folders. */
+export async function countWritesInFolders(
   files: PartialRestoreFiles,
   plan: PartialRestoreRecord,
-  folder: string,
-): Promise<{ written: number; undone: number }> {
+  folders: readonly string[],
+): Promise<(folder: string) => FolderWrites> {
   const { changes, counts } = parseStoredPlanFacts(plan);
-  const writes = { written: 0, undone: 0 };
+  const noWrites = { written: 0, undone: 0 };
   // Most plans stay in one folder, so their files needn't be read.
   if (changes !== null && changes.otherPaths === 0 && changes.path !== "") {
     const { path, restoredKeys, deletedKeys } = changes;
-    if (!path.startsWith(folder) && !folder.startsWith(path)) return writes;
     const { applied, unknown, undone, undoConflict } = counts;
-    if (path.startsWith(folder) && restoredKeys + deletedKeys === countWrites(counts))
-      return { written: applied + unknown + undone + undoConflict, undone };
+    const hasOnlyKeys = restoredKeys + deletedKeys === countWrites(counts);
+    if (folders.every((folder) => (path.startsWith(folder) ? hasOnlyKeys : !folder.startsWith(path))))
+      return (folder) =>
+        path.startsWith(folder) ? { written: applied + unknown + undone + undoConflict, undone } : noWrites;
   }
-  const prefix = Buffer.from(folder);
+  const writesByFolder = new Map(folders.map((folder) => [toByteText(folder), { ...noWrites }]));
   const { byItem } = await loadPlanResults(files, plan.id);
   for await (const { text } of files.readLines(plan.id, "items")) {
     const { n, kind, id } = parsePlanItem(text);
     const result = byItem.get(n)?.result;
-    if (kind !== "kv" || result === undefined || !hasKeyPrefix(Buffer.from(id, "base64url"), prefix))
-      continue;
-    if (writtenResults.includes(result)) writes.written += 1;
-    if (result === "undone") writes.undone += 1;
+    if (kind !== "kv" || result === undefined || !writtenResults.includes(result)) continue;
+    for (const folder of ["", ...listEnclosingFolders(Buffer.from(id, "base64url").toString("latin1"))]) {
+      const writes = writesByFolder.get(folder);
+      if (writes === undefined) continue;
+      writes.written += 1;
+      if (result === "undone") writes.undone += 1;
+    }
   }
-  return writes;
+  return (folder) => writesByFolder.get(toByteText(folder)) ?? noWrites;
 }

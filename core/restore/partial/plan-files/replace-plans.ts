@@ -42,12 +42,12 @@ export async function replaceUnusedPlans({ db, store, files, clock }: ReplacePla
 
 /** Tokens can have the same name and creator. */
 function toCallerAndFolderKey(plan: PartialRestoreRecord): string {
-  const tokenId = parseStoredPlanFacts(plan).folderToken?.id;
+  const callerId = parseStoredPlanFacts(plan).folderCaller?.id;
   const folders = listRevertedFolders(parseSelections(plan));
   return JSON.stringify([
     plan.byUserId,
     plan.byName,
-    tokenId,
+    callerId,
     toScopeKey(plan),
     folders.join("\n") || plan.id,
   ]);
