@@ -76,7 +76,7 @@ describe("a partial restore without approval", () => {
     ["can't write an auth method", selecting("acl-auth-method"), "ACL records"],
     ["can't write a binding rule", selecting("acl-binding-rule"), "ACL records"],
     ["can't write an ACL role", selecting("intention", "acl-role"), "ACL records"],
-    ["can't use a plan whose keys weren't counted", { countsJson: "{}" }, "older version"],
+    ["can't use a plan whose keys weren't counted", { countsJson: '{"keys":null}' }, "has expired"],
     [
       "can't use a plan whose selection is unreadable",
       { selectionJson: '[{"type":"acl-token"}]' },
