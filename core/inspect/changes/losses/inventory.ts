@@ -10,7 +10,13 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ReplicatingDatacenter } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
-import { findRecordOwner, getListField, getTextField, isRecordFields } from "#core/engine/archive/index.ts";
+import {
+  findRecordOwner,
+  getListField,
+  getMapField,
+  getTextField,
+  isRecordFields,
+} from "#core/engine/archive/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -127,10 +133,19 @@ export async function estimateLiveCounts(
 
 type TokenPermissions = {
   /** What each manually created token permits, by its identity. `deadLinkIds`: its links to deleted policies and roles. */
-  byToken: ReadonlyMap<string, { permissions: readonly string[]; deadLinkIds: readonly string[] }>;
+  byToken: ReadonlyMap<
+    string,
+    { permissions: readonly string[]; deadLinkIds: readonly string[]; secret: string }
+  >;
   /** The digests of those permissions. */
   all: ReadonlySet<string>;
+  /** The fingerprints of their secrets. */
+  secrets: ReadonlySet<string>;
 };
+
+/** Empty for a record without a secret. */
+export const getSecretFingerprint = ({ fields }: IndexedRecord): string =>
+  getTextField(getMapField(fields, "SecretID"), "fingerprint");
 
 export const toLinkPermission = (kind: string, name: string): string => `${kind} ${name}`;
 
@@ -139,7 +154,16 @@ export const hashPermissions = (permissions: readonly string[]): string =>
 
 export function toTokenPermissions(byToken: TokenPermissions["byToken"]): TokenPermissions {
   const permittingTokens = byToken.values().filter(({ permissions }) => permissions.length > 0);
-  return { byToken, all: new Set(permittingTokens.map(({ permissions }) => hashPermissions(permissions))) };
+  return {
+    byToken,
+    all: new Set(permittingTokens.map(({ permissions }) => hashPermissions(permissions))),
+    secrets: new Set(
+      byToken
+        .values()
+        .map(({ secret }) => secret)
+        .filter(Boolean),
+    ),
+  };
 }
 
 /** Policies and roles count by their names, because a tool that replaces a token often replaces them, too. */
@@ -149,7 +173,7 @@ async function readTokenPermissions(index: ContentsIndex): Promise<TokenPermissi
     for await (const { fields } of readNamedRecords(index, kind))
       linkNames.set(getTextField(fields, "ID"), toLinkPermission(kind, getTextField(fields, "Name")));
 
-  const byToken = new Map<string, { permissions: string[]; deadLinkIds: string[] }>();
+  const byToken = new Map<string, { permissions: string[]; deadLinkIds: string[]; secret: string }>();
   for await (const token of readNamedRecords(index, "acl-token")) {
     if (findRecordOwner(token) !== null) continue;
     const getListItems = (...lists: string[]) =>
@@ -163,7 +187,11 @@ async function readTokenPermissions(index: ContentsIndex): Promise<TokenPermissi
       // A token from before Consul 1.4 has its own rules.
       getTextField(token.fields, "Rules"),
     ].filter((permission) => permission !== "");
-    byToken.set(token.identity, { permissions, deadLinkIds: linkIds.filter((id) => !linkNames.has(id)) });
+    byToken.set(token.identity, {
+      permissions,
+      deadLinkIds: linkIds.filter((id) => !linkNames.has(id)),
+      secret: getSecretFingerprint(token),
+    });
   }
   return toTokenPermissions(byToken);
 }

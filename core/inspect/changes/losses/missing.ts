@@ -22,6 +22,8 @@ const missingRecord = z.object({
   isExcused: z.boolean().exactOptional(),
   /** The digest of a token's permissions. The token is essential until another token has them. */
   permissions: z.string().exactOptional(),
+  /** The fingerprint of a token's secret. The token is back if that works again, also under another ID. */
+  secret: z.string().exactOptional(),
 });
 export type MissingRecord = z.infer<typeof missingRecord>;
 /** The net fall of a type with turnover. */
@@ -182,11 +184,12 @@ export const isPolicyOrRole = (kind: NonKeyLossKind): boolean => kind === "acl-p
 
 /** unseen: its type wasn't read. unsure: only a snapshot can tell. */
 export async function checkRecordPresence(
-  { kind, names, isNeeded, isItem }: MissingRecord,
+  { kind, names, isNeeded, isItem, secret }: MissingRecord,
   inventory: DatacenterInventory,
 ) {
   const presentNames = await inventory.readNames(isItem ? "config-entry" : kind);
   if (presentNames === null) return "unseen";
+  if (secret && (await inventory.readTokenPermissions())?.secrets.has(secret)) return "present";
   const nameIndex = names.findIndex((name) => presentNames.has(Buffer.from(name)));
   if (nameIndex < 0) return "missing";
   if (nameIndex === 0 || !isPolicyOrRole(kind) || !isNeeded) return "present";

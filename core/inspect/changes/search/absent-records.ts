@@ -4,6 +4,7 @@ import { findRecordOwner } from "#core/engine/archive/index.ts";
 import {
   createSnapshotInventory,
   type DatacenterInventory,
+  getSecretFingerprint,
   hashPermissions,
   toLinkPermission,
 } from "../losses/inventory.ts";
@@ -50,6 +51,7 @@ export async function findAbsentRecords(
         const wholeRecord = { kind, identity, names, createIndex: toRecordVersion(fields).created };
         candidates.push({
           ...wholeRecord,
+          ...(kind === "acl-token" && { secret: getSecretFingerprint(record) }),
           ...(await judgeIfEssential(wholeRecord, before, inventory, findLostAcl)),
         });
       }

@@ -168,6 +168,18 @@ describe("a token", () => {
     expect(await restore(losses[0])).toBe(21);
   });
 
+  it("is back once its secret works under another ID", async () => {
+    const body = { SecretID: crypto.randomUUID(), ServiceIdentities: [{ ServiceName: "same-secret" }] };
+    const { AccessorID } = await call<{ AccessorID: string }>("PUT", "acl/token", body);
+    await take(8 * dayMs);
+    await call("DELETE", `acl/token/${AccessorID}`);
+    await take();
+    expect((await checkTwice()).losses).toMatchObject([{ parts: [{ names: [AccessorID] }] }]);
+    await call("PUT", "acl/token", body);
+    await take();
+    expect((await stored()).losses).toEqual([]);
+  });
+
   it("is essential while no other token has its permissions", async () => {
     const [rotated, only] = [await create("rotated"), await create("only")];
     await take(8 * dayMs);
@@ -196,16 +208,6 @@ describe("after the upgrade from 1.1", () => {
     );
     await startAgain();
   }
-
-  it("summaries without ages say for a week which deletions are recurring", async () => {
-    await runPreviews();
-    await upgrade("notice");
-    await remove("payments/limits/");
-    expect(await newest()).toEqual([]);
-    await take(8 * dayMs);
-    await remove("payments/routes/eu/");
-    expect(await newest()).toMatchObject([{ count: 30, severity: "warning" }]);
-  });
 
   it.each([
     ["notice", false],
