@@ -66,15 +66,6 @@ export function createAgesStore({ prisma }: Database) {
 
   return {
     listRecordAgesSince,
-    /** The time of the first snapshot with ages. Older snapshots can have none. */
-    async findFirstSnapshotTime(dc: Datacenter): Promise<Date | null> {
-      const first = await prisma.snapshotAges.findFirst({
-        where: buildTakenAfterFilter(dc, new Date(0)),
-        orderBy: { takenAt: "asc" },
-        select: { takenAt: true },
-      });
-      return first?.takenAt ?? null;
-    },
     async listRestoredNamesSince(dc: Datacenter, time: Date): Promise<RestoredNames[]> {
       const rows = await prisma.snapshotAges.findMany({
         where: { ...buildTakenAfterFilter(dc, time), restoredJson: { not: null } },

@@ -97,14 +97,7 @@ it.each<[string, string | undefined, MadeDeleted[], Partial<DeletionFacts>?, Cou
   ["two big keys after another loss", "notice", [...many(2, old, big), old("db", { ...big, ...claimed })]],
   ["three young big keys", undefined, many(3, young, big)],
   ["nine old keys with a young one", "notice", [...many(9, old), young("config/shop/db")]],
-  ["ten old keys in the week after an upgrade from 1.1", undefined, many(10, old), { firstLessonAt: null }],
   ["an old entry", "warning", [old("db", entry)]],
-  [
-    "an old entry in the week after an upgrade from 1.1",
-    "warning",
-    [old("db", entry)],
-    { firstLessonAt: null },
-  ],
   [
     "a role that nothing links to",
     "small",

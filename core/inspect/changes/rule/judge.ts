@@ -16,12 +16,11 @@ import {
   type Shortfall,
   toMissingRecordKey,
 } from "../losses/missing.ts";
-import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import { type AgedRecord, type AgeFacts, type Batches, judgeDeletionsByRecordAge } from "./ages.ts";
 import { createRecurringChangeFilter, type SummaryAmounts } from "./amounts.ts";
 import { isLargeFall } from "./counts.ts";
 import type { NamedLossRecord } from "./groups.ts";
-import { hasBigValue, isWatchableKey } from "./keys.ts";
+import { createLostKeyCollector } from "./keys.ts";
 import { judgeLossLevels } from "./level.ts";
 
 /** `isClaimed`: another loss has it. */
@@ -40,7 +39,6 @@ export type DeletionFacts = AgeFacts & {
   watchedFolders: readonly string[];
   /** Of the past week. */
   summaries: readonly SummaryAmounts[];
-  firstLessonAt: Date | null;
 };
 
 /** A rotation deletes old tokens all the time, which says nothing about the only token of an application. */
@@ -60,7 +58,7 @@ export const isJudgedByAge = ({ kind, isNeeded }: MissingRecord): boolean => isN
  * @returns `lesson` and `cleaned`: what to remember. `markExpectedDeletions` judges the records of an earlier loss of the same snapshot again.
  */
 export async function judgeDeletion(deletion: DeletionFacts, falls: CountFalls) {
-  const { records, keyPaths, summaries, firstLessonAt } = deletion;
+  const { records, keyPaths } = deletion;
   const { lesson, cleaned, isExpectedDeletion } = await judgeDeletionsByRecordAge(
     streamAgedRecords(deletion),
     deletion,
@@ -71,20 +69,10 @@ export async function judgeDeletion(deletion: DeletionFacts, falls: CountFalls) 
   const unclaimed = records.filter(({ record, isClaimed }) => !record.isItem && !isClaimed);
   const byKind = [...Map.groupBy(unclaimed, ({ kind }) => kind)];
   const amounts = [...shortfalls, ...byKind.map(([kind, { length }]) => ({ kind, count: length }))];
-  const isUnusual = createUnusualLossTest(summaries, deletion, amounts);
-  // Summaries from 1.1 have no lessons. For a week, their amounts still excuse keys and tokens.
-  const summariesBeforeLessons = summaries.filter(
-    ({ takenAt }) => firstLessonAt === null || new Date(takenAt) < firstLessonAt,
-  );
-  const wasUnusual = createUnusualLossTest(summariesBeforeLessons, deletion, amounts);
-  const wasUsual = (deleted: Deleted) =>
-    ["kv", "acl-token"].includes(deleted.kind) &&
-    !deleted.isClaimed &&
-    !deleted.wasRestored &&
-    !wasUnusual(deleted);
+  const isUnusual = createUnusualLossTest(deletion, amounts);
   const isCounted = createKeyPathMatcher(toLostFolders(falls.lostCounts));
   const lossTests: Tests = {
-    isExcused: (deleted) => isExpectedDeletion(deleted) || wasUsual(deleted),
+    isExcused: isExpectedDeletion,
     isTooMany: (record) =>
       isUnusual(record) ||
       (record.kind === "kv" ? isCounted(record) : isKindInLostCounts(falls.lostCounts, record)),
@@ -119,32 +107,22 @@ async function selectLostKeys(
   { keys, watchedFolders, survives }: DeletionFacts,
   { isExcused, isTooMany }: Tests,
 ) {
-  const isInWatchedFolder = createKeyPathMatcher(watchedFolders.map(toFolderKeyPath));
-  const isWatched = (key: NamedLossRecord): boolean => isInWatchedFolder(key) && isWatchableKey(key.name);
-  const lost = createNameSet();
-  const watched = createNameSet();
-  const big = createNameSet();
-  function addLost(deleted: DeletedKey): void {
-    if (deleted.isClaimed) return;
-    addKey(lost, deleted.key);
-    if (isWatched(deleted)) addKey(watched, deleted.key);
-    if (hasBigValue(deleted.key)) addKey(big, deleted.key);
-  }
-
+  const lost = createLostKeyCollector(watchedFolders);
   const unexcusedKeys = createNameSet();
   const emptiedFolders = new Set<string | null>();
   for await (const batch of keys())
     for (const deleted of batch) {
       if (!isExcused(deleted)) addKey(unexcusedKeys, deleted.key);
-      else if (!isTooMany(deleted) && !isWatched(deleted)) continue;
+      else if (!isTooMany(deleted) && !lost.isWatched(deleted.name)) continue;
       emptiedFolders.add(findEmptiedFolder(deleted, survives));
-      addLost(deleted);
+      if (!deleted.isClaimed) lost.add(deleted.key);
     }
   emptiedFolders.delete(null);
   for await (const batch of emptiedFolders.size === 0 ? [] : keys())
     for (const deleted of batch)
-      if (emptiedFolders.has(findEmptiedFolder(deleted, survives))) addLost(deleted);
-  return { keys: lost.hashes(), watchedKeys: watched.hashes(), bigKeys: big.hashes(), unexcusedKeys };
+      if (!deleted.isClaimed && emptiedFolders.has(findEmptiedFolder(deleted, survives)))
+        lost.add(deleted.key);
+  return { ...lost.toLists(), unexcusedKeys };
 }
 
 function findEmptiedFolder({ name }: NamedLossRecord, survives: DeletionFacts["survives"]): string | null {
@@ -181,13 +159,9 @@ async function* streamAgedRecords({ records, keys }: DeletionFacts): AsyncGenera
   yield* keys();
 }
 
-/** Whether the folder or type of a record loses more than it did in these summaries. */
-function createUnusualLossTest(
-  history: readonly SummaryAmounts[],
-  { atMs, keyPaths }: DeletionFacts,
-  amounts: readonly LostPart[],
-) {
-  const unusual = createRecurringChangeFilter(history).findUnusualRemovals({
+/** Whether the folder or type of a record loses more than it did in the past week. */
+function createUnusualLossTest({ atMs, keyPaths, summaries }: DeletionFacts, amounts: readonly LostPart[]) {
+  const unusual = createRecurringChangeFilter(summaries).findUnusualRemovals({
     takenAt: new Date(atMs + 1).toISOString(),
     kinds: amounts.map(({ kind, count }) => ({ kind, added: 0, changed: 0, removed: count })),
     removedFrom: keyPaths,

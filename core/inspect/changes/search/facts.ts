@@ -25,8 +25,9 @@ import { type AddedRecord, lessonKeptMs } from "../rule/ages.ts";
 import { recurringWindowMs } from "../rule/amounts.ts";
 import { findInnermostFolder } from "../rule/groups.ts";
 import { type DeletedKey, type DeletedRecord, type DeletionFacts, isJudgedByAge } from "../rule/judge.ts";
+import { toRawKeyName } from "../rule/keys.ts";
 import { findAbsentRecords } from "./absent-records.ts";
-import { addParentFolders, findAbsentKeysAndRecords, toRawKeyName } from "./find-absent.ts";
+import { addParentFolders, findAbsentKeysAndRecords } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 import { createItemCreateIndexFinder, readWeekOldPresence } from "./past-names.ts";
 import { loadWasRestoredPredicates } from "./restored.ts";
@@ -112,7 +113,6 @@ export async function readDeletionFacts(
     survives: await readSurvivingFolders(absent.keyPaths, base.index, observation),
     vaultPaths: await readRawVaultPaths(base.index),
     lessons: (await store.ages.listRecordAgesSince(observation, since)).filter(isOfOtherSnapshot),
-    firstLessonAt: await store.ages.findFirstSnapshotTime(observation),
     summaries: (
       await store.listSummaries(observation, new Date(at.getTime() - recurringWindowMs), at)
     ).filter(isOfOtherSnapshot),

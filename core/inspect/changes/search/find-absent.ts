@@ -9,10 +9,9 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import type { PathChange } from "../contract.ts";
 import type { StoredLoss } from "../losses/loss.ts";
 import { isKindInLostCounts, toLostFolders } from "../losses/lost-counts.ts";
-import { type MissingRecordSet, mergeMissing, type Shortfall, toNameSet } from "../losses/missing.ts";
-import { toFolderKeyPath } from "../losses/missing-parts.ts";
+import { type MissingRecordSet, noKeys, type Shortfall } from "../losses/missing.ts";
 import type { LossKind } from "../names.ts";
-import { hasBigValue, isWatchableKey } from "../rule/keys.ts";
+import { createLostKeyCollector, toRawKeyName } from "../rule/keys.ts";
 import { type AbsentRecord, type FindLostAcl, findAbsentRecords } from "./absent-records.ts";
 import type { Observation } from "./observation.ts";
 import { findCountDecreases } from "./shortfalls.ts";
@@ -25,10 +24,6 @@ export type AbsentRecords = {
   records: AbsentRecord[];
   shortfalls: Shortfall[];
 };
-
-/** One character for each byte, so that names which aren't UTF-8 stay apart. */
-export const toRawKeyName = ({ bytes, start, end }: ListedKey): string =>
-  bytes.toString("latin1", start, end);
 
 /** Adds the folders above a key, up to that of all keys. Those above a known folder are known, too. */
 export function addParentFolders(folders: NameSet, { bytes, start, end }: ListedKey): void {
@@ -73,16 +68,11 @@ export async function findAbsentWithinLoss(
       : toLostFolders(lostCounts);
   const isWithin = (record: { kind: LossKind }) =>
     isKindInLostCounts(lostCounts, record) || parts.some(({ kind }) => kind === record.kind);
-  const keys = await absent.keys.readNameHashes(keyPaths);
-  const watchable = absent.keys.where((key) => isWatchableKey(toRawKeyName(key)));
-  const unwatched = toNameSet(
-    await watchable.readNameHashes(watchedFolders.map(toFolderKeyPath)),
-  ).findMissingHashes(keys);
+  const lost = createLostKeyCollector(watchedFolders);
+  for await (const batch of absent.keys.list(keyPaths)) batch.forEach(lost.add);
   return {
-    ...mergeMissing([]),
-    keys,
-    watchedKeys: toNameSet(unwatched).findMissingHashes(keys),
-    bigKeys: await absent.keys.where(hasBigValue).readNameHashes(keyPaths),
+    ...lost.toLists(),
+    excusedKeys: noKeys,
     records: absent.records.filter(isWithin),
     shortfalls: absent.shortfalls.filter(isWithin),
   };

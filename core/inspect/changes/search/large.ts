@@ -17,9 +17,8 @@ import {
   type LowerCountExplanation,
   scalingCountNames,
 } from "../rule/counts.ts";
-import { isWatchableKey } from "../rule/keys.ts";
+import { isWatchableKey, toRawKeyName } from "../rule/keys.ts";
 import type { UsualCounts } from "../usual-counts.ts";
-import { toRawKeyName } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 
 /** @returns `restoreId`: the restore by Snapkeep that explains other low counts */
@@ -79,7 +78,7 @@ async function isFallOfOwnRecords(
   if (folder !== null) return folder === "" || isFallOfWatchableKeys(lost, folder, observation, usualCounts);
   // Besides keys, the deletion check only counts types that a primary replicates.
   if (snapshot === null) return primary === null;
-  const lastFullSnapshot = await usualCounts.findLastCompleteSnapshot(observation, [lost], observation.at);
+  const lastFullSnapshot = await usualCounts.findSnapshotBeforeFall(observation, [lost], observation.at);
   const index = await observation.open(lastFullSnapshot?.id ?? null);
   const foreignCount =
     index === null ? 0 : await countPeerOrReplicatedRecords(index, name, primary).catch(() => 0);
@@ -95,7 +94,7 @@ async function isFallOfWatchableKeys(
   observation: Observation,
   usualCounts: UsualCounts,
 ): Promise<boolean> {
-  const lastFullSnapshot = await usualCounts.findLastCompleteSnapshot(observation, [lost], observation.at);
+  const lastFullSnapshot = await usualCounts.findSnapshotBeforeFall(observation, [lost], observation.at);
   const index = await observation.open(lastFullSnapshot?.id ?? null);
   const presentKeys = await observation.inventory.readNames("kv");
   if (index === null || presentKeys === null) return true;

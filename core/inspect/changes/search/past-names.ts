@@ -11,6 +11,7 @@ import { youngRecordMs } from "../rule/ages.ts";
 import type { AbsentRecords } from "./find-absent.ts";
 import type { Observation } from "./observation.ts";
 
+type AbsentNames = Pick<AbsentRecords, "keyPaths" | "records">;
 type WeekAgo = {
   index: ContentsIndex | null;
   lacksKey: KeyTest;
@@ -18,7 +19,7 @@ type WeekAgo = {
 };
 
 /** The snapshots since a time that show no large loss, oldest first. */
-export async function listCompleteSnapshots(since: Date, observation: Observation, store: LossStore) {
+async function listCompleteSnapshots(since: Date, observation: Observation, store: LossStore) {
   const largeLosses = await store.listLargeSince(observation, since);
   return (await store.listTakenBetween(observation, since, observation.at)).filter(
     ({ id, takenAt }) =>
@@ -28,7 +29,7 @@ export async function listCompleteSnapshots(since: Date, observation: Observatio
 
 /** Says which absent records the past week's oldest readable snapshot lacks. Without one, none of them is young. */
 export async function readWeekOldPresence(
-  absent: AbsentRecords,
+  absent: AbsentNames,
   observation: Observation,
   store: LossStore,
 ): Promise<WeekAgo> {
@@ -44,10 +45,7 @@ export async function readWeekOldPresence(
   return { index: null, lacksKey: () => false, lacksRecord: () => false };
 }
 
-async function readPastPresence(
-  { keyPaths, records }: AbsentRecords,
-  index: ContentsIndex,
-): Promise<WeekAgo> {
+async function readPastPresence({ keyPaths, records }: AbsentNames, index: ContentsIndex): Promise<WeekAgo> {
   const keys = await readIndexKeyNames(index, keyPaths);
   const pastState = createSnapshotInventory(index);
   const existed = new Set<string>();

@@ -10,7 +10,6 @@ import {
   type NameSet,
   rootFolder,
 } from "#core/engine/archive/changes/index.ts";
-import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { buildMissingParts } from "../losses/build-parts.ts";
 import { getLargestLossParts, isNoticeOrSmaller, type TrackedLoss } from "../losses/loss.ts";
 import {
@@ -26,21 +25,22 @@ import {
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import { applyLossEvent, isLossIntended } from "../losses/state.ts";
 import type { LossStore } from "../losses/store.ts";
-import { lessonKeptMs, youngRecordMs } from "../rule/ages.ts";
-import { hasBigValue } from "../rule/keys.ts";
+import { lessonKeptMs } from "../rule/ages.ts";
+import { createLostKeyCollector, isWatchableKey, toRawKeyName } from "../rule/keys.ts";
 import { judgeLossLevels, updateLossLevels } from "../rule/level.ts";
 import { createEmptyLoss } from "./add-losses.ts";
 import { addParentFolders } from "./find-absent.ts";
 import type { Observation, OpenSnapshot } from "./observation.ts";
-import { listCompleteSnapshots } from "./past-names.ts";
+import { readWeekOldPresence } from "./past-names.ts";
 import { loadWasRestoredPredicates } from "./restored.ts";
-import { findKeysBackByName } from "./returned-values.ts";
+import { excludeVaultKeys, findChangingKeys } from "./returned-values.ts";
 
 type SnapshotPair = Observation & { snapshot: OpenSnapshot; base: NonNullable<Observation["base"]> };
 
 /**
  * Adds the keys that were deleted and written with other values since the base. They join the loss of their folder. The
- * rest is only a loss if it makes a warning, so that a sync with a few new values stays an ordinary change.
+ * rest is only a loss if it makes a warning without the keys that may be heartbeats, so that a sync with a few new values
+ * stays an ordinary change.
  */
 export async function addRecreatedKeys(
   losses: readonly TrackedLoss[],
@@ -50,10 +50,11 @@ export async function addRecreatedKeys(
   const { snapshot, base } = observation;
   if (snapshot === null || base === null) return losses;
   const pair = { ...observation, snapshot, base };
-  const names = await findRecreatedNames(losses, pair, store);
+  const names = await findRecreatedNames(losses, pair);
   if (names.size() === 0) return losses;
 
-  let unclaimed = await judgeRecreatedKeys(names, pair, store);
+  const busyKeys = await findChangingKeys(names, base, 2, pair, store);
+  let unclaimed = await describeRecreatedKeys(names, busyKeys, pair, store);
   const survivingFolders = await readSurvivingFolders(pair);
   const keys = createMissingKeyFinder(base.index, (key) => isKeyInNameSet(names, key));
   const updatedLosses: TrackedLoss[] = [];
@@ -70,18 +71,17 @@ export async function addRecreatedKeys(
     const isUnchanged = joiningKeys.keys.length === 0 || isLossIntended(loss);
     updatedLosses.push(isUnchanged ? loss : await addRewrittenKeys(loss, joiningKeys, pair));
   }
-  if (isNoticeOrSmaller(judgeLossLevels(unclaimed, false).currentLevel)) return updatedLosses;
+  const settings = subtractMissing(unclaimed, toKeySet(busyKeys.hashes()));
+  if (isNoticeOrSmaller(judgeLossLevels(settings, false).currentLevel)) return updatedLosses;
   const newLoss = { ...createEmptyLoss(observation, base), counts: observation.counts };
   return [await addRewrittenKeys(newLoss, unclaimed, pair), ...updatedLosses];
 }
 
-/** Leaves out the keys that a loss has, that Snapkeep has written, or whose name is enough. */
+/** Leaves out the keys that a loss has, that Snapkeep has written, or that are Vault's. */
 async function findRecreatedNames(
   losses: readonly TrackedLoss[],
-  pair: SnapshotPair,
-  store: LossStore,
+  { snapshot, base, baseInventory, partial }: SnapshotPair,
 ): Promise<NameSet> {
-  const { snapshot, base, baseInventory, partial } = pair;
   const earlierNames = (await baseInventory?.readNames("kv")) ?? createNameSet();
   const isRecreated = (key: ListedKey): boolean =>
     key.createIndex > base.index.facts.lastIndex && isKeyInNameSet(earlierNames, key);
@@ -92,41 +92,46 @@ async function findRecreatedNames(
   ];
   const candidates = toNameSet(toNameSet(Buffer.concat(explained)).findMissingHashes(recreated));
   if (candidates.size() === 0) return candidates;
-  const { different } = await compareKeyValues(base.index, snapshot.index, candidates);
-  const exempt = await findKeysBackByName(different, base, pair, store);
-  return toNameSet(exempt.findMissingHashes(different.hashes()));
+  return excludeVaultKeys(
+    (await compareKeyValues(base.index, snapshot.index, candidates)).different,
+    base.index,
+  );
 }
 
-/** A key is excused if it was created in the past week, as those of a nightly sync were, unless Snapkeep restored it. */
-async function judgeRecreatedKeys(
+/**
+ * A key is excused if it was created in the past week, as those of a nightly sync were, unless Snapkeep restored it. It is
+ * only watched if most values of its watched folder differ, because a sync changes a few.
+ * @param busyKeys they may be heartbeats, so their values don't count for that
+ */
+async function describeRecreatedKeys(
   names: NameSet,
+  busyKeys: NameSet,
   pair: SnapshotPair,
   store: LossStore,
 ): Promise<MissingRecordSet> {
-  const atMs = pair.at.getTime();
-  const { lastIndex } = (await openWeekOldIndex(pair, store)).facts;
-  const restored = await loadWasRestoredPredicates(pair, new Date(atMs - lessonKeptMs), store);
-  const excused = createNameSet();
-  const big = createNameSet();
-  const keys = createMissingKeyFinder(pair.base.index, (key) => isKeyInNameSet(names, key));
-  for await (const batch of keys.list([rootFolder]))
-    for (const key of batch) {
-      if (key.createIndex > lastIndex && !restored.hasKey(key)) addKey(excused, key);
-      if (hasBigValue(key)) addKey(big, key);
-    }
-  return { ...toKeySet(names.hashes()), excusedKeys: excused.hashes(), bigKeys: big.hashes() };
-}
-
-async function openWeekOldIndex(pair: SnapshotPair, store: LossStore): Promise<ContentsIndex> {
-  for (const { id } of await listCompleteSnapshots(
-    new Date(pair.at.getTime() - youngRecordMs),
-    pair,
-    store,
-  )) {
-    const index = await pair.open(id);
-    if (index !== null) return index;
+  const { base, at } = pair;
+  const weekAgo = await readWeekOldPresence({ keyPaths: [], records: [] }, pair, store);
+  const { lastIndex } = (weekAgo.index ?? base.index).facts;
+  const restored = await loadWasRestoredPredicates(pair, new Date(at.getTime() - lessonKeptMs), store);
+  const isRecreated = (key: ListedKey): boolean => isKeyInNameSet(names, key);
+  const settings = createMissingKeyFinder(
+    base.index,
+    (key) => isWatchableKey(toRawKeyName(key)) && !isKeyInNameSet(busyKeys, key),
+  );
+  const replacedFolders: string[] = [];
+  for (const folder of pair.watchedFolders) {
+    const keyPath = toFolderKeyPath(folder);
+    const { count } = await settings.where(isRecreated).count(keyPath);
+    if (2 * count > (await settings.count(keyPath)).count) replacedFolders.push(folder);
   }
-  return pair.base.index;
+  const lost = createLostKeyCollector(replacedFolders);
+  const excused = createNameSet();
+  for await (const batch of createMissingKeyFinder(base.index, isRecreated).list([rootFolder]))
+    for (const key of batch) {
+      lost.add(key);
+      if (key.createIndex > lastIndex && !restored.hasKey(key)) addKey(excused, key);
+    }
+  return { ...toKeySet(), ...lost.toLists(), excusedKeys: excused.hashes() };
 }
 
 /** The folders with a key that has existed without a break since the base. */

@@ -2,6 +2,7 @@
 import {
   compareKeyValues,
   createMissingKeyFinder,
+  createNameSet,
   findVaultPaths,
   isKeyInNameSet,
   type NameSet,
@@ -33,57 +34,52 @@ export async function judgeReturnedKeys(
 
   const knownRewritten = toNameSet(loss.missing?.rewrittenKeys ?? noKeys);
   const uncomparedKeys = knownRewritten.findMissingHashes(keys);
-  const { snapshot } = observation;
+  const { snapshot, seenAt } = observation;
   const complete = snapshot && (await observation.open(source.id, true));
   if (snapshot === null || complete === null)
     return { uncomparedKeys, rewrittenKeys: intersectKeys(keys, knownRewritten), isByName: false };
 
   const { same, different } = await compareKeyValues(complete, snapshot.index, toNameSet(keys));
-  const newlyRewritten = toNameSet(intersectKeys(uncomparedKeys, different));
-  const exempt = await findKeysBackByName(newlyRewritten, { ...source, index: complete }, observation, store);
-  const rewrittenKeys = exempt.findMissingHashes(intersectKeys(keys, different));
+  const others = await excludeVaultKeys(different, complete);
+  // A heartbeat has changed again since its return, and in both intervals before its loss.
+  const seenBefore = toNameSet(intersectKeys(others.hashes(), knownRewritten));
+  const changedAgain = await findChangingKeys(seenBefore, { ...snapshot, seenAt }, 1, observation, store);
+  const heartbeats = await findChangingKeys(changedAgain, source, 2, observation, store);
+  const rewrittenKeys = heartbeats.findMissingHashes(intersectKeys(keys, others));
   const isByName = same.findMissingHashes(keys).length > rewrittenKeys.length;
   return { uncomparedKeys: noKeys, rewrittenKeys, isByName };
 }
 
-/** The keys whose values in a snapshot say nothing about them. */
-export async function findKeysBackByName(
+/** Vault encrypts a value anew with each write, and single keys of an earlier state would damage its storage. */
+export async function excludeVaultKeys(names: NameSet, index: ContentsIndex): Promise<NameSet> {
+  if (names.size() === 0) return names;
+  const storages = [...(await findVaultPaths(index))].map(toFolderKeyPath);
+  const vaultKeys = await createMissingKeyFinder(index, (key) => isKeyInNameSet(names, key)).readNameHashes(
+    storages,
+  );
+  return toNameSet(toNameSet(vaultKeys).findMissingHashes(names.hashes()));
+}
+
+/** The keys that changed in each of the last intervals before a snapshot. What Snapkeep has restored is no change. */
+export async function findChangingKeys(
   names: NameSet,
-  source: SearchableSnapshot & { index: ContentsIndex },
+  snapshot: SearchableSnapshot,
+  intervalCount: number,
   observation: Observation,
   store: ValueStore,
 ): Promise<NameSet> {
-  const exempt = toNameSet(await findVaultKeys(names, source.index));
-  exempt.addHashes(await findHeartbeats(names, source, observation, store));
-  return exempt;
-}
-
-/** Vault encrypts a value anew with each write, and single keys of an earlier state would damage its storage. */
-async function findVaultKeys(names: NameSet, index: ContentsIndex): Promise<Buffer> {
-  if (names.size() === 0) return noKeys;
-  const storages = [...(await findVaultPaths(index))].map(toFolderKeyPath);
-  return createMissingKeyFinder(index, (key) => isKeyInNameSet(names, key)).readNameHashes(storages);
-}
-
-/** The keys that changed in both intervals before a snapshot. What Snapkeep has restored is no heartbeat. */
-async function findHeartbeats(
-  names: NameSet,
-  source: SearchableSnapshot,
-  observation: Observation,
-  store: ValueStore,
-): Promise<Buffer> {
   let changed = names;
-  let later = source;
-  for (let interval = 0; interval < 2 && changed.size() > 0; interval += 1) {
+  let later = snapshot;
+  for (let interval = 0; interval < intervalCount && changed.size() > 0; interval += 1) {
     const earlier = await store.findLatestTakenUntil(observation, later.seenAt.getTime() - 1);
-    if (earlier === null) return noKeys;
+    if (earlier === null) return createNameSet();
     const ownWrites = await observation.readEarlierWrites(earlier, later.takenAt);
     const before = await observation.open(ownWrites.baseId);
     const after = await observation.open(later.id);
-    if (before === null || after === null) return noKeys;
+    if (before === null || after === null) return createNameSet();
     const unwritten = toNameSet(ownWrites.keys.findMissingHashes(changed.hashes()));
     changed = (await compareKeyValues(before, after, unwritten)).different;
     later = earlier;
   }
-  return changed.hashes();
+  return changed;
 }
