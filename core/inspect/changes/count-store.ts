@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import type { Database, SqlDialect } from "#core/engine/db/index.ts";
-import type { Datacenter } from "#core/kernel/operations/scope.ts";
+import { type Datacenter, pickScope } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson, parseTransientJson } from "#core/kernel/stored-json.ts";
 import type { TimedCounts } from "./rule/counts.ts";
 
@@ -12,9 +12,7 @@ export const storedCounts = defineStoredJson(
 
 export type CountStore = ReturnType<typeof createCountStore>;
 /** A snapshot with its counts. */
-export type CountedSnapshot = TimedCounts & { id: string };
-
-const verifiedPageSize = 500;
+type CountedSnapshot = TimedCounts & { id: string };
 
 const isCounted = `change."isTaken" AND change."countsJson" IS NOT NULL`;
 const isVerified = `EXISTS (SELECT 1 FROM "Snapshot" WHERE "Snapshot"."id" = change."id" AND "Snapshot"."state" = 'verified')`;
@@ -53,12 +51,12 @@ function toCountedSnapshot([id, takenAt, countsJson]: CountRow): CountedSnapshot
 /** Reads the numbers of records that were stored with the summaries. */
 export function createCountStore({ prisma, dialect }: Database) {
   /** Reads all rows as one JSON text, because there can be a snapshot for every minute of a month. */
-  async function queryCountRows(text: string, params: readonly unknown[]): Promise<CountRow[]> {
+  async function queryCountedSnapshots(text: string, params: readonly unknown[]): Promise<CountedSnapshot[]> {
     const [row] = await prisma.$queryRawUnsafe<{ json: string }[]>(`${text}) AS "counted"`, ...params);
-    return parseTransientJson(row?.json ?? "[]");
+    return parseTransientJson<CountRow[]>(row?.json ?? "[]")
+      .map(toCountedSnapshot)
+      .filter((snapshot) => snapshot !== null);
   }
-  const queryCountedSnapshots = async (text: string, params: readonly unknown[]) =>
-    (await queryCountRows(text, params)).map(toCountedSnapshot).filter((snapshot) => snapshot !== null);
 
   return {
     /**
@@ -84,21 +82,19 @@ export function createCountStore({ prisma, dialect }: Database) {
         until,
       ]),
     /** The snapshots with a good archive, newest first. */
-    async *streamVerifiedSnapshotCounts({
-      clusterId,
-      datacenter,
-    }: Datacenter): AsyncGenerator<CountedSnapshot> {
-      // The first one is usually wanted, and a full page would search the summaries of a whole year.
-      for (let offset = 0, size = 1; ; offset += size, size = verifiedPageSize) {
-        const params = [clusterId, datacenter, size, offset];
-        const countRows = await queryCountRows(
-          `${buildCountsSql(dialect, isVerified)} LIMIT ? OFFSET ?`,
-          params,
-        );
-        yield* countRows.map(toCountedSnapshot).filter((snapshot) => snapshot !== null);
-        if (countRows.length < size) return;
-      }
-    },
+    listVerifiedCounts: (dc: Datacenter) =>
+      queryCountedSnapshots(buildCountsSql(dialect, isVerified), [dc.clusterId, dc.datacenter]),
+    /** The restores of a period that have replaced the data, or may have. The latest is last. */
+    listRestores: (dc: Datacenter, since: Date, until: Date) =>
+      prisma.restore.findMany({
+        where: {
+          ...pickScope(dc),
+          firstByteSentAt: { gte: since, lte: until },
+          state: { in: ["running", "interrupted", "succeeded", "unknown"] },
+        },
+        orderBy: { sendNumber: { sort: "asc", nulls: "first" } },
+        select: { id: true, snapshotId: true, returnOf: true, firstByteSentAt: true },
+      }),
     /** For each datacenter that has both: its latest verified snapshot, and the counts of one from a period. */
     async listLatestCountsWithSample(
       datacenters: readonly Datacenter[],

@@ -1,6 +1,7 @@
 import { beforeAll, expect, it } from "vitest";
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import { daysAgo } from "#testing/fixtures/deletion-fixture.ts";
 import { prepareRetentionFixtures } from "#testing/fixtures/retention-fixture.ts";
 import { createCountStore } from "./count-store.ts";
@@ -72,18 +73,18 @@ beforeAll(async () => {
   }
   await fixture.addLoss({ id: "m-open" });
   await fixture.addLoss({ id: "m-back", endedAt: daysAgo(1) });
-  const restored = { id: "restore", snapshotId: "it was as low only before the month 5", at: daysAgo(6) };
+  const restoredName = "it was as low only before the month";
+  const restored = { datacenter: restoredName, clusterId: "c", snapshotId: `${restoredName} 5` };
+  await prisma.restore.create({
+    data: restoreRow("restore", { ...restored, state: "succeeded", firstByteSentAt: daysAgo(6) }),
+  });
   const unused = () => Promise.reject(new Error("Stored counts are enough."));
   const { findLatestFullSnapshots } = createUsualCounts({
     store: createCountStore(fixture.db),
     lossStore: createLossStore(fixture.db),
     contents: { openForSinglePass: unused, openWithoutCreating: unused },
     snapshots: { getEarlyCounts: () => null },
-    ownWrites: async ({ datacenter }) => ({
-      restored: restored.snapshotId.startsWith(datacenter) ? restored : null,
-      undone: [],
-      deletions: [],
-    }),
+    ownWrites: async () => ({ writes: [], undos: [] }),
   });
   found = await findLatestFullSnapshots(Object.keys(rows).map(toDatacenter), daysAgo(0));
 });

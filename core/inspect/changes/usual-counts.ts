@@ -3,30 +3,40 @@ import { countLastingRecords, type LastingRecordCounts } from "#core/engine/arch
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import type { CountedSnapshot, CountStore } from "./count-store.ts";
-import { isLargeLoss, type StoredLoss, toLossExplanation, wasLargeAtTime } from "./losses/loss.ts";
-import { isLossOpen } from "./losses/state.ts";
+import type { CountStore } from "./count-store.ts";
+import { isLargeLoss, type StoredLoss, wasLargeAtTime } from "./losses/loss.ts";
+import { toCountName } from "./losses/lost-counts.ts";
+import { isLossIntended, isLossOpen } from "./losses/state.ts";
 import type { LossStore } from "./losses/store.ts";
 import {
+  findLastCompleteSnapshot,
   findReferenceCounts,
   getUsualPeriod,
-  hasUsualCount,
-  hasUsualCounts,
   hasUsualCountsOfSample,
   type LostCount,
   type LowerCountExplanation,
+  lacksFewAtMost,
   scalingCountNames,
+  type TimedCounts,
 } from "./rule/counts.ts";
 
-/** Snapkeep's own writes into a datacenter, which explain missing records. */
+/** What partial restores and their undos have done to the counts, at most. */
 export type OwnWrites = {
-  /** The latest restore that may have replaced all data. */
-  restored: { id: string; snapshotId: string; at: Date } | null;
-  /** Undone partial restores, with the maximum number of records that each removed. */
-  undone: readonly { at: Date; removed: LastingRecordCounts }[];
-  /** Partial restores that deleted up to `count` keys and config entries which their snapshot lacks. */
-  deletions: readonly { at: Date; snapshotId: string; count: number }[];
+  /** `counts`: what it has created. `deletedCount`: keys and config entries that its snapshot lacks. */
+  writes: readonly (TimedCounts & { snapshotId: string; deletedCount: number })[];
+  undos: readonly LowerCountExplanation[];
 };
+
+const toLeftCounts = ({ lostCounts }: StoredLoss): LastingRecordCounts =>
+  Object.fromEntries(lostCounts.map(({ name, left }) => [name, left]));
+
+/** A mark only explains the records of its own loss, and not those of another open one. */
+function explainIntendedLoss(loss: StoredLoss): LowerCountExplanation {
+  const removed: Record<string, number> = {};
+  for (const { kind, count } of loss.parts)
+    removed[toCountName(kind)] = (removed[toCountName(kind)] ?? 0) + count;
+  return { untilMs: loss.grewAt.getTime(), removed, least: loss.counts, left: toLeftCounts(loss) };
+}
 
 /** A fleet that has come back without a restore was only scaled down, and can do that again. */
 const toScaledDownCounts = ({ lostCounts, counts }: StoredLoss): LastingRecordCounts =>
@@ -59,12 +69,47 @@ export function createUsualCounts(deps: {
     return index === null ? null : countLastingRecords(index);
   }
 
-  /** The counts and explanations that give the usual counts at a time. The last explanation is that of `restoreId`, if there is one. */
+  /**
+   * Why a datacenter's counts have changed in a period.
+   * @returns `intended`: marks, undos and the deletions of plans. `refills`: what partial restores have created.
+   * `restores`: the full restores that weren't rolled back, the latest last. A rollback discards what was written from its
+   * `fromMs` on, and `left` is null if the archive can't be read any more.
+   */
+  async function readCountChanges(dc: Datacenter, since: Date, until: Date) {
+    const losses = await deps.lossStore.listLossesExplainingLowCounts(dc);
+    const { writes, undos } = await deps.ownWrites(dc, since, until);
+    const intended = [...undos, ...losses.filter(isLossIntended).map(explainIntendedLoss)];
+    for (const { atMs, snapshotId, deletedCount } of writes.filter(({ deletedCount }) => deletedCount > 0)) {
+      const least = (await readRecordCounts(snapshotId)) ?? {};
+      intended.push({ untilMs: atMs, removed: { keys: deletedCount, config: deletedCount }, least });
+    }
+    const rows = await store.listRestores(dc, since, until);
+    const findSendTimeMs = (id: string | null) =>
+      rows.find((row) => row.id === id)?.firstByteSentAt?.getTime() ?? 0;
+    const restores = [];
+    for (const { id, snapshotId, returnOf } of rows)
+      if (rows.every((later) => later.returnOf !== id)) {
+        const left = await readRecordCounts(snapshotId);
+        restores.push({
+          id,
+          snapshotId,
+          fromMs: findSendTimeMs(returnOf),
+          untilMs: findSendTimeMs(id),
+          left,
+        });
+      }
+    return { intended, refills: writes, restores, openLargeLosses: losses.filter(isLossOpen) };
+  }
+
+  /**
+   * The counts and explanations that give the usual counts at a time. What an open loss or the latest restore has left was
+   * reported or chosen, so only a further fall counts. The last explanation is that of `restoreId`, if there is one.
+   */
   async function readCountHistory(dc: Datacenter, at: Date, counts: LastingRecordCounts | null = null) {
     const { since } = getUsualPeriod(at);
-    const { restored, undone, deletions } = await deps.ownWrites(dc, since, at);
-    const span = { since, until: at, restoreId: restored?.id ?? "" };
-    const recent = await store.listCountsInPeriod(dc, span);
+    const { intended, restores, openLargeLosses } = await readCountChanges(dc, since, at);
+    const restore = restores.at(-1);
+    const recent = await store.listCountsInPeriod(dc, { since, until: at, restoreId: restore?.id ?? "" });
     const older = await store.listLatestCountsUntil(dc, since);
     const formerLargeLosses = (await deps.lossStore.listLargeSince(dc, since)).filter(
       (loss) => !isLossOpen(loss) || !isLargeLoss(loss),
@@ -73,50 +118,27 @@ export function createUsualCounts(deps: {
     const history = [...recent, ...older].filter(
       ({ atMs }) => !formerLargeLosses.some((loss) => wasLargeAtTime(loss, atMs)),
     );
-    const losses = await deps.lossStore.listLossesExplainingLowCounts(dc, since);
     const explanations: LowerCountExplanation[] = [
-      ...undone.map(({ at, removed }) => ({ untilMs: at.getTime(), removed })),
-      ...losses.map(toLossExplanation),
+      ...intended,
+      ...openLargeLosses.map((loss) => ({ untilMs: loss.grewAt.getTime(), left: toLeftCounts(loss) })),
       ...formerLargeLosses
         .filter(({ restoredBy }) => restoredBy === null)
         .map((loss) => ({ untilMs: at.getTime(), left: toScaledDownCounts(loss) })),
     ];
-    for (const { at, snapshotId, count } of deletions) {
-      const least = (await readRecordCounts(snapshotId)) ?? {};
-      explanations.push({ untilMs: at.getTime(), removed: { keys: count, config: count }, least });
-    }
-    if (restored === null) return { history, explanations, restoreId: null };
-    const untilMs = restored.at.getTime();
-    // If the archive can't be read any more, uses the first snapshot after it.
-    const left =
-      (await readRecordCounts(restored.snapshotId)) ??
-      history.findLast((entry) => entry.atMs > untilMs)?.counts ??
-      counts ??
-      {};
-    return { history, explanations: [...explanations, { untilMs, left }], restoreId: restored.id };
-  }
-
-  async function findLatestWithUsualCounts(
-    dc: Datacenter,
-    usual: LastingRecordCounts,
-    mayLackFew = false,
-  ): Promise<string | null> {
-    for await (const { id, counts } of store.streamVerifiedSnapshotCounts(dc))
-      if (hasUsualCounts(counts, usual, mayLackFew)) return id;
-    return null;
+    if (restore === undefined) return { history, explanations, restoreId: null };
+    const { untilMs } = restore;
+    const left = restore.left ?? history.findLast(({ atMs }) => atMs > untilMs)?.counts ?? counts ?? {};
+    return { history, explanations: [...explanations, { untilMs, left }], restoreId: restore.id };
   }
 
   /** The last snapshot before a drain: one with the whole usual number, unless that is a day older than a nearly full one. */
-  async function findLastCompleteSnapshot(dc: Datacenter, lostCounts: readonly LostCount[], until: Date) {
-    let nearlyFullSnapshot: CountedSnapshot | null = null;
-    for await (const snapshot of store.streamVerifiedSnapshotCounts(dc)) {
-      if (snapshot.atMs > until.getTime()) continue;
-      if (nearlyFullSnapshot !== null && nearlyFullSnapshot.atMs - snapshot.atMs > dayMs) break;
-      if (lostCounts.every(({ name, usual }) => (snapshot.counts[name] ?? usual) >= usual)) return snapshot;
-      if (lostCounts.every(({ name, usual }) => hasUsualCount(snapshot.counts[name] ?? usual, usual)))
-        nearlyFullSnapshot ??= snapshot;
-    }
-    return nearlyFullSnapshot;
+  async function findSnapshotBeforeFall(dc: Datacenter, lostCounts: readonly LostCount[], until: Date) {
+    const usualCounts = Object.fromEntries(lostCounts.map(({ name, usual }) => [name, usual]));
+    const snapshots = (await store.listVerifiedCounts(dc)).filter(({ atMs }) => atMs <= until.getTime());
+    const nearlyFull = findLastCompleteSnapshot(snapshots, usualCounts);
+    if (nearlyFull === undefined) return null;
+    const full = findLastCompleteSnapshot(snapshots, usualCounts, (count, usual) => count >= usual);
+    return full !== undefined && nearlyFull.atMs - full.atMs <= dayMs ? full : nearlyFull;
   }
 
   /**
@@ -134,9 +156,10 @@ export function createUsualCounts(deps: {
     for (const dc of datacenters.filter((candidate) => !latestByDatacenter.has(toScopeKey(candidate)))) {
       const { history, explanations } = await readCountHistory(dc, now);
       const { usual } = findReferenceCounts(now.getTime(), history, explanations);
+      const snapshots = await store.listVerifiedCounts(dc);
       latestByDatacenter.set(toScopeKey(dc), {
-        latest: await findLatestWithUsualCounts(dc, usual, true),
-        withoutLoss: await findLatestWithUsualCounts(dc, usual),
+        latest: findLastCompleteSnapshot(snapshots, usual, lacksFewAtMost)?.id ?? null,
+        withoutLoss: findLastCompleteSnapshot(snapshots, usual)?.id ?? null,
       });
     }
     return latestByDatacenter;
@@ -146,8 +169,9 @@ export function createUsualCounts(deps: {
     readRecordCounts: (snapshotId: string) => readRecordCounts(snapshotId),
     /** For pages, which get null instead of waiting while an index is created. */
     readReadyRecordCounts: (snapshotId: string) => readRecordCounts(snapshotId, contents.openWithoutCreating),
+    readCountChanges,
     readCountHistory,
-    findLastCompleteSnapshot,
+    findSnapshotBeforeFall,
     findLatestFullSnapshots,
   };
 }

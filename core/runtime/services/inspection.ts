@@ -25,7 +25,8 @@ export function wireInspection(deps: SnapshotServices & NotificationServices, op
     snapshots,
     store: createChoiceStore(db),
     readRecordCounts,
-    listLargeLosses: (dc) => lossStore.listLossesExplainingLowCounts(dc, new Date(0)),
+    listOpenLargeLosses: lossStore.listOpenLarge,
+    readCountChanges: (dc, since) => usualCounts.readCountChanges(dc, since, new Date(clock.nowMs())),
   });
   const outages = createOutageService({
     health,

@@ -43,16 +43,6 @@ export function createOwnWritesReader(
   { restoreStore, partialRestoreStore }: WriteStores,
   plans: PartialRestoreFiles,
 ) {
-  async function listDeletingPlans(dc: Datacenter, since: Date, until: Date) {
-    return (await partialRestoreStore.listInEffect(dc, since, until))
-      .map((row) => {
-        const { id, snapshotId, appliedAt: at } = row;
-        const count = parseStoredPlanFacts(row).counts.delete;
-        return at === null || count === 0 ? null : { id, snapshotId, at, count };
-      })
-      .filter((write) => write !== null);
-  }
-
   async function listItems(
     partialRestores: readonly { id: string }[],
     results: readonly WrittenItem["result"][],
@@ -66,27 +56,30 @@ export function createOwnWritesReader(
 
   return {
     async readWritesBetween(dc: Datacenter, since: Date, until: Date): Promise<OwnWrites> {
-      const restore = await restoreStore.findLastReplacing(dc, since, until);
-      const undone = await partialRestoreStore.listUndone(dc, since, until);
-      return {
-        restored:
-          restore?.firstByteSentAt == null
-            ? null
-            : { id: restore.id, snapshotId: restore.snapshotId, at: restore.firstByteSentAt },
-        undone: undone
-          .map(({ undoneAt, ...row }) =>
-            undoneAt === null ? null : { at: undoneAt, removed: estimateRemovedByUndo(row) },
-          )
-          .filter((undo) => undo !== null),
-        deletions: await listDeletingPlans(dc, since, until),
-      };
+      const writes = (await partialRestoreStore.listInEffect(dc, since, until)).map((row) => {
+        const { counts, created } = parseStoredPlanFacts(row);
+        const { acl = 0, config = 0 } = created ?? {};
+        return {
+          atMs: row.appliedAt?.getTime() ?? 0,
+          counts: { keys: counts.create - acl - config, acl, config },
+          snapshotId: row.snapshotId,
+          deletedCount: counts.delete,
+        };
+      });
+      const undos = (await partialRestoreStore.listUndone(dc, since, until)).map((row) => ({
+        fromMs: row.appliedAt?.getTime() ?? 0,
+        untilMs: row.undoneAt?.getTime() ?? 0,
+        removed: estimateRemovedByUndo(row),
+      }));
+      return { writes, undos };
     },
 
     /** The additions that partial restores have deleted. */
     async readDeletedNames(dc: Datacenter, since: Date, until: Date) {
       const keys = createNameSet();
       const identities = new Set<string>();
-      for (const plan of await listDeletingPlans(dc, since, until))
+      const applied = await partialRestoreStore.listInEffect(dc, since, until);
+      for (const plan of applied.filter((row) => parseStoredPlanFacts(row).counts.delete > 0))
         for await (const { kind, id } of readDeletedItems(plans, plan.id))
           if (kind === "kv") keys.add(Buffer.from(id, "base64url"));
           else identities.add(id);

@@ -3,11 +3,12 @@ import { describe, expect, it } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import {
   findLargeCountFalls,
+  findLastCompleteSnapshot,
   findReferenceCounts,
   getUsualPeriod,
-  hasUsualCounts,
   hasUsualCountsOfSample,
   type LowerCountExplanation,
+  lacksFewAtMost,
   type TimedCounts,
 } from "./counts.ts";
 
@@ -129,6 +130,10 @@ describe("a large loss", () => {
     expect(lostWith(30, month, [{ untilMs: now - 30 * dayMs, left: { keys: 0 } }])).toHaveLength(1);
   });
 });
+
+const hasUsualCounts = (counts: Record<string, number>, usual: Record<string, number>, mayLackFew = false) =>
+  findLastCompleteSnapshot([{ atMs: now, counts }], usual, mayLackFew ? lacksFewAtMost : undefined) !==
+  undefined;
 
 describe("a full snapshot", () => {
   const usual = { keys: 100, nodes: 3 };

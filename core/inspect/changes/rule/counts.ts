@@ -69,19 +69,24 @@ export function findLargeCountFalls(
 
 export const hasUsualCount = (left: number, usual: number): boolean => left >= usual * fullShare;
 
+/** One of three nodes is often down, so a few missing records don't always make a snapshot incomplete. */
+export const lacksFewAtMost = (count: number, usual: number): boolean =>
+  hasUsualCount(count, usual) || usual - count < lostRecordsMin;
+
 /**
- * Whether a snapshot has nine tenths of the usual number of each type.
- * @param mayLackFew because one of three nodes is often down
+ * The latest snapshot with enough records of each type, by default nine tenths of the usual number. A type that a snapshot
+ * hasn't counted, such as a folder that wasn't watched yet, isn't judged.
  */
-export const hasUsualCounts = (
-  counts: LastingRecordCounts,
-  usual: LastingRecordCounts,
-  mayLackFew = false,
-): boolean =>
-  Object.entries(usual).every(([name, normal]) => {
-    const count = counts[name] ?? normal;
-    return hasUsualCount(count, normal) || (mayLackFew && normal - count < lostRecordsMin);
-  });
+export function findLastCompleteSnapshot<Snapshot extends TimedCounts>(
+  newestFirst: readonly Snapshot[],
+  usualCounts: LastingRecordCounts,
+  isEnough: (count: number, usual: number) => boolean = hasUsualCount,
+): Snapshot | undefined {
+  const entries = Object.entries(usualCounts);
+  return newestFirst.find(({ counts }) =>
+    entries.every(([name, usual]) => counts[name] === undefined || isEnough(counts[name], usual)),
+  );
+}
 
 /** Today's counts aren't usual yet, so that a deletion in steps is compared with the state before all of them. */
 const todayMs = dayMs;

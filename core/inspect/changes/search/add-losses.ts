@@ -151,11 +151,7 @@ async function buildLossFromFallenCounts(
   observation: Observation,
   usualCounts: UsualCounts,
 ): Promise<TrackedLoss> {
-  const lastFullSnapshot = await usualCounts.findLastCompleteSnapshot(
-    observation,
-    lostCounts,
-    observation.at,
-  );
+  const lastFullSnapshot = await usualCounts.findSnapshotBeforeFall(observation, lostCounts, observation.at);
   const loss = markGrown(
     {
       ...createEmptyLoss(

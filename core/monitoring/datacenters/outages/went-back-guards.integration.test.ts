@@ -38,7 +38,8 @@ async function judgeInTurn(
     store: createChoiceStore(scene.db),
     snapshots: { get: () => expect.unreachable(), findLatestSuggested: () => expect.unreachable() },
     readRecordCounts: countsOf,
-    listLargeLosses: async () => [],
+    listOpenLargeLosses: async () => [],
+    readCountChanges: async () => ({ intended: [], refills: [], restores: [], openLargeLosses: [] }),
   });
   const deps = {
     store: scene.store,

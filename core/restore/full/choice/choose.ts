@@ -1,5 +1,5 @@
 import {
-  hasUsualCount,
+  findLastCompleteSnapshot,
   isLargeFall,
   type LowerCountExplanation,
   lowerCountsByExplanations,
@@ -45,11 +45,10 @@ export function chooseSnapshot(
   const { explanations = [], refills = [], sinceMs = latest.atMs - missedForMs } = options;
   const history = [latest, ...earlier.map((candidate) => lowerCountsByExplanations(candidate, explanations))];
   const allLacks = findDepletedCounts(history, refills, sinceMs);
-  const fixableLacks = allLacks.filter((lack) => findNewestCompleteSnapshot(earlier, [lack]) !== undefined);
+  const fixableLacks = allLacks.filter((lack) => pickRestorable(earlier, [lack]) !== undefined);
   const urgentLacks = fixableLacks.filter(isUrgent);
   const lacks = urgentLacks.length > 0 ? urgentLacks : fixableLacks;
-  const lastComplete =
-    findNewestCompleteSnapshot(earlier, lacks) ?? findNewestCompleteSnapshot(earlier, lacks.slice(0, 1));
+  const lastComplete = pickRestorable(earlier, lacks) ?? pickRestorable(earlier, lacks.slice(0, 1));
   if (lacks.length === 0 || lastComplete === undefined) return { pick: "latest", latest };
   // That snapshot may itself be from after an earlier accident, so it is checked in the same way.
   const earlierChoice = chooseSnapshot(lastComplete, earlier.slice(earlier.indexOf(lastComplete) + 1), {
@@ -72,17 +71,18 @@ const isUrgent = ({ name, usual, left, forMs }: DepletedCount): boolean =>
  * The latest snapshot that has nearly all missing records. If retention has deleted all such snapshots, the latest one
  * that has far more records than are left now.
  */
-function findNewestCompleteSnapshot(
+function pickRestorable(
   earlier: readonly RestoreCandidate[],
   lacks: readonly DepletedCount[],
 ): RestoreCandidate | undefined {
-  const findNewestRestorable = (hasEnough: (count: number, lack: DepletedCount) => boolean) =>
-    earlier.find(
-      (candidate) =>
-        candidate.isRestorable && lacks.every((lack) => hasEnough(candidate.counts[lack.name] ?? 0, lack)),
-    );
+  // A copy that is only in its destination has only counted its keys.
+  const candidates = earlier.filter(
+    ({ isRestorable, counts }) => isRestorable && lacks.every(({ name }) => name in counts),
+  );
+  const toCounts = (side: "usual" | "left") =>
+    Object.fromEntries(lacks.map((lack) => [lack.name, lack[side]]));
   return (
-    findNewestRestorable((count, { usual }) => hasUsualCount(count, usual)) ??
-    findNewestRestorable((count, { left }) => isLargeFall(count, left))
+    findLastCompleteSnapshot(candidates, toCounts("usual")) ??
+    findLastCompleteSnapshot(candidates, toCounts("left"), isLargeFall)
   );
 }

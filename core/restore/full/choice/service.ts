@@ -1,12 +1,11 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
-import { isLossOpen, type StoredLoss, storedCounts } from "#core/inspect/changes/index.ts";
+import { type StoredLoss, storedCounts, type UsualCounts } from "#core/inspect/changes/index.ts";
 import { nullIfExpected } from "#core/kernel/errors.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { chooseSnapshot, missedForMs, type RestoreCandidate } from "./choose.ts";
 import type { SnapshotChoice } from "./contract.ts";
 import { describeSnapshotChoice } from "./describe.ts";
-import { findCountChangeExplanations } from "./explanations.ts";
 import { burstMs } from "./lacks.ts";
 import type { ChoiceStore } from "./store.ts";
 
@@ -24,8 +23,8 @@ type Deps = {
   snapshots: Pick<SnapshotService, "get" | "findLatestSuggested">;
   /** From the summary or the index of a snapshot. null: it has neither. */
   readRecordCounts: (snapshotId: string) => Promise<LastingRecordCounts | null>;
-  /** The large losses that are open, and all that were marked as intended. */
-  listLargeLosses: (dc: Datacenter) => Promise<StoredLoss[]>;
+  listOpenLargeLosses: (dc: Datacenter) => Promise<StoredLoss[]>;
+  readCountChanges: (dc: Datacenter, since: Date) => ReturnType<UsualCounts["readCountChanges"]>;
 };
 
 /** Usually only the newest snapshot waits for its summary. After Snapkeep's own restore, its later copies do. */
@@ -35,7 +34,8 @@ export function createSnapshotToRestoreFinder({
   store,
   snapshots,
   readRecordCounts,
-  listLargeLosses,
+  listOpenLargeLosses,
+  readCountChanges,
 }: Deps): FindSnapshotToRestore {
   /** Cached per datacenter, because an open page polls every few seconds, and a month can have thousands of snapshots. */
   const cache = new Map<string, { basis: string; choice: SnapshotChoice }>();
@@ -79,26 +79,41 @@ export function createSnapshotToRestoreFinder({
     const row = stale ?? (await snapshots.findLatestSuggested([dc])).get(toScopeKey(dc));
     if (row === undefined) return null;
     const atMs = Date.parse(row.takenAt);
-    const losses = await listLargeLosses(dc);
     // An open loss only says how far to look back. The counts decide whether its records are still missing.
-    const lostMs = losses
-      .filter(isLossOpen)
+    const lostMs = (await listOpenLargeLosses(dc))
       .map(({ snapshotAt }) => snapshotAt?.getTime() ?? 0)
       .filter((snapshotMs) => snapshotMs !== 0);
     const sinceMs = Math.min(atMs - missedForMs, ...lostMs);
     // A burst at the start of the period is only recognized by what came before it.
     const since = new Date(sinceMs - 2 * burstMs);
-    const restores = await store.listRestores(dc, since);
-    const decisions = { losses, restores, partialRestores: await store.listPartialRestores(dc, since) };
-    const basis = JSON.stringify([row.id, await store.countRows(dc, since), decisions]);
+    const { intended, refills, restores } = await readCountChanges(dc, since);
+    const basis = JSON.stringify([
+      row.id,
+      await store.countRows(dc, since),
+      sinceMs,
+      intended,
+      refills,
+      restores,
+    ]);
     const cacheKey = `${stale === undefined ? "good" : "stale"} ${toScopeKey(dc)}`;
     const cached = cache.get(cacheKey);
     if (cached?.basis === basis) return cached.choice;
 
     const latest = { id: row.id, atMs, counts: await readOrEstimateCounts(row.id), isRestorable: true };
     const earlier = await readEarlierCandidates(dc, latest, since);
-    const explained = await findCountChangeExplanations(decisions, [latest, ...earlier], readRecordCounts);
-    const choice = describeSnapshotChoice(chooseSnapshot(latest, earlier, { ...explained, sinceMs }));
+    // A restore discards the records written after its snapshot on purpose. That doesn't explain earlier deletions.
+    const discarded = restores.map(({ snapshotId, fromMs, untilMs, left }) => ({
+      fromMs: Math.max(fromMs, [latest, ...earlier].find(({ id }) => id === snapshotId)?.atMs ?? 0),
+      untilMs,
+      left: left ?? {},
+    }));
+    const choice = describeSnapshotChoice(
+      chooseSnapshot(latest, earlier, {
+        explanations: [...intended, ...discarded],
+        refills: [...refills, ...discarded.map(({ untilMs, left }) => ({ atMs: untilMs, counts: left }))],
+        sinceMs,
+      }),
+    );
     cache.set(cacheKey, { basis, choice });
     return choice;
   };

@@ -40,20 +40,5 @@ export function createChoiceStore({ prisma }: Database) {
       await prisma.snapshot.count({ where: { ...pickScope(dc), state: "verified" } }),
       await prisma.snapshotChange.count({ where: { ...pickScope(dc), takenAt: { gte: since } } }),
     ],
-    /** The restores that have replaced the data, or may have. */
-    listRestores: (dc: Datacenter, since: Date) =>
-      prisma.restore.findMany({
-        where: {
-          ...pickScope(dc),
-          firstByteSentAt: { gte: since },
-          state: { in: ["running", "interrupted", "succeeded", "unknown"] },
-        },
-        select: { id: true, snapshotId: true, returnOf: true, firstByteSentAt: true },
-      }),
-    listPartialRestores: (dc: Datacenter, since: Date) =>
-      prisma.recovery.findMany({
-        where: { ...pickScope(dc), appliedAt: { gte: since } },
-        select: { snapshotId: true, appliedAt: true, undoneAt: true, countsJson: true, selectionJson: true },
-      }),
   };
 }
