@@ -19,12 +19,33 @@ type Props = {
   onClose: () => void;
 };
 
-const toChoiceValue = ({ kind, path }: MarkChoice): string => `${kind} ${path}`;
+const toChoiceValue = ({ kind, path, isLoose }: MarkChoice): string => `${kind} ${isLoose} ${path}`;
 
 function toChosenInput(chosen: readonly MarkChoice[]) {
-  const paths = chosen.map(({ path }) => path).filter((path) => path !== null);
+  const listPaths = (areLoose: boolean) =>
+    chosen
+      .filter(({ isLoose }) => isLoose === areLoose)
+      .map(({ path }) => path)
+      .filter((path) => path !== null);
+  const paths = listPaths(false);
+  const looseKeysIn = listPaths(true);
   const kinds = chosen.filter(({ path }) => path === null).map(({ kind }) => kind);
-  return { ...(paths.length > 0 && { paths }), ...(kinds.length > 0 && { kinds }) };
+  return {
+    ...(paths.length > 0 && { paths }),
+    ...(looseKeysIn.length > 0 && { looseKeysIn }),
+    ...(kinds.length > 0 && { kinds }),
+  };
+}
+
+function ChoiceLabel({ path, isLoose, what }: MarkChoice) {
+  if (path === null) return what;
+  if (path === "") return `Outside of any folder (${what})`;
+  return (
+    <>
+      {isLoose && "Directly in "}
+      <span className="mono">{path}</span> ({what})
+    </>
+  );
 }
 
 /** Ends the warning about records that were removed on purpose. Nothing is preselected, because folders can have different owners. */
@@ -33,6 +54,7 @@ export function IntendedDeletionDialog({ action: { id, count, what, choices }, d
   const [values, setValues] = useState<string[]>([]);
   const chosen = choices.filter((choice) => values.includes(toChoiceValue(choice)));
   const hasChoices = choices.length > 0;
+  const isAllChosen = chosen.length === choices.length;
   const mark = useActionAndRefresh(markIntended, ({ waiting }) => {
     common.onClose();
     if (waiting) showToast({ tone: "warn", title: "Someone else must approve this first." });
@@ -52,7 +74,7 @@ export function IntendedDeletionDialog({ action: { id, count, what, choices }, d
           id,
           reason: reason.trim(),
           ...(count === null ? {} : { count }),
-          ...toChosenInput(chosen),
+          ...(!isAllChosen && toChosenInput(chosen)),
         })
       }
     >
@@ -64,20 +86,20 @@ export function IntendedDeletionDialog({ action: { id, count, what, choices }, d
       </p>
       {hasChoices && (
         <fieldset className={css.choices} aria-label="Deleted on purpose">
+          {choices.length > 2 && (
+            <Checkbox
+              label="Everything below"
+              checked={isAllChosen}
+              indeterminate={chosen.length > 0 && !isAllChosen}
+              onChange={() => setValues(isAllChosen ? [] : choices.map(toChoiceValue))}
+            />
+          )}
           {choices.map((choice) => {
             const value = toChoiceValue(choice);
             return (
               <Checkbox
                 key={value}
-                label={
-                  choice.path === null ? (
-                    choice.what
-                  ) : (
-                    <>
-                      <span className="mono">{choice.path}</span> ({choice.what})
-                    </>
-                  )
-                }
+                label={<ChoiceLabel {...choice} />}
                 checked={values.includes(value)}
                 onChange={({ currentTarget: { checked } }) =>
                   setValues(checked ? [...values, value] : values.filter((other) => other !== value))

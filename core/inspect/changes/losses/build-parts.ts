@@ -4,6 +4,7 @@ import {
   hashBytes,
   isKeyInNameSet,
   type KeyPath,
+  type MissingKeyFinder,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { MissingPart } from "../contract.ts";
@@ -31,6 +32,8 @@ import { addTokenDescriptions } from "./token-descriptions.ts";
 
 /** A plan takes 200 selections, and the other types need some of them. */
 const entriesMax = 20;
+/** Nobody selects from more, and a mark takes 200 paths. */
+const subfoldersMax = 100;
 
 /**
  * Describes missing records by folder and type.
@@ -94,7 +97,22 @@ async function buildKeyParts(
   for (const keyPath of mergeKeyPaths(finestPaths))
     keyPaths.push(...(await splitSurvivingFolder(keyPath, finestPaths, keys)));
   const parts = await buildMissingKeyParts(keys, keyPaths, createNameSet());
+  for (const part of parts)
+    if (part.place?.isFolder) part.subfolders = await countBySubfolder(keys, part.place, part.count);
   return parts.map((part) => ({ ...part, ...state }));
+}
+
+/** Subfolders can belong to different teams, so a user can mark each of them. */
+async function countBySubfolder(keys: MissingKeyFinder, folder: KeyPath, count: number) {
+  const counts = new Map<string, number>();
+  for await (const batch of keys.list([folder]))
+    for (const { bytes, start, end } of batch) {
+      const name = bytes.toString("utf8", start, end);
+      const path = name.slice(0, name.indexOf("/", folder.text.length) + 1);
+      if (path !== "") counts.set(path, (counts.get(path) ?? 0) + 1);
+      if (counts.size > subfoldersMax || path.includes("\ufffd")) return [{ path: folder.text, count }];
+    }
+  return [...counts].map(([path, count]) => ({ path, count }));
 }
 
 function buildRecordPart(

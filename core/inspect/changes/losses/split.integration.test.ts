@@ -74,6 +74,26 @@ it("keeps a few keys of another team in the status if the large folder is marked
   expect([(await readStatus()).headline, await alerts()]).toEqual([`dc1 lost ${billing}`, []]);
 });
 
+it("offers the subfolders and the loose keys of a folder that is gone as a whole", async () => {
+  await Promise.all([fill(billing, 12), fill(orders, 12), fill("config/prod/", 5)]);
+  await take(8 * dayMs);
+  await take(8 * dayMs);
+  await remove("config/prod/");
+  const [loss] = (await checkTwice()).losses;
+  const teams = [billing, orders].map((path) => ({ path, isLoose: false, what: "12 keys" }));
+  expect(await readStatus()).toMatchObject({
+    headline: "dc1 lost config/prod/",
+    actions: [{}, { choices: [...teams, { path: "config/prod/", isLoose: true, what: "5 keys" }] }],
+  });
+  await mark(loss?.id, { looseKeysIn: ["config/prod/"] });
+  expect((await readStatus()).actions[1]).toMatchObject({ count: 24, choices: teams });
+  await mark(loss?.id, { paths: [orders] });
+  expect(await readStatus()).toMatchObject({
+    headline: `dc1 lost ${billing}`,
+    actions: [{}, { choices: [] }],
+  });
+});
+
 it("marks a record type apart from the keys, and refuses a plan from before the mark", async () => {
   await call("PUT", "config", { Kind: "service-defaults", Name: "cart", Protocol: "http" });
   const { plan, apply } = partialRestoreWords(() => snapkeep, await loseTwoTeams());

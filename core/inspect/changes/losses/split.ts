@@ -6,6 +6,7 @@ import { newLossId } from "#core/kernel/ids.ts";
 import type { MissingPart } from "../contract.ts";
 import type { LossKind } from "../names.ts";
 import { isLargeFallWithoutPeers } from "../rule/counts.ts";
+import { toRawKeyName } from "../rule/keys.ts";
 import { judgeLossLevels, updateLossLevels } from "../rule/level.ts";
 import { buildMissingParts } from "./build-parts.ts";
 import { isLargeLoss, isNoticeOrSmaller, type TrackedLoss } from "./loss.ts";
@@ -22,8 +23,12 @@ import {
 import { toFolderKeyPath } from "./missing-parts.ts";
 import { applyLossEvent, type LossMoment } from "./state.ts";
 
-/** `paths`: a folder ends with a slash, and any other path is one key. */
-export type LossChoice = { paths: readonly string[]; kinds: readonly LossKind[] };
+/** `paths`: a folder ends with a slash, and any other path is one key. `looseKeysIn`: folders without their subfolders. */
+export type LossChoice = {
+  paths: readonly string[];
+  looseKeysIn: readonly string[];
+  kinds: readonly LossKind[];
+};
 export type SplitLoss = { chosen: TrackedLoss; rest: TrackedLoss };
 
 /**
@@ -90,7 +95,7 @@ const countUnderName = (name: string, parts: readonly MissingPart[]): number =>
 
 async function selectChosenRecords(
   missing: MissingRecordSet,
-  { paths, kinds }: LossChoice,
+  { paths, looseKeysIn, kinds }: LossChoice,
   index: ContentsIndex,
 ): Promise<MissingRecordSet> {
   const missingNames = toNameSet(missing.keys);
@@ -99,6 +104,13 @@ async function selectChosenRecords(
   for (const path of paths) {
     const keyPath = { ...toFolderKeyPath(path), isFolder: path.endsWith("/") };
     pieces.set(`under "${path}"`, toKeySet(await keys.readNameHashes([keyPath])));
+  }
+  for (const folder of looseKeysIn) {
+    const looseKeys = keys.where((key) => !toRawKeyName(key).includes("/", Buffer.byteLength(folder)));
+    pieces.set(
+      `directly in "${folder}"`,
+      toKeySet(await looseKeys.readNameHashes([toFolderKeyPath(folder)])),
+    );
   }
   for (const kind of kinds) {
     // A config entry takes its items along.
