@@ -102,6 +102,7 @@ export function createScheduler(services: Services, execute: ExecuteByName, opti
     searchLosses: losses.search.summarizeAndSearchSnapshots,
     restoringDatacenters: listRestoringDatacenters,
     everyMs: options.liveChecksEveryMs,
+    findRecreatedTime: (dc) => losses.checks.getMemory(dc).basis?.recreatedAt,
     findWentBackTime: services.outages.findLatestLostWritesTime,
     takeSnapshotsAfterRestores: (take) =>
       takeSnapshotsAfterRestores({

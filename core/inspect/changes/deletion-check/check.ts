@@ -1,3 +1,4 @@
+import type { NameSet } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
@@ -16,6 +17,7 @@ import { formatRecordTypes } from "../names.ts";
 import type { LossSearch } from "../search/search.ts";
 import { findListsToRead, type ListedKind, type ListsToRead } from "./lists.ts";
 import { fetchNameListings, type NameListings } from "./read-names.ts";
+import { hasRecreatedNeighbour } from "./recreated-probe.ts";
 
 export type DeletionCheckDeps = IndexDeps & {
   store: LossStore;
@@ -25,10 +27,20 @@ export type DeletionCheckDeps = IndexDeps & {
 };
 export type CheckedDatacenter = Datacenter & Pick<DatacenterHealth, "state">;
 
+type DeletionCheckBasis = {
+  latestId: string;
+  wanted: ListsToRead;
+  records: number;
+  /** The losses whose neighbours were read, each with the time of its last growth. */
+  probed: Set<string>;
+  /** When one of those keys turned out to be recreated. Only the next snapshot shows its value. */
+  recreatedAt?: Date;
+};
+
 /** What the process remembers of a datacenter from one check to the next. */
 export type DeletionCheckMemory = {
   /** The lists to read while this snapshot is the latest. */
-  basis: { latestId: string; wanted: ListsToRead; records: number } | null;
+  basis: DeletionCheckBasis | null;
   listings: NameListings;
   /** The latest snapshot at the time when Consul last confirmed the listings. null: the last check failed. */
   listedAfter: string | null;
@@ -52,6 +64,9 @@ const describePermissionRefusal = ({ userMessage }: AppError): string =>
   `Snapkeep can't ask Consul about its permissions, so a deletion only shows in the next snapshot. ${ensureFullStop(userMessage)}`;
 const tooOldText =
   "Consul doesn't know a type of config entry that a snapshot has, so a deleted config entry only shows in the next snapshot. Check the Consul versions of the servers, and of the agent that Snapkeep connects to.";
+
+const recreatedText =
+  "Keys beside the deleted ones were recreated, and the next snapshot shows whether they have other values.";
 
 const emptyResult = { keys: null, problem: null, notChecked: [] };
 
@@ -89,6 +104,24 @@ export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: Abort
     }
   }
 
+  async function lookForRecreatedKeys(
+    dc: Datacenter,
+    basis: DeletionCheckBasis,
+    liveNames: NameSet,
+  ): Promise<void> {
+    for (const { id, missingInId, grewAt } of await store.listOpen(dc)) {
+      const growth = `${id} ${grewAt.getTime()}`;
+      if (basis.recreatedAt !== undefined || missingInId !== null || basis.probed.has(growth)) continue;
+      const loss = await store.findTracked(id);
+      if (
+        loss &&
+        (await hasRecreatedNeighbour(deps, loss, liveNames, await clusters.getClient(dc.clusterId)))
+      )
+        basis.recreatedAt = new Date(clock.nowMs());
+      basis.probed.add(growth);
+    }
+  }
+
   /**
    * @param isRestored whether a restore has begun since the check did. It may have changed the lists while they were read.
    * @throws AppError if Consul or the latest snapshot can't be read
@@ -110,7 +143,11 @@ export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: Abort
     }
     if (memory.basis === null) {
       memory.judged = null;
-      memory.basis = { latestId: latest.id, ...(await findListsToRead(openRelevantIndexes(dc, latest))) };
+      memory.basis = {
+        latestId: latest.id,
+        probed: new Set(),
+        ...(await findListsToRead(openRelevantIndexes(dc, latest))),
+      };
     }
     const { basis } = memory;
     if (findRestoreObstacle(dc) !== null) throw createUnavailableError(dc);
@@ -133,8 +170,12 @@ export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: Abort
         : null;
     // If a snapshot has arrived while the lists were read, it is searched instead of them.
     if (memory.judged === null) await search.summarizeAndSearchSnapshots(dc);
+    const liveNames = listings.get("kv")?.names;
+    if (liveNames && !isRestored()) await turn.waitFor(lookForRecreatedKeys(dc, basis, liveNames));
     const notChecked = [...basis.wanted.keys()].filter((kind) => !memory.listings.has(kind));
     const keys = memory.listings.get("kv")?.count ?? null;
+    if (basis.recreatedAt !== undefined)
+      return { state: "waiting", keys, problem: recreatedText, notChecked };
     if (notChecked.length === 0) return { ...emptyResult, keys, state: "checked" };
     if (refusal !== null)
       return { state: "partial", keys, problem: describePermissionRefusal(refusal), notChecked };

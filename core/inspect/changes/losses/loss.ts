@@ -1,23 +1,17 @@
 // The rules for one loss. They are pure functions.
 
 import type { LastingRecordCounts } from "#core/engine/archive/changes/index.ts";
-import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
+import { getDeepestFolder, getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { newLossId } from "#core/kernel/ids.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { MissingPart } from "../contract.ts";
 import { type LossKind, type LossLevel, lossLevels, selectAbsentParts } from "../names.ts";
-import { type LostCount, type LowerCountExplanation, lostRecordsMin } from "../rule/counts.ts";
+import { type LostCount, lostRecordsMin } from "../rule/counts.ts";
 import type { LossRecord } from "../store.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import { isPolicyOrRole, type MissingRecordSet } from "./missing.ts";
-import {
-  isLossConfirmedAsWarning,
-  isLossIntended,
-  isLossOpen,
-  isLossWaiting,
-  type LossEvent,
-} from "./state.ts";
+import { isLossConfirmedAsWarning, isLossOpen, isLossWaiting, type LossEvent } from "./state.ts";
 
 /** A row of `Loss`, which describes its fields, without the exact records. */
 export type StoredLoss = Omit<LossRecord, `${string}Json` | "currentLevel"> & {
@@ -125,22 +119,13 @@ export const isSecondLookDue = (now: Date, then: Date): boolean =>
 export const mayHideTokens = ({ missingInId, parts }: StoredLoss): boolean =>
   missingInId === null && parts.some(({ kind }) => kind !== "kv" && isPolicyOrRole(kind));
 
-/** If most of a folder is gone, the rest may be defaults that an application has written since. Only a snapshot shows that. */
-export const mayHideDefaults = ({ missingInId, parts }: StoredLoss): boolean =>
-  missingInId === null &&
-  selectAbsentParts(parts).some(
-    ({ kind, count, of }) => kind === "kv" && of >= lostRecordsMin && count < of && 2 * count >= of,
-  );
-
 const unlistedKinds: readonly LossKind[] = ["acl-token", "acl-auth-method", "acl-binding-rule"];
-
-const toKindAndTopFolderKey = (part: MissingPart): string =>
-  `${part.kind} ${getTopFolder(part.place?.text ?? "")}`;
 
 /**
  * Whether newly missing records belong to a loss: its deletion is still running, its second look finds what the deletion check
  * can't list, or a folder goes on losing a few. A confirmed loss doesn't grow by another folder or record type,
  * because no channel would be told. Nor does it grow by something more severe, which needs its own second look.
+ * A notice only takes keys of its own folders, because a neighbour's deploy needs its own two minutes.
  */
 export function shouldMergeLosses(loss: StoredLoss, next: StoredLoss): boolean {
   if (!isLossOpen(loss) || loss.snapshotId !== next.snapshotId) return false;
@@ -148,12 +133,9 @@ export function shouldMergeLosses(loss: StoredLoss, next: StoredLoss): boolean {
   const isCompleted =
     !isNoticeOrSmaller(loss.currentLevel) && next.parts.some(({ kind }) => unlistedKinds.includes(kind));
   if (isLossWaiting(loss) && (isRunning || isCompleted)) return true;
-  if (
-    !next.parts.every((part) =>
-      loss.parts.some((lossPart) => toKindAndTopFolderKey(lossPart) === toKindAndTopFolderKey(part)),
-    )
-  )
-    return false;
+  const toFolder = isNoticeOrSmaller(loss.currentLevel) ? getDeepestFolder : getTopFolder;
+  const toGroup = ({ kind, place }: MissingPart): string => `${kind} ${toFolder(place?.text ?? "")}`;
+  if (!new Set(next.parts.map(toGroup)).isSubsetOf(new Set(loss.parts.map(toGroup)))) return false;
   const isFew = isNoticeOrSmaller(next.currentLevel) && sumPartCounts(next.parts) < lostRecordsMin;
   if (isFew && isNoticeOrSmaller(loss.currentLevel)) return true;
   return (
@@ -162,12 +144,3 @@ export function shouldMergeLosses(loss: StoredLoss, next: StoredLoss): boolean {
     (isLargeLoss(loss) || !isLargeLoss(next))
   );
 }
-
-/** A large or intended loss explains the counts that it left, so that only a further fall is another large one. */
-export const toLossExplanation = (loss: StoredLoss): LowerCountExplanation => ({
-  untilMs: loss.grewAt.getTime(),
-  left: {
-    ...(isLossIntended(loss) ? loss.counts : {}),
-    ...Object.fromEntries(loss.lostCounts.map(({ name, left }) => [name, left])),
-  },
-});

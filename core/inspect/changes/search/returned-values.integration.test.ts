@@ -16,6 +16,7 @@ import {
   proxy,
   remove,
   restore,
+  save,
   secondLook,
   snapkeep,
   stored,
@@ -259,8 +260,8 @@ it.each<[string, number[], { before?: () => Promise<unknown>; after?: () => Prom
   ["ordinary keys", [20], {}],
   ["keys that changed in one interval", [20], { before: () => take().then(() => write("1")) }],
   [
-    "keys that changed in both intervals",
-    [],
+    "keys that changed in both intervals, but not since their return",
+    [20],
     {
       async before() {
         await write("1");
@@ -356,4 +357,66 @@ it("takes a sync for an ordinary change from its second night on", async () => {
   await write("new");
   await take(dayMs);
   expect(await counts()).toEqual([]);
+});
+
+it.each([
+  ["stay in a loss until they change again", check, [20]],
+  ["start no loss", async () => undefined, []],
+])("keys that may be heartbeats %s", async (_, look, left) => {
+  for (const value of ["1", "2"]) await write(value).then(() => take());
+  await remove(folder);
+  await look();
+  await write("3");
+  await take();
+  await write("3");
+  await take();
+  expect(await counts()).toEqual(left);
+  await write("4");
+  await take();
+  expect(await counts()).toEqual([]);
+});
+
+it.each([
+  [3, [{ count: 3, severity: "critical" }]],
+  [2, []],
+])("judges %i other values among the five recreated keys of a watched folder", async (count, losses) => {
+  await save({ watchedFolders: ["billing/"] });
+  await fill("billing/", 5);
+  await take();
+  await remove("billing/");
+  await fill("billing/", 5);
+  await write("default", count, "billing/");
+  await take();
+  expect((await check()).losses).toMatchObject(losses);
+});
+
+it("takes a snapshot for a recreated key beside deleted ones, but only one in 15 minutes", async () => {
+  const countSnapshots = async () => (await snapkeep.listRows()).length;
+  await remove("app/99");
+  await compare();
+  expect([await countSnapshots(), (await stored()).check.state]).toEqual([1, "checked"]);
+
+  await remove(folder);
+  await write("default", 11);
+  expect((await check()).check.state).toBe("waiting");
+  expect(await compare()).toMatchObject([{ count: 20, severity: "warning" }, { count: 1 }]);
+  await secondLook();
+
+  const snapshotCount = await countSnapshots();
+  await remove("payments/routes/eu/");
+  await write("default", 28, "payments/routes/eu/");
+  await compare();
+  expect([await countSnapshots(), (await stored()).check.state]).toEqual([snapshotCount, "waiting"]);
+  await check(15 * minuteMs);
+  expect((await compare()).map(({ count }) => count)).toContain(30);
+});
+
+it("offers no mark while it waits for the values of recreated keys", async () => {
+  await remove(folder);
+  await write("default", 3);
+  await check();
+  expect((await readPage()).verdict).toMatchObject({
+    sentence: expect.stringContaining("Keys beside the deleted ones were recreated"),
+    actions: [{ label: "Restore 17 keys…" }, { kind: "take" }],
+  });
 });

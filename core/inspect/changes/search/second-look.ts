@@ -7,14 +7,7 @@ import { createRounds } from "#core/kernel/rounds.ts";
 import { isPlannedTimeDue, type SeenClock } from "#core/kernel/time/clock.ts";
 import { hourMs, minuteMs } from "#core/kernel/time/durations.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import {
-  isLargeLoss,
-  lossKeptMs,
-  mayHideDefaults,
-  mayHideTokens,
-  type StoredLoss,
-  secondLookMs,
-} from "../losses/loss.ts";
+import { isLargeLoss, lossKeptMs, mayHideTokens, type StoredLoss, secondLookMs } from "../losses/loss.ts";
 import { sumPartCounts } from "../losses/lost-counts.ts";
 import { isLossOpen, isLossWaiting } from "../losses/state.ts";
 import type { LossStore } from "../losses/store.ts";
@@ -23,6 +16,8 @@ import { countExistingKeys, selectAbsentParts } from "../names.ts";
 const checkEveryMs = 15_000;
 /** If the snapshot hasn't confirmed a loss in this time, it is sent anyway. */
 const patienceMs = 10 * minuteMs;
+/** A sync that recreates its folder every minute must not cause a snapshot each time. */
+const recreatedPauseMs = 15 * minuteMs;
 /** A round waits this long for its snapshots. Slower ones are searched with their summary. */
 const quickSnapshotMs = 5_000;
 
@@ -45,6 +40,8 @@ export function createLossFollowUpWorker(deps: {
   takeSnapshotsAfterRestores: (take: (dc: Datacenter) => Promise<void>) => Promise<void>;
   /** When Snapkeep last found that the datacenter had gone back in time. */
   findWentBackTime: (dc: Datacenter) => Promise<Date | null>;
+  /** When the deletion check found a key that was recreated after the latest snapshot. */
+  findRecreatedTime: (dc: Datacenter) => Date | undefined;
   everyMs?: number | undefined;
   clock: SeenClock;
   log: Logger;
@@ -52,6 +49,8 @@ export function createLossFollowUpWorker(deps: {
   const { store, clusters, snapshots, clock, log } = deps;
   /** Since when this process has wanted a second look, by the ID of the loss. */
   const secondLookSinceMs = new Map<string, number>();
+  /** When recreated keys can cause the next snapshot, by `toScopeKey`. */
+  const pausedUntilMs = new Map<string, number>();
 
   async function runRound(): Promise<void> {
     await store.removeExpired(new Date(clock.seenMs() - lossKeptMs), new Date(clock.nowMs()));
@@ -74,7 +73,7 @@ export function createLossFollowUpWorker(deps: {
     async function answerInTurn(datacenterLosses: readonly StoredLoss[]): Promise<void> {
       for (const loss of datacenterLosses) {
         if (restoring.has(toScopeKey(loss)) || !(await clusters.exists(loss.clusterId))) return;
-        await takeSnapshotUnlessTakenSince(loss, await findQuestionTime(loss)).catch((error: unknown) =>
+        await answerQuestions(loss).catch((error: unknown) =>
           log.info({ err: error, lossId: loss.id }, "snapshot for a loss could not be taken yet"),
         );
       }
@@ -82,8 +81,16 @@ export function createLossFollowUpWorker(deps: {
     await Promise.all([...Map.groupBy(losses, toScopeKey).values()].map(answerInTurn));
   }
 
+  async function answerQuestions(loss: StoredLoss): Promise<void> {
+    await takeSnapshotUnlessTakenSince(loss, await findQuestionTime(loss));
+    const key = toScopeKey(loss);
+    if (clock.monotonicMs() < (pausedUntilMs.get(key) ?? 0)) return;
+    if (await takeSnapshotUnlessTakenSince(loss, deps.findRecreatedTime(loss) ?? null))
+      pausedUntilMs.set(key, clock.monotonicMs() + recreatedPauseMs);
+  }
+
   async function findQuestionTime(loss: StoredLoss): Promise<Date | null> {
-    if (mayHideTokens(loss) || mayHideDefaults(loss)) return loss.grewAt;
+    if (mayHideTokens(loss)) return loss.grewAt;
     // Names that trickle in would get a snapshot every minute. They wait for the next one, and so does a small loss.
     const uncomparedCount = countExistingKeys(loss.parts, "uncompared");
     const areHalfBack =
@@ -133,17 +140,19 @@ export function createLossFollowUpWorker(deps: {
       await confirmWithoutSnapshot();
   }
 
+  /** @returns whether it has taken one */
   async function takeSnapshotUnlessTakenSince(
     { clusterId, datacenter }: Datacenter,
     since: Date | null,
-  ): Promise<void> {
+  ): Promise<boolean> {
     const dc = { clusterId, datacenter };
     // After the clock was set back, no snapshot would ever be late enough.
-    if (since === null || since.getTime() > clock.nowMs()) return;
-    if ((await snapshots.countRunning(clusterId, datacenter)) > 0) return;
+    if (since === null || since.getTime() > clock.nowMs()) return false;
+    if ((await snapshots.countRunning(clusterId, datacenter)) > 0) return false;
     const lastAttempt = await snapshots.findLatestAttempt(dc);
-    if (lastAttempt !== null && lastAttempt.takenAt >= since) return;
+    if (lastAttempt !== null && lastAttempt.takenAt >= since) return false;
     await takeAndSearch(dc, lossCheckName);
+    return true;
   }
 
   async function takeAndSearch(dc: Datacenter, byName: string): Promise<void> {

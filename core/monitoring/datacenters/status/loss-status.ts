@@ -46,6 +46,9 @@ function describeAbsentRecords(loss: Loss, situation: DatacenterSituation): Loss
   const count = absentParts.reduce((sum, part) => sum + part.count, 0);
   const isOneKind = new Set(absentParts.map(({ kind }) => kind)).size === 1;
   const existing = describeExistingKeys(loss.parts);
+  // A mark would also confirm values that nobody has seen yet.
+  const { state, problem } = situation.live.check;
+  const awaitedText = state === "waiting" && loss.missingIn === null ? problem : null;
   const subject =
     isOneKind && count > 2 && existing === "" ? `All ${what} are` : `The missing data (${what}) is`;
   return {
@@ -53,6 +56,7 @@ function describeAbsentRecords(loss: Loss, situation: DatacenterSituation): Loss
     headline: buildPhrase(`${situation.name} lost `, buildLossPhrase(loss)),
     statements: [
       describeTokenCheck(loss),
+      awaitedText ?? "",
       formatAgentAdvice(loss),
       loss.isRestorable
         ? `${subject} in the ${formatStatusTime(loss.snapshot.takenAt, situation)} snapshot.`
@@ -62,7 +66,9 @@ function describeAbsentRecords(loss: Loss, situation: DatacenterSituation): Loss
     ],
     actions: [
       ...listRestoreActions(loss),
-      loss.tokenCheck === "running" ? takeSnapshotAction : createMarkIntendedAction(loss),
+      loss.tokenCheck === "running" || awaitedText !== null
+        ? takeSnapshotAction
+        : createMarkIntendedAction(loss),
     ],
   };
 }

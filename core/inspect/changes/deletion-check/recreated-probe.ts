@@ -1,0 +1,69 @@
+// Consul's list of names doesn't show that the rest of a folder was deleted, too, and written again with defaults.
+import {
+  createMissingKeyFinder,
+  isKeyInNameSet,
+  type ListedKey,
+  type MissingKeyFinder,
+  type NameSet,
+} from "#core/engine/archive/changes/index.ts";
+import type { ConsulClient } from "#core/engine/consul/index.ts";
+import { memoize } from "#core/kernel/collections/once-per-key.ts";
+import { findFolderNameFault, listEnclosingFolders } from "#core/kernel/consul/key-folders.ts";
+import { type IndexDeps, openIndexWithRetry } from "../losses/inventory.ts";
+import type { TrackedLoss } from "../losses/loss.ts";
+import { noKeys, toNameSet } from "../losses/missing.ts";
+import { toFolderKeyPath } from "../losses/missing-parts.ts";
+
+const toName = ({ bytes, start, end }: ListedKey): string => bytes.toString("utf8", start, end);
+
+/**
+ * Reads one remaining key beside each part of a loss, in the innermost folder that has any.
+ * @returns whether one of them was created after the loss's snapshot
+ */
+export async function hasRecreatedNeighbour(
+  deps: IndexDeps,
+  { snapshotId, datacenter, parts, missing }: TrackedLoss,
+  liveNames: NameSet,
+  client: ConsulClient,
+): Promise<boolean> {
+  const index = snapshotId === null ? null : await openIndexWithRetry(deps, snapshotId);
+  if (index === null) return false;
+  // Keys of the loss that exist again are known to be new.
+  const lostNames = toNameSet(Buffer.concat([missing?.keys ?? noKeys, missing?.back?.keys ?? noKeys]));
+  const remaining = createMissingKeyFinder(
+    index,
+    (key) => isKeyInNameSet(liveNames, key) && !isKeyInNameSet(lostNames, key),
+  );
+  const findOldestOnce = memoize((folder: string) => findOldestKey(remaining, folder));
+  const neighbours = new Set<string>();
+  for (const {
+    kind,
+    names: [name = ""],
+  } of parts)
+    for (const folder of kind === "kv" ? ["", ...listEnclosingFolders(name)].reverse() : []) {
+      const neighbour = await findOldestOnce(folder);
+      if (neighbour === null) continue;
+      neighbours.add(neighbour.split("/").map(encodeURIComponent).join("/"));
+      break;
+    }
+  for (const path of neighbours) {
+    const answer = await client.getJson(`/v1/kv/${path}?dc=${encodeURIComponent(datacenter)}`, {
+      acceptStatuses: [400, 404],
+    });
+    if (Array.isArray(answer) && answer[0]?.CreateIndex > index.facts.lastIndex) return true;
+  }
+  return false;
+}
+
+/** The oldest key is the least likely to belong to a job that recreates it. Its name has to fit into an address. */
+async function findOldestKey(keys: MissingKeyFinder, folder: string): Promise<string | null> {
+  let oldest: ListedKey | null = null;
+  for await (const batch of keys.list([toFolderKeyPath(folder)]))
+    for (const key of batch)
+      if (
+        key.createIndex < (oldest?.createIndex ?? Infinity) &&
+        findFolderNameFault(`${toName(key)}/`) === null
+      )
+        oldest = key;
+  return oldest && toName(oldest);
+}
