@@ -264,7 +264,7 @@ export function buildDrillRow({ id, state, startedAt, byName, trigger }: DrillEn
 const restoreStateTexts: Record<RestoreEntry["state"], string> = {
   waiting: "waiting for approval",
   running: "",
-  interrupted: "interrupted",
+  interrupted: "outcome is being verified",
   succeeded: "",
   refused: "rejected by Consul",
   failed: "failed",
