@@ -100,7 +100,12 @@ function printSlowest(outcomes: Outcome[]): void {
   say();
 }
 
-function printSummary(outcomes: Outcome[], total: TestResult, startedAt: number): void {
+function printSummary(
+  outcomes: Outcome[],
+  total: TestResult,
+  startedAt: number,
+  programNames: string[],
+): void {
   say();
   for (const { name, durationMs, processorMs = null, result } of outcomes) {
     const mark = result.failed === 0 ? progress.paint("green", "✓") : progress.paint("red", "✗");
@@ -118,6 +123,7 @@ function printSummary(outcomes: Outcome[], total: TestResult, startedAt: number)
   }
   const totalProcessorMs = outcomes.reduce((sumMs, { processorMs }) => sumMs + (processorMs ?? 0), 0);
   const totalTimes = [formatDuration(Date.now() - startedAt), formatProcessorTime(totalProcessorMs || null)];
+  if (programNames.length > 0) say(`\nTested with ${programNames.join(" and ")}.`);
   say(`\nTotal time: ${totalTimes.filter(Boolean).join(", ")}.`);
 }
 
@@ -125,17 +131,20 @@ function printSummary(outcomes: Outcome[], total: TestResult, startedAt: number)
  * Before the tests, so that a missing program doesn't show up after minutes. With filters, the run continues without it,
  * and the chosen tests fail if they need it.
  *
- * @returns the programs' variables, or null if the run can't continue
+ * @returns the programs' variables and names, or null if the run can't continue
  */
-async function preparePrograms(chosen: TestCheck[], filters: string[]): Promise<Variables | null> {
+async function preparePrograms(
+  chosen: TestCheck[],
+  filters: string[],
+): Promise<{ variables: Variables; names: string[] } | null> {
   const ids = chosen.flatMap((check) => check.programs ?? []);
-  if (ids.length === 0) return {};
+  if (ids.length === 0) return { variables: {}, names: [] };
   const step = progress.begin("programs for tests");
-  const { variables, missing } = await fetchPrograms(ids);
+  const { variables, missing, names } = await fetchPrograms(ids);
   if (missing.length === 0) step.done();
   else step.fail();
   for (const text of missing) say(indent(text));
-  return missing.length === 0 || filters.length > 0 ? variables : null;
+  return missing.length === 0 || filters.length > 0 ? { variables, names } : null;
 }
 
 async function main(): Promise<void> {
@@ -156,7 +165,7 @@ async function main(): Promise<void> {
   });
   // Tests start the same bundles hundreds of times, and compiling one takes about a second.
   const NODE_COMPILE_CACHE = path.join(sandbox.folder, "compile-cache");
-  const environment = { ...sandbox.createEnvironment(), NODE_COMPILE_CACHE, ...programs };
+  const environment = { ...sandbox.createEnvironment(), NODE_COMPILE_CACHE, ...programs.variables };
   const context = { environment, filters, part };
   const outcomes = await runAll(chosen, context);
   if (args[0] === "--all") {
@@ -165,7 +174,7 @@ async function main(): Promise<void> {
   }
   outcomes.push({ name: "nothing left running", durationMs: 0, result: await closeSandbox(sandbox) });
   const total = addResults(outcomes.map((outcome) => outcome.result));
-  printSummary(outcomes, total, startedAt);
+  printSummary(outcomes, total, startedAt, programs.names);
   if (args.length === 0) say(whatAllAdds);
   finish(total);
 }
