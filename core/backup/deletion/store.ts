@@ -28,9 +28,10 @@ export function createDeletionStore({ prisma, transaction }: Database) {
     /** Replaces the snapshot's row by the record of its deletion. */
     removeSnapshot: (id: string, at: Date, isManual: boolean): Promise<void> =>
       transaction(async (tx) => {
+        const unloadable = { id, loadProblemJson: { contains: '"isCertain":true' } };
+        const facts = { at, isManual, isUnloadable: (await tx.snapshot.count({ where: unloadable })) > 0 };
         const { count } = await tx.snapshot.deleteMany({ where: { id, state: "deleting" } });
-        if (count > 0)
-          await tx.deletion.upsert({ where: { id }, create: { id, at, isManual }, update: { at, isManual } });
+        if (count > 0) await tx.deletion.upsert({ where: { id }, create: { id, ...facts }, update: facts });
       }),
     /** When a snapshot was deleted. Null: it wasn't, or it is in the history again. */
     async findDeletionTime(id: string): Promise<Date | null> {

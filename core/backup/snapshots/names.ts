@@ -25,6 +25,8 @@ export const statesWithArchive: readonly SnapshotState[] = ["verified", "stale",
 
 /** The `failureCode` of a `corrupt` snapshot whose archive is missing. Damaged ones have `archive_invalid`. */
 export const missingArchiveCode = "storage_failed";
+/** The audit entry of a missing archive whose snapshot stays usable. The evidence report knows it by this text. */
+export const copyIsUsedText = "The archive file is missing. Snapkeep uses its copy.";
 /** Whether nothing is known to be wrong with the archive, except that it isn't where it should be. It may come back. */
 export function isArchiveMissing(row: { state: SnapshotState; failureCode: ErrorCode | null }): boolean {
   return row.state === "corrupt" && row.failureCode === missingArchiveCode;

@@ -1,10 +1,11 @@
 import { permissions } from "#core/kernel/operations/permission.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { sortByName } from "#core/kernel/text/compare-names.ts";
+import { secretPermissions } from "#core/platform/audit/names.ts";
 import type { HeldGrant } from "./account-histories.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { toRolePeriods } from "./held-roles.ts";
-import { type Accounts, givesPermission, mapRoles, secretPermissions } from "./holders.ts";
+import { type Accounts, givesPermission, mapRoles } from "./holders.ts";
 
 type Row = EvidenceReport["accounts"][number];
 type RoleColumns = Pick<Row, "role" | "scope" | "couldRestore" | "couldDelete" | "couldGetSecrets">;

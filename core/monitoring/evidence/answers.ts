@@ -12,6 +12,7 @@ export const questionsByException: Record<ExceptionKind, QuestionName> = {
   objective: "snapshots",
   losses: "incidents",
   damaged: "incidents",
+  "was-damaged": "incidents",
   restores: "incidents",
   rollbacks: "incidents",
   drills: "incidents",

@@ -19,7 +19,12 @@ export async function loadCalendarFactsReader(store: EvidenceStore) {
     const isOwn = (scope: Scope): boolean => toScopeKey(scope) === toScopeKey(tally);
     const earlierDrillAt = await store.findLastPassedDrillTime(tally, since);
     // A cluster that was just added has one RPO to get its first snapshot, as in `computeCoverage`.
-    addSnapshotSpan(recent, (lastEarlierSnapshot ?? since).getTime());
+    let earlierAt: Date | null = lastEarlierSnapshot ?? since;
+    while (earlierAt !== null) {
+      addSnapshotSpan(recent, earlierAt.getTime());
+      if (!recent.unusable.has(earlierAt.getTime())) break;
+      earlierAt = await store.findLastComparedTime(tally.clusterId, tally.datacenter, earlierAt);
+    }
     return {
       judged: { fromMs: since.getTime(), untilMs: Math.max(since.getTime(), end.getTime()) },
       withSnapshot: recent.rpos.length === 0 ? null : recent.withSnapshot,

@@ -14,7 +14,11 @@ const allDays = Array.from({ length: 90 }, (_, at) => at);
 const threeMinutes = (3 * minuteMs) / dayMs;
 
 function judge(safeguard: SafeguardSpan["safeguard"], rows: RecordRow[], snapshotDays = allDays) {
-  const times: RecentTimes = { rpos: [{ ...always, minutes: 24 * 60 }], withSnapshot: [] };
+  const times: RecentTimes = {
+    rpos: [{ ...always, minutes: 24 * 60 }],
+    withSnapshot: [],
+    unusable: new Map(),
+  };
   for (const day of snapshotDays) addSnapshotSpan(times, day * dayMs);
   return judgeCalendar({
     judged: { fromMs: 0, untilMs: 90 * dayMs },

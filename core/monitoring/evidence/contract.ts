@@ -119,6 +119,7 @@ export const evidenceReport = z.object({
           from: at,
           until: at,
           minutes: z.number(),
+          /** Between snapshots, also those that were found unusable later. */
           longestGapMinutes: z.number(),
           isMet: z.boolean(),
         }),
@@ -148,6 +149,16 @@ export const evidenceReport = z.object({
         checked: z.number(),
         corrupt: z.number(),
       }),
+      /** The archives that were found damaged or missing in this period. The rest is as of today. */
+      damagedArchives: z.array(
+        z.object({
+          snapshotId: z.string(),
+          foundAt: at,
+          text: z.string(),
+          repairedAt: at.nullable(),
+          isDeleted: z.boolean(),
+        }),
+      ),
       /** The part of the period that counts. All of it met the console's rules, except for these periods. */
       calendar: z.object({
         from: at,

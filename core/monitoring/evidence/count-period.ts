@@ -3,6 +3,7 @@ import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { computeRestoreDurationMs } from "#core/restore/full/index.ts";
 import type { EvidenceReport } from "./contract.ts";
+import { readDamageFindings } from "./damaged-archives.ts";
 import { addGoodTime } from "./good-snapshot-times.ts";
 import { createManualDeletions, type ManualDeletions } from "./manual-deletions.ts";
 import { listPartialRestores } from "./partial-restores.ts";
@@ -37,7 +38,15 @@ export async function tallyPeriodPerDatacenter(
   findCurrentRpo: (dc: Datacenter) => number | null = () => null,
 ) {
   const rpoHistory = await store.readRpoHistory();
-  const tallies = createTallies((dc) => listRpoSpans(rpoHistory[toScopeKey(dc)] ?? [], findCurrentRpo(dc)));
+  const findings = await readDamageFindings(store, scope);
+  const tallies = createTallies(
+    (dc) => listRpoSpans(rpoHistory[toScopeKey(dc)] ?? [], findCurrentRpo(dc)),
+    findings,
+  );
+  const listDamagedArchives = (dc: Datacenter) =>
+    (findings.get(toScopeKey(dc)) ?? [])
+      .filter(({ foundAt }) => isWithin(foundAt, span))
+      .map(({ takenMs: _, ...finding }) => finding);
   const reading = { store, span, scope, tallies };
   await countSnapshots(reading);
   const manualDeletions = createManualDeletions();
@@ -45,7 +54,7 @@ export async function tallyPeriodPerDatacenter(
   await collectDrillsAndRestores(reading);
   await countCopies(reading);
   await countDamage(reading);
-  return { tallies, deletedOthers, manualDeletions, rpoHistory };
+  return { tallies, deletedOthers, manualDeletions, rpoHistory, listDamagedArchives };
 }
 
 const isWithin = (at: string | null, { from, until }: ReportSpan): boolean =>

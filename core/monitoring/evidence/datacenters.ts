@@ -34,7 +34,7 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
   const { span, scope, clusters, known, clusterEntries } = reportScope;
   const readCalendarFacts = await loadCalendarFactsReader(store);
   const { getSettings, listCopies } = await readSettings(store, clusters, end);
-  const { tallies, rpoHistory, ...deletions } = await tallyPeriodPerDatacenter(
+  const { tallies, rpoHistory, listDamagedArchives, ...deletions } = await tallyPeriodPerDatacenter(
     store,
     span,
     scope,
@@ -73,16 +73,23 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
     );
     const { mayBeNew, snapshots, judged, ...covered } = coverage;
     const settings = getSettings(tally);
+    const calendarFigures = judgeCalendar(await readCalendarFacts(tally, coverage, lastEarlierSnapshot));
     const figures: Datacenter = {
       clusterName: cluster?.name ?? tally.clusterName ?? clusterRemovals[0]?.target ?? clusterId,
       datacenter,
       ...covered,
       ...settings,
       copies: listCopies(tally),
-      ...judgeRpoPeriods(rpoHistory[toScopeKey(tally)] ?? [], settings.objectiveMinutes, judged),
+      ...judgeRpoPeriods(
+        rpoHistory[toScopeKey(tally)] ?? [],
+        settings.objectiveMinutes,
+        judged,
+        tally.recent,
+      ),
       runs: summarizeRuns(tally),
       snapshots: { ...snapshots, checked: tally.checked, corrupt: tally.corrupt },
-      ...judgeCalendar(await readCalendarFacts(tally, coverage, lastEarlierSnapshot)),
+      damagedArchives: listDamagedArchives(tally),
+      ...calendarFigures,
       deleted: tally.deleted,
       drills: tally.drills,
       restores: tally.restores,

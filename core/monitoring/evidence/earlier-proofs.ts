@@ -35,7 +35,7 @@ export async function recordEarlierProofs({ db, clock }: { db: Database; clock: 
 
   for (const [key, dc] of datacenters) {
     const rpos = listRpoSpans(rpoHistory[key] ?? [], await store.findRpoMinutes(dc.clusterId));
-    const copyTimes: RecentTimes = { rpos, withSnapshot: [] };
+    const copyTimes: RecentTimes = { rpos, withSnapshot: [], unusable: new Map() };
     for (const { takenAt, copiedAt } of await store.listFirstCopies(dc))
       addSnapshotSpan(copyTimes, takenAt.getTime(), copiedAt.getTime());
     const limitDays = computeProofLimitDays(await store.findDrillSchedule(dc));

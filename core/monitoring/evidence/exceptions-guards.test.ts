@@ -13,6 +13,7 @@ const healthy = {
   drills: [passed],
   restores: [],
   partialRestores: [],
+  damagedArchives: [],
   calendar: { snapshots: [], offHost: [], proofs: [] },
 };
 const withPeriod = (row: "snapshots" | "offHost" | "proofs", state: string) => ({
@@ -50,6 +51,11 @@ it.each<[string, string[], object]>([
   ["no good snapshot", ["no-snapshot"], { ...withoutSnapshot, ...withPeriod("snapshots", "exception") }],
   ["no snapshot in a period that is shorter than its RPO", [], withoutSnapshot],
   ["a long gap", ["objective"], withPeriod("snapshots", "exception")],
+  [
+    "a repaired archive",
+    ["was-damaged"],
+    { damagedArchives: [{ repairedAt: "2026-10-01", isDeleted: false }] },
+  ],
   ["a damaged archive", ["damaged"], { snapshots: { ...snapshots, corrupt: 1 } }],
   ["a damaged copy", ["damaged"], { copies: [{ bad: 1 }] }],
   ["a failed run", ["runs"], { runs: { ...runs, failed: 1 } }],

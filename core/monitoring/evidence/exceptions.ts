@@ -84,6 +84,14 @@ const rules: Record<ExceptionKind, Rule> = {
     text: (count) =>
       `${formatCountWithNoun(count, "archive or copy is", "archives or copies are")} damaged or missing.`,
   },
+  "was-damaged": {
+    find: countPerDatacenter(
+      ({ damagedArchives }) =>
+        damagedArchives.filter(({ repairedAt, isDeleted }) => repairedAt !== null || isDeleted).length,
+    ),
+    text: (count) =>
+      `${formatCountWithNoun(count, "archive was", "archives were")} found damaged or missing, and repaired or deleted since.`,
+  },
   restores: {
     find: countPerDatacenter(
       ({ restores, partialRestores }) =>

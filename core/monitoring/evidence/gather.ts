@@ -14,6 +14,7 @@ import {
   listFieldEdits,
   parseChanges,
 } from "#core/platform/audit/index.ts";
+import { secretPermissions } from "#core/platform/audit/names.ts";
 import { listAccounts } from "./accounts.ts";
 import { rolesActions, rulesActions } from "./actions.ts";
 import { type AlertSources, gatherAlerts } from "./alerts.ts";
@@ -24,13 +25,7 @@ import { type DestinationSources, listDestinationProtection, readDestinations } 
 import { gatherDisclosures } from "./disclosures.ts";
 import { judgeReportPeriod } from "./exceptions.ts";
 import { listHeldRoles, listUsersWithAssumedRoles } from "./held-roles.ts";
-import {
-  type Accounts,
-  type HolderSources,
-  listPermissionHolders,
-  readAccounts,
-  secretPermissions,
-} from "./holders.ts";
+import { type Accounts, type HolderSources, listPermissionHolders, readAccounts } from "./holders.ts";
 import { formatEvidenceLabel } from "./labels.ts";
 import { findMissingHistory, listReportLimitations } from "./limitations.ts";
 import { allTime, isInScope, type ReportSpan, type ScopeFilter } from "./slices.ts";

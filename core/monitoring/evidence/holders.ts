@@ -29,9 +29,6 @@ export type Accounts = {
   formatGrantScope: (grant: Grant) => string;
 };
 
-/** A backup token receives the archive of each snapshot that it takes. */
-export const secretPermissions = ["snapshot.download", "snapshot.save", "secret.reveal"] as const;
-
 export async function readAccounts(
   deps: HolderSources,
   changes: readonly RoleChange[],

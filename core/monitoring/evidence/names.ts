@@ -12,6 +12,7 @@ export const exceptionKinds = [
   "objective",
   "losses",
   "damaged",
+  "was-damaged",
   "restores",
   "rollbacks",
   "drills",

@@ -1,7 +1,9 @@
 import { beforeEach, expect, it } from "vitest";
+import { copyIsUsedText } from "#core/backup/snapshots/names.ts";
 import type { Prisma } from "#core/engine/db/generated/client.ts";
 import { createLossStore } from "#core/inspect/changes/index.ts";
 import { mergeMissing, toMissingJson } from "#core/inspect/changes/losses/missing.ts";
+import { newSnapshotId } from "#core/kernel/ids.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { createAlertStore } from "#core/monitoring/alerts/store.ts";
 import { createAuditService } from "#core/platform/audit/index.ts";
@@ -53,6 +55,37 @@ it.each<[string, SnapshotChange, { good: number; checked: number; corrupt: numbe
 ])("how a report counts a snapshot that %s", async (_, change, counts) => {
   await fixture.addSnapshots({ s: { checkedAt: daysAgo(30), ...change } });
   expect(await countDc1()).toMatchObject({ ...counts, good: { count: counts.good } });
+});
+
+it("a snapshot that would crash Consul isn't good after its deletion either", async () => {
+  await fixture.addSnapshots({ s: { ...unloadable, state: "deleting" } });
+  await fixture.addSummary({});
+  await fixture.addRun({ finishedAt: daysAgo(30), snapshotId: "s" });
+  await fixture.deletion.removeSnapshot("s");
+  expect((await countDc1())?.good.count).toBe(0);
+});
+
+it.each<[string, string | null, boolean]>([
+  ["The archive no longer passes verification.", null, false],
+  ["The archive no longer passes verification.", "The archive is intact again.", true],
+  [copyIsUsedText, null, true],
+])("after the finding %j and %j, a snapshot still meets the RPO: %s", async (finding, repair, isMet) => {
+  // The audit log keeps the entries of the other rows.
+  const id = newSnapshotId();
+  await fixture.addSnapshots({ [id]: {} });
+  const check = actOf({
+    action: "snapshot.check",
+    target: { id, label: id, scopes: [dc1] },
+  });
+  await openAudit().write(check, "failed", finding);
+  if (repair !== null) await openAudit().write(check, "ok", repair);
+  const { tallies, listDamagedArchives } = await tallyPeriodPerDatacenter(store, span, dc1, () => 100_000);
+  const foundAt = daysAgo(25).toISOString();
+  expect(listDamagedArchives(dc1).filter(({ snapshotId }) => snapshotId === id)).toMatchObject([
+    { snapshotId: id, foundAt, repairedAt: isMet ? foundAt : null },
+  ]);
+  const untilMs = tallies.find(dc1.clusterId, dc1.datacenter)?.recent.withSnapshot.at(-1)?.untilMs ?? 0;
+  expect(Math.sign(untilMs - Date.parse(foundAt))).toBe(Number(isMet));
 });
 
 it.each<[NonNullable<RunChange["state"]>, number, number, object]>([

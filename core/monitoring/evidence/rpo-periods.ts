@@ -3,11 +3,16 @@ import { minuteMs } from "#core/kernel/time/durations.ts";
 import { computeOverdueAgeMs } from "#core/platform/clusters/names.ts";
 import type { EvidenceReport } from "./contract.ts";
 import type { SnapshotCoverage } from "./coverage.ts";
-import { always, appendSpan, type TimeSpan } from "./time-spans.ts";
+import { always, appendSpan, measureSpanMs, splitSpans, type TimeSpan } from "./time-spans.ts";
 
 export type RpoSpan = TimeSpan & { minutes: number };
 /** When a datacenter had a recent snapshot. It grows with the gaps, not with the snapshots. `rpos` cover all time, or none. */
-export type RecentTimes = { rpos: readonly RpoSpan[]; withSnapshot: TimeSpan[] };
+export type RecentTimes = {
+  rpos: readonly RpoSpan[];
+  withSnapshot: TimeSpan[];
+  /** When a snapshot was known to be unusable, by the time at which it was taken. */
+  unusable: Map<number, TimeSpan[]>;
+};
 type RpoResults = Pick<EvidenceReport["datacenters"][number], "objectives" | "objectiveAssumedUntil">;
 
 /** A new datacenter gets its first record with its first health check, a moment after its cluster was added. */
@@ -36,6 +41,7 @@ export function judgeRpoPeriods(
   records: readonly RpoRecord[],
   currentMinutes: number | null,
   { since, end, gapsMinutes }: SnapshotCoverage["judged"],
+  recent?: RecentTimes,
 ): RpoResults {
   const sinceMs = since.getTime();
   const endMs = end.getTime();
@@ -46,12 +52,18 @@ export function judgeRpoPeriods(
       const fromMs = Math.max(sinceMs, changesMs[at - 1] ?? sinceMs);
       const untilMs = Math.min(endMs, changesMs[at] ?? endMs);
       if (minutes === null || fromMs >= untilMs) return null;
+      // The gaps between snapshots don't show a time in which the latest one was unusable.
+      const unusableGaps = recent?.unusable.size
+        ? splitSpans([{ fromMs, untilMs }], recent.withSnapshot).outside
+        : [];
       return {
         from: new Date(fromMs).toISOString(),
         until: new Date(untilMs).toISOString(),
         minutes,
         longestGapMinutes,
-        isMet: longestGapMinutes * minuteMs <= computeOverdueAgeMs(minutes),
+        isMet:
+          longestGapMinutes * minuteMs <= computeOverdueAgeMs(minutes) &&
+          unusableGaps.every((gap) => measureSpanMs(gap) < minuteMs / 2),
       };
     })
     .filter((period) => period !== null);
@@ -63,16 +75,17 @@ export function judgeRpoPeriods(
   };
 }
 
-/** Counts the time for which a snapshot is within the RPO. @param sinceMs when it begins to count. */
+/** Counts the time for which a snapshot is within the RPO, and isn't known to be unusable. @param sinceMs when it begins to count. */
 export function addSnapshotSpan(
-  { rpos, withSnapshot }: RecentTimes,
+  { rpos, withSnapshot, unusable }: RecentTimes,
   takenMs: number,
   sinceMs = takenMs,
 ): void {
-  for (const { fromMs, untilMs, minutes } of rpos)
-    appendSpan(
-      withSnapshot,
-      Math.max(fromMs, sinceMs),
-      Math.min(untilMs, takenMs + computeOverdueAgeMs(minutes)),
-    );
+  const unusableSpans = unusable.get(takenMs);
+  for (const rpo of rpos) {
+    const fromMs = Math.max(rpo.fromMs, sinceMs);
+    const untilMs = Math.min(rpo.untilMs, takenMs + computeOverdueAgeMs(rpo.minutes));
+    if (unusableSpans === undefined) appendSpan(withSnapshot, fromMs, untilMs);
+    else withSnapshot.push(...splitSpans([{ fromMs, untilMs }], unusableSpans).outside);
+  }
 }

@@ -82,7 +82,6 @@ const sliceRows = { small: 2_000, entries: 5_000, large: 100 };
 
 /** Stale snapshots and uploads aren't good snapshots. */
 const buildIsGoodSql = (row: string): string => `"${row}"."state" = 'verified' AND "${row}"."mode" <> 'file'`;
-/** Only the row of a snapshot knows this, so a deleted one counts as loadable. */
 const isLoadableSql = `NOT ${buildIsUnloadableSql('"row"."id"')}`;
 const buildIsComparedSql = (id: string): string =>
   `coalesce((SELECT "c"."isTaken" FROM "SnapshotChange" AS "c" WHERE "c"."id" = ${id}), false)`;
@@ -212,7 +211,8 @@ export function createEvidenceStore(db: Database) {
       [toJsonTimeSql("finishedAt")],
       `${unindexed('"state"')} = 'verified' AND "finishedAt" IS NOT NULL
         AND NOT ${buildIsComparedSql('"row"."snapshotId"')} AND NOT coalesce(
-          (SELECT ${buildIsGoodSql("s")} FROM "Snapshot" AS "s" WHERE "s"."id" = "row"."snapshotId"), false)`,
+          (SELECT ${buildIsGoodSql("s")} FROM "Snapshot" AS "s" WHERE "s"."id" = "row"."snapshotId"), false)
+        AND NOT ${buildIsUnloadableSql('"row"."snapshotId"')}`,
     ),
     /** Good snapshots, also deleted ones, that were compared with the previous one. */
     listComparedSnapshots: createSliceReader<GoodSnapshotRow>(
@@ -251,6 +251,14 @@ export function createEvidenceStore(db: Database) {
         _count: true,
       }),
     }),
+    /** Whether a snapshot is deleted, and each time by which the queries above can know it. */
+    async readSnapshotTimes(id: string) {
+      const snapshot = await prisma.snapshot.findUnique({ where: { id }, select: { takenAt: true } });
+      const summary = await prisma.snapshotChange.findUnique({ where: { id }, select: { takenAt: true } });
+      const run = summary === null ? await prisma.scheduleRun.findFirst({ where: { snapshotId: id } }) : null;
+      const times = [snapshot?.takenAt, summary?.takenAt, run?.finishedAt].filter((at) => at != null);
+      return { isDeleted: snapshot === null, times };
+    },
     /** Also the changes of pins. */
     listDeletions: createSliceReader<DeletionRow>(
       "AuditEntry",

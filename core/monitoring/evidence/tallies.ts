@@ -1,4 +1,6 @@
+import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { EvidenceReport } from "./contract.ts";
+import type { DamageFinding } from "./damaged-archives.ts";
 import { createEmptyGoodTimes, type GoodTimes } from "./good-snapshot-times.ts";
 import type { RecentTimes, RpoSpan } from "./rpo-periods.ts";
 import type { RunGroup } from "./store.ts";
@@ -31,6 +33,7 @@ const newestShown = 10;
 
 export function createTallies(
   listRpos: (dc: { clusterId: string; datacenter: string }) => RpoSpan[] = () => [],
+  findings: ReadonlyMap<string, DamageFinding[]> = new Map(),
 ) {
   const tallies: DatacenterTally[] = [];
   // By cluster and then by datacenter, because building a key for each of a million rows is slow.
@@ -40,6 +43,11 @@ export function createTallies(
 
   function create(clusterId: string, datacenter: string): DatacenterTally {
     const tally = createEmptyTally(clusterId, datacenter, listRpos({ clusterId, datacenter }));
+    for (const { takenMs, foundAt, repairedAt } of findings.get(toScopeKey(tally)) ?? []) {
+      const untilMs = repairedAt === null ? Number.POSITIVE_INFINITY : Date.parse(repairedAt);
+      for (const ms of takenMs)
+        tally.recent.unusable.getOrInsert(ms, []).push({ fromMs: Date.parse(foundAt), untilMs });
+    }
     talliesByCluster.set(clusterId, (talliesByCluster.get(clusterId) ?? new Map()).set(datacenter, tally));
     tallies.push(tally);
     return tally;
@@ -67,7 +75,7 @@ const createEmptyTally = (clusterId: string, datacenter: string, rpos: RpoSpan[]
   datacenter,
   clusterName: null,
   good: createEmptyGoodTimes(rpos.slice(1).map(({ fromMs }) => fromMs)),
-  recent: { rpos, withSnapshot: [] },
+  recent: { rpos, withSnapshot: [], unusable: new Map() },
   checked: 0,
   corrupt: 0,
   runs: { due: 0, done: 0, late: 0, failed: 0, stale: 0, missed: 0, skipped: 0 },

@@ -9,8 +9,17 @@ export const actorKinds = ["person", "token", "system", "unknown"] as const;
 export const restoreActions =
   "restore.request,restore.approve,restore.decline,restore.run,restore.send,recovery.apply.request,recovery.apply,recovery.apply.names,recovery.undo,recovery.undo.names";
 
-/** The filter for everything that hands out the secrets of a datacenter. */
-export const secretActions = "snapshot.download,snapshot.values,folder.values,secret.reveal,restore.send";
+/** Everything that hands out the secrets of a datacenter, and the permissions for it. A backup token gets each archive that it takes. */
+const permissionsBySecretAction = {
+  "snapshot.download": ["snapshot.download", "snapshot.save"],
+  "snapshot.values": ["snapshot.values"],
+  "folder.values": ["folder.restore"],
+  "secret.reveal": ["secret.reveal"],
+  "restore.send": ["restore.run"],
+} as const;
+/** As a filter. */
+export const secretActions = Object.keys(permissionsBySecretAction).join(",");
+export const secretPermissions = Object.values(permissionsBySecretAction).flat();
 
 /** The maximum when counting matches: "10,000+". */
 export const countMax = 10_000;

@@ -11,7 +11,14 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createSystemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
-import { asLocal, isArchiveMissing, isRemoteOnly, missingArchiveCode, statesWithArchive } from "../names.ts";
+import {
+  asLocal,
+  copyIsUsedText,
+  isArchiveMissing,
+  isRemoteOnly,
+  missingArchiveCode,
+  statesWithArchive,
+} from "../names.ts";
 import type { SnapshotRecord, SnapshotStore } from "../store.ts";
 import { classifyStaleness } from "../storing/outcomes.ts";
 import { toSnapshotAuditTarget } from "../targets.ts";
@@ -130,7 +137,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
         target: toSnapshotAuditTarget(row),
       }),
       outcome: "failed",
-      text: `${missingText} Snapkeep uses its copy.`,
+      text: copyIsUsedText,
       row: (tx) => store.updateIfInState(id, [...statesWithArchive], columns, tx),
     };
     await saveOnce(id, end, (current) => !isRemoteOnly(current));

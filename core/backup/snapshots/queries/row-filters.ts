@@ -19,8 +19,9 @@ export const buildNotReplacedByRestoreSql = (column: string): string =>
  * RPO. But it stays verified, because it still shows losses, and a partial restore can use it.
  */
 export const buildIsUnloadableSql = (id: string): string =>
-  `EXISTS (SELECT 1 FROM "Snapshot" AS "unloadable" WHERE "unloadable"."id" = ${id}
-    AND "unloadable"."loadProblemJson" LIKE '%"isCertain":true%')`;
+  `(EXISTS (SELECT 1 FROM "Snapshot" AS "unloadable" WHERE "unloadable"."id" = ${id}
+    AND "unloadable"."loadProblemJson" LIKE '%"isCertain":true%')
+    OR EXISTS (SELECT 1 FROM "Deletion" WHERE "Deletion"."id" = ${id} AND "isUnloadable"))`;
 
 /** `isTakenAfterRestore` for this row of the snapshots. */
 export const isTakenAfterRestoreSql = (row: string): string =>

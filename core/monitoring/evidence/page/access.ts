@@ -48,7 +48,7 @@ export const renderAccountsSection = ({ accounts, from }: EvidenceReport): Marku
       account.twoFactor === null ? "—" : twoFactorCells[account.twoFactor],
     ]),
     empty: "Snapkeep had no users and no API tokens.",
-    note: "An archive contains all ACL tokens and keys of its datacenter, and a backup token receives each archive that it takes. An API token never has more permissions than its creator.",
+    note: "An archive contains all ACL tokens and keys of its datacenter, and a backup token receives each archive that it takes. The folder role reads the values of its folders. An API token never has more permissions than its creator.",
   });
 
 function listActions(disclosure: Disclosure): [text: string, counts: Disclosure["read"]][] {

@@ -203,6 +203,7 @@ function renderTables({
   drills,
   restores,
   partialRestores,
+  damagedArchives,
 }: ReportDatacenter): Markup[] {
   const restoreHeads = ["Time", "ID", "Result", "Records", "Duration", "By", "Approved by", "Reason"];
   const tables: [title: string, heads: string[], rows: ReportCell[][]][] = [
@@ -237,6 +238,16 @@ function renderTables({
       "Partial restores",
       ["Time", "Action", "Selected", "Result", "By", "Approved by", "Reason"],
       partialRestores.map(toPartialRestoreRow),
+    ],
+    [
+      "Damaged or missing archives",
+      ["Found", "Snapshot", "Finding", "Repaired"],
+      damagedArchives.map(({ foundAt, snapshotId, text, repairedAt, isDeleted }) => [
+        renderTimeCell(foundAt),
+        snapshotId,
+        text,
+        repairedAt === null ? renderProblem(isDeleted ? "no, deleted" : "no") : renderTimeCell(repairedAt),
+      ]),
     ],
   ];
   return tables
@@ -276,4 +287,6 @@ const describeRecords = ({ records }: Drill): string =>
     ? "not compared"
     : `${records.wanted}, ${records.different === 0 ? "all match the snapshot" : `${records.different} different`}`;
 const renderOutcome = ({ state, text }: Drill): ReportCell =>
-  state === "succeeded" ? state : renderWithDetail(renderProblem(state), text);
+  state === "succeeded"
+    ? state
+    : renderWithDetail(renderProblem(state === "interrupted" ? "being verified" : state), text);

@@ -110,7 +110,7 @@ function renderLimitsSection({ gaps, datacenters }: EvidenceReport): Markup {
         ]
       : []),
     `Each moment is judged by the RPO that applied then, with a margin of 10%, up to 90 minutes. An off-host copy is recent within the RPO, and while its snapshot is the latest one. A new datacenter gets ${firstCopyDays} days for its first copy, and as long as a proof counts for its first drill.`,
-    "Schedules, retention rules, encryption, locks, damage and two-factor authentication are only known for today.",
+    "Schedules, retention rules, encryption, locks, the damage of copies and two-factor authentication are only known for today.",
     "Snapkeep doesn't know where a destination is physically, or who can read it or the Snapkeep host's disks.",
     "This report is evidence, and doesn't prove compliance. Its clauses are from SOC 2, ISO/IEC 27001:2022 annex A, DORA (Regulation (EU) 2022/2554) and NIS2 (Implementing Regulation (EU) 2024/2690, annex).",
   ];

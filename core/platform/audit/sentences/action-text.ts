@@ -26,8 +26,10 @@ const createSetOrChangeWording =
 export const isExpiry = ({ actorKind, actorName }: SentenceFacts): boolean =>
   actorKind === "system" && actorName === "expiry";
 
-const describeSignInMethod = ({ target }: SentenceFacts): Wording =>
-  target === "password" || target === "passkey" ? `sign in with a ${target}` : "sign in with {name}";
+function describeSignInMethod({ target, detail }: SentenceFacts): Wording {
+  if (detail === "recovery code") return "sign in with a password and a recovery code";
+  return target === "password" || target === "passkey" ? `sign in with a ${target}` : "sign in with {name}";
+}
 
 function describePinChange({ detail, outcome }: SentenceFacts): Wording {
   if (outcome !== "ok") return "change the pin of {snapshot}";

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Deletion" ADD COLUMN     "isUnloadable" BOOLEAN NOT NULL DEFAULT false;
