@@ -138,7 +138,7 @@ it.each<[string, Files, string[], string]>([
     `${copy(1)} (2025-01-01 00:00 UTC, the last one before the loss)`,
   ],
   ["most keys gone", { a: withKeys(1, 40), b: withKeys(2, 19) }, [], "after an accident"],
-  ["several empty archives", { a: withKeys(1, 40), b: ofDay(2), c: ofDay(3) }, [], "40 keys and records"],
+  ["several empty archives", { a: withKeys(1, 40), b: ofDay(2), c: ofDay(3) }, [], "40 of 40 keys"],
   [
     "later copies of a renamed cluster, whose servers were replaced since",
     { [copy(1)]: first, [copy(2, "eu/dc1")]: second, [copy(3, "eu/dc1")]: ofDay(3, { servers: ["z"] }) },
@@ -211,6 +211,7 @@ const times = (length: number, keys: number): number[] => Array.from({ length },
 it.each<[string, Files, number]>([
   ["two archives follow the accident", days(200, 12, 12), 1],
   ["most keys have been gone for weeks", days(...times(6, 100), ...times(23, 40)), 6],
+  ["it has been empty for more than a month", days(100, ...times(40, 0)), 1],
   ["the datacenter was empty at first", days(0, 100, 12, 12, 12), 2],
   [
     "the last complete archive is damaged",

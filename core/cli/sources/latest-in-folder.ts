@@ -20,6 +20,7 @@ import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { formatSnapshotChoice } from "./choice-text.ts";
 import { type FolderArchive, listArchives, openInFolder } from "./folder-archives.ts";
+import { assertNoLaterCopyElsewhere } from "./renamed-cluster.ts";
 
 type FolderSearch = {
   cluster?: string | undefined;
@@ -61,6 +62,7 @@ export async function findLatestInFolder(
     const { report, inspection } = await inspectArchive(archive.open());
     const problem = describeLoadProblem(inspection);
     if (report.ok && problem?.isCertain !== true) {
+      await assertNoLaterCopyElsewhere(candidate, archives, search.keys, io);
       const earlier = candidates.slice(at + 1);
       await printMarkedArchives(listed.slice(0, listed.indexOf(candidate)), candidate, io);
       if (earlier.length > 0) await assertNotDepleted(candidate, earlier, open, search.isForRestore);
