@@ -131,7 +131,14 @@ it.each<[string, (text: string) => unknown]>([
 
 it("the restores of 1.2.0 keep the numbers of removed and reverted records", () => {
   const removed = released("Restore.verdictJson").map((verdictJson) =>
-    summarizeRemovedRecords({ verdictJson, returnOf: null, originJson: null }),
+    summarizeRemovedRecords({
+      verdictJson,
+      returnOf: null,
+      originJson: null,
+      consulStatus: 200,
+      firstByteSentAt: null,
+      checkedAt: null,
+    }),
   );
   expect(unreadable.splice(0)).toEqual([]);
   expect(removed).toContainEqual(expect.objectContaining({ count: 5, reverted: 1, wasEmpty: false }));

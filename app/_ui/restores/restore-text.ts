@@ -24,7 +24,7 @@ export function formatRestoreSentence(datacenter: string, takenAt: string | null
 const stateNames = {
   waiting: ["waiting", "Waiting for approval"],
   running: ["running", "Running"],
-  interrupted: ["interrupted", "Interrupted"],
+  interrupted: ["interrupted", "Verifying outcome"],
   succeeded: ["succeeded", "Restored"],
   refused: ["failed", "Rejected"],
   failed: ["failed", "Failed"],

@@ -11,6 +11,7 @@ import { openFileStream } from "./scratch-file.ts";
 export async function countRemovedSinceSafetyFile(
   safetyFile: string | null,
   archive: ArchiveFile,
+  unconfirmedSince: Date | null,
 ): Promise<RemovedCounts | null> {
   if (safetyFile === null) return null;
   const comparison = await compareArchives(
@@ -18,5 +19,7 @@ export async function countRemovedSinceSafetyFile(
     () => archive.open(),
     { withoutCatalog: true },
   ).catch(() => null);
-  return comparison?.summary ? describeReplacedRecords(toReplacedCounts(comparison.summary.kinds)) : null;
+  if (!comparison?.summary) return null;
+  const latePeriod = unconfirmedSince === null ? undefined : ([unconfirmedSince, new Date()] as const);
+  return describeReplacedRecords(toReplacedCounts(comparison.summary.kinds), "restore", latePeriod);
 }

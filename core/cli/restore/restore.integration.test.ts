@@ -166,10 +166,20 @@ describe("snapkeep restore", () => {
     const refused = await run("second.snap", "--rollback");
     expect([refused.code, await exists(leaked)]).toEqual([1, false]);
     expect(refused.errors).toMatch(
-      /makes 1 deleted ACL token valid again: .*leaked.* use --accept deleted_tokens in/s,
+      /1 deleted ACL token becomes valid again: .*leaked.* use --accept deleted_tokens in/s,
     );
     expect((await run("second.snap", "--rollback", "--accept", "deleted_tokens")).code).toBe(0);
     expect(await exists(leaked)).toBe(true);
+
+    // It is revoked after the checks have taken their snapshot.
+    const revoke = () => callConsul<void>(client, "DELETE", `/v1/acl/token/${leaked.AccessorID}`);
+    await proxy.use(
+      { kind: "at-response-byte", atByte: 1, run: revoke },
+      { method: "GET", path: "/v1/snapshot", times: 1 },
+    );
+    const stopped = await run("leaked.snap", ...acceptAll);
+    expect([stopped.code, await exists(leaked)]).toEqual([1, false]);
+    expect(stopped.errors).toMatch(/has changed since the checks: .*leaked.*Nothing was sent to Consul/);
   });
 
   it("continues without a safety snapshot only with a reason", async () => {

@@ -31,6 +31,7 @@ import {
   summarizeRefusal,
 } from "./outcome.ts";
 import {
+  assertNoTokenRevokedSince,
   assertServersCanLoad,
   type CommandPreflight,
   readImpactFromSafetySnapshot,
@@ -95,6 +96,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     await assertArchiveUnchanged(toArchiveUpload(archive, facts), new AbortController().signal);
     await assertTargetServersUnchanged(target, checkedIds, safety?.serverIds);
     await assertServersCanLoad(preflight, target, safety?.file ?? null);
+    await assertNoTokenRevokedSince(preflight, target, printStep);
   } catch (error) {
     if (!isAppError(error)) throw toUnreadableFileError(options.safetyFile ?? archive.name, error);
     await printToStderr(io, appendNothingSent(error.userMessage));
@@ -165,6 +167,7 @@ type Run = {
 
 async function sendAndReport(run: Run): Promise<ExitCode> {
   const { options, target, safety, facts, before, io } = run;
+  const sentAt = new Date();
   const sendOutcome = await sendToConsul(run);
   io.progress.hide();
   const isSent = sendOutcome.state === "succeeded" || sendOutcome.state === "unknown";
@@ -193,7 +196,13 @@ async function sendAndReport(run: Run): Promise<ExitCode> {
     consulStatus: sendOutcome.consulStatus,
     safetyFile,
     removed:
-      outcome.outcome === "restored" ? await countRemovedSinceSafetyFile(safetyFile, run.archive) : null,
+      outcome.outcome === "restored"
+        ? await countRemovedSinceSafetyFile(
+            safetyFile,
+            run.archive,
+            sendOutcome.consulStatus === 200 ? null : sentAt,
+          )
+        : null,
     warnings: selectPreflightWarnings(before),
     nodes: nodeCheck?.nodes ?? null,
     // The command for a rollback would reach the other servers, too.

@@ -77,6 +77,22 @@ describe("if a cluster requires approvals", () => {
     expect(await save({ daily: 60 }, ada)).toMatchObject({ waiting: false });
     expect(await save({ daily: 7 }, ada)).toMatchObject({ waiting: true });
   });
+
+  it("a request names the rules that go with a schedule, and its requester reads who declined it", async () => {
+    await snapkeep.execute("schedules.save", { clusterId, cron: "0 * * * *", enabled: true }, systemCaller);
+    const [schedule] = await schedules();
+    const { id } = await snapkeep.execute(
+      "schedules.remove",
+      { id: schedule?.id ?? "", retention: "remove" },
+      ada,
+    );
+    await snapkeep.execute("approvals.decline", { id, reason: "We need them" }, bob);
+    const text = expect.stringContaining("remove the retention rules and remove the schedule");
+    expect((await snapkeep.execute("approvals.list", {}, ada)).declined).toEqual([
+      { id, text, byName: "bob", reason: "We need them" },
+    ]);
+    expect((await snapkeep.execute("approvals.list", {}, bob)).declined).toEqual([]);
+  });
 });
 
 describe("approvals themselves", () => {

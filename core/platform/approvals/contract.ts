@@ -62,7 +62,18 @@ export const waitingApproval = z.object({
   /** The reason for a partial restore. Only for callers who can read its plan. */
   reason: z.string().optional(),
 });
-export const approvalList = z.object({ waiting: z.array(waitingApproval) });
+export const approvalList = z.object({
+  waiting: z.array(waitingApproval),
+  /** The caller's changes that were declined within the last day. A restore's own page says that. */
+  declined: z.array(
+    z.object({
+      id: z.string(),
+      text: z.string(),
+      byName: z.string().nullable(),
+      reason: z.string().nullable(),
+    }),
+  ),
+});
 export type ApprovalList = z.infer<typeof approvalList>;
 export const approvalRef = z.object({ id: z.string().min(1).max(60) });
 export const decisionInput = approvalRef.extend({ reason: z.string().trim().max(500).optional() });

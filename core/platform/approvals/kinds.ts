@@ -5,8 +5,24 @@ import type { ApprovalRecord, RequestEnd, WaitingRequest } from "./store.ts";
 /** `change`: of settings, or another action that only has its input, such as a silence. */
 export type RequestKindName = "change" | "plan" | "restore";
 
-/** What only the feature of a request knows. */
 export type RequestKind = {
+  /** Whether the operations of `/approvals` list and decide it. A full restore has its own. */
+  isListed: boolean;
+  /** Whether its basis is a plan, which has a page and only one request. The request stays listed after the plan's expiry. */
+  hasPlan: boolean;
+};
+
+const requestKinds: Record<RequestKindName, RequestKind> = {
+  change: { isListed: true, hasPlan: false },
+  plan: { isListed: true, hasPlan: true },
+  restore: { isListed: false, hasPlan: false },
+};
+
+export const getRequestKind = (request: Pick<ApprovalRecord, "operation">): RequestKind =>
+  requestKinds[getRequestKindName(request)];
+
+/** What only the feature of a request knows. */
+export type RequestHandlers = {
   /** @returns what has happened since the request that keeps it from being approved, or null. */
   explainOutdated(request: WaitingRequest): Promise<string | null>;
   /** Ends a row that has waited with a request that wasn't approved, and writes the audit entry if no user did it. */
@@ -30,7 +46,8 @@ export const isRequestExpired = ({ at, expiresAt }: WaitingRequest, nowMs: numbe
 
 /** A request that has expired with its plan stays listed for its week, so that users can still decline it. */
 export function isRequestOver(request: WaitingRequest, nowMs: number): boolean {
-  const isPlan = getRequestKindName(request) === "plan";
-  const expiresAt = isPlan ? new Date(request.at.getTime() + requestValidMs) : request.expiresAt;
+  const expiresAt = getRequestKind(request).hasPlan
+    ? new Date(request.at.getTime() + requestValidMs)
+    : request.expiresAt;
   return isRequestExpired({ ...request, expiresAt }, nowMs);
 }

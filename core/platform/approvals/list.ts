@@ -4,7 +4,7 @@ import { createDatacenterLabeler, insertDatacenterLabel } from "#core/kernel/tex
 import { evaluateAccess } from "#core/platform/access/contract.ts";
 import { describeRequestPublicly, getApprovalScopes } from "./audience.ts";
 import type { ApprovalList, ShownChange } from "./contract.ts";
-import { getRequestKindName } from "./kinds.ts";
+import { getRequestKind } from "./kinds.ts";
 import { describeIfCron } from "./request-details.ts";
 import { isOwnRequest, parseRequesterAccess } from "./requester.ts";
 import type { WaitingRequest } from "./store.ts";
@@ -43,7 +43,7 @@ export function toListedRequest(
       mayDecide && request.change
         ? { ...request.change, fields: request.change.fields.map(describeIfCron) }
         : undefined,
-    ...(getRequestKindName(request) === "plan" && {
+    ...(getRequestKind(request).hasPlan && {
       recoveryId: request.basis,
       ...(canReadPlan && { reason: request.reason }),
     }),

@@ -8,6 +8,7 @@ import type { Permission } from "#core/kernel/operations/permission.ts";
 import { pickScope, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import {
   evaluateAccess,
   isPartlyInReach,
@@ -19,10 +20,11 @@ import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { getApprovalScopes, toRequestTarget } from "./audience.ts";
 import { type ApprovalList, shownChange } from "./contract.ts";
 import {
+  getRequestKind,
   getRequestKindName,
   isRequestExpired,
   isRequestOver,
-  type RequestKind,
+  type RequestHandlers,
   type RequestKindName,
   requestValidMs,
 } from "./kinds.ts";
@@ -114,7 +116,7 @@ export function createApprovalService(deps: ApprovalDeps) {
   const { db, clusters, clock } = deps;
   const store = createApprovalStore(db);
   const inputs = createRequestInputs(deps.box);
-  const kinds: Partial<Record<RequestKindName, RequestKind>> = {};
+  const kinds: Partial<Record<RequestKindName, RequestHandlers>> = {};
   const checks = createRounds(() => endUnusableRequests(), {
     name: "restore requests",
     everyMs: checkEveryMs,
@@ -129,7 +131,7 @@ export function createApprovalService(deps: ApprovalDeps) {
   /** Full restores have operations of their own. @throws AppError `not_found`, or `conflict` if it was decided. */
   async function requireListedRequest(id: string): Promise<WaitingRequest> {
     const record = await store.find(id);
-    if (record === null || record.state === "expired" || getRequestKindName(record) === "restore")
+    if (record === null || record.state === "expired" || !getRequestKind(record).isListed)
       throw createNotFoundError("request");
     if (!isRequestWaiting(record)) throw createDecidedError();
     if (isRequestOver(record, clock.nowMs())) throw createNotFoundError("request");
@@ -236,7 +238,7 @@ export function createApprovalService(deps: ApprovalDeps) {
       revertedFolder = null,
     } = change;
     for (const other of await listOpenRequests()) {
-      if (getRequestKindName(change) === "plan" && other.basis === basis)
+      if (getRequestKind(change).hasPlan && other.basis === basis)
         throw createConflictError(
           `This plan already waits for approval, with a request by ${other.byName}. To change the request, withdraw or decline it first.`,
         );
@@ -296,14 +298,14 @@ export function createApprovalService(deps: ApprovalDeps) {
     start: checks.start,
     stop: checks.stop,
 
-    addKind(name: RequestKindName, kind: RequestKind): void {
+    addKind(name: RequestKindName, kind: RequestHandlers): void {
       kinds[name] = kind;
     },
 
-    /** The requests that can be approved, without those for full restores. */
     findRequestState: async (id: string) => (await store.find(id))?.state ?? null,
+    /** The requests that can be approved, without those for full restores. */
     listOpenChanges: async (): Promise<WaitingRequest[]> =>
-      (await listOpenRequests()).filter((request) => getRequestKindName(request) !== "restore"),
+      (await listOpenRequests()).filter((request) => getRequestKind(request).isListed),
 
     /**
      * For an action that knows its own effect. Changes of settings are judged by `core/monitoring/protection`.
@@ -325,13 +327,21 @@ export function createApprovalService(deps: ApprovalDeps) {
       const clusterNames = await clusters.readNames();
       const waiting: ApprovalList["waiting"] = [];
       for (const request of await store.listWaiting()) {
-        if (getRequestKindName(request) === "restore" || !isPartlyInReach(reach, request)) continue;
+        if (!getRequestKind(request).isListed || !isPartlyInReach(reach, request)) continue;
         if (isRequestOver(request, clock.nowMs()) || (await explainOutdated(request)) !== null) continue;
         const permission = deps.getRequiredPermission(request.operation);
         const change = shownChange.safeParse(inputs.readShown(request).requestDetails).data;
         waiting.push(toListedRequest({ ...request, permission, change }, caller, clusterNames));
       }
-      return { waiting };
+      const declined = (await store.listDeclinedSince(new Date(clock.nowMs() - dayMs)))
+        .filter((request) => getRequestKindName(request) === "change" && isRequestedBy(request, caller))
+        .map(({ id, text, endedByName, endReason }) => ({
+          id,
+          text,
+          byName: endedByName,
+          reason: endReason,
+        }));
+      return { waiting, declined };
     },
 
     /** Makes the requested change. @throws AppError `forbidden` for the user who requested it. */

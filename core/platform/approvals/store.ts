@@ -33,6 +33,8 @@ export function createApprovalStore({ prisma }: Database) {
       (await prisma.approval.findMany({ where: { state: "waiting" }, orderBy: { at: "desc" } })).filter(
         isRequestWaiting,
       ),
+    listDeclinedSince: (time: Date) =>
+      prisma.approval.findMany({ where: { state: "declined", endedAt: { gt: time } } }),
     find: (id: string) => prisma.approval.findUnique({ where: { id } }),
     /** The latest request for each of these plans or restores. */
     loadRequests: (ids: readonly string[]) => loadLatest({}, ids),

@@ -260,15 +260,21 @@ describe("if a cluster's restores need an approval", () => {
     }
   });
 
-  it("a typed token is lost when the process ends, so a request with one has to be repeated", async () => {
+  it("a restart ends the requests that have a typed token or ask for a repair", async () => {
     const typed = await request(ada, { token: "00000000-1111-2222-3333-444444444444" });
+    const repairing = await request(ada, { repair: true });
     const plain = await request();
     await snapkeep.stop();
     snapkeep = await startRuntime({ ...options(), dataFolder: snapkeep.dataFolder });
-    expect(await refusal(approve(typed, bob))).toMatch(
-      /^conflict: Snapkeep was restarted, so the ACL token entered for this restore is gone/,
-    );
-    await snapkeep.execute("restores.cancel", { id: typed });
+    for (const id of [typed, repairing]) {
+      expect(await refusal(approve(id, bob))).toMatch(/^conflict/);
+      await expect
+        .poll(() => read(id))
+        .toMatchObject({
+          approval: { state: "outdated" },
+          outcomeText: expect.stringContaining("Snapkeep was restarted"),
+        });
+    }
     await approve(plain, bob);
     expect(await ended(plain)).toMatchObject({ state: "succeeded" });
   });
@@ -283,7 +289,11 @@ describe("if a cluster's restores need an approval", () => {
     expect(await refusal(snapkeep.execute("restores.returnToSafety", back, ada))).toBe(
       `conflict: ada has already started this rollback. See ${first} for its result.`,
     );
-    expect(await read(id)).toMatchObject({ isRolledBack: true });
+    const approved = await read(id);
+    expect(approved.isRolledBack).toBe(true);
+    expect(Date.parse((await read(first)).returnUntil ?? "")).toBe(
+      Date.parse(approved.finishedAt ?? "") + 600_000,
+    );
     await ended((await snapkeep.execute("restores.returnToSafety", { ...back, id: first }, ada)).id);
     expect([(await read(id)).isRolledBack, (await read(first)).isRolledBack]).toEqual([false, true]);
     const other = await request();

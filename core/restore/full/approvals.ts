@@ -55,7 +55,10 @@ export function createRestoreApprovals(deps: Deps) {
 
   approvals.addKind("restore", {
     async explainOutdated({ basis: id }) {
-      const preflight = await store.findPreflight((await store.find(id))?.preflightId ?? "");
+      const restore = await store.find(id);
+      if (restore?.runner && !jobs.typedSecrets.has(id))
+        return "Snapkeep was restarted, and doesn't store the ACL token or the repair that was requested.";
+      const preflight = await store.findPreflight(restore?.preflightId ?? "");
       return preflight && preflights.findChangeSincePreflight(preflight);
     },
     async endWithRequest({ basis: id }, end, tx) {
@@ -78,7 +81,7 @@ export function createRestoreApprovals(deps: Deps) {
     return (await snapshots.readScope(snapshotId).catch(nullIfNotFound)) ?? everywhere;
   }
 
-  /** A restart makes a request with a typed token a new one. */
+  /** A restart makes a request with secrets a new one. */
   function isSameRestore(
     restore: RestoreRecord | null,
     newRow: NewRestoreRow,
@@ -90,7 +93,7 @@ export function createRestoreApprovals(deps: Deps) {
       restore.preflightId === newRow.preflightId &&
       restore.withoutSafetyReason === (newRow.withoutSafetyReason ?? null) &&
       isDeepStrictEqual(toChoices(typedSecrets ?? secrets), toChoices(secrets)) &&
-      (restore.runner === null ? !newRow.hasTypedToken : typedSecrets !== undefined)
+      (restore.runner === null ? !newRow.hasSecrets : typedSecrets !== undefined)
     );
   }
 
@@ -136,10 +139,6 @@ export function createRestoreApprovals(deps: Deps) {
       if (refusal !== null)
         throw new AppError({ code: refusal.lacksRole ? "forbidden" : "conflict", userMessage: refusal.text });
       await approvals.markApproved(await findRequest(id), approver, tx);
-      if (restore.runner !== null && !jobs.typedSecrets.has(id))
-        throw createConflictError(
-          "Snapkeep was restarted, so the ACL token entered for this restore is gone. Submit a new request.",
-        );
       if ((await snapshots.openArchive(snapshotId)).sha256 !== restore.archiveSha256)
         throw createConflictError("The archive has changed since the request.");
       await newRows.assertNoOtherWriter(restore.clusterId ?? "", restore.datacenter, tx);

@@ -85,6 +85,13 @@ export const rollbackInput = restoreRef.extend({
       "Needs deleted_tokens if the rollback makes a token valid again that was deleted after the restore.",
     )
     .default([]),
+  deletedTokenIds: z
+    .array(z.string().max(64))
+    .max(10_000)
+    .describe(
+      "The tokens that deleted_tokens covers, from the check. Default: those that are deleted at this call.",
+    )
+    .optional(),
   confirmDatacenter: z.string().trim().max(1_000),
   reason,
   withoutSafetyReason,
@@ -103,6 +110,7 @@ export type RollbackInput = z.input<typeof rollbackInput>;
 export const checkRollbackTokensInput = restoreRef.extend({ token: oneTimeToken });
 export const rollbackTokenCheck = z.object({
   warning: preflightCheckView.nullable().describe("The warning that the rollback has to accept."),
+  tokenIds: z.array(z.string()).describe("The AccessorIDs of the tokens that the warning counts."),
   problem: z.string().nullable().describe("Why the tokens are unknown. That doesn't stop the rollback."),
 });
 export type RollbackTokenCheck = z.infer<typeof rollbackTokenCheck>;

@@ -39,7 +39,8 @@ export type NewRestoreRow = {
   returnOf: string | null;
   /** Whether the restore waits for approval. */
   isWaiting: boolean;
-  hasTypedToken: boolean;
+  /** Whether it has a typed token or asks for a repair, which only this process remembers. */
+  hasSecrets: boolean;
 };
 
 /** Checks the conditions for a new restore and writes its row. */
@@ -113,8 +114,8 @@ export function createRestoreRowWriter(deps: NewRestoreRowDeps) {
           heartbeatAt: now,
           bytesTotal: BigInt(archive.bytes),
           correlationId: by.correlationId,
-          // For a waiting request: the process that has the typed token in memory.
-          runner: isWaiting && !request.hasTypedToken ? null : deps.runner,
+          // For a waiting request: the process that has its secrets in memory.
+          runner: isWaiting && !request.hasSecrets ? null : deps.runner,
         },
         tx,
       );

@@ -73,18 +73,19 @@ export function createRestoreJobPreparer(deps: Deps) {
     const binding = await newRows.requireMatchingPreflight(input);
     await newRows.assertNoOtherWriter(input.clusterId, input.datacenter, tx);
     const secrets = toRequestedSecrets(input, by);
-    const hasTypedToken = secrets.token !== undefined || secrets.tokenAfter !== undefined;
-    return { newRow: { ...input, ...binding, returnOf: null, isWaiting: isRequest, hasTypedToken }, secrets };
+    const hasSecrets = Object.values(secrets).some((secret) => secret !== undefined);
+    return { newRow: { ...input, ...binding, returnOf: null, isWaiting: isRequest, hasSecrets }, secrets };
   }
 
   /** What decides whether a restore can still be rolled back. */
   async function readRollbackLimits(restore: RestoreRecord, tx?: Tx): Promise<RollbackLimits> {
     // A restore outlives its cluster.
     const hasApprovals = (await needsApproval(restore.clusterId ?? "").catch(nullIfNotFound)) === true;
+    const { finishedAt } = await store.findOriginal(restore);
     return {
       sentLater: await store.findLaterRestoreKind(restore, tx),
       isOtherConsul: await wereClusterAddressesReplaced(clusters, restore),
-      approvedForMs: hasApprovals ? deps.watchMs : null,
+      approvedUntilMs: hasApprovals ? (finishedAt?.getTime() ?? 0) + deps.watchMs : null,
       nowMs: clock.nowMs(),
     };
   }
@@ -143,12 +144,13 @@ export function createRestoreJobPreparer(deps: Deps) {
           origin: { kind: "same", source: null },
           returnOf: restore.id,
           isWaiting: false,
-          hasTypedToken: false,
+          hasSecrets: false,
         },
         by,
         tx,
       );
-      return { id: created.id, start: jobs.createStarter(created, toRequestedSecrets(input, by)) };
+      const secrets = { ...toRequestedSecrets(input, by), acceptedTokenIds: input.deletedTokenIds };
+      return { id: created.id, start: jobs.createStarter(created, secrets) };
     },
 
     /** Prepares another comparison for a restore whose outcome is unknown. */

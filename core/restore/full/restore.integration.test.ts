@@ -372,7 +372,7 @@ describe("the rollback", () => {
       const { id, leaked } = await restoreAndRevoke(true);
       const { warning } = await fixture.snapkeep().execute("restores.checkRollbackTokens", { id });
       expect(warning).toMatchObject({
-        title: expect.stringContaining(" 1 "),
+        title: expect.stringMatching(/^1 /),
         detail: expect.stringContaining("leaked"),
       });
       expect(await refusal(rollBack(id))).toMatch(/^invalid_input: .*"deleted_tokens"/);
@@ -387,14 +387,38 @@ describe("the rollback", () => {
       expect(await exists(leaked)).toBe(true);
     });
 
+    it("only accepts the tokens that the caller has seen", async () => {
+      const { id, leaked } = await restoreAndRevoke(true);
+      const { tokenIds } = await fixture.snapkeep().execute("restores.checkRollbackTokens", { id });
+      expect(tokenIds).toEqual([leaked]);
+      const input = { id, confirmDatacenter: "dc1", reason: "back", deletedTokenIds: ["another"] };
+      const rollback = fixture
+        .snapkeep()
+        .execute("restores.returnToSafety", { ...input, accepted: ["deleted_tokens"] });
+      expect(await refusal(rollback)).toMatch(/^invalid_input: .*"deleted_tokens"/);
+    });
+
+    it("stops, like any restore, for a token that was revoked after the accepted warning", async () => {
+      const counted = await createAccessor("counted");
+      const leaked = await createAccessor("leaked");
+      const { id: snapshotId } = await fixture.snapkeep().takeIndexed();
+      await callConsul(dc1(), "DELETE", `/v1/acl/token/${counted}`);
+      const { id: preflightId } = await fixture.preflight({ snapshotId });
+      await callConsul(dc1(), "DELETE", `/v1/acl/token/${leaked}`);
+      const { state, bytesSent, outcomeText } = await fixture.restore({ snapshotId, preflightId });
+      expect([state, bytesSent, await exists(leaked)]).toEqual(["failed", 0, false]);
+      expect(outcomeText).toMatch(/ 1 deleted ACL token becomes valid again\. .*leaked/);
+      expect(await fixture.restore({ snapshotId })).toMatchObject({ state: "succeeded" });
+    });
+
     it("goes on if the live tokens can't be read, and says so", async () => {
       const { id } = await restoreAndRevoke(true);
       await fixture.proxy.use(unreadable, tokenList);
-      const { state, steps } = await fixture.ended((await rollBack(id)).id);
-      expect([state, steps[0]?.text]).toEqual([
-        "succeeded",
+      const { state, log } = await fixture.ended((await rollBack(id)).id);
+      expect(state).toBe("succeeded");
+      expect(log.map(({ text }) => text)).toContainEqual(
         expect.stringMatching(/^Could not read the ACL tokens/),
-      ]);
+      );
     });
   });
 });

@@ -1,7 +1,6 @@
 import { readLiveTokenIds } from "#core/engine/consul/index.ts";
 import { isAppError, nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
-import { preflightCheckView, type RollbackTokenCheck } from "./contract.ts";
 import type { PreflightCheckResult } from "./preflight/check-result.ts";
 import { checkRevokedTokens, readTokenIds } from "./preflight/deleted-tokens-check.ts";
 import type { RestoreRunDeps } from "./run/deps.ts";
@@ -9,46 +8,51 @@ import type { RestoreRecord } from "./store.ts";
 
 type Deps = Pick<RestoreRunDeps, "snapshots" | "contents" | "clusters" | "clock">;
 
-/**
- * Finds the tokens that were deleted after a restore, and that its rollback would make valid again. A rollback is urgent,
- * so a check that fails only reports its problem.
- */
-export async function checkRollbackTokens(
+export type RevokedTokenQuestion = Pick<RestoreRecord, "clusterId" | "datacenter"> & {
+  /** The snapshot that is restored. */
+  snapshotId: string | null;
+  /** A rollback is meant to bring back the tokens that this restore has removed. */
+  undone: RestoreRecord | null;
+  token: string | undefined;
+  /** Default: those that Consul lists now. */
+  liveIds?: string[] | undefined;
+  acceptedIds?: string[];
+};
+
+/** Finds the deleted tokens that a restore makes valid again. A restore is urgent, so a failure is only reported. */
+export async function findRevokedTokens(
   deps: Deps,
-  restore: RestoreRecord,
-  token: string | undefined,
-): Promise<RollbackTokenCheck> {
+  question: RevokedTokenQuestion,
+): Promise<{ warnings: PreflightCheckResult[]; problem: string | null }> {
   try {
-    const { clusterId, datacenter } = restore;
-    const [warning] = await findRevokedTokenWarnings(deps, restore, async () =>
-      readLiveTokenIds(await deps.clusters.getClient(clusterId ?? ""), { datacenter, token }),
-    );
-    return { warning: warning === undefined ? null : preflightCheckView.parse(warning), problem: null };
+    return { warnings: await compareTokens(deps, question), problem: null };
   } catch (error) {
     if (!isAppError(error)) throw error;
-    const problem = `Could not read the ACL tokens, so the rollback may make revoked ones valid again: ${ensureFullStop(error.userMessage)}`;
-    return { warning: null, problem };
+    return { warnings: [], problem: describeUnknownTokens(error.userMessage) };
   }
 }
 
-/** @param readLiveIds the tokens before the rollback. It is only called for a datacenter with ACLs. */
-export async function findRevokedTokenWarnings(
-  { snapshots, contents, clock }: Omit<Deps, "clusters">,
-  { snapshotId, safetySnapshotId, clusterId, verdict }: RestoreRecord,
-  readLiveIds: () => Promise<Iterable<string>>,
+export const describeUnknownTokens = (cause: string): string =>
+  `Could not read the ACL tokens, so revoked ones may become valid again: ${ensureFullStop(cause)}`;
+
+async function compareTokens(
+  { snapshots, contents, clusters, clock }: Deps,
+  { snapshotId, clusterId, undone, acceptedIds = [], ...question }: RevokedTokenQuestion,
 ): Promise<PreflightCheckResult[]> {
-  if (safetySnapshotId === null || clusterId === null) return [];
+  if (snapshotId === null || clusterId === null) return [];
   const loadSnapshotIndex = async (id: string) => contents.loadIndex(await snapshots.findStoredArchive(id));
-  const safetyIndex = await loadSnapshotIndex(safetySnapshotId);
-  const safetyIds = await readTokenIds(safetyIndex);
-  if (safetyIds.size === 0) return [];
-  const liveIds = new Set(await readLiveIds());
-  if (safetyIds.isSubsetOf(liveIds)) return [];
-  // If the restore wasn't applied, or its snapshot is gone, no token counts as removed by it.
+  const index = await loadSnapshotIndex(snapshotId);
+  const snapshotIds = await readTokenIds(index);
+  if (snapshotIds.size === 0) return [];
+  const liveIds = question.liveIds ?? (await readLiveTokenIds(await clusters.getClient(clusterId), question));
+  const explainedIds = new Set([...liveIds, ...acceptedIds]);
+  // With ACLs, a datacenter has at least the anonymous token.
+  if (liveIds.length === 0 || snapshotIds.isSubsetOf(explainedIds)) return [];
+  // If the undone restore wasn't applied, or its snapshot is gone, no token counts as removed by it.
   const restoredIds =
-    verdict === "safety"
+    undone === null || undone.verdict === "safety"
       ? null
-      : await loadSnapshotIndex(snapshotId).then(readTokenIds).catch(nullIfExpected);
-  const explainedIds = liveIds.union(safetyIds.difference(restoredIds ?? safetyIds));
-  return checkRevokedTokens(safetyIndex, explainedIds, clock.nowMs());
+      : await loadSnapshotIndex(undone.snapshotId).then(readTokenIds).catch(nullIfExpected);
+  const removedIds = snapshotIds.difference(restoredIds ?? snapshotIds);
+  return checkRevokedTokens(index, explainedIds.union(removedIds), clock.nowMs());
 }

@@ -6,6 +6,7 @@ import { isCopyOrigin } from "#core/inspect/origin/names.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
+import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import { type ApprovalRecord, isOwnRequest } from "#core/platform/approvals/index.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
@@ -83,8 +84,8 @@ type SinceThen = {
   nowMs: number;
 };
 export type RollbackLimits = SinceThen & {
-  /** How long after its end the approval of a restore covers its rollback. null: the cluster requires no approval. */
-  approvedForMs: number | null;
+  /** Until when the approval of a restore covers its rollbacks. null: the cluster requires no approval. */
+  approvedUntilMs: number | null;
 };
 
 export type RestoreDetailParts = RowParts &
@@ -252,7 +253,7 @@ export function computeMsSinceSent({ firstByteSentAt }: RestoreRecord, nowMs: nu
 export function findRollbackObstacle(
   row: RestoreRecord,
   safety: SnapshotDetail | null,
-  { sentLater, isOtherConsul, approvedForMs, nowMs }: RollbackLimits,
+  { sentLater, isOtherConsul, approvedUntilMs, nowMs }: RollbackLimits,
 ): string | null {
   if (row.firstByteSentAt === null) return "Nothing was sent to Consul, so there is nothing to roll back.";
   if (row.state === "running" || row.state === "interrupted" || row.state === "waiting")
@@ -268,19 +269,21 @@ export function findRollbackObstacle(
     return "Another restore has run since then. Start a new restore of the safety snapshot to review the impact first.";
   if (isOtherConsul)
     return `${otherConsulText}. Start a new restore of the safety snapshot to review the impact first.`;
-  if (approvedForMs !== null && Math.abs(nowMs - (row.finishedAt?.getTime() ?? 0)) > approvedForMs)
+  if (
+    approvedUntilMs !== null &&
+    (nowMs > approvedUntilMs || nowMs < (row.finishedAt?.getTime() ?? 0) - minuteMs)
+  )
     return "The time for a direct rollback is over, and restores in this cluster require approval. Request a restore of the safety snapshot.";
   if (computeMsSinceSent(row, nowMs) <= rollbackForMs) return null;
   return "This restore is more than a day old. Start a new restore of the safety snapshot to review the impact first.";
 }
 
 function computeRollbackDeadline(
-  { firstByteSentAt, finishedAt }: RestoreRecord,
-  { approvedForMs }: RollbackLimits,
+  { firstByteSentAt }: RestoreRecord,
+  { approvedUntilMs }: RollbackLimits,
 ): string {
   const dayEndMs = (firstByteSentAt?.getTime() ?? 0) + rollbackForMs;
-  const approvalEndMs = approvedForMs === null ? dayEndMs : (finishedAt?.getTime() ?? 0) + approvedForMs;
-  return new Date(Math.min(dayEndMs, approvalEndMs)).toISOString();
+  return new Date(Math.min(dayEndMs, approvedUntilMs ?? dayEndMs)).toISOString();
 }
 
 function toApproval(

@@ -33,10 +33,11 @@ import { createLateRestoreChecks } from "./late-restores.ts";
 import { unknownHoldsMs } from "./names.ts";
 import { createRestoreRowWriter, type NewRestoreRowDeps, toRestoreSecrets } from "./new-row.ts";
 import { createMissingAcceptanceError } from "./preflight/acceptance.ts";
+import { listCountedTokenIds } from "./preflight/deleted-tokens-check.ts";
 import type { PreflightDeps } from "./preflight/deps.ts";
 import { createRestoreJobPreparer } from "./preparations.ts";
 import { createRestoreRepairs } from "./repairs/service.ts";
-import { checkRollbackTokens } from "./rollback-tokens.ts";
+import { findRevokedTokens } from "./revoked-tokens.ts";
 import { findRollbackObstacle, toRestoreDetail, toRestoreRow } from "./rows.ts";
 import type { RestoreRunDeps } from "./run/deps.ts";
 import type { RestoreRecord } from "./store.ts";
@@ -100,9 +101,17 @@ export function createRestoreService(deps: RestoreServiceDeps) {
     return restore;
   }
 
-  /** The restore that a chain of rollbacks began with. Only that has a preflight. */
-  const loadOriginalRestore = async (restore: RestoreRecord): Promise<RestoreRecord> =>
-    restore.returnOf === null ? restore : loadOriginalRestore(await loadRecord(restore.returnOf));
+  async function checkRollbackTokens(
+    id: string,
+    typedToken: string | undefined,
+  ): Promise<RollbackTokenCheck> {
+    const undone = await loadRecord(id);
+    const { token } = toRestoreSecrets({ token: typedToken });
+    const question = { ...undone, snapshotId: undone.safetySnapshotId, undone, token };
+    const { warnings, problem } = await findRevokedTokens(deps, question);
+    return { warning: warnings[0] ?? null, tokenIds: listCountedTokenIds(warnings), problem };
+  }
+
   const findSafetySnapshot = async ({ safetySnapshotId }: RestoreRecord) =>
     safetySnapshotId === null ? null : snapshots.get(safetySnapshotId).catch(nullIfExpected);
   const { readRollbackLimits, ...preparer } = createRestoreJobPreparer({
@@ -178,7 +187,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
         undoneLines:
           restore.returnOf === null
             ? null
-            : await store.readPreflightChecksOrEmpty(await loadOriginalRestore(restore)),
+            : await store.readPreflightChecksOrEmpty(await store.findOriginal(restore)),
         hasVault: await hasRestoredVault(deps, restore),
         copyRole,
         requestSource: await approvals.readRequestSource(restore),
@@ -198,16 +207,20 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       const { inSnapshot, text } = await preflights.checkTokenInSnapshot(safety.id, tokenAfter);
       if (!inSnapshot) throw new AppError({ code: "invalid_input", field: "tokenAfter", userMessage: text });
     },
-    checkRollbackTokens: async (id: string, token: string | undefined): Promise<RollbackTokenCheck> =>
-      checkRollbackTokens(deps, await loadRecord(id), toRestoreSecrets({ token }).token),
-    /** Asks Consul, so it can't run in a transaction. The rollback itself reports any other obstacle. */
+    checkRollbackTokens,
+    /**
+     * Asks Consul, so it can't run in a transaction. The rollback itself reports any other obstacle.
+     * @param input gets the IDs of the accepted tokens, unless they can't be read.
+     */
     async assertRevokedTokensAccepted(input: z.output<typeof rollbackInput>): Promise<void> {
-      if (input.accepted.includes("deleted_tokens")) return;
+      if (!input.accepted.includes("deleted_tokens")) input.deletedTokenIds = [];
       const restore = await loadRecord(input.id);
       const safety = await findSafetySnapshot(restore);
       if (findRollbackObstacle(restore, safety, await readRollbackLimits(restore)) !== null) return;
-      const { warning } = await checkRollbackTokens(deps, restore, toRestoreSecrets(input).token);
-      if (warning !== null) throw createMissingAcceptanceError([warning]);
+      const { warning, tokenIds, problem } = await checkRollbackTokens(input.id, input.token);
+      if (problem === null) input.deletedTokenIds ??= tokenIds;
+      if (warning !== null && !new Set(tokenIds).isSubsetOf(new Set(input.deletedTokenIds)))
+        throw createMissingAcceptanceError([warning]);
     },
     ...preparer,
 

@@ -93,7 +93,7 @@ const table: [Partial<RestoreResultInput>, string][] = [
   ],
   [
     { state: "interrupted", phase: "comparing" },
-    "The restore of dc1 was interrupted. Part of the archive had already been sent to Consul. Snapkeep is comparing dc1 with the restored snapshot and the safety snapshot to find out which data it has. Don't change anything in dc1 until this page shows the result.",
+    "The restore of dc1 isn't confirmed yet. Consul may have applied the archive. Snapkeep is comparing dc1 with the restored snapshot and the safety snapshot to find out which data it has. Don't change anything in dc1 until this page shows the result.",
   ],
   [
     { state: "succeeded", phase: "done", verdict: "snapshot", againstSnapshot: equal },
@@ -315,7 +315,7 @@ it("a rollback is called a rollback", () => {
   );
   expect(titles).toEqual([
     "Rolling back dc1 to 00:02:11 UTC",
-    "The rollback of dc1 was interrupted",
+    "The rollback of dc1 isn't confirmed yet",
     "dc1 was rolled back to 00:02:11 UTC",
     "The rollback of dc1 failed",
     "The rollback of dc1 was cancelled",

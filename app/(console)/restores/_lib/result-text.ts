@@ -150,8 +150,7 @@ function describeState(row: RestoreResultInput, times: Times): Sentences {
 }
 
 const describeNothingSent = (dc: string) => `Nothing was sent to Consul. No data in ${dc} was replaced.`;
-const explainOutdated = (dc: string) =>
-  `Its preflight no longer applies, so nobody can approve it. ${describeNothingSent(dc)}`;
+const explainOutdated = (dc: string) => `Nobody can approve it any more. ${describeNothingSent(dc)}`;
 const explainExpired = (dc: string) => `Nobody approved it in time. ${describeNothingSent(dc)}`;
 
 function explainEndedRequest(row: RestoreResultInput, verb: string): string {
@@ -209,8 +208,8 @@ function describeInterrupted(row: RestoreResultInput): Sentences {
   const others =
     row.safetySnapshot === null ? "the restored snapshot" : "the restored snapshot and the safety snapshot";
   return {
-    title: `The ${chooseRestoreOrRollbackText(row).noun} of ${dc} was interrupted`,
-    meaning: `Part of the archive had already been sent to Consul. Snapkeep is comparing ${dc} with ${others} to find out which data it has. Don't change anything in ${dc} until this page shows the result.`,
+    title: `The ${chooseRestoreOrRollbackText(row).noun} of ${dc} isn't confirmed yet`,
+    meaning: `Consul may have applied the archive. Snapkeep is comparing ${dc} with ${others} to find out which data it has. Don't change anything in ${dc} until this page shows the result.`,
   };
 }
 

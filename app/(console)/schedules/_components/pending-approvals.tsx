@@ -1,6 +1,7 @@
 "use client";
-import { Button } from "@mantine/core";
+import { Button, TextInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { usePermissionCheck } from "#app/_client/session/viewer.tsx";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
@@ -16,10 +17,21 @@ import { RequestedChange } from "./requested-change.tsx";
 
 type Waiting = ApprovalList["waiting"][number];
 
-/** Changes that wait for an approval. */
+/** Changes that wait for an approval, and the user's own that were declined. */
 export function PendingApprovals() {
   const { data } = useQuery(approvalsQuery);
-  return data?.waiting.map((request) => <PendingApproval key={request.id} waitingRequest={request} />);
+  return (
+    <>
+      {data?.waiting.map((request) => (
+        <PendingApproval key={request.id} waitingRequest={request} />
+      ))}
+      {data?.declined.map(({ id, text, byName, reason }) => (
+        <Note key={id} title={`${byName} declined your request to ${text}.`}>
+          {reason && <bdi>Reason: {reason}</bdi>}
+        </Note>
+      ))}
+    </>
+  );
 }
 
 /** The changes that this user can approve. */
@@ -68,8 +80,9 @@ function PendingPlan({ request }: { request: Waiting }) {
 function PendingChange({ change }: { change: Waiting }) {
   const { id, text, byName, at, expiresAt, isOwn, permission, places: scopes, recoveryId } = change;
   const isExpired = Date.parse(expiresAt) <= useNow(10_000);
+  const [reason, setReason] = useState("");
   const end = useActionAndRefresh((isApproved: boolean) =>
-    isApproved ? approveChange({ id }) : declineChange({ id }),
+    (isApproved ? approveChange : declineChange)({ id, reason }),
   );
   const common = { permission, scopes, size: "xs" } as const;
   return (
@@ -97,6 +110,18 @@ function PendingChange({ change }: { change: Waiting }) {
         {isExpired ? "Nobody approved it in time." : "Waiting for approval."} Requested{" "}
         <Ago at={at} suffix=" ago" />, {isExpired ? "expired" : "expires"} <Time at={expiresAt} as="short" />.
         {change.change !== undefined && <RequestedChange change={change.change} />}
+        {change.change !== undefined && !isOwn && (
+          <TextInput
+            size="xs"
+            mt={8}
+            maw={360}
+            maxLength={500}
+            aria-label="Reason for your decision"
+            placeholder={`Reason, which ${byName} reads if you decline`}
+            value={reason}
+            onChange={(event) => setReason(event.currentTarget.value)}
+          />
+        )}
       </Note>
       {end.isError && <ErrorNote title="Could not complete the request." error={end.error} />}
     </div>

@@ -20,6 +20,8 @@ export const preflightCheckResult = preflightCheckView.extend({
   stranded: z.array(z.string()).optional(),
   /** For `same_cluster` or `origin`. A preflight has one of the two. */
   origin: origin.optional(),
+  /** For `deleted_tokens`: the AccessorIDs of the tokens that it counts. */
+  tokenIds: z.array(z.string()).optional(),
   /** For `workloads`. */
   workloads: workloadImpact.optional(),
 });

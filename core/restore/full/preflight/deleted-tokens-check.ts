@@ -30,6 +30,12 @@ export async function readTokenIds(index: ContentsIndex): Promise<Set<string>> {
 const mayBeRevoked = (token: TokenRecord, nowMs: number): boolean =>
   !isIssuedToken(token) && !isTokenExpired(token.fields, nowMs);
 
+const describeRevived = ({ length }: TokenRecord[]): string =>
+  `${formatCountWithNoun(length, "deleted ACL token becomes", "deleted ACL tokens become")} valid again`;
+
+export const listCountedTokenIds = (lines: readonly PreflightCheckResult[]): string[] =>
+  lines.flatMap(({ tokenIds = [] }) => tokenIds);
+
 /**
  * Warns of the tokens that only the snapshot has, because someone may have revoked them.
  * @param administrators the snapshot's management tokens
@@ -50,27 +56,29 @@ export function checkDeletedTokens(
   const hasSameTokens =
     getTokenRecords(snapshot).filter(({ identity }) => liveTokenIds.has(identity)).length > 1;
   const title = hasSameTokens
-    ? `${formatCountWithNoun(tokens.length, "deleted ACL token becomes", "deleted ACL tokens become")} valid again`
+    ? describeRevived(tokens)
     : `${formatCountWithNoun(tokens.length, "ACL token", "ACL tokens")} from the snapshot will be valid in the target`;
   return [createDeletedTokensWarning(title, { tokens, administrators, namedMax })];
 }
 
 /**
- * The same warning for a rollback, which is only exempt for the tokens that its restore has removed.
- * @param explainedIds the AccessorIDs of those tokens, and of the ones that still exist
+ * The same warning for a rollback, and right before any restore is sent.
+ * @param explainedIds the tokens that still exist, that an accepted warning has counted, or that the undone restore removed
  */
 export async function checkRevokedTokens(
-  safetyIndex: ContentsIndex,
+  index: ContentsIndex,
   explainedIds: ReadonlySet<string>,
   nowMs: number,
 ): Promise<PreflightCheckResult[]> {
   const tokens: TokenRecord[] = [];
-  for await (const token of readIndexRecords(safetyIndex, "acl-token"))
-    if (!explainedIds.has(getAccessorId(token)) && mayBeRevoked(token, nowMs)) tokens.push(token);
+  for await (const token of readIndexRecords(index, "acl-token")) {
+    const id = getAccessorId(token);
+    // A legacy token has no AccessorID to look for.
+    if (id !== "" && !explainedIds.has(id) && mayBeRevoked(token, nowMs)) tokens.push(token);
+  }
   if (tokens.length === 0) return [];
-  const administrators = await findValidManagementTokens(safetyIndex, nowMs);
-  const title = `The rollback makes ${formatCountWithNoun(tokens.length, "deleted ACL token")} valid again`;
-  return [createDeletedTokensWarning(title, { tokens, administrators, namedMax: 5 })];
+  const administrators = await findValidManagementTokens(index, nowMs);
+  return [createDeletedTokensWarning(describeRevived(tokens), { tokens, administrators, namedMax: 5 })];
 }
 
 function createDeletedTokensWarning(
@@ -94,13 +102,14 @@ function createDeletedTokensWarning(
     managementTokens.length > namedMax
       ? ` ${formatCountWithNoun(managementTokens.length, "token")} can manage ACLs.`
       : "";
-  return createPreflightWarning("deleted_tokens", title, {
+  const warning = createPreflightWarning("deleted_tokens", title, {
     reason: "deleted",
     extent: tokens.length,
     detail: `Restored with the snapshot: ${formatShortList(names, namedMax)}.${managementText}`,
     todo: "If a token was revoked on purpose, delete it again right after the restore.",
     accept: "I will delete revoked tokens again after the restore",
   });
+  return { ...warning, tokenIds: tokens.map(getAccessorId) };
 }
 
 /** The step that this warning asks for, with the same names. */

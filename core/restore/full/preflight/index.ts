@@ -3,11 +3,12 @@
 export { findStoppingWarnings } from "./acceptance.ts";
 export { checkServiceAddresses } from "./address-checks.ts";
 export { checkSnapshotAge, createUnreadableTargetCheck } from "./archive-state-checks.ts";
-export { formatWarningWithName, type PreflightCheckResult } from "./check-result.ts";
+export { formatWarningWithName, isWithoutAcls, type PreflightCheckResult } from "./check-result.ts";
 export { checkAclAccess, checkLoadableBeforeSending, checkSnapshotContents } from "./compatibility-checks.ts";
 export {
   buildDeletedTokenSteps,
   checkRevokedTokens,
+  listCountedTokenIds,
   listTokenIds,
   readTokenIds,
 } from "./deleted-tokens-check.ts";

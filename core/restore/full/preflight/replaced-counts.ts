@@ -1,5 +1,6 @@
 import { formatLossCounts, type LossKind, lossKinds } from "#core/inspect/changes/names.ts";
 import type { RemovedRecords } from "../contract.ts";
+import { formatUtcMoment } from "./check-result.ts";
 
 /** `added` is missing if it wasn't counted. */
 type Replaced<Kind = LossKind> = { kind: Kind; removed: number; changed: number; added?: number | undefined };
@@ -20,10 +21,17 @@ export const toReplacedCounts = (kinds: readonly Replaced<string>[]): Replaced[]
 const joinClauses = (clauses: readonly string[]): string =>
   clauses.map((clause, at) => (at > 0 && at === clauses.length - 1 ? `and ${clause}` : clause)).join(", ");
 
-/** The text has no names, so notification channels can get it. */
+const describeLateWrites = (from: Date, until: Date): string =>
+  `whatever was written from ${formatUtcMoment(from.toISOString())} until Consul applied it (${formatUtcMoment(until.toISOString())} at the latest)`;
+
+/**
+ * The text has no names, so notification channels can get it.
+ * @param latePeriod in which Consul applied the archive without saying when. No snapshot has the writes of that time.
+ */
 export function describeReplacedRecords(
   replaced: readonly Replaced[],
   action: "restore" | "rollback" | "copy" = "restore",
+  latePeriod?: readonly [from: Date, until: Date],
 ): RemovedCounts {
   const summarizeChange = (how: "removed" | "changed" | "added") => ({
     count: replaced.reduce((sum, counts) => sum + (counts[how] ?? 0), 0),
@@ -36,10 +44,14 @@ export function describeReplacedRecords(
     ...(changed.count === 0 ? [] : [`${action === "copy" ? "replaced" : "reverted"} ${changed.text}`]),
     ...(added.count === 0 ? [] : [`added ${added.text}`]),
   ];
-  const nothing = "no keys, ACL records or config entries";
+  const removals = [
+    ...(removed.count === 0 ? [] : [removed.text]),
+    ...(latePeriod === undefined ? [] : [describeLateWrites(...latePeriod)]),
+  ];
+  const removedClause = `removed ${removals.join(" and ") || "no keys, ACL records or config entries"}`;
   const text =
-    removed.count === 0 && otherClauses.length > 0
-      ? `The ${action} ${joinClauses(otherClauses)}. It removed ${nothing}.`
-      : `The ${action} ${joinClauses([`removed ${removed.text || nothing}`, ...otherClauses])}.`;
+    removals.length === 0 && otherClauses.length > 0
+      ? `The ${action} ${joinClauses(otherClauses)}. It ${removedClause}.`
+      : `The ${action} ${joinClauses([removedClause, ...otherClauses])}.`;
   return { count: removed.count, reverted: changed.count, text };
 }

@@ -49,6 +49,8 @@ export type RestoreSecrets = {
   token: string | undefined;
   tokenAfter: string | undefined;
   areLost?: boolean;
+  /** For a rollback: the revoked tokens that its caller has accepted. undefined: they couldn't be counted. */
+  acceptedTokenIds?: string[] | undefined;
   /** The request that has asked for the repairs. They run with the permissions of its caller, not of an approver. */
   repairRequest?: AuditSubject | undefined;
   /** The same for the request that has asked to save `tokenAfter` as the cluster's token. */

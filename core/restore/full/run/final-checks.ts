@@ -1,10 +1,13 @@
 import { AppError } from "#core/kernel/errors.ts";
 import type { PreflightCheckView } from "../contract.ts";
+import { isWithoutAcls, parsePreflightChecks } from "../preflight/check-result.ts";
+import { listCountedTokenIds, listTokenIds } from "../preflight/deleted-tokens-check.ts";
 import type { PreflightTarget } from "../preflight/deps.ts";
-import { checkRollbackTokens } from "../rollback-tokens.ts";
+import { isEmptyDatacenter } from "../preflight/empty-target.ts";
+import { parsePreflightImpact } from "../preflight/impact.ts";
+import { describeUnknownTokens, findRevokedTokens } from "../revoked-tokens.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
-import { parseAcceptedWarningNames } from "./outcome-text.ts";
 
 const toTarget = ({ snapshotId, clusterId, datacenter }: RestoreRecord): PreflightTarget => ({
   snapshotId,
@@ -28,25 +31,45 @@ function assertNoNewProblems({ returnOf }: RestoreRecord, newProblems: readonly 
 
 /** Repeats the quick checks, which compare no data. @throws AppError `conflict` with what is new. */
 export async function assertQuickChecksPass(
-  deps: RestoreRunDeps,
+  { preflights }: RestoreRunDeps,
   { row, secrets, steps }: RunningRestore,
 ): Promise<void> {
-  const { preflights, store } = deps;
   await steps.run("preflight", "Checking the leader, servers, token and disk space", async (setText) => {
     assertNoNewProblems(
       row,
       await preflights.recheckForNewProblems(toTarget(row), getPreflightId(row), secrets.token),
     );
-    const undoneRestore = row.returnOf === null ? null : await store.find(row.returnOf);
-    const tokenCheck = undoneRestore && (await checkRollbackTokens(deps, undoneRestore, secrets.token));
-    if (tokenCheck?.warning && !parseAcceptedWarningNames(row).includes("deleted_tokens"))
-      assertNoNewProblems(row, [tokenCheck.warning]);
-    if (tokenCheck?.problem) await steps.log(tokenCheck.problem);
-    setText(
-      tokenCheck?.problem ??
-        "No new problems with the leader, servers, token or disk space. This step doesn't compare data",
-    );
+    setText("No new problems with the leader, servers, token or disk space. This step doesn't compare data");
   });
+}
+
+/**
+ * After the safety snapshot: was a token revoked that no accepted warning has counted? Each restore reads the live tokens
+ * as its warning did, because Consul's list lacks other namespaces. @throws AppError `conflict` with these tokens.
+ */
+export async function assertRevokedTokensWereAccepted(
+  deps: RestoreRunDeps,
+  { row, secrets, job, steps }: RunningRestore,
+): Promise<void> {
+  const { safetyOutline } = job.progress;
+  const undone = row.returnOf === null ? null : await deps.store.find(row.returnOf);
+  const preflight = await deps.store.findPreflight(getPreflightId(row) ?? "");
+  const lines = parsePreflightChecks(preflight);
+  const impact = preflight && parsePreflightImpact(preflight);
+  if (isWithoutAcls(lines) || impact?.isTargetEmpty || (safetyOutline && isEmptyDatacenter(safetyOutline)))
+    return;
+  const acceptedIds = undone === null ? impact && listCountedTokenIds(lines) : secrets.acceptedTokenIds;
+  if (!acceptedIds)
+    return steps.log(describeUnknownTokens("The checks before this restore couldn't count them"));
+  const { warnings, problem } = await findRevokedTokens(deps, {
+    ...row,
+    undone,
+    acceptedIds,
+    token: secrets.token,
+    liveIds: undone === null ? safetyOutline && listTokenIds(safetyOutline) : undefined,
+  });
+  assertNoNewProblems(row, warnings);
+  if (problem !== null) await steps.log(problem);
 }
 
 /** After the safety snapshot: can the servers load the archive's records? @throws AppError `conflict` if not. */

@@ -6,7 +6,7 @@ import { listTokenIds } from "../preflight/deleted-tokens-check.ts";
 import { findWorkloadAndTokenImpact, type LateImpact } from "../preflight/late-impact.ts";
 import { workloadImpact } from "../preflight/workloads.ts";
 import { findWorkloadImpactInChecks } from "../preflight/workloads-check.ts";
-import { findRevokedTokenWarnings } from "../rollback-tokens.ts";
+import { findRevokedTokens } from "../revoked-tokens.ts";
 import type { RestoreRecord } from "../store.ts";
 import type { RestoreRunDeps } from "./deps.ts";
 
@@ -15,12 +15,13 @@ import type { RestoreRunDeps } from "./deps.ts";
  * snapshots can't be read.
  */
 export async function readWorkloadAndTokenImpact(
-  deps: Pick<RestoreRunDeps, "snapshots" | "contents" | "store" | "clock" | "log">,
-  { snapshotId, safetySnapshotId, returnOf }: RestoreRecord,
+  deps: Pick<RestoreRunDeps, "snapshots" | "contents" | "clusters" | "store" | "clock" | "log">,
+  row: RestoreRecord,
   /** After a restart, it is read from the index. */
   safetyOutline: ArchiveOutline | undefined,
 ): Promise<LateImpact | undefined> {
   const { snapshots, contents, clock, log } = deps;
+  const { snapshotId, safetySnapshotId, returnOf } = row;
   if (safetySnapshotId === null) return undefined;
   const loadSnapshotIndex = async (id: string) => contents.loadIndex(await snapshots.findStoredArchive(id));
   try {
@@ -32,11 +33,13 @@ export async function readWorkloadAndTokenImpact(
     );
     const undone = returnOf === null ? null : await deps.store.find(returnOf);
     if (undone === null) return impact;
-    // A rollback is meant to bring back the tokens that its restore has removed.
-    return {
-      ...impact,
-      deletedTokens: await findRevokedTokenWarnings(deps, undone, async () => listTokenIds(safety)),
-    };
+    const { warnings } = await findRevokedTokens(deps, {
+      ...row,
+      undone,
+      token: undefined,
+      liveIds: listTokenIds(safety),
+    });
+    return { ...impact, deletedTokens: warnings };
   } catch (error) {
     log.warn({ err: error, snapshotId }, "workloads and tokens of a restore could not be compared");
     return undefined;

@@ -42,7 +42,7 @@ export function createNotComparedOutcome(
 ): SendArchiveOutcome {
   const { datacenter, consulStatus, finishedAt, outcomeText } = row;
   // For a repeated comparison, the text starts again, so that it doesn't grow each time.
-  const before = (finishedAt === null ? outcomeText : null) ?? "The restore was interrupted, and";
+  const before = (finishedAt === null ? outcomeText : null) ?? "Consul didn't confirm the restore, and";
   const isDoubted = mayServersDiffer(row, failure);
   const text = describeFailedComparison(failure, {
     datacenter,

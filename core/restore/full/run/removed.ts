@@ -97,7 +97,10 @@ async function countInIndexes({ contents }: Deps, [safety, restored]: Sides) {
 
 /** null: they weren't counted. */
 export function summarizeRemovedRecords(
-  row: Pick<RestoreRecord, "verdictJson" | "returnOf" | "originJson">,
+  row: Pick<
+    RestoreRecord,
+    "verdictJson" | "returnOf" | "originJson" | "consulStatus" | "firstByteSentAt" | "checkedAt"
+  >,
 ): RemovedRecords | null {
   const { replaced, wasEmpty = false } = stored.readOr(row.verdictJson, {});
   const action = isCopyOrigin(parseRestoreOrigin(row))
@@ -105,5 +108,12 @@ export function summarizeRemovedRecords(
     : row.returnOf === null
       ? "restore"
       : "rollback";
-  return replaced === undefined ? null : { ...describeReplacedRecords(replaced, action), wasEmpty };
+  const { consulStatus, firstByteSentAt, checkedAt } = row;
+  const latePeriod =
+    consulStatus !== 200 && firstByteSentAt && checkedAt
+      ? ([firstByteSentAt, checkedAt] as const)
+      : undefined;
+  return replaced === undefined
+    ? null
+    : { ...describeReplacedRecords(replaced, action, latePeriod), wasEmpty };
 }

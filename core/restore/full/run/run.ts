@@ -4,7 +4,12 @@ import type { RestoreRecord } from "../store.ts";
 import { createPostRestoreSteps } from "./conclude.ts";
 import type { RestoreRunDeps, RunningRestore } from "./deps.ts";
 import { endRestore } from "./end.ts";
-import { assertQuickChecksPass, assertSafetySnapshotVerified, assertServersCanLoad } from "./final-checks.ts";
+import {
+  assertQuickChecksPass,
+  assertRevokedTokensWereAccepted,
+  assertSafetySnapshotVerified,
+  assertServersCanLoad,
+} from "./final-checks.ts";
 import { toFailedRunOutcome } from "./outcome-text.ts";
 import { createResume } from "./resume.ts";
 import { takeRestoreSafetySnapshot } from "./safety.ts";
@@ -48,6 +53,7 @@ export function createRestoreRun(deps: RestoreRunDeps) {
     job.signal.throwIfAborted();
     await assertSafetyOfSameServers(deps, row);
     await assertServersCanLoad(deps, restoring);
+    await assertRevokedTokensWereAccepted(deps, restoring);
     job.progress.phase = "sending";
     if (sample === null)
       await saveLiveIndexIfNoSafetySnapshot(row.id, await conclusion.recordSample(row, secrets.token));

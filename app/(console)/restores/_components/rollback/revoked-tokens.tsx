@@ -9,7 +9,7 @@ import { checkRollbackTokens } from "../../actions.ts";
 
 /** Asks which tokens were deleted after the restore, and remembers whether the user has accepted exactly those. */
 export function useRevokedTokens(restoreId: string) {
-  const [acceptedDetail, setAcceptedDetail] = useState<string | null>(null);
+  const [acceptedIds, setAcceptedIds] = useState<string[]>([]);
   const { data, mutate: check } = useAction({
     // Not cached, because the input is a token.
     gcTime: 0,
@@ -17,12 +17,14 @@ export function useRevokedTokens(restoreId: string) {
   });
   useEffect(() => check(""), [check]);
   const warning = data?.warning ?? null;
+  const tokenIds = data?.tokenIds ?? [];
   return {
     warning,
     problem: data?.problem ?? null,
     isKnown: data?.problem === null,
-    isAccepted: warning !== null && warning.detail === acceptedDetail,
-    accept: (isOn: boolean) => setAcceptedDetail(isOn ? (warning?.detail ?? null) : null),
+    isAccepted: warning !== null && tokenIds.every((id) => acceptedIds.includes(id)),
+    acceptedIds,
+    accept: (isOn: boolean) => setAcceptedIds(isOn ? tokenIds : []),
     check,
   };
 }

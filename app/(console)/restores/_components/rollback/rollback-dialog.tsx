@@ -93,6 +93,7 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
           {
             ...toRollbackInput(row.id, { ...draft, savesToken: draft.savesToken && maySaveToken }),
             accepted: revokedTokens.isAccepted ? ["deleted_tokens"] : [],
+            deletedTokenIds: revokedTokens.acceptedIds,
           },
           // A token can have been deleted since the dialog was opened.
           { onError: () => revokedTokens.check(draft.token.trim()) },
