@@ -1,5 +1,5 @@
 // npm run bench: measures the figures of the manual on this host. CONTRIBUTING.md says which part feeds which page.
-// --only a,b         of accidents, accidents-tenfold, folders, folders-tenfold,
+// --only a,b         of accidents, accidents-tenfold, folders, folders-tenfold, teams,
 //                    values, values-tenfold, timeline, snapshots, usual, tenfold,
 //                    gigabyte, crowd, memory, keys, indexing, search, audit, take-over, losses, live, load,
 //                    report, pages, fleet (all)
@@ -34,6 +34,7 @@ import { measureSnapshots } from "./bench/snapshot-figures.ts";
 import { type BenchKit, type BenchStage, openStage } from "./bench/stage.ts";
 import { type BenchFigure, toTable } from "./bench/statistics.ts";
 import { measureTakeOver } from "./bench/take-over-figures.ts";
+import { measureTeams } from "./bench/team-figures.ts";
 import { measureTimeline } from "./bench/timeline-figures.ts";
 import { measureValues } from "./bench/value-figures.ts";
 import { ensureBuilt, readAppFolder } from "./build.ts";
@@ -64,6 +65,7 @@ const names = [
   "accidents-tenfold",
   "folders",
   "folders-tenfold",
+  "teams",
   "values",
   "values-tenfold",
   "timeline",
@@ -92,6 +94,7 @@ const timedStates: TimedState[] = [
   { name: "accidents-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureAccidents },
   { name: "folders", sizeName: "usual", kind: "usual", rounds: 5, measure: measureFolders },
   { name: "folders-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureFolders },
+  { name: "teams", sizeName: "small", kind: "usual", rounds: 5, measure: measureTeams },
   { name: "values", sizeName: "usual", kind: "usual", rounds: 5, measure: measureValues },
   { name: "values-tenfold", sizeName: "tenfold", kind: "usual", rounds: 1, measure: measureValues },
   { name: "timeline", sizeName: "small", kind: "usual", rounds: 5, measure: measureTimeline },

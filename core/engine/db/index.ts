@@ -46,6 +46,7 @@ export { assertCanTakeOverPostgresql, openPostgresql } from "./postgresql/open.t
 export { withSavepoint } from "./savepoint.ts";
 export { createObservedTimeClock } from "./seen-time.ts";
 export { readSetting, writeSetting } from "./settings.ts";
+export { withSharedReads } from "./shared-reads.ts";
 export type { SqlDialect } from "./sql-dialect.ts";
 export { sqliteDialect } from "./sqlite-dialect.ts";
 export { toJson } from "./to-json.ts";

@@ -1,7 +1,10 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { openTestDatabase } from "#testing/test-records.ts";
 import type { Database } from "./database.ts";
+import { readSetting, writeSetting } from "./settings.ts";
+import { withSharedReads } from "./shared-reads.ts";
 
 let folder: string;
 let db: Database;
@@ -36,6 +39,24 @@ it("a transaction is reported once, when it is committed", async () => {
     expect(told).toEqual([]);
   });
   expect(told).toEqual([["Setting", "Ticket"]]);
+});
+
+it("a round reads a setting once, until it is written, and not in a transaction or after its end", async () => {
+  const read = () => readSetting(db.prisma, "shared");
+  // The comment hides the table, so this stands for another process.
+  const writeUnseen = (value: string) =>
+    db.prisma.$executeRawUnsafe(`/**/ UPDATE "Setting" SET "value" = ? WHERE "key" = 'shared'`, value);
+  await writeSetting(db.prisma, "shared", "1");
+  const readLater = await withSharedReads(async () => {
+    await read();
+    await writeUnseen("2");
+    expect([await read(), await db.transaction(read)]).toEqual(["1", "2"]);
+    await writeSetting(db.prisma, "shared", "3");
+    expect(await read()).toBe("3");
+    await writeUnseen("4");
+    return AsyncLocalStorage.bind(read);
+  });
+  expect(await readLater()).toBe("4");
 });
 
 it("rolled back changes aren't reported", async () => {

@@ -4,6 +4,7 @@ import { noteProgress } from "#core/kernel/workers/round-state.ts";
 import { createEventLoopBreaks } from "./event-loop-breaks.ts";
 import type { Prisma, PrismaClient } from "./generated/client.ts";
 import { retryWhileLocked } from "./retry-while-locked.ts";
+import { createSharedReads } from "./shared-reads.ts";
 import { findWrittenTable } from "./written-table.ts";
 
 type Factory = InstanceType<typeof PrismaBetterSqlite3>;
@@ -30,6 +31,7 @@ const turns = new AsyncLocalStorage<Turn>();
 export function createTransactionGate(onWritten: (tables: ReadonlySet<string>) => void = () => undefined) {
   const gate = Symbol("gate");
   let tail: Promise<void> = Promise.resolve();
+  const sharedReads = createSharedReads();
   const letOthersRun = createEventLoopBreaks();
 
   function acquire(): Promise<() => void> {
@@ -65,11 +67,13 @@ export function createTransactionGate(onWritten: (tables: ReadonlySet<string>) =
   }
 
   const reportWrittenTables = (written: ReadonlySet<string>) => {
+    sharedReads.forget(written);
     if (written.size > 0) onWritten(written);
   };
 
   return {
     acquire,
+    sharedReads,
     getCurrentTurnKind,
     getOpenTransaction: () =>
       getCurrentTurnKind() === "transaction" ? (findOwnTurn()?.transaction ?? null) : null,
@@ -167,7 +171,8 @@ export function gateStatements(prisma: PrismaClient, gate: TransactionGate): Pri
             return result;
           });
         // A transaction already has the lock, and part of it can't be repeated.
-        return gate.getCurrentTurnKind() === null ? retryWhileLocked(run) : run();
+        if (gate.getCurrentTurnKind() !== null) return run();
+        return gate.sharedReads.runOrShare(model ?? "", operation, args, () => retryWhileLocked(run));
       },
     },
   });

@@ -1,4 +1,4 @@
-import type { Tx } from "#core/engine/db/index.ts";
+import { type Tx, withSharedReads } from "#core/engine/db/index.ts";
 import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
@@ -62,10 +62,15 @@ export function createAlertChecker(deps: WatchDeps) {
 
   /** One check at a time: an older one must not overwrite the result of a newer one. */
   function check(): Promise<SystemStatus> {
-    return turns.inTurn(checkAlertsAndNotify);
+    return turns.inTurn(async () => {
+      const facts = await withSharedReads(checkAlertsAndQueueMessages);
+      // After the commit, so that only saved alerts are sent. Doesn't wait for the responses.
+      await deliveries.startSendingQueued();
+      return facts;
+    });
   }
 
-  async function checkAlertsAndNotify(): Promise<SystemStatus> {
+  async function checkAlertsAndQueueMessages(): Promise<SystemStatus> {
     const beganMs = performance.now();
     // Read first: after a pause or a jump of the clock, facts from before it would look overdue.
     const now = new Date(clock.nowMs());
@@ -92,8 +97,6 @@ export function createAlertChecker(deps: WatchDeps) {
       log.warn({ err: error }, "messages about folders could not be checked");
     });
     tookMs = performance.now() - beganMs;
-    // After the commit, so that only saved alerts are sent. Doesn't wait for the responses.
-    await deliveries.startSendingQueued();
     return facts;
   }
 

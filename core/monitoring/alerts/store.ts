@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import type { Alarm, Channel, Delivery, Prisma } from "#core/engine/db/generated/client.ts";
 import { type Database, readSetting, type Tx, writeSetting } from "#core/engine/db/index.ts";
@@ -29,16 +30,14 @@ export function createAlertStore({ prisma, transaction }: Database) {
 
   const readFailures = async (tx: Tx) => storedFailures.readOr(await readSetting(tx, failuresKey), {});
 
-  /** Counts a channel's failed attempts in a row. Anything else starts again at 0. */
-  async function countFailures(channelId: string, hasFailed: boolean, tx: Tx): Promise<void> {
-    const { [channelId]: before = 0, ...others } = await readFailures(tx);
-    const count = hasFailed ? Math.min(before + 1, failingAttemptsMin) : 0;
-    if (count !== before)
-      await writeSetting(
-        tx,
-        failuresKey,
-        JSON.stringify(count === 0 ? others : { ...others, [channelId]: count }),
-      );
+  /** Counts the failed attempts in a row, by the ID of the channel. Anything else starts again at 0. */
+  async function countFailures(hasFailedById: ReadonlyMap<string, boolean>, tx: Tx): Promise<void> {
+    const before = await readFailures(tx);
+    const counts = { ...before };
+    for (const [id, hasFailed] of hasFailedById)
+      if (hasFailed) counts[id] = Math.min((counts[id] ?? 0) + 1, failingAttemptsMin);
+      else delete counts[id];
+    if (!isDeepStrictEqual(counts, before)) await writeSetting(tx, failuresKey, JSON.stringify(counts));
   }
 
   /** A silence ends with its cluster, unless an alert about that cluster is still open. */
@@ -108,13 +107,14 @@ export function createAlertStore({ prisma, transaction }: Database) {
     },
 
     listChannels: (tx: Tx = prisma) => tx.channel.findMany({ orderBy: { name: "asc" } }).then(sortByName),
+    listChannelsByIds: (ids: string[]) => prisma.channel.findMany({ where: { id: { in: ids } } }),
     findChannel: (id: string, tx: Tx = prisma) => tx.channel.findUnique({ where: { id } }),
     async putChannel(row: ChannelRecord, tx: Tx) {
-      await countFailures(row.id, false, tx);
+      await countFailures(new Map([[row.id, false]]), tx);
       return tx.channel.upsert({ where: { id: row.id }, create: row, update: row });
     },
     async removeChannel(id: string, tx: Tx) {
-      await countFailures(id, false, tx);
+      await countFailures(new Map([[id, false]]), tx);
       return tx.channel.delete({ where: { id } });
     },
     countFailures,
@@ -126,15 +126,15 @@ export function createAlertStore({ prisma, transaction }: Database) {
       return sortByName(await prisma.channel.findMany({ where, select: { id: true, name: true } }));
     },
 
-    createDelivery: (row: Prisma.DeliveryUncheckedCreateInput, tx: Tx = prisma) =>
-      tx.delivery.create({ data: row }),
-    updateDelivery: (id: string, data: Prisma.DeliveryUncheckedUpdateInput, tx: Tx = prisma) =>
-      tx.delivery.update({ where: { id }, data }),
+    createDeliveries: (rows: Prisma.DeliveryCreateManyInput[], tx: Tx = prisma) =>
+      tx.delivery.createMany({ data: rows }),
+    updateDelivery: (id: string, data: Partial<DeliveryRecord>, tx: Tx = prisma) =>
+      tx.delivery.updateMany({ where: { id }, data }),
     removeDelivery: (id: string, tx: Tx) => tx.delivery.delete({ where: { id } }),
-    /** The messages of one channel or all, oldest first. */
-    listWaitingDeliveries: (channelId?: string, tx: Tx = prisma) =>
+    /** The messages of these channels or all, oldest first. */
+    listWaitingDeliveries: (channelIds?: string[], tx: Tx = prisma) =>
       tx.delivery.findMany({
-        where: { state: "waiting", ...(channelId === undefined ? {} : { channelId }) },
+        where: { state: "waiting", ...(channelIds && { channelId: { in: channelIds } }) },
         orderBy: { at: "asc" },
       }),
     listDeliveriesSince: (channelId: string, since: Date, tx: Tx) =>

@@ -77,6 +77,14 @@ async function readFolders(credential: Headers | string) {
   return caller?.grants.map((grant) => grant.folder) ?? null;
 }
 const listChannels = async () => (await snapkeep.execute("alerts.channels", {})).channels;
+async function readSettingsAlert(): Promise<string> {
+  await snapkeep.runtime.watch();
+  const { alarms } = await snapkeep.execute("alerts.list", {});
+  return alarms
+    .filter(({ condition, endedAt }) => condition === "settings" && endedAt === null)
+    .map(({ severity, title, detail }) => `${severity}: ${title} ${detail}`)
+    .join("\n");
+}
 const listChanges = async () =>
   (await snapkeep.execute("audit.list", { actor: "settings file", limit: 200 })).rows.map(
     ({ action }) => action,
@@ -112,6 +120,7 @@ it("forty teams start from one file, and their access follows each change of it"
   await start([createTeam(0), createTeam(1), ...otherTeams]);
   expect(await listChanges()).toEqual(changesBefore);
   expect(await readFolders(secondSecret)).toBeNull();
+  expect(await readSettingsAlert()).toMatch(/^warning: .* Team team-1: the token sha256:\w+… is revoked/);
 
   const narrowed = { folders: ["config/0/"], tokens: [toLine(firstSecret), toLine(newSecret).toUpperCase()] };
   await start([createTeam(0, narrowed), ...otherTeams]);
@@ -127,19 +136,49 @@ it("forty teams start from one file, and their access follows each change of it"
     "token.revoke",
   ]);
 
-  await start(null);
-  expect([await readFolders(session), await readFolders(newSecret), await listChannels()]).toEqual([
-    [],
-    null,
-    [],
-  ]);
+  // Revoking the token from before the change would leave its secret working.
+  const replacedId = tokens.find(({ name }) => name === "team-0")?.id ?? "";
+  expect(await refusal(snapkeep.execute("tokens.revoke", { id: replacedId }))).toContain("has taken over");
+
+  for (const _ of ["the first start without the file", "the next one"]) {
+    await start(null);
+    expect([await readFolders(session), await readFolders(newSecret)]).toEqual([[], ["config/0/"]]);
+    expect(await listChannels()).toHaveLength(39);
+    expect(await readSettingsAlert()).toContain("warning: Snapkeep started without its settings file.");
+  }
+  await start([createTeam(0, { tokens: [] })]);
+  expect(await readFolders(session)).toEqual(["config/0/", "flags/0/"]);
+  expect(await readSettingsAlert()).toBe("");
+  const leaked = (await snapkeep.execute("tokens.list", {})).tokens.find(({ name }) => name === "team-2");
+  expect(leaked).toMatchObject({ state: "revoked", canReturn: true });
+  await snapkeep.execute("tokens.revoke", { id: leaked?.id ?? "" });
 
   // A reverted commit brings back what the file had removed, and not what an administrator has revoked.
-  await start([createTeam(0), createTeam(1)]);
-  expect([await readFolders(firstSecret), await readFolders(secondSecret)]).toEqual([
+  await start([createTeam(0), createTeam(1), createTeam(2)]);
+  expect(await Promise.all(secrets.slice(0, 3).map(readFolders))).toEqual([
     ["config/0/", "flags/0/"],
     null,
+    null,
   ]);
+});
+
+it("a team's unusable secret file or expired token is only a finding", async () => {
+  const createTeamWithFile = (at: number, name: string, fields: object = {}) =>
+    createTeam(at, { tokens: [], channel: { kind: "slack", urlFile: path.join(folder, name) }, ...fields });
+  writeFileSync(path.join(folder, "empty"), "\n");
+  writeFileSync(path.join(folder, "garbled"), "<no value>");
+  await start([0, 1, 2].map((at) => createTeamWithFile(at, "url")));
+  await start([
+    createTeamWithFile(0, "missing", { folders: ["moved/"] }),
+    createTeamWithFile(1, "empty"),
+    createTeamWithFile(2, "garbled"),
+    createTeamWithFile(3, "missing", { tokens: [toLine("old").replace("2099", "2020")] }),
+  ]);
+  const host = `127.0.0.1:${ports.ports[0]}`;
+  expect(await listChannels()).toMatchObject([{ host, folders: ["moved/"] }, { host }, { host }]);
+  expect(await readSettingsAlert()).toMatch(
+    /team-0 .* keeps its saved .*team-1 .* is empty.*team-2 .* no valid url.*team-3 .* is left out.* is expired/,
+  );
 });
 
 it.each<[string, object[], string]>([

@@ -59,7 +59,7 @@ export function ChannelsPanel({ dialog }: { dialog: DialogController<OpenChannel
   const channels = query.data?.channels;
   return (
     <Panel aria-busy={query.isPending}>
-      <PanelHeader title="Notification channels" />
+      <PanelHeader id="channels" title="Notification channels" />
       {(test.isError || test.isSuccess || query.isError) && (
         <PanelBody>
           {test.isError && <ErrorNote title="Could not deliver the test notification." error={test.error} />}

@@ -18,7 +18,9 @@ export function withOneWriter(prisma: PrismaClient, gate: TransactionGate): Pris
         noteProgress();
         const table = findWrittenTable(model, operation, args);
         const queryArgs = /Unsafe$/.test(operation) ? numberSqlPlaceholders(args) : args;
-        if (table === null) return query(queryArgs);
+        if (table === null && gate.getCurrentTurnKind() !== null) return query(queryArgs);
+        if (table === null)
+          return gate.sharedReads.runOrShare(model ?? "", operation, args, async () => query(queryArgs));
         if (gate.getCurrentTurnKind() !== null) {
           const result = await query(queryArgs);
           gate.recordWrittenTable(table);

@@ -13,9 +13,9 @@ export async function findFailingChannels({ sources }: ConditionContext): Promis
   const content = {
     severity: "warning",
     title: `Snapkeep can't send to ${channels.length === 1 ? `the channel ${names}` : `${formatCount(channels.length)} channels`}.`,
-    detail: `The last two attempts failed${channels.length === 1 ? "" : ` for ${names}`}. The list of channels has the error.`,
+    detail: `The last two attempts failed${channels.length === 1 ? "" : ` for ${names}`}. The list of channels has the error. After a fix, send a test.`,
     reasons: channels.map(({ id }) => id).join(","),
-    action: createLinkAction("View channels", "/alerts"),
+    action: createLinkAction("View channels", "/alerts#channels"),
   } as const;
   return [{ content }];
 }

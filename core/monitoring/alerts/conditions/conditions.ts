@@ -237,18 +237,12 @@ export const alertConditions = {
     seenWith: "restore.read",
     find: async ({ sources, nowMs }) =>
       (await sources.restoreStore.listUnsettled(new Date(nowMs - restoreDays * dayMs))).map(
-        ({ id, clusterId, clusterName, datacenter, state, returnOf }): AlertFinding => {
+        ({ id, clusterId, clusterName, datacenter, returnOf }): AlertFinding => {
           const what = `a ${returnOf === null ? "restore" : "rollback"} of ${formatDatacenterInCluster({ clusterName, datacenter })}`;
-          const words =
-            state === "interrupted"
-              ? {
-                  title: `${what[0]?.toUpperCase()}${what.slice(1)} was interrupted.`,
-                  detail: "Snapkeep is checking what data the datacenter has now.",
-                }
-              : { title: `The outcome of ${what} is unknown.`, detail: "Its data may have been replaced." };
           const content = {
             severity: "critical",
-            ...words,
+            title: `The outcome of ${what} is unknown.`,
+            detail: "Its data may have been replaced.",
             action: createLinkAction("View", `/restores/${id}`),
           } as const;
           return { id, clusterId, clusterName, datacenter, content };

@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import {
@@ -17,6 +17,7 @@ import {
 } from "#testing/fixtures/loss-fixture.ts";
 import { refusal } from "#testing/refusal.ts";
 import { clusterId, systemCaller, userWith } from "#testing/runtime.ts";
+import { startWebhookReceiver } from "#testing/servers/webhook-receiver.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
 prepareLossFixture();
@@ -99,6 +100,104 @@ it("a team hears of the deletion of two keys, and not of a deploy that writes al
   expect([await readBilling(), await alerts()]).toEqual([[], []]);
 });
 
+type Outage = "works" | "refuses" | "drops" | "a day passes" | "test" | "save" | "lose" | "mark";
+
+it.each<[string, Outage[], string[]]>([
+  ["has arrived", ["lose", "save", "test", "a day passes", "mark"], ["raised", "resolved"]],
+  ["was missed, until a test arrives", ["refuses", "lose", "a day passes", "works", "test"], ["raised"]],
+  [
+    "was missed, until they are saved",
+    ["refuses", "lose", "a day passes", "works", "save", "save"],
+    ["raised"],
+  ],
+  ["was missed, and has ended", ["refuses", "lose", "a day passes", "works", "mark", "save"], []],
+  ["may have arrived", ["drops", "lose", "refuses", "a day passes", "works", "mark"], ["raised", "resolved"]],
+])("a platform's and a team's channel hear the same of a loss that %s", async (_, steps, expected) => {
+  await fill(orders, 20);
+  await take(8 * dayMs);
+  await take(8 * dayMs);
+  const addChannel = async (settings: { name: string; folders?: string[] }) => {
+    const receiver = await startWebhookReceiver();
+    onTestFinished(receiver.stop);
+    const input = { ...dc, ...settings, config: receiver.config, repeatHours: 0 };
+    return { ...receiver, ...(await snapkeep.execute("alerts.saveChannel", input)) };
+  };
+  const channels = [
+    await addChannel({ name: "platform" }),
+    await addChannel({ name: "team", folders: [orders] }),
+  ];
+  let lossId = "";
+  for (const step of steps) {
+    if (step === "lose") lossId = (await remove(orders).then(checkTwice)).losses[0]?.id ?? "";
+    else if (step === "mark")
+      await snapkeep.execute("losses.markIntended", { id: lossId, reason: "retired" });
+    else if (step === "a day passes")
+      for (const minutes of [1, 5, 15, 60, 180, 360, 720]) await check(minutes * minuteMs).then(alerts);
+    else
+      for (const { id, set } of channels)
+        if (step === "save") await snapkeep.execute("alerts.saveChannel", { id });
+        else if (step === "test") await snapkeep.execute("alerts.test", { id });
+        else set(step);
+    await check(1_000);
+    await alerts();
+  }
+  const kinds = channels.map(({ received }) =>
+    received.filter(({ key }) => /loss\//.test(key)).map(({ kind }) => kind),
+  );
+  expect(kinds).toEqual([expected, expected]);
+});
+
+it("a small deletion opens no incident, and a team hears again once it has doubled and stood", async () => {
+  await fill(orders, 9);
+  await take(8 * dayMs);
+  await take(8 * dayMs);
+  const readChat = await channel("chat", { ...dc, folders: [orders] });
+  const pager = await startWebhookReceiver();
+  onTestFinished(pager.stop);
+  const config = { kind: "pagerduty", url: pager.config.url, routingKey: "a key" } as const;
+  await snapkeep.execute("alerts.saveChannel", { name: "pager", ...dc, folders: [orders], config });
+  const removeKeys = async (...keys: number[]) => {
+    for (const key of keys) await call("DELETE", `kv/${orders}${key}`);
+    await check();
+    expect(await readChat()).toEqual([]);
+    await check(2 * minuteMs);
+    return (await readChat()).map(({ severity, title }) => `${severity}: ${title.split(" has ")[1]}`);
+  };
+  expect(await removeKeys(0)).toEqual(["notice: lost 1 key."]);
+  expect(await removeKeys(1, 2)).toEqual(["notice: lost 3 keys."]);
+  expect(await removeKeys(3)).toEqual([]);
+  expect(pager.pagerDutyActions).toEqual([]);
+  expect(await removeKeys(4)).toEqual(["warning: lost 5 keys."]);
+  await snapkeep.execute("losses.markIntended", {
+    id: (await check()).losses[0]?.id ?? "",
+    reason: "retired",
+  });
+  await alerts();
+  expect(pager.pagerDutyActions).toEqual(["trigger", "resolve"]);
+});
+
+it("a message about two folders has the count and the link of each", async () => {
+  await Promise.all([fill(orders, 3), fill(billing, 3), fill(search, 3)]);
+  const to = await take();
+  letClockTick();
+  const readChat = await channel("chat", { ...dc, folders: [billing, orders] });
+  await Promise.all([fill(orders, 4), fill(billing, 5), fill(search, 6)]);
+  const { id } = await snapkeep.execute("folders.planRevert", { ...dc, folder: "config/", to });
+  const waitForState = (state: string) =>
+    expect
+      .poll(() => snapkeep.execute("folders.getRevert", { id }), { timeout: 30_000 })
+      .toMatchObject({ state });
+  await waitForState("planned");
+  await snapkeep.execute("folders.applyRevert", { id, reason: "a bad import" });
+  await waitForState("applied");
+  const messages = await readChat();
+  expect(messages.map(({ title }) => title)).toEqual([
+    `Someone reverted 2 keys of ${billing} in default/dc1.`,
+    `Someone reverted 1 key of ${orders} in default/dc1.`,
+  ]);
+  expect(new Set(messages.map(({ detail, link }) => detail.endsWith(link) && link)).size).toBe(2);
+});
+
 it("a team hears of its waiting revert and the decision, and of its expiring tokens", async () => {
   await fill(orders, 3);
   const snapshotId = await take();
@@ -133,6 +232,10 @@ it("a team hears of its waiting revert and the decision, and of its expiring tok
   ]);
   await take(2 * dayMs);
   expect([await readOrders(), await readBilling()]).toEqual([[], []]);
+  await take(12 * dayMs);
+  expect(await readOrders()).toEqual([
+    "alarm.resolved: That day has come. Tokens that weren't replaced have expired.",
+  ]);
 });
 
 it.each([

@@ -31,7 +31,7 @@ import {
 
 type Deps = FolderEventDeps & {
   store: Pick<AlertStore, "listChannels" | "transaction"> & ReceiptStore;
-  deliveries: Pick<DeliveryQueue, "queueMessage">;
+  deliveries: Pick<DeliveryQueue, "queueMessages">;
   folders: Pick<FolderService, "createEndedRestoreReader">;
   tokens: Pick<TokenService, "listExpiring">;
   clusters: Pick<ClusterService, "list">;
@@ -243,17 +243,16 @@ export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<vo
     const states: Record<string, ChannelState> = Object.fromEntries(
       teams.map(({ key, state: { open } }) => [key, { open }]),
     );
-    const messagesByChannel = new Map<ChannelRecord, ChannelMessage[]>();
+    const newMessages: [ChannelRecord, ChannelMessage][] = [];
     for (const team of enabledTeams) {
       const { state, messages } = await findNews(team, facts, await getRestoreReader(team.scope));
       states[team.key] = state;
-      if (messages.length > 0) messagesByChannel.set(team.channel, messages);
+      for (const message of messages) newMessages.push([team.channel, message]);
     }
     const text = JSON.stringify(states);
-    if (text === storedText && messagesByChannel.size === 0) return;
+    if (text === storedText && newMessages.length === 0) return;
     await store.transaction(async (tx) => {
-      for (const [channel, messages] of messagesByChannel)
-        for (const message of messages) await deps.deliveries.queueMessage(channel, message, now, tx);
+      await deps.deliveries.queueMessages(newMessages, now, tx);
       await writeSetting(tx, statesKey, text);
     });
   };

@@ -84,7 +84,7 @@ describe("an alert that ends before it could be sent", () => {
     expect(rows.find(({ channelName }) => channelName === "down")?.text).toMatch(
       /^The alert was resolved before it could be sent\. .*503/,
     );
-    expect(well.events).toEqual(["trigger overdue", "resolve overdue"]);
+    expect(well.events).toEqual(["trigger overdue", "trigger channels", "resolve overdue"]);
   });
 
   it("is not sent by the next start either", async () => {

@@ -1,5 +1,6 @@
 import { setTimeout as after } from "node:timers/promises";
 import type { Tx } from "#core/engine/db/index.ts";
+import { createBatches } from "#core/kernel/concurrency/batches.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { createTurns } from "#core/kernel/concurrency/turns.ts";
 import { encryptedColumns } from "#core/kernel/encryption/encrypted-columns.ts";
@@ -28,6 +29,8 @@ const testWaitMs = 30_000;
 /** Exchange Online takes three mails at a time, which leaves one for the platform's channels. */
 const teamMailsAtOnce = 2;
 
+/** `hasFailed`: the result of an attempt, once it is known. */
+type DeliveryUpdate = { delivery: DeliveryRecord; data: Partial<DeliveryRecord>; hasFailed?: boolean };
 export type DeliveryQueue = ReturnType<typeof createDeliveryQueue>;
 
 export const getChannelConfigContext = encryptedColumns.Channel.sealedConfig;
@@ -58,6 +61,28 @@ export function createDeliveryQueue(deps: {
   const stopping = new AbortController();
   const getNow = () => new Date(clock.nowMs());
 
+  // Hundreds of teams send at the same time, so their channels share statements and commits.
+  const readChannels = createBatches(store.listChannelsByIds);
+  const readWaiting = createBatches((ids: string[]) => store.listWaitingDeliveries(ids));
+  const listWaiting = async (id: string) =>
+    (await readWaiting(id)).filter(({ channelId }) => channelId === id);
+  const saveUpdate = createBatches((updates: DeliveryUpdate[]) =>
+    store.transaction(async (tx) => {
+      const hasFailedById = new Map<string, boolean>();
+      for (const { delivery, data, hasFailed } of updates) {
+        await store.updateDelivery(delivery.id, data, tx);
+        if (hasFailed !== undefined) hasFailedById.set(delivery.channelId, hasFailed);
+      }
+      if (hasFailedById.size > 0) await store.countFailures(hasFailedById, tx);
+    }),
+  );
+  const toEnd = (state: "sent" | "failed", text: string | null) => ({
+    state,
+    text,
+    finishedAt: getNow(),
+    nextTryAt: null,
+  });
+
   const readChannelConfig = ({ id, sealedConfig }: ChannelRecord): ChannelConfig =>
     deps.managed.applyRenewedCredentials(
       id,
@@ -76,29 +101,28 @@ export function createDeliveryQueue(deps: {
   }
 
   async function sendDelivery(delivery: DeliveryRecord): Promise<void> {
-    if (deps.isRehearsal)
-      return saveDeliveryResult(delivery, "failed", { text: createRehearsalError("messages").userMessage });
-    const channel = await store.findChannel(delivery.channelId);
-    if (channel === null || (!channel.enabled && delivery.kind !== "test")) {
-      const text = channel === null ? "The channel was removed." : "The channel was disabled.";
-      return saveDeliveryResult(delivery, "failed", { text });
-    }
+    const giveUp = (text: string) => saveUpdate({ delivery, data: toEnd("failed", text) });
+    if (deps.isRehearsal) return giveUp(createRehearsalError("messages").userMessage);
+    const channel = (await readChannels(delivery.channelId)).find(({ id }) => id === delivery.channelId);
+    if (channel === undefined) return giveUp("The channel was removed.");
+    if (!channel.enabled && delivery.kind !== "test") return giveUp("The channel was disabled.");
     const message = parseStoredMessage(delivery);
-    if (message === null)
-      return saveDeliveryResult(delivery, "failed", { text: "Snapkeep can't read the stored message." });
+    if (message === null) return giveUp("Snapkeep can't read the stored message.");
     const arrived: AlertText[] = [];
     // Saved before the attempt, because after a crash the outcome would be unknown.
-    await store.updateDelivery(delivery.id, {
-      messageJson: JSON.stringify({ ...message, mayHaveArrived: true }),
+    await saveUpdate({
+      delivery,
+      data: { messageJson: JSON.stringify({ ...message, mayHaveArrived: true }) },
     });
     try {
       const text = await sendToChannel(readChannelConfig(channel), message, targets, {
         arrived: (alert) => arrived.push(alert),
         signal: stopping.signal,
       });
-      await store.transaction(async (tx) => {
-        await saveDeliveryResult(delivery, "sent", { text, attempts: delivery.attempts + 1 }, tx);
-        await store.countFailures(channel.id, false, tx);
+      await saveUpdate({
+        delivery,
+        data: { ...toEnd("sent", text), attempts: delivery.attempts + 1 },
+        hasFailed: false,
       });
     } catch (error) {
       // An attempt that ends with the process is repeated by the next one.
@@ -124,31 +148,16 @@ export function createDeliveryQueue(deps: {
     const outcome = { text, attempts: delivery.attempts + 1, messageJson: JSON.stringify(left) };
     // A test isn't retried, because the user is waiting for its result.
     const waitMs = delivery.kind === "test" ? undefined : retryDelaysMs[delivery.attempts];
-    await store.transaction(async (tx) => {
-      if (waitMs === undefined) await saveDeliveryResult(delivery, "failed", outcome, tx);
-      else
-        await store.updateDelivery(
-          delivery.id,
-          { ...outcome, nextTryAt: new Date(clock.nowMs() + waitMs) },
-          tx,
-        );
-      // A receiver that takes a part of a large message works.
-      await store.countFailures(channel.id, arrived.length === 0, tx);
-    });
+    const next =
+      waitMs === undefined ? toEnd("failed", text) : { nextTryAt: new Date(clock.nowMs() + waitMs) };
+    // A receiver that takes a part of a large message works.
+    await saveUpdate({ delivery, data: { ...outcome, ...next }, hasFailed: arrived.length === 0 });
   }
-
-  const saveDeliveryResult = async (
-    { id }: Pick<DeliveryRecord, "id">,
-    state: "sent" | "failed",
-    outcome: { text: string | null; attempts?: number; messageJson?: string },
-    tx?: Tx,
-  ): Promise<void> =>
-    void (await store.updateDelivery(id, { ...outcome, state, finishedAt: getNow(), nextTryAt: null }, tx));
 
   /** Withdraws messages that are no longer needed. */
   const withdrawObsoleteMessages = (channelId: string): Promise<void> =>
     store.transaction(async (tx) => {
-      const waiting = await store.listWaitingDeliveries(channelId, tx);
+      const waiting = await store.listWaitingDeliveries([channelId], tx);
       const trimOrWithdrawDelivery = async (
         { id, message }: { id: string; message: StoredMessage },
         why: string,
@@ -156,9 +165,9 @@ export function createDeliveryQueue(deps: {
         if (message.alarms.length > 0)
           return store.updateDelivery(id, { messageJson: JSON.stringify(message) }, tx);
         if (message.kind === "resolved") return store.removeDelivery(id, tx);
-        if ((message.arrived ?? []).length > 0) return saveDeliveryResult({ id }, "sent", { text: null }, tx);
+        if ((message.arrived ?? []).length > 0) return store.updateDelivery(id, toEnd("sent", null), tx);
         const fault = waiting.find((row) => row.id === id)?.text ?? "";
-        return saveDeliveryResult({ id }, "failed", { text: `${why} ${fault}`.trim() }, tx);
+        return store.updateDelivery(id, toEnd("failed", `${why} ${fault}`.trim()), tx);
       };
       for (const delivery of dropReplacedAlerts(waiting))
         await trimOrWithdrawDelivery(delivery, "Replaced by a later notification.");
@@ -177,10 +186,10 @@ export function createDeliveryQueue(deps: {
   /** Sends one message after the other, because the end of an alert depends on whether its start arrived. */
   async function sendDueDeliveries(channelId: string): Promise<void> {
     while (!stopping.signal.aborted) {
-      let waiting = await store.listWaitingDeliveries(channelId);
+      let waiting = await listWaiting(channelId);
       if (waiting.length > 1 || waiting[0]?.kind === "resolved") {
         await withdrawObsoleteMessages(channelId);
-        waiting = await store.listWaitingDeliveries(channelId);
+        waiting = await listWaiting(channelId);
       }
       const next = waiting.find(isDue);
       if (next === undefined) return;
@@ -193,9 +202,13 @@ export function createDeliveryQueue(deps: {
       work().catch((error: unknown) => log.warn({ err: error }, "notifications could not be sent")),
     );
 
-  const queueMessage = ({ id, name }: ChannelRecord, message: ChannelMessage, at: Date, tx?: Tx) =>
-    store.createDelivery(
-      {
+  const queueMessages = (
+    messages: readonly (readonly [ChannelRecord, ChannelMessage])[],
+    at: Date,
+    tx?: Tx,
+  ) =>
+    store.createDeliveries(
+      messages.map(([{ id, name }, message]) => ({
         id: message.id,
         channelId: id,
         channelName: name,
@@ -203,13 +216,16 @@ export function createDeliveryQueue(deps: {
         messageJson: JSON.stringify(message),
         state: "waiting",
         at,
-      },
+      })),
       tx,
     );
+  const queueMessage = (channel: ChannelRecord, message: ChannelMessage, at: Date, tx?: Tx) =>
+    queueMessages([[channel, message]], at, tx);
 
   return {
     readChannelConfig,
     queueMessage,
+    queueMessages,
 
     /** Starts sending all messages that are due, independently for each channel. */
     async startSendingQueued(): Promise<void> {
@@ -228,8 +244,9 @@ export function createDeliveryQueue(deps: {
      */
     async sendNow(channel: ChannelRecord, message: ChannelMessage): Promise<DeliveryRecord | null> {
       const sending = startUnlessSending(message.id, async () => {
-        const delivery = await queueMessage(channel, message, getNow());
-        await waitForMailTurn(channel, () => sendDelivery(delivery));
+        await queueMessage(channel, message, getNow());
+        const delivery = await store.findDelivery(message.id);
+        if (delivery !== null) await waitForMailTurn(channel, () => sendDelivery(delivery));
       });
       await Promise.race([sending, after(testWaitMs, undefined, { ref: false })]);
       return store.findDelivery(message.id);

@@ -1,4 +1,7 @@
-import { expect, it } from "vitest";
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
+import { SMTPServer } from "smtp-server";
+import { expect, it, onTestFinished } from "vitest";
 import { dayMs, hourMs } from "#core/kernel/time/durations.ts";
 import { type AlertFixture, createAlertFixture } from "#testing/fixtures/alert-fixture.ts";
 import { inTurn, prepareDeletionFixtures, type Step } from "#testing/fixtures/deletion-fixture.ts";
@@ -96,13 +99,84 @@ it("resolves an alert that may have arrived in a message which still waits with 
   expect(fixture.channel.received.at(-1)).toMatchObject({ kind: "resolved", condition: "store" });
 });
 
+const twice = inTurn(refuses, full, wait(hourMs), wait(1_000));
+const [raised, resolved] = [
+  "raised: Snapkeep can't send to the channel chat.",
+  "resolved: Snapkeep can't send to the channel chat.",
+];
+
+it.each<[string, Event[], string[]]>([
+  ["has failed twice", [twice], [raised]],
+  ["has failed once", [refuses, full, full], []],
+  ["worked in between", [refuses, low, works, wait(hourMs), refuses, full, full], []],
+  ["has missed all attempts", [missed, wait(dayMs)], [raised]],
+  ["works again", [twice, works, test], [raised, resolved]],
+  ["is saved, and has failed once since", [twice, save, full], [raised, resolved]],
+  ["is disabled", [twice, saveWith({ enabled: false })], [raised, resolved]],
+])("other channels get the right messages about a channel that %s", async (_, events, expected) => {
+  const fixture = await createAlertFixture(await newFixture());
+  const other = await fixture.addChannel("other");
+  await inTurn(...events)(fixture);
+  const listMessages = ({ received }: typeof other) =>
+    received
+      .filter(({ condition }) => condition === "channels")
+      .map(({ kind, title }) => `${kind}: ${title}`);
+  expect([listMessages(other), listMessages(fixture.channel)]).toEqual([expected, []]);
+});
+
+it("teams send two mails at a time to one server, and the platform's channel doesn't wait for them", async () => {
+  const { addChannel, db, deliveries, clock, store } = await createAlertFixture(await newFixture());
+  const recipients: string[] = [];
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  const server = new SMTPServer({
+    authOptional: true,
+    disableReverseLookup: true,
+    onData(stream, { envelope }, done) {
+      recipients.push(envelope.rcptTo[0]?.address ?? "");
+      stream.resume().on("end", () => void released.then(() => done()));
+    },
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => server.close());
+  const { port } = server.server.address() as AddressInfo;
+  const names = ["team1", "team2", "team3", "team4", "platform"];
+  for (const name of names) {
+    const { save } = await addChannel(name);
+    const config = {
+      kind: "email",
+      host: "127.0.0.1",
+      port,
+      encryption: "none",
+      from: "a@b.test",
+      to: `${name}@b.test`,
+    } as const;
+    const channel = { ...(await save({ config })).after, foldersJson: name === "platform" ? "[]" : '["a/"]' };
+    await db.transaction((tx) => store.putChannel(channel, tx));
+    await deliveries.queueMessage(
+      channel,
+      { id: name, kind: "restore", alarms: [], link: "" },
+      new Date(clock.nowMs()),
+    );
+  }
+  await deliveries.startSendingQueued();
+  await expect.poll(() => recipients).toContain("platform@b.test");
+  await expect.poll(() => recipients).toHaveLength(3);
+  const begun = (await store.listWaitingDeliveries()).filter(({ messageJson }) =>
+    messageJson.includes("mayHaveArrived"),
+  );
+  expect(begun).toHaveLength(3);
+  release();
+  await deliveries.idle();
+  expect(recipients).toHaveLength(names.length);
+});
+
 it("sends to one channel while twenty others don't respond", async () => {
   const { addChannel, channel, own, store, watch } = await createAlertFixture(await newFixture());
   for (let count = 0; count < 20; count++) (await addChannel(`a silent one ${count}`)).set("is silent");
   for (const state of ["low", "full"] as const) {
     own.store.state = state;
     await watch.runRound();
-    await expect.poll(() => store.listWaitingDeliveries(channel.id)).toEqual([]);
+    await expect.poll(() => store.listWaitingDeliveries([channel.id])).toEqual([]);
   }
   expect(channel.received.map(({ severity }) => severity)).toEqual(["warning", "critical"]);
   // No attempt of the others had to end for that.

@@ -399,6 +399,18 @@ const table: Record<ConditionName, Row[]> = {
   ],
   settings: [
     {
+      fault: asked("managed", {
+        getDeviations: () => ({
+          keptFields: [],
+          refusedMoves: [],
+          leftovers: [],
+          teams: [{ ...dc, datacenter: "dc9", label: "orders", tokenHashes: [], channelFault: undefined }],
+        }),
+      }),
+      ends: works,
+      isDeferrable: true,
+    },
+    {
       fault: asked("managed", { getSettingsFileWarning: () => "A field is unknown." }),
       isDeferrable: true,
       ends: works,

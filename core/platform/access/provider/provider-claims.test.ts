@@ -1,5 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { extractGroups, isAllowedDomain } from "./provider-claims.ts";
+import { describeReceivedGroups, extractGroups, isAllowedDomain } from "./provider-claims.ts";
+
+it.each([
+  [{}, "was missing."],
+  [{ groups: [] }, "had no groups."],
+  [{ groups: ["/team-orders", "a\nb"] }, 'had "/team-orders", "a b".'],
+  [{ groups: Array(200).fill("x".repeat(5_000)) }, '…" and 190 more.'],
+])("a refused sign-in records the groups that arrived: %#", (claims, text) => {
+  expect(describeReceivedGroups(claims, "groups")).toContain(text);
+});
 
 describe("an allowed e-mail domain", () => {
   const allows = (email: unknown, verified: unknown = true, trustEmail = false) =>

@@ -191,7 +191,11 @@ describe("signing in with the identity provider", () => {
 
 describe("users of the identity provider are rejected", () => {
   it("if none of their groups has a role, and no account is created", async () => {
-    expect(await signIn("mallory")).toMatchObject({ problem: "groups", who: "mallory@acme.example" });
+    expect(await signIn("mallory")).toMatchObject({
+      problem: "groups",
+      who: "mallory@acme.example",
+      groupsText: 'The claim groups had "interns".',
+    });
     expect(await fixture.db.prisma.user.count()).toBe(0);
     await nobodyCameIn();
   });
