@@ -57,6 +57,7 @@ export function createSessions(deps: {
       return audit.write(
         createSubject("session.sign_in", caller, { id, label: signedInWith }, request),
         "ok",
+        about.label === "recovery code" ? about.label : null,
       );
     const first = createSubject(about.action, caller, { id, label: about.label }, request);
     return audit.write({ ...first, changes: { before: null, after: { name, grants } } }, "ok");
