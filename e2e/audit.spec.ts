@@ -66,10 +66,8 @@ test("searching for an action's text and a cluster finds entries, which show the
 }) => {
   const { clusters } = await stored<AuditFacets>(page, "/api/v1/audit/facets");
   const name = clusters.find(({ id }) => id === "c-environment")?.name ?? "";
-  await page.goto(`/audit?q=took+${first}`);
-  await page.getByRole("button", { name: /^Cluster/ }).click();
-  await page.getByRole("menuitemradio", { name, exact: true }).click();
-  await expect(page).toHaveURL(/cluster=c-environment/);
+  await page.goto(`/audit?q=took+${first}&cluster=c-environment`);
+  await expect(page.getByRole("button", { name: /^Cluster/ }).first()).toContainText(name);
   await expect(rows(page).getByRole("cell", { name, exact: true })).toHaveCount(1);
   await page.getByRole("button", { name: /^Action/ }).click();
   await page.getByRole("menuitemradio", { name: /^All restores/ }).click();

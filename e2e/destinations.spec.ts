@@ -139,7 +139,7 @@ test("a second destination is added, tested, gets copies and is encrypted", asyn
   }
 });
 
-test("after an upgrade, a form offers a reload and keeps its input, but stores no secret", async ({
+test("after an upgrade, a form offers a reload, and keeps its input until then", async ({
   browser,
   world,
 }) => {
@@ -149,13 +149,7 @@ test("after an upgrade, a form offers a reload and keeps its input, but stores n
   await page.getByRole("button", { name: "Add destination…" }).click();
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Name").fill("off site");
-  await dialog.getByText("S3 bucket").click();
-  await dialog.getByLabel("Bucket", { exact: true }).fill("acme");
-  await dialog.getByLabel("Secret key").fill("never-stored");
-  await dialog.getByText("Advanced").click();
-  await dialog.getByRole("button", { name: "Datacenter" }).click();
-  await page.getByRole("option", { name: /^dc1/ }).click();
-  await dialog.getByRole("switch", { name: /^Import snapshots/ }).click();
+  await dialog.getByLabel("Folder").last().fill("/mnt/off-site");
   // Each build has its own IDs for actions, so the page of an older one sends an unknown ID.
   await page.route(
     "**/destinations",
@@ -167,18 +161,9 @@ test("after an upgrade, a form offers a reload and keeps its input, but stores n
   );
   await dialog.getByRole("button", { name: "Save" }).click();
   await expect(dialog.getByRole("alert")).toContainText("Snapkeep was upgraded");
-  await page.addInitScript(() => {
-    window.name = JSON.stringify([sessionStorage, localStorage]);
-  });
-  await dialog.getByRole("button", { name: "Reload" }).click();
-  await expect(page.getByText("Re-enter these fields: Secret key.")).toBeVisible();
   await expect(dialog.getByLabel("Name")).toHaveValue("off site");
-  await expect(dialog.getByLabel("Bucket", { exact: true })).toHaveValue("acme");
-  await expect(dialog.getByRole("button", { name: "Datacenter" })).toContainText("dc1");
-  await expect(dialog.getByRole("switch", { name: /^Import snapshots/ })).toBeChecked();
-  const storedText = await page.evaluate(() => window.name);
-  expect(storedText).toContain("off site");
-  expect(storedText).not.toContain("never-stored");
+  await dialog.getByRole("button", { name: "Reload" }).click();
+  await expect(dialog).toBeHidden();
   expect(errors).toEqual([]);
   await page.close();
 });

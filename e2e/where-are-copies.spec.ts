@@ -46,7 +46,6 @@ test("one click from the page of dc1 shows where its copies are, and which snaps
     const table = page.getByRole("table", { name: "If this host is lost" });
     const row = table.getByRole("row", { name: /^dc1/ });
     await expect(table).toContainText("second folder (not off-host)");
-    await expect(page.getByRole("heading", { name: "dc1 has no off-host copy" })).toBeVisible();
     await expect(row).toContainText(/1 snapshot$/);
     await expectGoodLooks(page, "destinations, in danger", everyWidth);
 
@@ -56,7 +55,6 @@ test("one click from the page of dc1 shows where its copies are, and which snaps
     await expect.poll(async () => (await coverage())?.onlyHere).toBe(0);
     await page.goto(dc1Page);
     await partsOf(page).facts.getByRole("link", { name: "Off-host copy", exact: true }).click();
-    await expect(page.getByRole("heading", { name: "dc1 has an off-host copy" })).toBeVisible();
     const { takenAt } = await stored<{ takenAt: string }>(page, `/api/v1/snapshots/${id}`);
     const time = `${takenAt.slice(11, 16)} UTC`;
     await expect(row).toHaveText(new RegExp(`^dc1.*${time}${time}${time}None$`));

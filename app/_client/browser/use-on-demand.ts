@@ -1,6 +1,5 @@
 "use client";
 import { useEffect, useState } from "react";
-import { saveInputForReload } from "../server-actions/upgrade.ts";
 import { createStore } from "../store.ts";
 
 type OnDemand<Code> = { load: () => Promise<Code>; loaded: ReturnType<typeof createStore<Code | null>> };
@@ -25,11 +24,5 @@ export function useOnDemand<Code>({ load, loaded }: OnDemand<Code>, isWanted = t
   useEffect(() => {
     if (shouldLoad) load().then(loaded.set, () => setState("failed"));
   }, [shouldLoad, load, loaded]);
-  useEffect(() => {
-    if (!hasFailed) return;
-    const saveInput = () => saveInputForReload();
-    window.addEventListener("pagehide", saveInput);
-    return () => window.removeEventListener("pagehide", saveInput);
-  }, [hasFailed]);
   return { code, hasFailed, isRetrying: state === "retrying", retry: () => setState("retrying") };
 }

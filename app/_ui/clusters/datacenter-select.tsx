@@ -3,7 +3,7 @@
 import { InputBase } from "@mantine/core";
 import { IconChevronDown } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
@@ -35,6 +35,19 @@ type Props = {
   description?: ReactNode;
   disabled?: boolean;
 };
+
+/** The datacenter, if Snapkeep has only one. Then nobody has to choose it, or filter by it. */
+export function useOnlyDatacenter(): DatacenterChoice | null {
+  const [only, other] = useQuery(datacentersQuery).data?.datacenters ?? [];
+  return other === undefined ? toDatacenterChoice(only ?? null) : null;
+}
+
+/** One datacenter or all. With only one, it is hidden, unless the saved scope is narrower. */
+export function DatacenterScopeSelect(props: Omit<Props, "none">) {
+  const [wasNarrower] = useState(props.value !== null);
+  const isHidden = useOnlyDatacenter() !== null && !wasNarrower && props.value === null;
+  return isHidden ? null : <DatacenterSelect {...props} none="All datacenters" />;
+}
 
 /** The list with which every form chooses a datacenter. Each is shown with its leader or problem. */
 export function DatacenterSelect({

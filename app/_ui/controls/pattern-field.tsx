@@ -1,8 +1,9 @@
 "use client";
 
 import { IconFilter, IconX } from "@tabler/icons-react";
-import { type KeyboardEvent, useEffect, useRef, useState } from "react";
+import { useRef } from "react";
 import css from "./pattern-field.module.css";
+import { SearchInput, usePausedText } from "./search-field.tsx";
 
 type Props = {
   value: string;
@@ -12,12 +13,10 @@ type Props = {
   className?: string;
 };
 
-const pauseMs = 250;
-
 /** Pasted text has spaces around it, and people begin a path with a slash, which keys don't have. */
 const tidyPattern = (text: string): string => text.trim().replace(/^\/+/, "");
 
-/** A filter by prefix or pattern. It waits for a short pause, so that a word causes one request. */
+/** A filter by prefix or pattern. */
 export function PatternField({
   value,
   onChange,
@@ -25,62 +24,26 @@ export function PatternField({
   placeholder = "Prefix or pattern, e.g. checkout/*_key",
   className,
 }: Props) {
-  const [text, setText] = useState(value);
-  const sent = useRef(value);
+  const { text, handleChange, sendNow } = usePausedText(value, onChange, tidyPattern);
   const field = useRef<HTMLInputElement>(null);
-  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
-  useEffect(() => () => clearTimeout(timer.current), []);
-  // Follows other changes of the URL (Back, another type), but not its own.
-  useEffect(() => {
-    if (value === sent.current) return;
-    sent.current = value;
-    clearTimeout(timer.current);
-    setText(value);
-  }, [value]);
-
-  function submitPatternNow(next: string) {
-    clearTimeout(timer.current);
-    sent.current = tidyPattern(next);
-    onChange(sent.current);
-  }
-
-  function handleChange(next: string) {
-    setText(next);
-    clearTimeout(timer.current);
-    timer.current = setTimeout(() => submitPatternNow(next), pauseMs);
-  }
 
   function clear() {
-    setText("");
-    submitPatternNow("");
+    handleChange("");
     field.current?.focus();
-  }
-
-  function onKeyDown(event: KeyboardEvent<HTMLInputElement>) {
-    if (event.key === "Enter") submitPatternNow(text);
-    if (event.key !== "Escape") return;
-    event.preventDefault();
-    if (text === "") event.currentTarget.blur();
-    else clear();
   }
 
   return (
     <span className={className === undefined ? css.field : `${css.field} ${className}`}>
       <IconFilter size={14} aria-hidden />
-      <input
+      <SearchInput
         ref={field}
-        type="search"
-        aria-label={label}
+        label={label}
         placeholder={placeholder}
-        autoComplete="off"
-        autoCapitalize="off"
-        spellCheck={false}
         value={text}
-        onChange={(event) => handleChange(event.currentTarget.value)}
-        onKeyDown={onKeyDown}
+        onChange={handleChange}
+        onKeyDown={(event) => event.key === "Enter" && sendNow()}
         // Otherwise, the next click could act on rows that the typed filter hides.
-        onBlur={() => tidyPattern(text) !== tidyPattern(sent.current) && submitPatternNow(text)}
-        data-filter-input
+        onBlur={() => sendNow()}
       />
       {text !== "" && (
         <button type="button" className={css.clear} aria-label="Clear filter" onClick={clear}>

@@ -2,7 +2,7 @@
 import { PlainButton } from "./plain-button.tsx";
 
 export const upgradeToastId = "upgrade";
-export const reloadHint = "Your input is kept, except for secrets.";
+export const reloadHint = "A reload clears what you have typed.";
 
 /** For a page from before an upgrade. */
 export function ReloadButton() {

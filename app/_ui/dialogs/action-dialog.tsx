@@ -15,9 +15,10 @@ type FrameProps = {
 type FormDialogProps = Omit<FrameProps, "title"> &
   Pick<ModalProps, "title" | "fullScreen" | "yOffset" | "closeOnEscape">;
 
-/** A dialog around forms. A click outside doesn't close it, so nothing typed is lost. */
-export function FormDialog({ size = 480, ...frame }: FormDialogProps) {
-  return <Modal {...frame} size={size} closeOnClickOutside={false} />;
+/** A dialog around forms. A click outside doesn't close it, so nothing typed is lost. Nothing does while its request is pending. */
+export function FormDialog({ size = 480, onClose, ...frame }: FormDialogProps) {
+  const closeUnlessPending = () => document.querySelector("form[data-pending]") === null && onClose();
+  return <Modal {...frame} onClose={closeUnlessPending} size={size} closeOnClickOutside={false} />;
 }
 
 export type ActionDialogProps = ActionFormProps &

@@ -58,6 +58,7 @@ export function ActionForm(props: ActionFormProps) {
   return (
     <form
       noValidate
+      data-pending={act.isPending || undefined}
       onSubmit={(event) => {
         event.preventDefault();
         if (!danger && blocked === null) actIfComplete(event.currentTarget);

@@ -1,6 +1,4 @@
-import { ActionIcon } from "@mantine/core";
-import { IconChevronLeft, IconChevronRight } from "@tabler/icons-react";
-import { PanelFooter } from "../layout/panel.tsx";
+import { Pager } from "./pager.tsx";
 
 export type Paging = {
   /** Null on the first page. */
@@ -17,24 +15,10 @@ export function OlderFooter({
 }: Paging & { what: string; nextCursor: string | null }) {
   if (nextCursor === null && cursor === null) return null;
   return (
-    <PanelFooter>
-      <span className="grow" />
-      <ActionIcon
-        size="xs"
-        aria-label={`Latest ${what}`}
-        disabled={cursor === null}
-        onClick={() => onCursor(null)}
-      >
-        <IconChevronLeft aria-hidden />
-      </ActionIcon>
-      <ActionIcon
-        size="xs"
-        aria-label={`Older ${what}`}
-        disabled={nextCursor === null}
-        onClick={() => onCursor(nextCursor)}
-      >
-        <IconChevronRight aria-hidden />
-      </ActionIcon>
-    </PanelFooter>
+    <Pager<string | null>
+      previous={{ label: `Latest ${what}`, cursor: cursor === null ? undefined : null }}
+      next={{ label: `Older ${what}`, cursor: nextCursor ?? undefined }}
+      onPage={onCursor}
+    />
   );
 }

@@ -1,7 +1,6 @@
 "use client";
-import { useState } from "react";
 import { PlainButton } from "../controls/plain-button.tsx";
-import { ReloadButton, reloadHint } from "../controls/reload-button.tsx";
+import { ReloadButton } from "../controls/reload-button.tsx";
 
 type Props = {
   title: string;
@@ -35,13 +34,10 @@ export function BrokenPage({ title, untouched, error, reset }: Props) {
 
 /** A new version doesn't have the code that an older one loads for its next page. */
 function OutdatedPage() {
-  // During the first render, the replaced page and its fields are still in the document. The shell saves them, so
-  // that pages don't load that code twice.
-  useState(() => window.dispatchEvent(new Event("snapkeep:outdated")));
   return (
     <div className="stack" style={{ gap: 12, alignItems: "start" }} role="alert">
       <h1 style={{ fontSize: 16, lineHeight: "24px" }}>This page needs a reload</h1>
-      <p className="t2">Snapkeep was upgraded, or the connection was interrupted. {reloadHint}</p>
+      <p className="t2">Snapkeep was upgraded, or the connection was interrupted.</p>
       <ReloadButton />
     </div>
   );

@@ -1,9 +1,8 @@
 "use client";
-import { IconSearch } from "@tabler/icons-react";
 import { type ReactNode, useMemo, useState } from "react";
 import { fieldParam } from "#app/_client/url/url-params.ts";
 import { useUrlState } from "#app/_client/url/use-url-state.ts";
-import filterBar from "../controls/filter-bar.module.css";
+import { SearchField } from "../controls/search-field.tsx";
 import { formatNumber } from "../text/format.ts";
 import { filterRows, parseSortParam, sortRows } from "./arrange.ts";
 import type { TableColumn } from "./column.ts";
@@ -55,7 +54,7 @@ export function SortableTable<Row>({ defaultSort, filter, toolbar, name, ...tabl
           <span className={css.count} role="status">
             {rows !== sorted && `${formatNumber(rows.length)} of ${formatNumber(sorted.length)}`}
           </span>
-          {filter && <FilterField label={filter.label} value={words} onChange={setWords} />}
+          {filter && <SearchField label={filter.label} value={words} onChange={setWords} />}
         </div>
       )}
       <DataTable
@@ -72,26 +71,6 @@ function useTableParam(table: string | undefined, param: string): [string, (valu
   const key = table === undefined ? param : `${table}.${param}`;
   const [state, change] = useUrlState<Record<string, string>>(useMemo(() => ({ [key]: fieldParam }), [key]));
   return [state[key] ?? "", (value) => change({ [key]: value })];
-}
-
-type FieldProps = { label: string; value: string; onChange: (value: string) => void };
-
-function FilterField({ label, value, onChange }: FieldProps) {
-  return (
-    <span className={filterBar.search}>
-      <IconSearch size={14} aria-hidden />
-      <input
-        type="search"
-        aria-label={label}
-        placeholder={label}
-        autoComplete="off"
-        spellCheck={false}
-        value={value}
-        onChange={(event) => onChange(event.currentTarget.value)}
-        data-filter-input
-      />
-    </span>
-  );
 }
 
 function NoMatch({ words, onClear }: { words: string; onClear: () => void }) {

@@ -1,5 +1,11 @@
 import { createHash } from "node:crypto";
-import { countRunsBetween, findLatestDueTime, findNextRunTime } from "#core/kernel/time/cron.ts";
+import {
+  countRunsBetween,
+  findDueAfterMs,
+  findLatestDueTime,
+  findNextRunTime,
+  sameRunWindowMs,
+} from "#core/kernel/time/cron.ts";
 
 /** Counting takes time, and for a long pause an exact number isn't needed. */
 export const missedMax = 100;
@@ -51,26 +57,18 @@ export function findDueSlot(
   { now, lastDueAt }: { now: Date; lastDueAt: Date | null },
 ): { slot: ScheduleSlot; missed: MissedSlots | null } | null {
   const dueAt = findLatestDueTime(schedule, addMs(now, -computeStaggerMs(schedule, datacenter)));
-  // If a schedule was saved while the clock was ahead, it starts immediately, not when that time comes.
-  const savedAt = schedule.updatedAt > now ? new Date(0) : schedule.updatedAt;
-  if (dueAt === null || dueAt <= savedAt || (lastDueAt !== null && dueAt <= lastDueAt)) return null;
+  const sinceMs = findDueAfterMs(schedule, lastDueAt, now);
+  if (dueAt === null || dueAt.getTime() <= sinceMs) return null;
   const toSlot = (time: Date): ScheduleSlot => ({ id: toSlotId(schedule.id, datacenter, time), dueAt: time });
-  const since = lastDueAt !== null && lastDueAt > savedAt ? lastDueAt : savedAt;
-  const isNew = since.getTime() === 0;
-  const { count, newest } = isNew
-    ? { count: 0, newest: null }
-    : countRunsBetween(schedule, since, dueAt, missedMax);
+  const { count, newest } =
+    sinceMs === 0
+      ? { count: 0, newest: null }
+      : countRunsBetween(schedule, new Date(sinceMs), dueAt, missedMax);
   return { slot: toSlot(dueAt), missed: newest === null ? null : { ...toSlot(newest), times: count } };
 }
 
 const toSlotId = (scheduleId: string, datacenter: string, dueAt: Date): string =>
   `${scheduleId}/${encodeURIComponent(datacenter)}@${dueAt.toISOString()}`;
-
-/**
- * If the clock is set back by a few minutes, no run is repeated. After a larger change, the same times count as new
- * ones.
- */
-const sameRunWindowMs = 600_000;
 
 /** Returns an unused ID for the run of a time, or null if it ran just now. */
 export function createRunIdAllocator(

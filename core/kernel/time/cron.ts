@@ -213,3 +213,16 @@ export function describeCron(cron: string): string {
   const isDaily = /^\S+\s+[\d,]+\s+\*\s+\*\s+\*$/.test(plain);
   return isDaily ? `${text}, every day` : text;
 }
+
+/** If the clock is set back by less, no run is repeated. After a larger change, the same times count as new ones. */
+export const sameRunWindowMs = 600_000;
+
+/**
+ * Only times after this one are due: a schedule starts with the next time after it was saved. If it was saved while the
+ * clock was ahead, it starts at once.
+ */
+export const findDueAfterMs = (
+  { updatedAt }: { updatedAt: Date },
+  lastDueAt: Date | null,
+  now: Date,
+): number => Math.max(updatedAt > now ? 0 : updatedAt.getTime(), lastDueAt?.getTime() ?? 0);

@@ -47,7 +47,7 @@ it.each<[string, Partial<Protection>, Partial<SafeguardActivity>, string[]]>([
     "a quarterly drill is overdue",
     { drillSchedule: schedule({ cron: "0 4 1 */3 *" }) },
     { lastProven: { at: ago(98 * dayMs).toISOString() } },
-    ["No successful restore test in 97 days"],
+    ["No restore proven in 97 days"],
   ],
   ["the schedule is disabled", { schedule: schedule({ enabled: false }) }, {}, ["The schedule is disabled"]],
   [
@@ -80,7 +80,7 @@ it.each<[string, Partial<Protection>, Partial<SafeguardActivity>, string[]]>([
     "the last successful restore or drill is too old",
     {},
     { nowMs: nowMs + 1, ...copied(0) },
-    ["No successful restore test in 35 days"],
+    ["No restore proven in 35 days"],
   ],
   [
     "the channel is disabled",

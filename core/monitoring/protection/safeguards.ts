@@ -144,13 +144,13 @@ function judgeDrillSafeguard(
     lastGood === null
       ? createLinkFactory("/drills", "snapshot.read")("Restore drills")
       : ({ kind: "drill", label: "Run drill", snapshotId: lastGood.id, permission: "drill.run" } as const);
-  if (lastProven === null) return { title: "No successful restore test yet", short: "Never", action };
+  if (lastProven === null) return { title: "No restore proven yet", short: "Never", action };
   const at = new Date(lastProven.at);
   const limitDays = computeProofLimitDays(drillSchedule);
   const holdsUntilMs = at.getTime() + limitDays * dayMs;
   return nowMs <= holdsUntilMs
     ? { title: "Restore proven", short: "", at, holdsUntilMs }
-    : { title: `No successful restore test in ${limitDays} days`, short: "", at, action };
+    : { title: `No restore proven in ${limitDays} days`, short: "", at, action };
 }
 
 /** The alerts of a datacenter in trouble. Different channels can get them. */

@@ -3,7 +3,7 @@ import type { Logger } from "#core/kernel/logger.ts";
 import type { RequestContext } from "#core/kernel/operations/operation.ts";
 import { createRounds } from "#core/kernel/rounds.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
-import { findLatestDueTime } from "#core/kernel/time/cron.ts";
+import { findDueAfterMs, findLatestDueTime, sameRunWindowMs } from "#core/kernel/time/cron.ts";
 import { noteFailure } from "#core/kernel/workers/round-state.ts";
 import { createSystemRequest } from "#core/platform/audit/index.ts";
 import type { DrillService } from "./service.ts";
@@ -11,8 +11,6 @@ import type { DrillScheduleRecord, DrillStore } from "./store.ts";
 
 /** Scheduled times are at least a minute apart, so this is often enough. */
 const everyMsDefault = 20_000;
-/** If the clock is set back within this time after a drill, the same scheduled time doesn't run again. */
-const repeatGuardMs = 600_000;
 
 export type DrillScheduleDeps = {
   store: DrillStore;
@@ -53,13 +51,11 @@ export function createDrillSchedule(deps: DrillScheduleDeps) {
     if (lastSlotAt !== null && lastSlotAt > now) {
       // The clock was set back, so the same times come again. They count as new ones, unless the last drill was just
       // now.
-      if (clock.seenMs() - (lastSeenAt?.getTime() ?? 0) > repeatGuardMs)
+      if (clock.seenMs() - (lastSeenAt?.getTime() ?? 0) > sameRunWindowMs)
         await store.rewindSchedule(schedule.id, due);
       return;
     }
-    // A newly saved schedule starts with the next time.
-    const savedAt = schedule.updatedAt > now ? 0 : schedule.updatedAt.getTime();
-    if (due.getTime() <= Math.max(lastSlotAt?.getTime() ?? 0, savedAt)) return;
+    if (due.getTime() <= findDueAfterMs(schedule, lastSlotAt, now)) return;
     // The time stays due until the other drill or the restore has ended, or until a newer one replaces it.
     if ((await drills.isBusy()) || (await deps.isRestoring())) return;
     const snapshotId = await snapshots.findLatestGoodId(schedule.clusterId, schedule.datacenter);

@@ -2,6 +2,7 @@
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from "react";
 import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
 import { useVirtualRows } from "#app/_client/browser/use-virtual-rows.ts";
+import { handleTreeKey } from "#app/_ui/controls/tree-keys.ts";
 import { KeyRow } from "./key-row.tsx";
 import css from "./keys.module.css";
 import type { TreeRow } from "./tree-rows.ts";
@@ -18,8 +19,6 @@ type Props = {
   /** Called when the user has scrolled close to the last row. */
   onEnd?: () => void;
 };
-
-const pageRows = 12;
 
 /**
  * A tree of any size that only renders visible rows. The tree itself has the focus and refers to the current row,
@@ -56,10 +55,10 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
   }, [toShow, selectedAt, center]);
 
   function moveToRow(at: number) {
-    const row = rows[Math.max(0, Math.min(at, rows.length - 1))];
+    const row = rows[at];
     if (row === undefined) return;
     setCurrentId(row.id);
-    show(rows.indexOf(row), 0);
+    show(at, 0);
   }
 
   function toggleSelectOrRetryRow(row: TreeRow | undefined) {
@@ -73,21 +72,19 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
   }
 
   function onKeyDown(event: KeyboardEvent) {
-    if (event.altKey || event.ctrlKey || event.metaKey) return;
     const row = rows[current];
-    const step = steps[event.key];
-    if (step !== undefined) moveToRow(step(current, rows.length));
-    else if (event.key === "Enter" || event.key === " ") toggleSelectOrRetryRow(row);
-    else if (event.key === "ArrowRight" && row?.type === "child" && row.child.isFolder) {
-      if (!row.open) toggleSelectOrRetryRow(row);
-      // Doesn't select the loading row, because it disappears when the children arrive.
-      else if (rows[current + 1]?.type === "child") moveToRow(current + 1);
-    } else if (event.key === "ArrowLeft" && row !== undefined) {
-      if (row.type === "child" && row.open) toggleSelectOrRetryRow(row);
-      else if (row.parent !== -1) moveToRow(row.parent);
-    } else return;
-    event.preventDefault();
-    if (row !== undefined && currentId === null) setCurrentId((before) => before ?? row.id);
+    const isOpen = row?.type === "child" && row.child.isFolder ? row.open : undefined;
+    const isHandled = handleTreeKey(event, {
+      position: current,
+      rowCount: rows.length,
+      isOpen,
+      parent: row?.parent ?? -1,
+      // Not the loading row, because it disappears when the children arrive.
+      child: isOpen && rows[current + 1]?.type === "child" ? current + 1 : -1,
+      moveTo: moveToRow,
+      activate: () => toggleSelectOrRetryRow(row),
+    });
+    if (isHandled && row !== undefined && currentId === null) setCurrentId((before) => before ?? row.id);
   }
 
   return (
@@ -122,12 +119,3 @@ export function KeyTree({ label, rows, selected, onSelect, onOpen, onMore, onEnd
     </div>
   );
 }
-
-const steps: Record<string, (at: number, count: number) => number> = {
-  ArrowDown: (at) => at + 1,
-  ArrowUp: (at) => at - 1,
-  PageDown: (at) => at + pageRows,
-  PageUp: (at) => at - pageRows,
-  Home: () => 0,
-  End: (_, count) => count - 1,
-};

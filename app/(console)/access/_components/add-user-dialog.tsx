@@ -46,16 +46,14 @@ export function AddUserDialog({ provider, opened, onClose }: Props) {
         onChange={(event) => setName(event.currentTarget.value)}
       />
       <GrantsEditor value={grants} onChange={setGrants} error={errors.grants} />
-      <Checkbox
-        label="Break-glass account"
-        description={
-          provider === null
-            ? "Once an identity provider is configured, this lets the user sign in while the provider is down."
-            : `Can sign in with a password while ${provider} is down.`
-        }
-        checked={breakGlass}
-        onChange={(event) => setBreakGlass(event.currentTarget.checked)}
-      />
+      {provider !== null && (
+        <Checkbox
+          label="Break-glass account"
+          description={`Can sign in with a password while ${provider} is down.`}
+          checked={breakGlass}
+          onChange={(event) => setBreakGlass(event.currentTarget.checked)}
+        />
+      )}
     </ActionDialog>
   );
 }

@@ -9,10 +9,12 @@ import {
   IconUserCog,
   IconUserOff,
 } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
 import { ActionMenu } from "#app/_ui/popups/action-menu.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
 import type { UserAction } from "../_lib/user-actions.ts";
 import { explainBlockedUserActions } from "../_lib/user-text.ts";
+import { usersQuery } from "../queries.ts";
 
 export type UserMenuAction = UserAction | "roles";
 type Props = { user: UserView; onAct: (act: UserMenuAction, user: UserView) => void };
@@ -20,6 +22,7 @@ type Props = { user: UserView; onAct: (act: UserMenuAction, user: UserView) => v
 export function UserRowMenu({ user, onAct }: Props) {
   const disabledReasons = explainBlockedUserActions(user);
   const createActionHandler = (name: UserMenuAction) => () => onAct(name, user);
+  const hasProvider = Boolean(useQuery(usersQuery).data?.provider);
   const disabled = user.disabledAt !== null;
   return (
     <ActionMenu
@@ -49,12 +52,16 @@ export function UserRowMenu({ user, onAct }: Props) {
           onSelect: createActionHandler("sessions"),
           disabledReason: disabledReasons.sessions,
         },
-        {
-          label: user.breakGlass ? "Remove break-glass access…" : "Make break-glass account…",
-          icon: IconShieldCheck,
-          onSelect: createActionHandler(user.breakGlass ? "breakGlassOff" : "breakGlassOn"),
-          disabledReason: disabledReasons.breakGlass,
-        },
+        ...(hasProvider || user.breakGlass
+          ? [
+              {
+                label: user.breakGlass ? "Remove break-glass access…" : "Make break-glass account…",
+                icon: IconShieldCheck,
+                onSelect: createActionHandler(user.breakGlass ? "breakGlassOff" : "breakGlassOn"),
+                disabledReason: disabledReasons.breakGlass,
+              },
+            ]
+          : []),
         {
           label: disabled ? "Enable…" : "Disable…",
           icon: disabled ? IconUserCheck : IconUserOff,

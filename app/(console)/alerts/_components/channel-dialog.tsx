@@ -3,9 +3,10 @@ import { Button, Checkbox, Select, Switch, Textarea, TextInput } from "@mantine/
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
-import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { DatacenterScopeSelect, useOnlyDatacenter } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
+import { everywhere } from "#core/kernel/operations/scope.ts";
 import type {
   ChannelList,
   ChannelView,
@@ -54,12 +55,13 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
   const saved = edited && check.saved;
   const isTyped = saved === null || isChanged(saved.settings, typed);
   const missing = isTyped ? (saved?.secrets ?? []).filter((name) => isSecretMissing(name, typed)) : [];
-  const scope = { clusterId: dc?.clusterId ?? null, datacenter: dc?.datacenter ?? null };
-  const canHaveFolders = scope.datacenter !== null && !isHeartbeatKind(kind);
+  const onlyDatacenter = useOnlyDatacenter();
+  const canHaveFolders = (dc ?? onlyDatacenter) !== null && !isHeartbeatKind(kind);
   const folders = draft.folders
     .split("\n")
     .map((line) => line.trim())
     .filter((line) => line !== "");
+  const scope = dc ?? (folders.length > 0 ? onlyDatacenter : null) ?? everywhere;
   const getsAlerts = !isHeartbeatKind(kind) && folders.length === 0;
   const { save, hasFailedTest } = useSaveAndTestChannel(
     {
@@ -139,11 +141,10 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
         missing={missing}
         onChange={(config) => updateDraft({ config })}
       />
-      <DatacenterSelect
+      <DatacenterScopeSelect
         label={isHeartbeatKind(kind) ? "Datacenters to monitor" : "Datacenters"}
         value={dc}
         onChange={(choice) => updateDraft({ scope: choice })}
-        none="All datacenters"
       />
       {(canHaveFolders || folders.length > 0) && (
         <Textarea

@@ -1,7 +1,6 @@
 "use client";
-import { TextInput } from "@mantine/core";
-import { IconSearch } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
+import { SearchField } from "#app/_ui/controls/search-field.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import css from "./reference.module.css";
@@ -24,19 +23,7 @@ export function EndpointSearch({ sections }: Props) {
   return (
     <>
       <div className="row" style={{ flexWrap: "wrap" }}>
-        <TextInput
-          className={css.find}
-          type="search"
-          aria-label="Search endpoints"
-          placeholder="Search endpoints"
-          leftSection={<IconSearch aria-hidden />}
-          value={text}
-          autoComplete="off"
-          spellCheck={false}
-          data-filter-input
-          onChange={(event) => setText(event.currentTarget.value)}
-          onKeyDown={(event) => event.key === "Escape" && setText("")}
-        />
+        <SearchField label="Search endpoints" value={text} onChange={setText} />
         <span className="t3 fs12" role="status">
           {count === 0 ? "No matching endpoints" : formatCountWithNoun(count, "endpoint")}
         </span>

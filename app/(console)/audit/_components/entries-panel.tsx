@@ -5,13 +5,14 @@ import { type RefObject, useEffect, useRef } from "react";
 import { shouldIgnoreShortcut } from "#app/_client/browser/is-typing.ts";
 import { pageFill } from "#app/_ui/layout/page-fill.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
+import { Pager } from "#app/_ui/lists/pager.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { formatOrList } from "#core/kernel/text/format-text.ts";
-import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
+import type { AuditPage } from "#core/platform/audit/contract.ts";
+import { describeAuditPage, foldAuditRows, getNewerPageCursor, getOlderPageCursor } from "../_lib/pages.ts";
 import css from "./entries.module.css";
 import { EntriesTable } from "./entries-table.tsx";
-import { AuditPager } from "./pager.tsx";
 import type { AuditUrl } from "./use-audit-url.ts";
 
 type Props = {
@@ -30,7 +31,7 @@ export function EntriesPanel({ page, stale, url, onClear }: Props) {
   if (page.rows.length === 0)
     return <NoRows url={url} unmatchedWords={page.unmatchedWords} onClear={onClear} />;
   const rows = {
-    rows: url.showsBeginnings ? page.rows : page.rows.filter(hasNoLaterResultEntry),
+    rows: url.showsBeginnings ? page.rows : foldAuditRows(page.rows),
     stale,
     chosen: url.entry,
     onOpen: url.open,
@@ -38,13 +39,15 @@ export function EntriesPanel({ page, stale, url, onClear }: Props) {
   return (
     <Panel ref={area} className={`${pageFill} ${css.panel}`} aria-label="Entries" aria-busy={stale}>
       <EntriesTable {...rows} />
-      <AuditPager page={page} shownRows={rows.rows.length} onPage={url.page} />
+      <Pager
+        status={describeAuditPage(page, rows.rows.length)}
+        previous={{ label: "Newer entries", cursor: getNewerPageCursor(page) }}
+        next={{ label: "Older entries", cursor: getOlderPageCursor(page) }}
+        onPage={url.page}
+      />
     </Panel>
   );
 }
-
-/** An action has an entry before and one after it. By default, only the later one is shown, which has both times. */
-const hasNoLaterResultEntry = ({ endedBy }: AuditRow): boolean => endedBy === null;
 
 function NoRows({
   url,

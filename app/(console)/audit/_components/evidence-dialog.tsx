@@ -4,7 +4,7 @@ import { SegmentedControl, Textarea, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { type DatacenterChoice, DatacenterScopeSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { downloadAsFile } from "#app/_ui/controls/save-file.ts";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { makeEvidence } from "../actions.ts";
@@ -59,7 +59,7 @@ export function EvidenceDialog({ period: atStart, ...common }: Props) {
           onChange={(event) => setPeriod({ ...period, [name]: event.currentTarget.value.trim() })}
         />
       ))}
-      <DatacenterSelect label="Datacenter" none="All datacenters" value={dc} onChange={setDc} />
+      <DatacenterScopeSelect label="Datacenter" value={dc} onChange={setDc} />
       <TextInput
         label="Reviewer (optional)"
         value={reviewer}

@@ -5,6 +5,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type ChipOption, FilterChip, ToggleChip } from "#app/_ui/controls/chip.tsx";
 import bar from "#app/_ui/controls/filter-bar.module.css";
 import { RangeChip } from "#app/_ui/controls/range-chip.tsx";
+import { SearchField } from "#app/_ui/controls/search-field.tsx";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import { states } from "#app/_ui/status/states.ts";
 import { formatActor } from "#app/_ui/text/actor-name.ts";
@@ -17,7 +18,6 @@ import { parseAuditTimeRange, timePresets } from "../_lib/time-range.ts";
 import { auditFacetsQuery } from "../queries.ts";
 import css from "./filters.module.css";
 import { MoreFilters } from "./more-filters.tsx";
-import { AuditSearchField } from "./search-field.tsx";
 import type { AuditUrl } from "./use-audit-url.ts";
 
 const outcomeOptions = filterOutcomes.map((outcome) => ({
@@ -33,18 +33,25 @@ export function AuditFilterBar({ url, page }: { url: AuditUrl; page: AuditPage |
   const creator = useQuery(auditFacetsQuery).data?.tokenCreators.find((name) => name === filters.actor);
   return (
     <search className={`${bar.bar} ${css.bar}`} aria-label="Filter entries">
-      <AuditSearchField value={filters.q} onChange={(q) => change({ q })} />
+      <SearchField
+        label="Search by target, user, action, cluster, file name, request ID or IP"
+        placeholder="User, action, file"
+        value={filters.q}
+        onChange={(q) => change({ q })}
+      />
       <ToggleChip
         label="Users only"
         on={filters.kind === "person"}
         onChange={(on) => change({ kind: on ? "person" : null })}
       />
-      <FilterChip
-        label="Cluster"
-        value={filters.cluster}
-        options={clusters}
-        onChange={(cluster) => change({ cluster })}
-      />
+      {(clusters.length > 1 || filters.cluster !== null) && (
+        <FilterChip
+          label="Cluster"
+          value={filters.cluster}
+          options={clusters}
+          onChange={(cluster) => change({ cluster })}
+        />
+      )}
       <FilterChip label="By" value={filters.actor} options={actors} onChange={(actor) => change({ actor })} />
       <FilterChip
         label="Action"

@@ -1,7 +1,13 @@
 import { describe, expect, it } from "vitest";
 import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
 import { auditRowsPerPage } from "./filters.ts";
-import { describeAuditPage, findAdjacentEntry, getNewerPageCursor, getOlderPageCursor } from "./pages.ts";
+import {
+  describeAuditPage,
+  findAdjacentEntry,
+  foldAuditRows,
+  getNewerPageCursor,
+  getOlderPageCursor,
+} from "./pages.ts";
 
 const row = (entry: number): AuditRow => ({
   entry,
@@ -93,7 +99,22 @@ describe("moving to the next or previous entry", () => {
 it("the footer counts entries and rows separately", () => {
   expect(describeAuditPage(page(), 3)).toBe("3 entries");
   expect(describeAuditPage(page(), 2)).toMatch(
-    /^3 entries, shown in 2 rows\. An action and its result share a row\.$/,
+    /^3 entries, shown in 2 rows\. Entries about one action share a row\.$/,
   );
   expect(describeAuditPage(page({ offset: 100, total: 312 }), 3)).toBe("101 to 103 of 312 entries");
+});
+
+const denied = { outcome: "denied", detail: "Your session has expired." } as const;
+const names = { action: "recovery.apply.names", correlationId: "x" };
+
+it.each<[string, Partial<AuditRow>[], number[]]>([
+  ["a start and its result", [{}, { endedBy: 2 }], [2]],
+  ["a restore and its names", [names, { action: "recovery.apply", correlationId: "x" }], [1]],
+  ["names that a search has found", [names, { correlationId: "y" }], [2, 1]],
+  ["the refusals of one page", [denied, denied, denied], [3]],
+  ["the refusals of two users", [denied, { ...denied, actorName: "sam" }], [2, 1]],
+  ["two attempts", [denied, { ...denied, at: "2026-07-23T03:14:00.000Z" }], [2, 1]],
+])("the rows of %s", (_, changes, entries) => {
+  const rows = changes.map((change, position) => ({ ...row(changes.length - position), ...change }));
+  expect(foldAuditRows(rows).map(({ entry }) => entry)).toEqual(entries);
 });

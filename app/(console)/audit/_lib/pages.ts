@@ -1,9 +1,11 @@
 import { formatNumber } from "#app/_ui/text/format.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
-import type { AuditPage } from "#core/platform/audit/contract.ts";
+import type { AuditPage, AuditRow } from "#core/platform/audit/contract.ts";
 import { auditRowsPerPage } from "./filters.ts";
 
 type Cursor = string | null;
+
+const samePageLoadMs = 1_000;
 
 /** The page with older rows, or undefined. */
 export function getOlderPageCursor(page: AuditPage): Cursor | undefined {
@@ -42,10 +44,30 @@ export function findAdjacentEntry(
   return cursor === undefined ? null : { cursor, take: step === 1 ? "first" : "last" };
 }
 
+/**
+ * One row for each thing that someone did. An action's result stands for its start and for its list of names, and a
+ * refusal for the equal ones just before it, as when an idle tab loads its page's data again.
+ */
+export function foldAuditRows(rows: readonly AuditRow[]): AuditRow[] {
+  const isNameList = ({ action }: AuditRow): boolean => action.endsWith(".names");
+  const shownActions = new Set(rows.filter((row) => !isNameList(row)).map((row) => row.correlationId));
+  const isRepeatedRefusal = (row: AuditRow, later: AuditRow | undefined): boolean =>
+    row.outcome === "denied" &&
+    later?.outcome === "denied" &&
+    (["actorName", "address", "detail"] as const).every((field) => row[field] === later[field]) &&
+    Date.parse(later.at) - Date.parse(row.at) < samePageLoadMs;
+  return rows.filter(
+    (row, position) =>
+      row.endedBy === null &&
+      !(isNameList(row) && shownActions.has(row.correlationId)) &&
+      !isRepeatedRefusal(row, rows[position - 1]),
+  );
+}
+
 /** Counts the rows that the user sees, and explains the numbers that they skip. */
 export function describeAuditPage(page: AuditPage, shownRows: number): string {
   if (shownRows === page.rows.length) return describePageRange(page);
-  return `${describePageRange(page)}, shown in ${formatCountWithNoun(shownRows, "row")}. An action and its result share a row.`;
+  return `${describePageRange(page)}, shown in ${formatCountWithNoun(shownRows, "row")}. Entries about one action share a row.`;
 }
 
 /** Counting has a limit. After it, the position of an entry is unknown, too. */

@@ -1,4 +1,5 @@
 "use client";
+import { Checkbox } from "@mantine/core";
 import { useState } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
@@ -15,16 +16,17 @@ type Props = {
   onAdded: (id: string) => void;
 };
 
-/** Adds a destination: its form, its recovery kit if it is encrypted, and a copy of the latest snapshots. */
+/** Adds a destination: its form, its recovery kit if it is encrypted, and copies of the existing snapshots or only the latest ones. */
 export function AddDestination({ suggestion, onAdded, ...common }: Props) {
   const [unencrypted, setUnencrypted] = useState<{
     destination: Destination;
     enable: EnableDestinationAction;
   } | null>(null);
-  const closeAndCopyLatestSnapshot = ({ id }: Destination) => {
+  const [copiesExisting, setCopiesExisting] = useState(true);
+  const closeAndCopy = ({ id }: Destination) => {
     common.onClose();
-    awaitActionData(copyOlder({ id, onlyLatest: true })).catch(
-      createFailureToastHandler("Could not copy the latest snapshot"),
+    awaitActionData(copyOlder({ id, onlyLatest: !copiesExisting })).catch(
+      createFailureToastHandler("Could not copy the existing snapshots"),
     );
     onAdded(id);
   };
@@ -34,7 +36,7 @@ export function AddDestination({ suggestion, onAdded, ...common }: Props) {
       <EncryptDialog
         {...common}
         destination={destination}
-        first={{ enable, onDone: () => closeAndCopyLatestSnapshot(destination) }}
+        first={{ enable, onDone: () => closeAndCopy(destination) }}
       />
     );
   }
@@ -44,8 +46,14 @@ export function AddDestination({ suggestion, onAdded, ...common }: Props) {
       saved={null}
       suggestion={suggestion}
       onAdded={(destination, enable) =>
-        enable === null ? closeAndCopyLatestSnapshot(destination) : setUnencrypted({ destination, enable })
+        enable === null ? closeAndCopy(destination) : setUnencrypted({ destination, enable })
       }
-    />
+    >
+      <Checkbox
+        label="Also copy the existing snapshots"
+        checked={copiesExisting}
+        onChange={(event) => setCopiesExisting(event.currentTarget.checked)}
+      />
+    </DestinationDialog>
   );
 }

@@ -1,6 +1,6 @@
 "use client";
 import { Button } from "@mantine/core";
-import { Link } from "#app/_ui/controls/link.tsx";
+import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { toCopyBadge } from "#app/_ui/status/copy-state.ts";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
@@ -10,31 +10,23 @@ import { Time } from "#app/_ui/text/time.tsx";
 import type { CopyCoverage } from "#core/backup/destinations/contract.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatDatacenterOrUploads } from "../_lib/datacenter-name.ts";
+import { retryCopies } from "../actions.ts";
 import css from "./destinations.module.css";
-import { useRetryCopies } from "./off-host-summary.tsx";
 
 type Props = { coverage: CopyCoverage; mayManage: boolean };
 
-/** Only the copies with problems. A link leads to all others. */
+/** Only the copies with problems. */
 export function CopyProblemsPanel({ coverage, mayManage }: Props) {
   const { troubles, destinations } = coverage;
-  const retry = useRetryCopies();
+  const retry = useActionAndRefresh((id: string) => retryCopies({ id }));
   return (
     <Panel>
-      <PanelHeader
-        title="Copies with problems"
-        actions={
-          <Button size="xs" variant="ghost" component={Link} href="/destinations/copies">
-            All copies
-          </Button>
-        }
-      />
+      <PanelHeader title="Copies with problems" />
       {retry.isError && (
         <PanelBody>
           <ErrorNote title="Could not retry the copies." error={retry.error} />
         </PanelBody>
       )}
-      {troubles.length === 0 && <PanelBody className="t2">{describeNoProblems(coverage)}</PanelBody>}
       <ul className={`lines ${css.list}`} aria-label="Copies with problems">
         {troubles.map((problem) => (
           <li key={`${problem.destinationId}/${problem.clusterName}/${problem.datacenter}/${problem.state}`}>
@@ -70,17 +62,4 @@ export function CopyProblemsPanel({ coverage, mayManage }: Props) {
       </ul>
     </Panel>
   );
-}
-
-/** The state of copies in a destination on hold is unknown. */
-function describeNoProblems({ datacenters, destinations }: CopyCoverage): string {
-  const onHoldIds = new Set(
-    datacenters.flatMap(({ copies }) =>
-      copies.filter(({ state }) => state === "held").map(({ destinationId }) => destinationId),
-    ),
-  );
-  const isMade = datacenters.some(({ copies }) => copies.some(({ latestAt }) => latestAt !== null));
-  const names = destinations.filter(({ id }) => onHoldIds.has(id)).map(({ name }) => name);
-  if (names.length > 0) return `Copies in ${names.join(", ")} can't be checked now.`;
-  return isMade ? "No problems found with the existing copies." : "No copies yet.";
 }

@@ -17,7 +17,7 @@ import css from "./destinations.module.css";
 export type SnapkeepHostRow = {
   id: "host";
   folder: string;
-  count: number;
+  count: number | undefined;
   bytes: number | undefined;
   freeBytes: number | null;
 };
@@ -45,7 +45,9 @@ export const destinationColumns: readonly TableColumn<Destination | SnapkeepHost
     rowHead: true,
   },
   createColumn("Copies of", Scope, () => "all datacenters"),
-  createColumn("Good copies", GoodCopies, ({ count }) => formatCountWithNoun(count, "archive")),
+  createColumn("Good copies", GoodCopies, ({ count }) =>
+    count === undefined ? unknownText : formatCountWithNoun(count, "archive"),
+  ),
   createColumn("Size", Size, ({ bytes, freeBytes }) => (
     <>
       {formatBytes(bytes)}
@@ -163,6 +165,11 @@ function LastVerified({ destination: { checkedAt, checkDays, hold } }: Props) {
   if (hold !== null) return <span className="t3">{unknownText}</span>;
   if (checkedAt === null) return <span className="t3">not verified yet</span>;
   const days = Math.floor((now - Date.parse(checkedAt)) / dayMs);
-  if (days <= checkDays) return <>within {formatCountWithNoun(checkDays, "day")}</>;
+  if (days <= checkDays)
+    return (
+      <>
+        since <Time at={checkedAt} as="short" />
+      </>
+    );
   return <span className="c-warn">up to {days} days ago</span>;
 }

@@ -1,12 +1,12 @@
 "use client";
 import { Checkbox, SegmentedControl, Switch, TextInput } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { ApiError } from "#app/_client/requests/api.ts";
 import { fetchFreshBeforeSave } from "#app/_client/requests/fetch-saved.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { DatacenterSelect, toDatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
+import { DatacenterScopeSelect, toDatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
@@ -34,6 +34,8 @@ type Props = {
   onClose: () => void;
   /** Called with the new destination as the server returns it. `enable`: call it once it is encrypted; null: it won't be. */
   onAdded?: (destination: Destination, enable: EnableDestinationAction | null) => void;
+  /** Further fields. */
+  children?: ReactNode;
 };
 type Settings = Omit<SaveDestinationInput, "id" | "config" | "placeChanges" | "encryption">;
 type Config = Parameters<typeof tryDestination>[0]["config"];
@@ -88,7 +90,7 @@ function isAdvancedFieldError(error: unknown): boolean {
   return names.includes(field) || /certificate|CA file|KMS|Object Lock/.test(error.message);
 }
 
-export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...props }: Props) {
+export function DestinationDialog({ suggestion, opened, onClose, onAdded, children, ...props }: Props) {
   const [draft, setDraft] = useState(toDestinationDraft(props.saved, suggestion));
   const { saved, mergeAndThrowOnConflict } = useConflictCheck(props.saved, {
     fetchCurrent: fetchDestination,
@@ -227,11 +229,10 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
             until={<LockDate rules={keeping.rules} dc={dc} />}
           />
         )}
-        <DatacenterSelect
+        <DatacenterScopeSelect
           label="Datacenter"
           value={dc}
           onChange={(choice) => updateDraft({ scope: choice })}
-          none="All datacenters"
           description="A destination for all datacenters also gets Snapkeep's database backups."
         />
         {saved === null && (
@@ -265,6 +266,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, ...pro
           onChange={(event) => updateDraft({ adopts: event.currentTarget.checked })}
         />
       </Fold>
+      {children}
       {test !== "due" && (
         <Checkbox
           label="Add it although the test failed"

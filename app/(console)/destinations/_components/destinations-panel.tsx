@@ -2,6 +2,7 @@
 import { Button } from "@mantine/core";
 import { IconHistory, IconLock, IconPencil, IconSend, IconTrash } from "@tabler/icons-react";
 import { type UseMutationResult, useQuery } from "@tanstack/react-query";
+import { toServerMs } from "#app/_client/requests/server-clock.ts";
 import { pickPanelError } from "#app/_client/requests/staleness.ts";
 import { snapshotStatusQuery } from "#app/_client/shared-data/snapshot-queries.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
@@ -12,6 +13,7 @@ import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { DataTable } from "#app/_ui/table/data-table.tsx";
+import { Time } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { describeEncryptionQuestion } from "#core/backup/destinations/names.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
@@ -21,7 +23,10 @@ import type { DestinationDialogName, OpenDestinationDialog } from "./destination
 import css from "./destinations.module.css";
 import { NoDestinations } from "./no-destinations.tsx";
 
-type Test = Pick<UseMutationResult<unknown, Error, string>, "error" | "isSuccess" | "mutate" | "variables">;
+type Test = Pick<
+  UseMutationResult<unknown, Error, string>,
+  "error" | "isSuccess" | "mutate" | "submittedAt" | "variables"
+>;
 
 /** Lists the destinations with the number of copies, their protection, and problems. */
 export function DestinationsPanel({
@@ -36,7 +41,7 @@ export function DestinationsPanel({
   const toHostRow = (folder: string): SnapkeepHostRow => ({
     id: "host",
     folder,
-    count: status?.localCount ?? 0,
+    count: status?.localCount,
     bytes: status?.storedBytes,
     freeBytes: status?.freeBytes ?? null,
   });
@@ -44,7 +49,7 @@ export function DestinationsPanel({
     dialog.open({ act: dialogName, destination });
   const tested = query.data?.destinations.find(({ id }) => id === test.variables);
   const testError = tested === undefined ? null : test.error;
-  const hasPassed = test.isSuccess && tested?.fault === null && tested.hold === null;
+  const hasPassed = test.isSuccess && tested?.hold === null;
   const error = testError ?? pickPanelError(query);
   const errorTitle = testError === null ? "Could not load the destinations." : `Can't use ${tested?.name}.`;
   return (
@@ -57,7 +62,9 @@ export function DestinationsPanel({
               tone="good"
               title={`Test passed: Snapkeep can write, read, list and delete files in ${tested.name}.`}
               role="status"
-            />
+            >
+              Tested at <Time at={toServerMs(test.submittedAt)} />.
+            </Note>
           )}
         </PanelBody>
       )}

@@ -9,7 +9,6 @@ import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { PageHead } from "#app/_ui/layout/page-head.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
 import { ListFrame } from "#app/_ui/lists/list-frame.tsx";
-import { WrittenAtContext } from "#app/_ui/text/local-times.tsx";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { PendingApprovals } from "../../schedules/index.ts";
 import { testDestination } from "../actions.ts";
@@ -20,7 +19,6 @@ import { DestinationDialogs, type OpenDestinationDialog } from "./destination-di
 import { DestinationsPanel } from "./destinations-panel.tsx";
 import { NoDestinations } from "./no-destinations.tsx";
 import { OffHostCopiesPanel } from "./off-host-copies-panel.tsx";
-import { OffHostSummary } from "./off-host-summary.tsx";
 
 /** The destinations, and then which datacenters have an off-host copy. */
 export function DestinationsView() {
@@ -59,16 +57,13 @@ export function DestinationsView() {
               </Panel>
             )
           ) : (
-            <WrittenAtContext value={coverage.dataUpdatedAt}>
-              <OffHostSummary answer={destinationList.answer} dialog={dialog} mayManage={mayManage} />
-              <OffHostCopiesPanel coverage={destinationList} />
-            </WrittenAtContext>
+            <OffHostCopiesPanel coverage={destinationList} />
           )
         }
       </ListFrame>
 
       {mayManage && <DatabaseBackupsPanel dialog={dialog} />}
-      {coverage.data !== undefined && coverage.data.destinations.length > 0 && (
+      {coverage.data !== undefined && coverage.data.troubles.length > 0 && (
         <CopyProblemsPanel coverage={coverage.data} mayManage={mayManage} />
       )}
       <DestinationDialogs dialog={dialog} onAdded={test.mutate} />

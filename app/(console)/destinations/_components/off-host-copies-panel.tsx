@@ -1,4 +1,6 @@
 "use client";
+import { Button } from "@mantine/core";
+import { Link } from "#app/_ui/controls/link.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
@@ -16,12 +18,16 @@ type Destination = CopyCoverage["destinations"][number];
 
 /** The latest good snapshot of each datacenter in each destination. */
 export function OffHostCopiesPanel({ coverage: { datacenters, destinations } }: { coverage: CopyCoverage }) {
-  if (datacenters.length === 0) return null;
   return (
     <Panel>
       <PanelHeader
         title="Latest copies"
         sub={<span className="from-768">latest good snapshot per destination</span>}
+        actions={
+          <Button size="xs" variant="ghost" component={Link} href="/destinations/copies">
+            All copies
+          </Button>
+        }
       />
       <SortableTable
         label="If this host is lost"
@@ -29,6 +35,7 @@ export function OffHostCopiesPanel({ coverage: { datacenters, destinations } }: 
         columns={buildColumns(destinations)}
         rows={datacenters}
         rowKey={toScopeKey}
+        empty="No snapshots yet"
         filter={{ label: "Filter datacenters", text: formatNameWithCluster }}
       />
     </Panel>
@@ -62,7 +69,7 @@ const buildColumns = (destinations: readonly Destination[]): TableColumn<Datacen
   {
     head: "Only on the Snapkeep host",
     id: "lost",
-    cell: (dc) => <Lost datacenter={dc} />,
+    cell: (dc) => <Lost datacenter={dc} destinations={destinations} />,
     sortBy: ({ onlyHere }) => onlyHere,
     sortFirst: "descending",
   },
@@ -81,15 +88,15 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
     case "good":
       return <StateText state={destination.lostWith === null ? "verified" : "stored"} word={time} />;
     case "copying":
-      return <StateText state="running" word={<>{time} copying</>} />;
+      return <StateText state="running" word={<span>{time} copying</span>} />;
     case "late":
       return (
         <StateText
           state="overdue"
           word={
-            <>
+            <span>
               {time}, {formatCountWithNoun(behind, "snapshot")} behind
-            </>
+            </span>
           }
         />
       );
@@ -104,9 +111,22 @@ function Copies({ datacenter, destination }: { datacenter: Datacenter; destinati
   }
 }
 
-function Lost({ datacenter: { onlyHere, latestAt, latestAwayAt: offHostAt } }: { datacenter: Datacenter }) {
+function Lost({
+  datacenter,
+  destinations,
+}: {
+  datacenter: Datacenter;
+  destinations: readonly Destination[];
+}) {
+  const { onlyHere, latestAt, latestAwayAt: offHostAt, copies } = datacenter;
   if (onlyHere === 0) return <span className="t2">None</span>;
   const isSafe = offHostAt !== null && (latestAt === null || offHostAt >= latestAt);
   if (isSafe) return <span className="t2">{formatCountWithNoun(onlyHere, "older snapshot")}</span>;
-  return <StateBadge state="atRisk" word={formatCountWithNoun(onlyHere, "snapshot")} />;
+  const word = formatCountWithNoun(onlyHere, "snapshot");
+  const isBeingCopied = copies.some(
+    ({ state, destinationId }) =>
+      state === "copying" &&
+      destinations.some(({ id, lostWith }) => id === destinationId && lostWith === null),
+  );
+  return isBeingCopied ? <span className="t2">{word}</span> : <StateBadge state="atRisk" word={word} />;
 }

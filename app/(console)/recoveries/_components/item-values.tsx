@@ -1,13 +1,11 @@
 "use client";
 
-import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
-import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { FieldChanges } from "#app/_ui/values/field-changes.tsx";
 import { ValueView } from "#app/_ui/values/value-view.tsx";
+import { ValuesPlaceholder } from "#app/_ui/values/values-placeholder.tsx";
 import type { LiveItem, PartialRestore, PartialRestoreItem } from "#core/restore/partial/contract.ts";
 import { chooseValueHeadings } from "../_lib/value-headings.ts";
 import { revealPlannedValue } from "../actions.ts";
@@ -16,17 +14,9 @@ import classes from "./partial-restores.module.css";
 
 /** The values that the plan has stored for an item, and whether Consul still has the first one. */
 export function PlanItemValueView({ plan, item }: { plan: PartialRestore; item: PartialRestoreItem }) {
-  const { data: values, error, refetch } = useQuery(itemValuesQuery(plan.id, item.key));
-  if (error !== null) {
-    return (
-      <ErrorNote title="Could not load the values." error={error}>
-        <Button size="xs" onClick={() => void refetch()}>
-          Try again
-        </Button>
-      </ErrorNote>
-    );
-  }
-  if (values === undefined) return <SkeletonList rows={2} />;
+  const query = useQuery(itemValuesQuery(plan.id, item.key));
+  const values = query.data;
+  if (query.error !== null || values === undefined) return <ValuesPlaceholder query={query} />;
   const { live, fields } = values;
   const headings = chooseValueHeadings(item.result, live?.state ?? null);
   return (

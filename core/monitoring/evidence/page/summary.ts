@@ -25,7 +25,7 @@ const questions: Record<QuestionName, { text: string; topic: string; clauses: re
     },
     proofs: {
       text: "Was a restore proven regularly?",
-      topic: "restore tests",
+      topic: "proven restores",
       clauses: ["A1.3", "8.13", "12(2)", "4.2.6"],
     },
     incidents: {

@@ -12,6 +12,7 @@ import {
 } from "react";
 import { useIsWideScreen } from "#app/_client/browser/use-is-wide-screen.ts";
 import { useVirtualRows } from "#app/_client/browser/use-virtual-rows.ts";
+import { handleTreeKey } from "#app/_ui/controls/tree-keys.ts";
 import { type DifferenceListEntry, type EntryCheckboxState, isEntryOpen } from "../../_lib/entries.ts";
 import css from "./panel.module.css";
 import { TreeLine } from "./tree-line.tsx";
@@ -33,18 +34,6 @@ const rowPx = 28;
 const touchRowPx = 44;
 /** Sections are measured, because their hints wrap. Until then, they count as one line for each text. */
 const sectionPx = { plain: 44, withHint: 60 };
-const pageRows = 12;
-
-const steps: Record<string, (position: number, count: number) => number> = {
-  ArrowDown: (position) => position + 1,
-  j: (position) => position + 1,
-  ArrowUp: (position) => position - 1,
-  k: (position) => position - 1,
-  PageDown: (position) => position + pageRows,
-  PageUp: (position) => position - pageRows,
-  Home: () => 0,
-  End: (_, count) => count - 1,
-};
 
 /**
  * Only renders the visible lines, whatever their number. The tree itself has the focus and refers to the current line,
@@ -90,26 +79,22 @@ export function DifferenceTree({ ref, list, current, findCheck, onPick, onToggle
   }
 
   function moveTo(position: number): void {
-    const entry = entries[Math.max(0, Math.min(position, entries.length - 1))];
+    const entry = entries[position];
     if (entry !== undefined) onPick(entry, false);
   }
 
   function onKeyDown(event: KeyboardEvent): void {
-    if (event.altKey || event.ctrlKey || event.metaKey) return;
     const entry = entries[current];
-    const step = steps[event.key];
-    if (step !== undefined) moveTo(step(current, entries.length));
-    else if (entry === undefined) return;
-    else if (event.key === " " || event.key === "x") onToggle(entry);
-    else if (event.key === "Enter") activateEntry(entry);
-    else if (event.key === "ArrowRight") {
-      if (isEntryOpen(entry) === false) activateEntry(entry);
-      else if (entry.type !== "row") moveTo(current + 1);
-    } else if (event.key === "ArrowLeft") {
-      if (isEntryOpen(entry)) activateEntry(entry);
-      else if (entry.parent !== -1) moveTo(entry.parent);
-    } else return;
-    event.preventDefault();
+    handleTreeKey(event, {
+      position: current,
+      rowCount: entries.length,
+      isOpen: entry && isEntryOpen(entry),
+      parent: entry?.parent ?? -1,
+      child: entry === undefined || entry.type === "row" ? -1 : current + 1,
+      moveTo,
+      activate: () => entry && activateEntry(entry),
+      toggle: () => entry && onToggle(entry),
+    });
   }
 
   return (

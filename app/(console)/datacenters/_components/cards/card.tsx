@@ -134,7 +134,7 @@ function renderSafeguardText({ name, state, title, short, at }: FleetRow["facts"
   if (state === "ok" && name === "drill")
     return (
       <>
-        Restore tested <Ago at={at} suffix=" ago" />
+        Restore proven <Ago at={at} suffix=" ago" />
       </>
     );
   return title;

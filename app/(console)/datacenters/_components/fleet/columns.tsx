@@ -63,7 +63,7 @@ export const buildFleetColumns = (
     (name): TableColumn<FleetRow> => ({
       id: name,
       // A real restore counts as a test, too.
-      head: name === "drill" ? "Restore tested" : safeguardLabels[name],
+      head: name === "drill" ? "Restore proven" : safeguardLabels[name],
       afterHead: afterHead(name),
       className: css.factCell,
       sortBy: (row) => {

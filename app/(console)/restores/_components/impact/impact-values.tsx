@@ -1,11 +1,9 @@
 "use client";
 
-import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
-import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
-import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
 import { ValueView } from "#app/_ui/values/value-view.tsx";
+import { ValuesPlaceholder } from "#app/_ui/values/values-placeholder.tsx";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { revealImpactValue } from "../../actions.ts";
 import { impactValueQuery } from "../../queries.ts";
@@ -15,17 +13,9 @@ type Props = { comparisonId: string; keyId: string; label: string; scopes: reado
 
 /** A key as the preflight found it in Consul, and as the snapshot has it. */
 export function ImpactValues({ comparisonId, keyId, label, scopes }: Props) {
-  const { data: values, error, refetch } = useQuery(impactValueQuery(comparisonId, keyId));
-  if (error !== null) {
-    return (
-      <ErrorNote title="Could not load the values." error={error}>
-        <Button size="xs" onClick={() => void refetch()}>
-          Try again
-        </Button>
-      </ErrorNote>
-    );
-  }
-  if (values === undefined) return <SkeletonList rows={2} />;
+  const query = useQuery(impactValueQuery(comparisonId, keyId));
+  const values = query.data;
+  if (query.error !== null || values === undefined) return <ValuesPlaceholder query={query} />;
   return (
     <div className={classes.values}>
       <ValueView

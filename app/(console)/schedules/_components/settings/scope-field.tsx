@@ -1,9 +1,11 @@
 "use client";
 import { Select } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
 import { clustersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
+import { useOnlyDatacenter } from "#app/_ui/clusters/datacenter-select.tsx";
 import type { ScheduleList } from "#core/backup/schedules/contract.ts";
 import type { ScheduleSettingsTarget } from "../../_lib/settings-draft.ts";
 
@@ -22,6 +24,8 @@ export function ScopeField({ dc: { clusterId, datacenter }, isForDrills, isWhole
   const options = [{ value: "cluster", label: `All datacenters in ${clusterName ?? "the cluster"}` }];
   if (datacenter !== null)
     options.push({ value: "datacenter", label: `Only ${formatDatacenterLabel({ clusterId, datacenter })}` });
+  const [wasNarrower] = useState(!isWhole && datacenter !== null);
+  if (useOnlyDatacenter() !== null && (isForDrills || !wasNarrower)) return null;
   if (isForDrills)
     return (
       <Select

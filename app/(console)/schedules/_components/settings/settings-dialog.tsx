@@ -3,7 +3,7 @@ import { useMediaQuery } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
-import { DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
+import { DatacenterSelect, useOnlyDatacenter } from "#app/_ui/clusters/datacenter-select.tsx";
 import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -24,6 +24,7 @@ type Props = SettingsRequest & {
 export function SettingsDialog({ start, canChoose = false, opened, ...request }: Props) {
   const [dc, setDc] = useState({ clusterId: start.clusterId, datacenter: start.datacenter });
   const isPhone = useMediaQuery("(max-width: 767.98px)", false, { getInitialValueInEffect: false });
+  const isOnlyDatacenter = useOnlyDatacenter() !== null;
   const schedules = useQuery(schedulesQuery);
   const rules = useQuery(retentionsQuery);
   const drills = useQuery(drillSchedulesQuery);
@@ -37,7 +38,7 @@ export function SettingsDialog({ start, canChoose = false, opened, ...request }:
   const title = (
     <div className={css.title}>
       Schedule, retention and drills
-      {canChoose && dc.datacenter !== null && (
+      {canChoose && !isOnlyDatacenter && dc.datacenter !== null && (
         <div className={css.datacenter}>
           <DatacenterSelect
             label="Datacenter"
