@@ -31,6 +31,8 @@ type Props = {
   expiresAt: string | null;
   /** An expired request can only be declined or withdrawn. */
   isExpired?: boolean;
+  /** Nobody can approve what they haven't seen yet. */
+  isImpactLoading?: boolean;
   facts?: readonly LabeledValue[];
   /** Says everything that approving does. */
   approveText: string;
@@ -93,6 +95,7 @@ function ApproverButtons(props: Props) {
           variant="danger"
           leftSection={<IconCheck aria-hidden />}
           loading={approve.isPending}
+          disabled={props.isImpactLoading === true}
           onClick={() => approve.mutate()}
         >
           {approveText}

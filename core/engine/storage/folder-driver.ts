@@ -52,7 +52,9 @@ export function createFolderDriver(root: string, signal: AbortSignal): Removable
     if (stats?.isDirectory()) return;
     throw new AppError({
       code: "storage_failed",
-      userMessage: `${root} doesn't exist. Check that it is mounted. Snapkeep doesn't create this folder.`,
+      userMessage: stats
+        ? `${root} isn't a folder.`
+        : `${root} doesn't exist. Check that it is mounted. Snapkeep doesn't create this folder.`,
     });
   }
   const throwFolderError = (error: unknown): never => {

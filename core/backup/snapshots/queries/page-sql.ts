@@ -75,11 +75,12 @@ const buildScopeSql = ({ clusterId, datacenter }: { clusterId: string | null; da
     ...(datacenter === null ? [] : [snapshotSql(`"datacenter" = ?`, datacenter)]),
   ]);
 
-/** Any part of a text, or the beginning of an id or a checksum, or a whole Raft index or file name. */
+/** Any part of a text, or the beginning of an id or a checksum, or a whole Raft index, file name or UTC day. */
 function buildTextSearchSql(dialect: SqlDialect, q: string): SnapshotSql {
   const digits = q.replace(/,/g, "");
   const checksum = q.replace(/\s/g, "");
   const file = findDownloadName(q);
+  const dayMs = /^\d{4}-\d\d-\d\d$/.test(q) ? Date.parse(q) : Number.NaN;
   const like = `${dialect.like} ? ESCAPE '!'`;
   const literalText = q.replace(/[%_!]/g, "!$&");
   const hasName = buildContainsSql(`"name"`, like, literalText);
@@ -87,6 +88,9 @@ function buildTextSearchSql(dialect: SqlDialect, q: string): SnapshotSql {
     ...(file === null
       ? []
       : [snapshotSql(`"takenAt" >= ? AND "takenAt" < ? AND "fileName" = ?`, ...file.takenIn, file.fileName)]),
+    ...(dayMs > 0
+      ? [snapshotSql(`"takenAt" >= ? AND "takenAt" <= ?`, new Date(dayMs), new Date(`${q}T23:59:59.999Z`))]
+      : []),
     buildContainsSql(dialect.joined(...searchedColumns), like, literalText),
     // Users search for the names that the list shows. A row has the name that its cluster had then.
     snapshotSql(`"clusterId" IN (SELECT "id" FROM "Cluster" WHERE ${hasName.text})`, ...hasName.params),

@@ -1,5 +1,5 @@
 "use client";
-
+import { useQuery } from "@tanstack/react-query";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
@@ -14,6 +14,7 @@ import { StateBadge } from "#app/_ui/status/state-badge.tsx";
 import { Ago, useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail, TokenPlan } from "#core/restore/full/contract.ts";
 import { approveRestore, cancelRestore, declineRestore } from "../../actions.ts";
+import { preflightQuery } from "../../queries.ts";
 import { UsedPreflight } from "../preflight/used-preflight.tsx";
 import { NoRollbackNote } from "../rollback/rollback-offer.tsx";
 import { RestoreFactsPanel } from "./restore-facts.tsx";
@@ -35,6 +36,7 @@ export function RestoreRequestView({ row }: { row: RestoreDetail }) {
   const name = formatDatacenterLabel(row);
   const time = formatRestorePoint(row.snapshotTakenAt, useTimeFormatters());
   const { allowed } = useCan("restore.approve", row);
+  const preflight = useQuery({ ...preflightQuery(row.preflightId ?? ""), enabled: row.preflightId !== null });
   const isOwn = approval?.isOwn === true;
   const deciderRole = approval?.mayApprove === true ? "approver" : "decliner";
   return (
@@ -66,6 +68,7 @@ export function RestoreRequestView({ row }: { row: RestoreDetail }) {
           viewerRole={!allowed ? "reader" : isOwn ? "requester" : deciderRole}
           name={name}
           requester={byName}
+          isImpactLoading={preflight.isLoading}
           sourceRoleText={approval?.sourceRoleText}
           expiresAt={approval?.expiresAt ?? null}
           approveText={

@@ -26,7 +26,7 @@ type Props = {
 /** The restore may have removed the cluster's token, so the user can give another one for this action. */
 export function TokenActionDialog({ id, act, savesFor, children, note, ...common }: Props) {
   const [token, setToken] = useState("");
-  const [isSaveChosen, setSaveChosen] = useState(true);
+  const [isSaveChosen, setSaveChosen] = useState(false);
   const { maySaveToken } = useClusterForTokenChange(savesFor ?? null);
   const saveToken = isSaveChosen && maySaveToken;
   const run = useActionAndRefresh(act, common.onClose);
