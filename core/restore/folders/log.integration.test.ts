@@ -46,6 +46,11 @@ it("names the keys of each step and of now, and leaves out neighbours, locks and
     [first, ["added shop/level", "added shop/old", "added shop/same"]],
   ]);
   expect(await countValueEntries()).toBe(0);
+
+  await fixture.write({ "shop/level": "warn" });
+  await callConsul(fixture.target, "PUT", `/v1/kv/shop/other-leader?acquire=${ID}`, "b");
+  const steps = listSteps(await fixture.readLog({ folder: "shop/" }));
+  expect(steps.map(({ isSameAsNow }) => isSameAsNow)).toEqual([true, false, false]);
 });
 
 it("has a folder that only a labelled file has, which can be reverted to it", async () => {

@@ -136,6 +136,28 @@ export function cutDifferencePage(
   };
 }
 
+/**
+ * Whether a folder in a snapshot is the same as the live one. It stops at the first difference.
+ * @param liveKeyCount without locks.
+ */
+export async function isSameAsLive(
+  { kv }: ContentsIndex,
+  folder: string,
+  live: FolderVersions,
+  liveKeyCount: number,
+): Promise<boolean> {
+  let sharedKeyCount = 0;
+  for await (const { block, start, end } of kv.slices(toPrefixRange(Buffer.from(folder))))
+    for (let at = start; at < end; at += 1) {
+      const version = toKeyVersion({ block, at });
+      if (version === undefined) continue;
+      const liveVersion = live.get(keyToLatin1(block.key(at)));
+      if (classifyKeyChange(version, liveVersion) !== null) return false;
+      if (liveVersion?.isLock === false) sharedKeyCount += 1;
+    }
+  return sharedKeyCount === liveKeyCount;
+}
+
 export async function readFolderVersions({ kv }: ContentsIndex, folder: string): Promise<FolderVersions> {
   const versions = new Map<string, KeyVersion>();
   for await (const { block, start, end } of kv.slices(toPrefixRange(Buffer.from(folder))))

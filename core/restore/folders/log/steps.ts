@@ -3,12 +3,11 @@ import { createPublicError } from "#core/kernel/errors.ts";
 import type { FolderSnapshotRow } from "../contract.ts";
 import type { FolderStore, LoggedSnapshot } from "../store.ts";
 import {
-  compareFolderVersions,
   compareIndexedFolders,
   type DifferencePage,
   type FolderVersions,
+  isSameAsLive,
   type KeyPageQuery,
-  readFolderVersions,
 } from "./key-changes.ts";
 import { readOrigins } from "./origins.ts";
 import { type LogRequest, openLoggedIndex } from "./request.ts";
@@ -28,14 +27,17 @@ export async function createStepReader(
   live: FolderVersions | null,
 ) {
   const { folder } = request;
-  const liveBytes = [...(live?.values() ?? [])].reduce((sum, { valueBytes }) => sum + valueBytes, 0);
+  const liveKeys = [...(live?.values() ?? [])].filter(({ isLock }) => !isLock);
+  const liveBytes = liveKeys.reduce((sum, { valueBytes }) => sum + valueBytes, 0);
   const findOrigin = await readOrigins(deps.store, request, snapshots);
 
   async function isSameAsNow(snapshot: ReadSnapshot): Promise<boolean> {
-    if (live === null || snapshot.keys !== live.size || snapshot.valueBytes !== liveBytes) return false;
+    // The totals of a snapshot include its locks.
+    if (live === null || snapshot.keys < liveKeys.length || snapshot.valueBytes < liveBytes) return false;
     const index = await openLoggedIndex(deps, snapshot);
-    const versions = index && (await readFolderVersions(index, folder).catch(ignoreDamagedIndex));
-    return versions !== null && compareFolderVersions(versions, live).differences.length === 0;
+    return (
+      (index && (await isSameAsLive(index, folder, live, liveKeys.length).catch(ignoreDamagedIndex))) ?? false
+    );
   }
 
   return {
