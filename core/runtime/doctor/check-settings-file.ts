@@ -1,11 +1,15 @@
 import type { Env } from "#core/kernel/env.ts";
+import { nullIfExpected } from "#core/kernel/errors.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { keyToLatin1, type PlanConnection, streamLiveKeys } from "#core/restore/partial/index.ts";
 import type { LocalRuntime } from "../commands/local.ts";
 import { checkEntries, findUnknownClusters } from "../settings-file/check-entries.ts";
 import { describeFault, tryReadSettingsFile } from "../settings-file/read-settings-file.ts";
 import { describeSharedFolders, type TeamEntry } from "../settings-file/team-entries.ts";
 import { isBeforeFirstStart } from "./check-settings.ts";
 import type { DoctorFinding } from "./finding.ts";
+
+const listTimeoutMs = 5_000;
 
 const toFindings = (result: DoctorFinding["result"], texts: readonly string[]): DoctorFinding[] =>
   texts.map((text) => ({ name: "settings file", result, text: ensureFullStop(text) }));
@@ -24,6 +28,7 @@ export async function checkSettingsFile(env: Env): Promise<DoctorFinding[]> {
     env.SNAPKEEP_OIDC_ISSUER === undefined && read.teams.some(({ groups }) => groups.length > 0);
   return [
     { name: "settings file", result: "pass", text: file },
+    ...toFindings("warning", [...read.teamChannelFaults.values()]),
     ...toFindings("warning", describeSharedFolders(read.teams)),
     ...toFindings(
       "warning",
@@ -42,23 +47,36 @@ export async function compareSettingsFileWithDatabase(
   return [
     ...toFindings("block", await findUnknownClusters(read.rawSettings, isSaved)),
     ...toFindings("warning", "faults" in read ? [] : await local.listRefusedMoves(read)),
-    ...toFindings("warning", "faults" in read ? [] : await findUnknownTeamDatacenters(read.teams, local)),
+    ...toFindings("warning", "faults" in read ? [] : await findUnknownTeamScopes(read.teams, local)),
   ];
 }
 
-/** A start accepts any name, because a datacenter can join later. */
-async function findUnknownTeamDatacenters(
-  teams: readonly TeamEntry[],
-  local: LocalRuntime,
-): Promise<string[]> {
+/** A start accepts any name, because a datacenter can join later, and a folder can get its keys later. */
+async function findUnknownTeamScopes(teams: readonly TeamEntry[], local: LocalRuntime): Promise<string[]> {
   const faults: string[] = [];
-  for (const [index, { cluster, datacenter }] of teams.entries()) {
+  for (const [index, { cluster, datacenter, folders }] of teams.entries()) {
     const clusterId = await local.clusters.findIdByNameOrId(cluster);
+    if (clusterId === null) continue;
     try {
-      if (clusterId !== null) await local.assertDatacenter(datacenter, clusterId);
+      await local.assertDatacenter(datacenter, clusterId);
+      const client = await local.clusters.getClient(clusterId);
+      const reading = { client, datacenter, token: undefined, signal: AbortSignal.timeout(listTimeoutMs) };
+      // The check of the cluster reports why Consul can't be read.
+      const emptyFolders = await listEmptyFolders(reading, folders).catch(nullIfExpected);
+      if (emptyFolders?.length)
+        faults.push(`teams.${index}: Consul has no keys in ${emptyFolders.join(", ")}`);
     } catch (error) {
       faults.push(`teams.${index}: ${describeFault(error)}`);
     }
   }
   return faults;
+}
+
+async function listEmptyFolders(reading: PlanConnection, folders: readonly string[]): Promise<string[]> {
+  const emptyFolders: string[] = [];
+  for (const folder of folders) {
+    await using keys = streamLiveKeys(reading, keyToLatin1(Buffer.from(folder)), { needsAllKeys: true });
+    if ((await keys.next()).done) emptyFolders.push(folder);
+  }
+  return emptyFolders;
 }

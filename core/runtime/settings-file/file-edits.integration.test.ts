@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from "vitest";
 import { readEnv } from "#core/kernel/env.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
+import { writeKey } from "#testing/consul-http.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { migrationsFolder } from "#testing/fresh-records.ts";
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
@@ -324,16 +325,18 @@ it("an entry that loses its datacenter is the same entry, and any other leftover
   ]);
 });
 
-it("doctor warns of a team's datacenter that its cluster doesn't have", async () => {
+it("doctor warns of a team's datacenter that its cluster doesn't have, and of its folders without keys", async () => {
   const running = await start({ clusters: [prod()] });
   await expect.poll(async () => (await running.execute("clusters.health", {})).datacenters).toHaveLength(1);
   const teams = ["dc1", "dc-1"].map((datacenter) => ({
     name: "orders",
     cluster: prod().name,
     datacenter,
-    folders: ["orders/"],
+    folders: ["orders/", "odrers/"],
   }));
+  await writeKey(consul.target(), "orders/url", "db");
   expect(await runDoctor({ clusters: [prod()], teams })).toEqual([
+    "warning: teams.0: Consul has no keys in odrers/.",
     "warning: teams.1: No datacenter named dc-1. Datacenters: dc1.",
   ]);
 });
