@@ -1,12 +1,17 @@
 import { execFile } from "node:child_process";
+import { once } from "node:events";
 import { chmodSync, readFileSync } from "node:fs";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as fc from "fast-check";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { createTokenSecret, hashToken } from "#core/kernel/encryption/token-secret.ts";
 import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { callConsul } from "#testing/consul-http.ts";
+import { noteSecret } from "#testing/evidence.ts";
 import { type FaultProxy, startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import { type CommandFixture, openCommandFixture } from "#testing/fixtures/command-fixture.ts";
 import {
@@ -23,6 +28,23 @@ let consul: SingleServer;
 let proxy: FaultProxy;
 let server: ServerProcess;
 let fixture: CommandFixture;
+let chat: Server;
+const readme = readFileSync("README.md", "utf8");
+const teamToken = noteSecret(createTokenSecret("skt_folder_"));
+
+/** The README's entry, with this test's token and chat. */
+async function writeTeamSettings(): Promise<string> {
+  chat = createServer((_, response) => response.end("ok")).listen(0, "127.0.0.1");
+  await once(chat, "listening");
+  await fixture.write("chat", `http://127.0.0.1:${(chat.address() as AddressInfo).port}/`);
+  const [, entry = ""] = /```json5\n(teams:.*?)```/s.exec(readme) ?? [];
+  const settings = entry
+    .replace('"prod"', '"default"')
+    .replace("9f86…", hashToken(teamToken))
+    .replace("/run/secrets/shop", path.join(fixture.folder, "chat"));
+  await fixture.write("settings.json5", `{${settings}}`);
+  return path.join(fixture.folder, "settings.json5");
+}
 
 beforeAll(async () => {
   [consul, fixture] = await Promise.all([startConsulServer({ acl: true, dev: true }), openCommandFixture()]);
@@ -31,11 +53,13 @@ beforeAll(async () => {
     CONSUL_HTTP_ADDR: proxy.address,
     CONSUL_HTTP_TOKEN: consul.target().token ?? "",
     SNAPKEEP_RESTORE_APPROVAL: "second-person",
+    SNAPKEEP_SETTINGS: await writeTeamSettings(),
   });
 });
 afterEach(() => proxy.clear());
 afterAll(async () => {
   await Promise.all([server?.stop(), fixture?.close()]);
+  chat?.close();
   await Promise.all([proxy?.stop(), consul?.stop()]);
 });
 
@@ -64,15 +88,15 @@ async function openPipeline(folder: string, ...moreFolders: string[]) {
 }
 
 it.each([1, 1_000])(
-  "the README's two lines roll back %i changed and as many added keys, and a deleted one, with approvals on, while other teams write",
+  "the README's team and lines roll back %i changed and as many added keys, and a deleted one, with approvals on, while other teams write",
   async (count) => {
-    const folder = "config/prod/orders/";
+    const folder = "checkout/";
     const toValues = (prefix: string, value: string) =>
       Object.fromEntries(Array.from({ length: count }, (_, at) => [`${folder}${prefix}${at}`, value]));
     await deleteTree(consul.target(), folder);
     await write({ ...toValues("kept-", "old"), [`${folder}flags/legacy`]: "true" });
     const before = await readContents(folder);
-    const { env } = await openPipeline(folder);
+    const env = { SNAPKEEP_ADDR: server.origin, SNAPKEEP_TOKEN: teamToken };
     const deployed = Object.entries({ ...toValues("kept-", "new"), ...toValues("added-", "new") });
     const requests = [[{ KV: { Verb: "delete", Key: `${folder}flags/legacy` } }] as object[]];
     for (let from = 0; from < deployed.length; from += 64)
@@ -93,7 +117,7 @@ it.each([1, 1_000])(
       await fixture.write(name, text);
       chmodSync(path.join(fixture.folder, name), 0o755);
     }
-    const [lines = ""] = /^id=\$\(snapkeep take.*\n.*$/m.exec(readFileSync("README.md", "utf8")) ?? [];
+    const [lines = ""] = /^id=\$\(snapkeep take[^`]*/m.exec(readme) ?? [];
 
     let isRunning = true;
     const pipeline = new Promise<{ code: unknown; out: string }>((resolve) => {
@@ -111,7 +135,7 @@ it.each([1, 1_000])(
     const others: Record<string, string> = {};
     for (let round = 0; isRunning; round += 1) {
       const values = {
-        "config/prod/orders-admin/beat": `${round}`,
+        "checkout-admin/beat": `${round}`,
         [`config/prod/shop/${count}-${round % 50}`]: `${round}`,
       };
       await write(values);
@@ -120,10 +144,10 @@ it.each([1, 1_000])(
 
     expect(await pipeline).toEqual({
       code: 1,
-      out: expect.stringMatching(/config\/prod\/orders\/ in default\/dc1 matches s-/),
+      out: expect.stringMatching(/--to (s-\w+)\n.*checkout\/ in default\/dc1 matches \1/s),
     });
     expect(await readContents(folder)).toEqual(before);
-    const contents = await readContents("config/prod/");
+    const contents = await readContents("c");
     expect(Object.fromEntries(contents)).toMatchObject(others);
   },
 );
@@ -257,7 +281,7 @@ describe("snapkeep log and revert", () => {
       [["log", "codes/", "--cluster", "staging"], "This cluster doesn't exist"],
       [["revert", "codes/", "--to", ""], "--to is required"],
       [["revert", "codes/", "--to", "14:30"], "a time with its zone"],
-      [["revert", "codes/none/", "--to", id], "no keys in this folder"],
+      [["revert", "codes/none/", "--to", id], "No such folder"],
       [["take", "--pin"], "can't use --pin"],
       [["take", "--datacenter", "dc2"], "The folder role can only"],
     ] as const)
@@ -339,6 +363,24 @@ describe("snapkeep log and revert", () => {
       expect(refused).toMatchObject({ code: 4, out: `${firstId}\n` });
     expect(await readContents("overlap/")).toEqual([["overlap/a", "good", "0"]]);
     expect((await run("revert", "overlap/", "--to", secondId, "--yes", "--accept", "reverted")).code).toBe(0);
+  });
+
+  it("leave a shared folder's key to an earlier revert, write the rest, and exit with 1", async () => {
+    await write({ "billing/a": "good", "common/a": "good" });
+    const { run, take } = await openPipeline("billing/", "common/");
+    const firstId = await take();
+    await write({ "common/a": "bad" });
+    const secondId = await take();
+    await write({ "billing/a": "bad" });
+    await run("revert", "common/", "--to", firstId, "--yes");
+    expect(await run("revert", "billing/", "common/", "--to", secondId, "--yes")).toMatchObject({
+      code: 1,
+      out: "~ billing/a\n",
+      errors: expect.stringMatching(/A revert at .* UTC took back .*"common\/a".*--accept reverted/),
+    });
+    expect(
+      (await readContents("billing/")).concat(await readContents("common/")).map(([, value]) => value),
+    ).toEqual(["good", "good"]);
   });
 
   it("roll back a subfolder's first deploy after take --folder", async () => {

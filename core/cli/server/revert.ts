@@ -4,7 +4,7 @@ import { formatUtcShort } from "#core/kernel/text/time-text.ts";
 import { parseAgeMs } from "#core/kernel/time/age.ts";
 import type { FolderRevert } from "#core/restore/folders/contract.ts";
 import { isRevertRefused } from "#core/restore/folders/names.ts";
-import { countWrites, transactionOpsMax } from "#core/restore/partial/names.ts";
+import { countWrites, selectionsMax } from "#core/restore/partial/names.ts";
 import { parseArguments, parseChoiceFlag, parseFormatFlag } from "../arguments.ts";
 import { revertCommand } from "../commands/server.ts";
 import { type ExitCode, exitCodes, RequestFailed, UsageError } from "../exit.ts";
@@ -41,6 +41,8 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   if (values.only && positionals[1]?.endsWith("/") && beforeOnly.includes(positionals[1]))
     throw new UsageError("--only needs a single folder.");
   const only = values.only && [...values.only, ...positionals.splice(1)];
+  if (only !== undefined && only.length > selectionsMax)
+    throw new UsageError(`--only takes up to ${selectionsMax} keys.`);
   const folders = requireFolderArguments(positionals, foldersMax);
   const isJson = parseFormatFlag(values, revertCommand.flags) === "json";
   const { to = "", reason = "", yes = false } = values;
@@ -63,11 +65,11 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
   });
   const flags = { reason, yes, accepted };
   const isPrinted = !isJson && plan.state === "planned" && !isRevertRefused(plan, accepted);
-  if (isPrinted && !yes) await printPlan(plan, io);
+  if (isPrinted && !yes) await printPlan(plan, accepted, io);
   const { revert, code, text } =
     findEndWithoutWrites(plan, flags) ?? (await confirmAndApply(session, plan, flags));
   // Applying can still be refused, and a script then reads the earlier snapshot's ID from stdout.
-  if (isPrinted && yes && code !== exitCodes.reverted) await printPlan(plan, io);
+  if (isPrinted && yes && code !== exitCodes.reverted) await printPlan(revert, accepted, io);
   if (isJson) await io.out.write(`${JSON.stringify(revert)}\n`);
   else if (code === exitCodes.reverted)
     await io.out.write(`${escapeForTerminal(revert.earlierSnapshotId ?? "")}\n`);
@@ -131,18 +133,21 @@ function waitWhileRunning(
 }
 
 async function printPlan(
-  { rows, counts, folders, locks, lockNames }: FolderRevert,
+  { counts, folders, locks, lockNames, isAtomic, takenBack, ...plan }: FolderRevert,
+  accepted: readonly string[],
   io: CommandIo,
 ): Promise<void> {
   const folder = (folders.length === 1 && folders[0]) || "";
+  const isAccepted = accepted.includes("reverted");
+  const rows = plan.rows.filter(({ isTakenBack }) => isAccepted || !isTakenBack);
   for (const { action, text } of rows)
     await io.out.write(`${signs[action]} ${formatKeyInFolder(text, folder)}\n`);
-  const writeCount = countWrites(counts);
+  const writeCount = countWrites(counts) - (isAccepted ? 0 : (takenBack?.writeCount ?? 0));
   if (writeCount > rows.length) await io.out.write(`${describeUnprintedKeys(writeCount - rows.length)}\n`);
   await io.out.flush();
   const sentences = [
-    writeCount + counts.delete > transactionOpsMax &&
-      `${formatCount(counts.create)} to create, ${formatCount(counts.update)} to update, ${formatCount(counts.delete)} to delete. That many writes aren't atomic.`,
+    !isAtomic &&
+      `${formatCount(counts.create)} to create, ${formatCount(counts.update)} to update, ${formatCount(counts.delete)} to delete. That needs several transactions, so it isn't atomic.`,
     locks > 0 &&
       `${formatCountWithNoun(locks, "lock is", "locks are")} left alone, and not compared: ${escapeForTerminal(formatNames(lockNames, locks))}.`,
   ];
@@ -168,8 +173,15 @@ function toMatchingEnd(revert: FolderRevert): RevertEnd {
 
 function describeDifferences(revert: FolderRevert): string {
   const { count, names } = revert.missing;
-  return `${describeMatch(revert, "differs from")}${count === 0 ? "" : `: ${formatNames(names, count)}`}.`;
+  return count === 0
+    ? `${describeMatch(revert, "isn't completely reverted to")}.`
+    : `${describeMatch(revert, "differs from")}: ${formatNames(names, count)}.`;
 }
+
+/** With a space before it, or empty. */
+const describeCause = ({ causeText, takenBack }: FolderRevert): string =>
+  (causeText === null ? "" : ` ${causeText}`) +
+  (takenBack === null ? "" : " To write what was taken back, add --accept reverted.");
 
 const toRefusedEnd = (revert: FolderRevert): RevertEnd => ({
   revert,
@@ -182,20 +194,18 @@ function findEndWithoutWrites(revert: FolderRevert, { yes, accepted }: ApplyFlag
   if (revert.state !== "planned") return judgeRevert(revert, exitCodes.wrongUse);
   if (isRevertRefused(revert, accepted)) return toRefusedEnd(revert);
   if (countWrites(revert.counts) > 0 || (yes && revert.approvalText === null)) return null;
-  return revert.missing.count === 0
-    ? toMatchingEnd(revert)
-    : {
-        revert,
-        code: exitCodes.found,
-        text: `${describeDifferences(revert)} A session holds these keys, or Consul's API can't write them.`,
-      };
+  if (revert.missing.count === 0 && revert.causeText === null) return toMatchingEnd(revert);
+  const held =
+    revert.missing.count === 0 ? "" : " A session holds these keys, or Consul's API can't write them.";
+  return { revert, code: exitCodes.found, text: describeDifferences(revert) + held + describeCause(revert) };
 }
 
 /** @param failedCode for a revert that wrote nothing. */
 function judgeRevert(revert: FolderRevert, failedCode: ExitCode): RevertEnd {
   const { id, state, outcomeText } = revert;
   if (state === "applied") return toMatchingEnd(revert);
-  if (state === "partial") return { revert, code: exitCodes.found, text: describeDifferences(revert) };
+  if (state === "partial")
+    return { revert, code: exitCodes.found, text: describeDifferences(revert) + describeCause(revert) };
   if (revert.refusalText !== null) return toRefusedEnd(revert);
   if (state === "failed") return { revert, code: failedCode, text: outcomeText ?? "Nothing was written." };
   return {
@@ -205,11 +215,18 @@ function judgeRevert(revert: FolderRevert, failedCode: ExitCode): RevertEnd {
   };
 }
 
+const describePlan = (plan: FolderRevert, accepted: readonly string[]): string =>
+  `${describeMatch(plan, "differs from")}.${accepted.includes("reverted") ? "" : describeCause(plan)}`;
+
 /** @returns the reason. null: the user doesn't want it, or can't be asked. */
-async function askForConfirmation(io: CommandIo, plan: FolderRevert, reason: string): Promise<string | null> {
+async function askForConfirmation(
+  io: CommandIo,
+  plan: FolderRevert,
+  { reason, accepted }: ApplyFlags,
+): Promise<string | null> {
   if (!hasTerminal()) return null;
   const action = plan.approvalText === null ? "Revert it?" : `${plan.approvalText} Ask for approval?`;
-  const question = `${escapeForTerminal(describeMatch(plan, "differs from"))}. ${action} [y/N] `;
+  const question = `${escapeForTerminal(describePlan(plan, accepted))} ${action} [y/N] `;
   if (!/^y(?:es)?$/i.test(await askOnTerminal(io, question))) return null;
   return reason.trim() === "" ? askOnTerminal(io, "Reason, for the audit log: ") : reason;
 }
@@ -241,9 +258,9 @@ function findUnstartedCause({ answer, revert }: ApplyResult): RequestFailed | nu
 async function confirmAndApply(session: Session, plan: FolderRevert, flags: ApplyFlags): Promise<RevertEnd> {
   const { io } = session;
   const { id } = plan;
-  const reason = flags.yes ? flags.reason : await askForConfirmation(io, plan, flags.reason);
+  const reason = flags.yes ? flags.reason : await askForConfirmation(io, plan, flags);
   if (reason === null) {
-    const text = `${describeMatch(plan, "differs from")}. Nothing was written. To revert it, add --yes.`;
+    const text = `${describePlan(plan, flags.accepted)} Nothing was written. To revert it, add --yes.`;
     return { revert: plan, code: exitCodes.found, text };
   }
   const { answer, revert } = await retryDuringOutage(

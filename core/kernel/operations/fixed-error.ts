@@ -20,9 +20,15 @@ const fixedTexts: Partial<Record<ErrorCode, string>> = {
   stopping: "Snapkeep is stopping.",
 };
 
+const nextSteps: Partial<Record<ErrorCode, string>> = {
+  too_large: "Ask a restorer to do this.",
+  storage_full: "Ask an administrator to free up space, then try again.",
+  stopping: "Try again once it is back.",
+};
+
 /** What a caller who is confined to folders reads instead of an error's own text, which can name servers, users and other keys. */
 export const describeErrorCode = (code: ErrorCode | null): string =>
-  `${(code && fixedTexts[code]) ?? "The request failed."} An administrator finds the cause in Snapkeep's audit log.`;
+  `${(code && fixedTexts[code]) ?? "The request failed."} ${(code && nextSteps[code]) ?? "An administrator finds the cause in Snapkeep's audit log."}`;
 
 /** The same error for such a caller. */
 export function toFixedError(error: AppError): AppError {

@@ -3,7 +3,7 @@ export { getRequestKindName, requestedOperations, requestValidMs } from "./kinds
 export { createApprovalOperations } from "./operations.ts";
 export { listFieldChanges, type RequestDetails } from "./request-details.ts";
 export { createRequestInputs } from "./request-input.ts";
-export { explainWrongApprover, isOwnRequest, listRequestedFolders } from "./requester.ts";
+export { explainWrongApprover, isOwnRequest, isRequestedBy, listRequestedFolders } from "./requester.ts";
 export {
   type ApprovalDeps,
   type ApprovalService,

@@ -197,10 +197,13 @@ export const revertInput = datacenterInput.extend({
   change: folderObjectRef.shape.id
     .optional()
     .describe(
-      "A later snapshot's ID. Only the keys that changed between the two are reverted, unless they were written again since.",
+      "A later snapshot's ID. Only the keys that changed between the two are reverted, unless they were changed again since.",
     ),
 });
-export const revertPageInput = partialRestoreItemsInput.omit({ show: true });
+export const revertPageInput = partialRestoreItemsInput.omit({ show: true }).extend({
+  values: booleanInput.default(false).describe("Adds the values, which the audit log records."),
+  ...maskedInput,
+});
 /** A pipeline's label can be empty, or a whole commit message. Neither may stop its rollback. */
 const toLabelInput = (charsMax: number, fallback: string) =>
   z
@@ -229,20 +232,27 @@ export const appliedRevert = folderObjectRef.extend({
 const namedKeys = partialRestore.shape.missing.pick({ count: true, names: true });
 export const folderRevert = z.object({
   id: z.string(),
-  /** `applied`: all of its keys matched the snapshot afterwards. `partial`: some differed. `interrupted`: that is unknown. */
+  /** `applied`: all of its keys matched the snapshot afterwards. `partial`: some differed, or were left alone. `interrupted`: that is unknown. */
   state: partialRestore.shape.state,
   /** The first of `folders`. */
   folder: z.string(),
   folders: z.array(z.string()),
+  clusterId: partialRestore.shape.clusterId,
   ...datacenterNames,
   snapshotId: z.string(),
   snapshotTakenAt: z.string().nullable(),
   /** As requested, with full names. Unless both are null, the state says nothing about the folder's other keys. */
   only: z.array(z.string()).nullable(),
   change: z.string().nullable(),
-  /** The keys of `change` that were written again since, and stay as they are. The first 200 are named. */
+  /** The keys of `change` that were changed again since, and stay as they are. The first 200 are named. */
   leftOut: namedKeys,
   counts: partialRestore.shape.counts,
+  /** False: its writes need several transactions. */
+  isAtomic: z.boolean(),
+  /** A later restore took back keys of the snapshot. Without `accepted: ["reverted"]`, so many writes are skipped. */
+  takenBack: z.object({ text: z.string(), writeCount: z.number() }).nullable(),
+  /** What it leaves alone because of a doubt, and why its writes ended early. It is no match then. Otherwise null. */
+  causeText: z.string().nullable(),
   /** How many locks it leaves alone, and the first 200. */
   locks: z.number(),
   lockNames: z.array(z.string()),
@@ -251,15 +261,25 @@ export const folderRevert = z.object({
   /** Why the caller needs someone else's approval to apply it, or null. */
   approvalText: z.string().nullable(),
   requestState: partialRestore.shape.requestState,
+  /** Only for whoever requested it. */
+  decline: z.object({ byName: z.string(), reason: z.string().nullable() }).nullable(),
   outcomeText: z.string().nullable(),
-  /** It would bring back what an earlier revert undid, so it needs `accepted: ["reverted"]`. Otherwise null. */
+  /** An earlier revert of all its keys has undone these changes, so it needs `accepted: ["reverted"]`. Otherwise null. */
   refusalText: z.string().nullable(),
-  /** The snapshot to revert to instead. null also if the earlier revert only had some of this one's keys. */
+  /** The snapshot to revert to instead. */
   earlierSnapshotId: z.string().nullable(),
   /** It has failed because Consul or Snapkeep was unavailable. Repeat the last request: to plan, or to apply. */
   isOutage: z.boolean(),
   /** The keys that it writes or deletes. Empty while it is running. */
-  rows: z.array(keyNameSchema.extend(partialRestoreItem.pick({ action: true, result: true }).shape)),
+  rows: z.array(
+    keyNameSchema.extend({
+      ...partialRestoreItem.pick({ action: true, result: true }).shape,
+      /** Only known for the first 1,000 such keys. */
+      isTakenBack: z.boolean(),
+      /** null: they weren't requested, have expired, or the page has too many bytes. */
+      values: plannedValues.nullable(),
+    }),
+  ),
   nextCursor: z.string().nullable(),
 });
 export type FolderRevert = z.infer<typeof folderRevert>;

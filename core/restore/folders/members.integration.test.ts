@@ -127,5 +127,33 @@ it("a misspelled second folder isn't emptied", async () => {
   const input = { ...pipeline.dc, folders: [config, "new/"], to: scheduledId };
   await pipeline.write({ "new/key": "1" });
   const { id } = await pipeline.snapkeep.execute("folders.planRevert", input);
-  expect((await pipeline.waitForRevert(id)).outcomeText).toContain("has no keys in new/");
+  const { causeText, rows } = await pipeline.waitForRevert(id);
+  expect(causeText).toContain("has no keys in new/");
+  expect(rows.map(({ text }) => text)).toEqual([`${config}db/added`, `${config}db/url`]);
+});
+
+it("a plan's values are masked and audited, and only its requester reads why it was declined", async () => {
+  const { execute, auditRows } = pipeline.snapkeep;
+  await pipeline.write({ [`${flags}url`]: "postgres://app:hunter2secret@db/app" });
+  const { id } = await pipeline.plan(flags, scheduledId, maria);
+  const { rows } = await execute("folders.getRevert", { id, values: true, masked: true }, maria);
+  expect(rows).toMatchObject([{ values: { before: { value: { state: "masked" } }, after: null } }]);
+  expect((await auditRows()).at(-1)).toMatchObject({
+    action: "folder.values",
+    actorName: "maria",
+    targetId: id,
+  });
+
+  await pipeline.apply(id, maria);
+  const { waiting } = await execute("approvals.list", {}, restorer);
+  await execute("approvals.decline", { id: waiting[0]?.id ?? "", reason: "it is in use" }, restorer);
+  expect((await pipeline.waitForRevert(id, maria)).decline).toEqual({
+    byName: restorer.name,
+    reason: "it is in use",
+  });
+  for (const caller of [createMember("otto", [flags]), await pipeline.createFolderToken(flags)])
+    expect(await pipeline.waitForRevert(id, caller)).toMatchObject({
+      requestState: "declined",
+      decline: null,
+    });
 });

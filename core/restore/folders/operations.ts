@@ -11,7 +11,7 @@ import { formatPartialRestoreLabel } from "#core/restore/partial/index.ts";
 import {
   appliedRevert,
   applyRevertInput,
-  type FolderLog,
+  type ChangedFolderKey,
   folderLog,
   folderLogInput,
   folderObjectRef,
@@ -32,9 +32,8 @@ const formatRevertLabel = (dc: NamedDatacenter, folders: readonly string[], snap
   formatPartialRestoreLabel({ ...dc, snapshotId, selections: folders.map((folder) => ({ folder })) });
 
 /** Reading names leaves no entry, and neither do values that are all redacted. */
-function judgeDisclosedValues({ now, rows }: FolderLog) {
-  const names = [now, ...rows]
-    .flatMap((step) => (step !== null && "keys" in step ? step.keys : []))
+function judgeDisclosedValues(keys: readonly Pick<ChangedFolderKey, "text" | "values">[]) {
+  const names = keys
     .filter(
       ({ values }) => values !== null && toAuditOutcomeIfDisclosed(values.before, values.after) !== null,
     )
@@ -76,7 +75,10 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
           [input.folder],
           (dc) => `${input.folder} of ${formatDatacenterLabel(dc)}`,
         ),
-      judge: judgeDisclosedValues,
+      judge: ({ now, rows }) =>
+        judgeDisclosedValues(
+          [now, ...rows].flatMap((step) => (step !== null && "keys" in step ? step.keys : [])),
+        ),
       run: async (context, input) => {
         const { caller, subject } = context;
         if (input.values) {
@@ -126,10 +128,18 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
       ...restoring,
       input: revertPageInput,
       output: folderRevert,
-      audit: "none",
+      audit: "read",
       auditAction: "recovery.get",
       target: (_, { id }) => loadRevertTarget(id),
-      run: reverts.get,
+      judge: ({ rows }) => judgeDisclosedValues(rows),
+      run: (context, input) => {
+        if (input.values) context.subject.action = "folder.values";
+        return reverts.get(
+          context,
+          input,
+          input.values ? chooseSecretDisclosure(context.caller, input.masked) : null,
+        );
+      },
     }),
     "folders.applyRevert": defineOperation({
       api: [

@@ -6,6 +6,7 @@ import { callConsul, fetchArchive } from "#testing/consul-http.ts";
 import { noteSecret } from "#testing/evidence.ts";
 import { deleteTree, readTree, writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";
 import { openPipelineFixture, type PipelineFixture } from "#testing/fixtures/pipeline-fixture.ts";
+import { restoreWords } from "#testing/fixtures/restore-fixture.ts";
 import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { refusal } from "#testing/refusal.ts";
 import { administrator, startRuntime } from "#testing/runtime.ts";
@@ -201,7 +202,7 @@ describe("a revert", () => {
     expect((await fixture.apply(second.id, token)).missing).toEqual({ count: 1, names: ["söme/flags/new"] });
   });
 
-  it("of one change leaves out and names the keys that were written again, and keeps later changes", async () => {
+  it("of one change leaves out and names the keys that were changed again, and keeps later changes", async () => {
     await fixture.write({ "step/changed": "1", "step/deleted": "1", "step/repaired": "1" });
     const { token, id } = await deploy("step/");
     await fixture.write({ "step/changed": "2", "step/added": "2", "step/repaired": "2" });
@@ -215,7 +216,7 @@ describe("a revert", () => {
       "step/url": "3",
       "step/late": "3",
     };
-    await fixture.write(later);
+    await fixture.write({ ...later, "step/level": "debug", "step/flags/new": "true" });
     const plan = await fixture.plan("step/", id, token, { change });
     expect(await fixture.apply(plan.id, token)).toMatchObject({
       state: "applied",
@@ -245,7 +246,7 @@ describe("a revert", () => {
     expect(await fixture.readValues("outage/")).toEqual({ ...before, "outage/level": "hotfix" });
   });
 
-  it("empties a folder after its first deploy, but only to a snapshot that was taken for that folder", async () => {
+  it("empties a folder after its first deploy, but only to a snapshot that was taken for that folder or one around it", async () => {
     const token = await fixture.createFolderToken("new/a/");
     const parentToken = await fixture.createFolderToken("new/");
     const takeFor = async (folder: string, caller = administrator as Caller) =>
@@ -262,8 +263,8 @@ describe("a revert", () => {
     const usersId = await takeFor("new/c/");
     const ownId = await fixture.take(token);
     await fixture.write({ "new/a/1": "bad", "new/b/1": "bad", "new/c/1": "bad" });
-    for (const id of [parentId, subfolderId])
-      expect((await fixture.plan("new/a/", id, token)).outcomeText).toContain("wasn't taken for it");
+    expect((await fixture.plan("new/a/", subfolderId, token)).outcomeText).toContain("wasn't taken for it");
+    expect((await fixture.plan("new/a/", parentId, token)).counts.delete).toBe(1);
     expect((await fixture.apply((await fixture.plan("new/a/", ownId, token)).id, token)).state).toBe(
       "applied",
     );
@@ -274,6 +275,46 @@ describe("a revert", () => {
     expect(await askRecords(fixture.snapkeep.dataFolder, expiringSql, usersId, ownId)).toEqual([
       { id: ownId },
     ]);
+  });
+
+  it("never calls a folder without keys a match, reverts the others, and can be repeated", async () => {
+    const token = await fixture.createFolderToken("typo/");
+    const to = await fixture.take(token);
+    await fixture.write({ "typo/first/a": "bad" });
+    async function revert(...folders: string[]) {
+      const { id } = await fixture.snapkeep.execute("folders.planRevert", { folders, to }, token);
+      const plan = await fixture.waitForRevert(id, token);
+      const { state, outcomeText } = plan.state === "planned" ? await fixture.apply(id, token) : plan;
+      return `${state}: ${outcomeText}`;
+    }
+    expect(await revert("typo/frist/")).toMatch(/^failed: No such folder/);
+    for (const attempt of ["first", "second"])
+      expect(await revert("typo/first/", "typo/frist/"), attempt).toMatch(
+        /^partial: The snapshot has no keys in typo\/frist\/, so/,
+      );
+    expect(await fixture.readValues("typo/")).toEqual({});
+    await fixture.write({ "typo/first/a": "bad" });
+    for (const attempt of ["first", "second"])
+      expect(await revert("typo/first/"), attempt).toMatch(/^applied/);
+  });
+
+  it("says if a few large values need several transactions", async () => {
+    const { token, id } = await deploy("large/");
+    expect((await fixture.plan("large/", id, token)).isAtomic).toBe(true);
+    for (const name of ["a", "b", "c"]) await fixture.write({ [`large/${name}`]: "x".repeat(150_000) });
+    const largeId = await fixture.take(token);
+    await deleteTree(fixture.target, "large/");
+    expect((await fixture.plan("large/", largeId, token, { only: ["a", "b", "c"] })).isAtomic).toBe(false);
+  });
+
+  it("tells the folder role that Consul denied a write", async () => {
+    const { token, id } = await deploy("cause/");
+    const plan = await fixture.plan("cause/", id, token);
+    await fixture.proxy.use(
+      { kind: "answer-at-once", status: 403, text: "Permission denied" },
+      { path: /^\/v1\/txn/ },
+    );
+    expect((await fixture.apply(plan.id, token)).outcomeText).toMatch(/^Nothing was written. Consul denies/);
   });
 
   it("waits for another restore with a conflict that can be retried", async () => {
@@ -309,7 +350,7 @@ describe("a revert", () => {
   });
 });
 
-describe("a revert to a snapshot from before another revert", () => {
+describe("a revert to a snapshot from before another restore", () => {
   /** The second deploy's snapshot has the first one's values. */
   async function overlap() {
     const folder = `${crypto.randomUUID()}/`;
@@ -371,12 +412,98 @@ describe("a revert to a snapshot from before another revert", () => {
   });
 
   it("sends no script to the snapshot of a revert of only some keys", async () => {
-    const { folder, token, firstId, secondId, revertFirst } = await overlap();
+    const { folder, token, secondId, revertFirst } = await overlap();
     await revertFirst({ only: ["level"] });
-    expect(await fixture.plan(folder, secondId, token)).toMatchObject({
-      refusalText: expect.stringContaining(firstId),
-      earlierSnapshotId: null,
+    const plan = await fixture.plan(folder, secondId, token);
+    expect(plan).toMatchObject({ refusalText: null, takenBack: { writeCount: 1 } });
+    expect(await fixture.apply(plan.id, token)).toMatchObject({
+      state: "partial",
+      missing: { names: [`${folder}level`] },
     });
+    expect(await fixture.readValues(folder)).toMatchObject({
+      [`${folder}level`]: "info",
+      [`${folder}url`]: "db",
+    });
+  });
+
+  async function restoreKeys(snapshotId: string, prefixes: string[]): Promise<string> {
+    const { execute } = fixture.snapkeep;
+    const selections = prefixes.map((prefix) => ({ prefix }));
+    const { id } = await execute("recoveries.plan", { ...fixture.dc, snapshotId, selections });
+    const waitForState = (state: string) =>
+      expect.poll(async () => (await execute("recoveries.get", { id })).state).toBe(state);
+    await waitForState("planned");
+    await execute("recoveries.apply", { id, reason: "a repair" });
+    await waitForState("applied");
+    return id;
+  }
+
+  it.each(["before", "after"])(
+    "keeps what a partial restore wrote %s its plan, and writes the rest",
+    async (time) => {
+      const { folder, token, firstId, secondId, deployed } = await overlap();
+      const earlyPlan = time === "after" ? await fixture.plan(folder, secondId, token) : null;
+      await restoreKeys(firstId, [`${folder}level`]);
+      const { id } = earlyPlan ?? (await fixture.plan(folder, secondId, token));
+      expect(await fixture.apply(id, token)).toMatchObject({
+        state: "partial",
+        causeText: expect.stringMatching(`^A partial restore at .* UTC took back .* "${folder}level"\\.`),
+      });
+      expect(await fixture.readValues(folder)).toEqual({ ...deployed, [`${folder}level`]: "info" });
+
+      await fixture.write(deployed);
+      const repeated = await fixture.apply((await fixture.plan(folder, secondId, token)).id, token);
+      expect(repeated, "a doubtful key is no match").toMatchObject({
+        state: "partial",
+        missing: { count: 0 },
+      });
+      await fixture.write({ [`${folder}level`]: "info" });
+      const plan = await fixture.plan(folder, secondId, token);
+      expect(await fixture.apply(plan.id, token, ["reverted"])).toMatchObject({
+        state: "applied",
+        causeText: null,
+      });
+    },
+  );
+
+  it("doesn't count a partial restore that wrote the snapshot's own value, or that was undone", async () => {
+    const { folder, token, firstId, secondId } = await overlap();
+    await restoreKeys(firstId, [`${folder}url`]);
+    const id = await restoreKeys(firstId, [`${folder}level`]);
+    await fixture.snapkeep.execute("recoveries.undo", { id, reason: "it was fine" });
+    await expect
+      .poll(async () => (await fixture.snapkeep.execute("recoveries.get", { id })).state)
+      .toBe("undone");
+    expect((await fixture.plan(folder, secondId, token)).takenBack).toBeNull();
+  });
+
+  it("after a full restore, leaves alone the keys in which its source differs, or all if that is gone", async () => {
+    const { folder, token, firstId, secondId } = await overlap();
+    const { snapkeep } = fixture;
+    await snapkeep.storeUsers(administrator);
+    const restores = restoreWords(() => snapkeep, firstId);
+    const { id } = await snapkeep.execute("restores.request", await restores.input());
+    await snapkeep.execute("restores.approve", { id }, { ...administrator, userId: "u-bob", name: "bob" });
+    expect((await restores.ended(id)).state).toBe("succeeded");
+    await fixture.write({ [`${folder}url`]: "bad" });
+    const changeRestore = (sql: string) =>
+      askRecords(snapkeep.dataFolder, `UPDATE "Restore" SET ${sql} WHERE "id" = ?`, id);
+    async function listWrittenKeys(): Promise<string[]> {
+      const { rows } = await fixture.plan(folder, secondId, token);
+      return rows.filter(({ isTakenBack }) => !isTakenBack).map(({ text }) => text.slice(folder.length));
+    }
+    expect((await fixture.plan(folder, secondId, token)).causeText).toMatch(/^A full restore at/);
+    expect(await listWrittenKeys()).toEqual(["url"]);
+    await changeRestore(`"snapshotId" = 's-gone'`);
+    expect(await listWrittenKeys()).toEqual([]);
+    await changeRestore(`"snapshotTakenAt" = "finishedAt"`);
+    expect(await listWrittenKeys(), "a newer source").toHaveLength(4);
+    await changeRestore(`"originJson" = '{"kind":"other","source":null}'`);
+    expect(await listWrittenKeys(), "a source from elsewhere").toEqual([]);
+    const columns = `"state", "phase", "snapshotId", "clusterName", "datacenter", "reason", "byName", "startedAt", "bytesTotal", "correlationId"`;
+    const rollbackSql = `INSERT INTO "Restore" ("id", "returnOf", ${columns}) SELECT 'r-back', "id", ${columns} FROM "Restore" WHERE "id" = ?`;
+    await askRecords(snapkeep.dataFolder, rollbackSql, id);
+    expect(await listWrittenKeys(), "after its rollback").toHaveLength(4);
   });
 });
 

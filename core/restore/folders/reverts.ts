@@ -2,6 +2,7 @@ import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { OperationRunContext } from "#core/engine/db/index.ts";
 import { parseSince } from "#core/inspect/changes/index.ts";
+import type { Disclosure } from "#core/inspect/contents/index.ts";
 import { doFoldersOverlap, listOutermostFolders } from "#core/kernel/consul/key-folders.ts";
 import { AppError, createPublicError, nullIfNotFound } from "#core/kernel/errors.ts";
 import { describeErrorCode } from "#core/kernel/operations/fixed-error.ts";
@@ -10,11 +11,12 @@ import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { evaluateAccess } from "#core/platform/access/contract.ts";
 import { findConfiningFolders, findFolderCallerId } from "#core/platform/access/index.ts";
-import { type ApprovalService, listRequestedFolders } from "#core/platform/approvals/index.ts";
+import { type ApprovalService, isRequestedBy, listRequestedFolders } from "#core/platform/approvals/index.ts";
 import { startJobAfterCommit, toStartedBy } from "#core/platform/jobs/index.ts";
 import type { PartialRestore, PartialRestoreState } from "#core/restore/partial/contract.ts";
 import {
   describeComparison,
+  describeDoubts,
   listRevertedFolders,
   listRevertSelections,
   type PartialRestoreService,
@@ -22,6 +24,7 @@ import {
   parseStoredPlanFacts,
   readApprovalRequests,
   requestPlanApproval,
+  type StoredPlanFacts,
   toRevertChoice,
 } from "#core/restore/partial/index.ts";
 import type { applyRevertInput, FolderRevert, revertInput, revertPageInput } from "./contract.ts";
@@ -42,14 +45,19 @@ export type RevertDeps = {
 const runningStates: readonly PartialRestoreState[] = ["planning", "applying", "undoing"];
 
 /** The stored texts can have Consul's words. */
-function describeOutcomeWithFixedText({ state, selections }: PartialRestore): string | null {
+function describeOutcomeWithFixedText(
+  { state, selections, missing, appliedAt }: PartialRestore,
+  { revert, fixedFailureText }: StoredPlanFacts,
+): string | null {
   const comparison = describeComparison(selections);
-  const texts: Partial<Record<PartialRestoreState, string>> = {
-    ...comparison,
-    failed: `Nothing was written. ${describeErrorCode(null)}`,
-    interrupted: `${comparison.interrupted} ${describeErrorCode(null)}`,
+  const cause = fixedFailureText || describeErrorCode(null);
+  const texts: Partial<Record<PartialRestoreState, string[]>> = {
+    applied: [comparison.applied],
+    partial: [missing.count > 0 ? comparison.partial : "", describeDoubts(revert), fixedFailureText],
+    failed: [appliedAt === null ? "" : "Nothing was written.", cause],
+    interrupted: [comparison.interrupted, cause],
   };
-  return texts[state] ?? null;
+  return texts[state]?.filter(Boolean).join(" ") ?? null;
 }
 
 const toFullNames = (folder: string, names: readonly string[]): string[] =>
@@ -137,29 +145,41 @@ export function createReverts(deps: RevertDeps) {
       const change = input.change && (await requireLaterSnapshotId(dc, input.change, snapshotId));
       const selections = names.map((folder) => ({ folder, only, change }));
       const requestedFolders = await folders.listRequestedFolders(snapshotId);
-      const isWhole = only === undefined && change === undefined;
-      const foldersNeedingKeys = names.filter((folder) => isWhole && !requestedFolders.includes(folder));
-      const isRepeated = await partialRestores.hasApplied(snapshotId, selections);
+      const repeatedFolders = await partialRestores.listRepeatedFolders(snapshotId, selections);
       const request = {
         ...dc,
         snapshotId,
         selections,
-        choose: async () => toRevertChoice({ folders: names, only, change, foldersNeedingKeys, isRepeated }),
+        choose: async () =>
+          toRevertChoice({ folders: names, only, change, requestedFolders, repeatedFolders }),
       };
       const by = { ...toStartedBy(context), ...(await readApplier(context, snapshotId)) };
       return { snapshotId, job: await partialRestores.preparePlan(request, by, context.tx) };
     },
 
-    async get(context: OperationRunContext, input: z.output<typeof revertPageInput>): Promise<FolderRevert> {
+    async get(
+      context: OperationRunContext,
+      input: z.output<typeof revertPageInput>,
+      disclosure: Disclosure | null,
+    ): Promise<FolderRevert> {
       const { caller } = context;
       const plan = await partialRestores.get(input.id);
       const record = await partialRestores.loadRecord(input.id);
-      const { revert, fixedFailureText, isOutage } = parseStoredPlanFacts(record);
+      const facts = parseStoredPlanFacts(record);
+      const { revert, fixedFailureText, isOutage } = facts;
       const { state } = plan;
       const page = runningStates.includes(state)
         ? { rows: [], nextCursor: null }
         : await partialRestores.listItems({ ...input, show: "create,update,delete" });
-      const fixedText = fixedFailureText || describeOutcomeWithFixedText(plan);
+      const valuesByKey =
+        disclosure &&
+        (await partialRestores.values.readKeys(
+          record,
+          page.rows.map(({ key }) => key),
+          disclosure,
+        ));
+      const takenBackNames = new Set(revert?.takenBack?.names);
+      const request = (await approvals.loadRequests([plan.id]))(plan.id);
       const { folder = "", only = null, change = null } = listRevertSelections(plan.selections)[0] ?? {};
       return {
         ...plan,
@@ -168,6 +188,9 @@ export function createReverts(deps: RevertDeps) {
         only,
         change,
         leftOut: revert?.leftOut ?? { count: 0, names: [] },
+        isAtomic: revert?.isAtomic ?? true,
+        takenBack: revert?.takenBack ?? null,
+        causeText: `${describeDoubts(revert)} ${fixedFailureText}`.trim() || null,
         locks: revert?.locks ?? 0,
         lockNames: revert?.lockNames ?? [],
         approvalText:
@@ -175,12 +198,27 @@ export function createReverts(deps: RevertDeps) {
             ? await partialRestores.explainApprovalNeed(record, await readApplier(context, plan.snapshotId))
             : null,
         requestState: (await readApprovalRequests(approvals, [plan], caller))(plan)?.state,
-        outcomeText: findConfiningFolders(caller, plan) === null ? plan.outcomeText : fixedText,
+        decline:
+          request?.state === "declined" && isRequestedBy(request, caller)
+            ? { byName: request.endedByName ?? "Someone", reason: request.endReason }
+            : null,
+        outcomeText:
+          findConfiningFolders(caller, plan) === null
+            ? plan.outcomeText
+            : describeOutcomeWithFixedText(plan, facts),
         refusalText: revert?.refusal?.text ?? null,
         earlierSnapshotId: revert?.refusal?.earlierSnapshotId ?? null,
         isOutage,
-        rows: page.rows.flatMap(({ name, action, result }) =>
-          name === null ? [] : { ...name, action, result },
+        rows: page.rows.flatMap(({ key, name, action, result }) =>
+          name === null
+            ? []
+            : {
+                ...name,
+                action,
+                result,
+                isTakenBack: takenBackNames.has(name.text),
+                values: valuesByKey?.get(key) ?? null,
+              },
         ),
         nextCursor: page.nextCursor,
       };

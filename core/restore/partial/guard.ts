@@ -11,6 +11,8 @@ export type FullRestoreQueries = {
   countBusyRestores: (clusterId: string, datacenter: string, tx: Tx) => Promise<number>;
   /** The number of the latest restore that has sent data. */
   readLastSendNumber: (tx: Tx) => Promise<number>;
+  /** Those of these restores whose rollback has succeeded, and hasn't been reversed. */
+  filterRolledBackIds: (ids: readonly string[]) => Promise<ReadonlySet<string | null>>;
   /** How many restores have sent data to the datacenter since then. */
   countRestoresSentSince: (
     dc: { clusterId: string | null; datacenter: string },

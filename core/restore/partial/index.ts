@@ -15,8 +15,13 @@ export { compareStoredRecords, type LinkNames } from "./records/compare-stored.t
 export { hasSameName } from "./records/find-same.ts";
 export { requestPlanApproval } from "./request-approval.ts";
 export { readApprovalRequests } from "./requests.ts";
-export { describeComparison } from "./revert/compare.ts";
-export { computeValuesExpiryMs, parseSelections, parseStoredPlanFacts } from "./rows.ts";
+export { describeComparison, describeDoubts } from "./revert/compare.ts";
+export {
+  computeValuesExpiryMs,
+  parseSelections,
+  parseStoredPlanFacts,
+  type StoredPlanFacts,
+} from "./rows.ts";
 export {
   keyToLatin1,
   latin1ToKey,

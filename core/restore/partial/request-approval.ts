@@ -16,7 +16,7 @@ import { listRevertedFolders, listWhollyRevertedFolders } from "./names.ts";
 import { hasAclSelection } from "./selection/selection.ts";
 
 /** The approver may only see this sentence. */
-function describeRequestedPlan(plan: PartialRestore): string {
+function describeRequestedPlan(plan: PartialRestore, accepted: readonly string[]): string {
   const { counts, snapshotId, snapshotTakenAt: takenAt } = plan;
   const writeCount = countWrites(counts);
   const changes = writeCount === 1 ? "1 key or record" : `${writeCount} keys and records`;
@@ -24,12 +24,13 @@ function describeRequestedPlan(plan: PartialRestore): string {
   const where = folders.length === 0 ? "" : ` in ${folders.join(", ")}`;
   const acls = hasAclSelection(plan.selections) ? ", including ACL records" : "";
   const deleted = counts.delete > 0 ? `, deleting ${counts.delete} of them` : "";
+  const takenBack = accepted.includes("reverted") ? ", also where a later restore took them back" : "";
   const titles = plan.warnings.map(({ title }) => `"${title}"`).join(" and ");
   const snapshot =
     takenAt === null
       ? snapshotId
       : `the snapshot of ${toUtcDayKey(takenAt)} ${formatUtcTimeOfDay(takenAt)} UTC`;
-  return `restore ${changes}${where} from ${snapshot}${acls}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
+  return `restore ${changes}${where} from ${snapshot}${acls}${takenBack}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
 }
 
 /** @returns the ID of the waiting request. null: the plan needs no approval. @throws AppError `conflict` */
@@ -50,7 +51,7 @@ export async function requestPlanApproval(
     input,
     clusterId,
     datacenter,
-    text: plan.approvalText === null ? null : describeRequestedPlan(plan),
+    text: plan.approvalText === null ? null : describeRequestedPlan(plan, input.accepted),
     basis: input.id,
     reason: input.reason,
     revertedFolder: listWhollyRevertedFolders(plan.selections).join("\n") || null,

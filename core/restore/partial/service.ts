@@ -36,6 +36,7 @@ import {
   type FullRestoreQueries,
 } from "./guard.ts";
 import { createPartialRestoreJobs } from "./jobs.ts";
+import { listRevertedFolders } from "./names.ts";
 import { noUnrestoredItems } from "./outcome/missing.ts";
 import { createPartialRestoreFiles } from "./plan-files/files.ts";
 import { countWritesInFolders } from "./plan-files/folder-writes.ts";
@@ -169,8 +170,19 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       readPlanItemsPage(files, input),
     loadRecord,
     loadApprovals: store.loadApprovals,
-    hasApplied: (snapshotId: string, selections: readonly PlannedSelection[]) =>
-      store.hasApplied({ snapshotId, selectionJson: JSON.stringify(selections) }),
+    /** The folders that the same revert has put back before. */
+    async listRepeatedFolders(
+      snapshotId: string,
+      selections: readonly PlannedSelection[],
+    ): Promise<string[]> {
+      const earlier = await store.findLastAppliedSame({
+        snapshotId,
+        selectionJson: JSON.stringify(selections),
+      });
+      if (earlier === null) return [];
+      const skippedFolders = parseStoredPlanFacts(earlier).revert?.skippedFolders ?? [];
+      return listRevertedFolders(selections).filter((folder) => !skippedFolders.includes(folder));
+    },
     explainApprovalNeed: approval.explainApprovalNeed,
     explainRequest: approval.explainRequest,
     countWritesInFolders: (plan: PartialRestoreRecord, folders: readonly string[]) =>
@@ -199,6 +211,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
         servers: [],
         listedAt: null,
         revert: null,
+        endedAtMs: null,
         folderCaller: by.folderCaller ?? null,
         fixedFailureText: "",
         isOutage: false,

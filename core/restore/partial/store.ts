@@ -96,6 +96,17 @@ export function createPartialRestoreStore(db: Database) {
           state: { notIn: ["applying", "failed", "undone"] },
         },
       }),
+    /** The full restores since then that have replaced the data, or may have. */
+    listFullRestores: ({ clusterId, datacenter }: Pick<Row, "clusterId" | "datacenter">, since: Date) =>
+      prisma.restore.findMany({
+        where: {
+          clusterId,
+          datacenter,
+          firstByteSentAt: { gte: since },
+          state: { in: ["running", "interrupted", "succeeded", "unknown"] },
+        },
+        omit: { sealedAuthMethods: true },
+      }),
     /** All that were applied in a datacenter since then, oldest first. */
     listApplied: ({ clusterId, datacenter }: Pick<Row, "clusterId" | "datacenter">, since: Date) =>
       prisma.recovery.findMany({
@@ -108,8 +119,11 @@ export function createPartialRestoreStore(db: Database) {
       (await prisma.recovery.count({
         where: { clusterId, datacenter, selectionJson, state: "applied", appliedAt: { gte: plannedAt } },
       })) > 0,
-    hasApplied: async (plan: Pick<Row, "snapshotId" | "selectionJson">) =>
-      (await prisma.recovery.count({ where: { ...plan, appliedAt: { not: null } } })) > 0,
+    findLastAppliedSame: (plan: Pick<Row, "snapshotId" | "selectionJson">) =>
+      prisma.recovery.findFirst({
+        where: { ...plan, appliedAt: { not: null } },
+        orderBy: { appliedAt: "desc" },
+      }),
     /** The latest that was applied in a datacenter since then. */
     findLastApplied: ({ clusterId, datacenter }: Datacenter, since: Date) =>
       prisma.recovery.findFirst({

@@ -64,8 +64,10 @@ export function createEndpointCaller(deps: { execute: ExecuteByName; isStopping:
       await applyWhenFree();
       job = await waitForEnd();
     }
-    return runningStates.includes(job.state)
-      ? { status: endpoint.status, output: { ...output, ...job } }
-      : { status: 200, output: job };
+    if (runningStates.includes(job.state)) return { status: endpoint.status, output: { ...output, ...job } };
+    // `curl --retry` repeats a 503. An age would mean another snapshot by then.
+    const isRepeatable =
+      apply !== undefined && "isOutage" in job && job.isOutage && job.snapshotId === String(input.to).trim();
+    return { status: isRepeatable ? 503 : 200, output: job };
   };
 }

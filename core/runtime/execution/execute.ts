@@ -226,7 +226,7 @@ async function authorizeAndRunOperation(
     // Last, so that users only confirm an action that they are allowed to perform.
     if (policyError !== null) return await auditAndThrowRefusal(deps, call, raw, policyError);
     const output = await runAudited(deps, call, input).catch((error: unknown) => {
-      throw isConfined ? toFixedError(toAppError(error)) : error;
+      throw isConfined ? toFixedError(toDatabaseFullError(error) ?? toAppError(error)) : error;
     });
     for (const work of later) deps.later === undefined ? runningWork.push(work()) : deps.later(work);
     return operation.output.parse(output);

@@ -5,17 +5,19 @@ import { isKeyUsableInTransaction, transactionValueBytesMax } from "./keys.ts";
 /** Consul's `txn_max_req_len` is 512 KiB unless set, and counts the body. */
 const transactionBytesMax = 480 * 1024;
 
+export type SizedChange = Pick<KeyChange, "key"> & { to: { value: { length: number } } | null };
+
 /** A deletion needs a check before it. */
-export const countOperations = ({ to }: KeyChange): number => (to === null ? 2 : 1);
+export const countOperations = ({ to }: SizedChange): number => (to === null ? 2 : 1);
 
 /** Groups changes within Consul's limits: at most 64 operations, and a maximum body size. */
-export function createKeyChunker() {
-  let pendingChanges: KeyChange[] = [];
+export function createKeyChunker<Change extends SizedChange = KeyChange>() {
+  let pendingChanges: Change[] = [];
   let bytes = 0;
   let operations = 0;
   return {
     /** Returns the previous chunk if this change doesn't fit into it. */
-    addAndTakeFullChunk(change: KeyChange): KeyChange[] {
+    addAndTakeFullChunk(change: Change): Change[] {
       const needsOwnChunk = needsOwnRequest(change);
       // Base64 turns three bytes into four, and JSON can need six bytes for one byte of a key.
       const changeBytes =
@@ -32,7 +34,7 @@ export function createKeyChunker() {
       operations += countOperations(change);
       return fullChunk;
     },
-    takeRest(): KeyChange[] {
+    takeRest(): Change[] {
       const fullChunk = pendingChanges;
       pendingChanges = [];
       bytes = 0;
@@ -43,6 +45,6 @@ export function createKeyChunker() {
 }
 
 /** Whether a change has to use `/v1/kv/`, because its name or the size of its new value doesn't fit a transaction. */
-export function needsOwnRequest({ key, to }: KeyChange): boolean {
+export function needsOwnRequest({ key, to }: SizedChange): boolean {
   return !isKeyUsableInTransaction(key) || (to?.value.length ?? 0) > transactionValueBytesMax;
 }

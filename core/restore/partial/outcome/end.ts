@@ -42,11 +42,8 @@ export async function buildPartialRestoreEnd(
 ): Promise<JobEnd> {
   const { row, outcome, facts, subject } = ended;
   const { state, text } = outcome;
-  const revert =
-    facts.revert !== null && subject.action === "recovery.apply"
-      ? { ...facts.revert, endedAtMs: clock.nowMs() }
-      : facts.revert;
-  const countsJson = toFactsJson({ ...facts, revert });
+  const endedAtMs = subject.action === "recovery.apply" ? clock.nowMs() : facts.endedAtMs;
+  const countsJson = toFactsJson({ ...facts, endedAtMs });
   const data = { state, outcomeText: text, countsJson, runner: null, heartbeatAt: null };
   const hasWritten = state !== "planned" && state !== "failed";
   const isUndo = state === "undone" || state === "undone-partial";

@@ -1,5 +1,6 @@
 import { toAppError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
+import { describeErrorCode } from "#core/kernel/operations/fixed-error.ts";
 import { type AuditSubject, createSystemSubject } from "#core/platform/audit/index.ts";
 import type { JobEnd } from "#core/platform/jobs/index.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
@@ -58,7 +59,7 @@ export async function resolveInterruptedPartialRestore(
     return buildPartialRestoreEnd(deps, {
       row,
       outcome: { state: "failed", text, audit: "failed" },
-      facts: { ...facts, isOutage: isStop },
+      facts: { ...facts, isOutage: isStop, fixedFailureText: describeErrorCode(isStop ? "stopping" : null) },
       subject,
     });
   }

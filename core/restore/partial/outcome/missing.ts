@@ -14,7 +14,7 @@ const todos = {
     "Values that were written after the plan was created were kept. Check that your applications work with them.",
   refused: "Fix the error that Consul reported, then create a new plan.",
   held: "A session holds a key that differs. Release it or end that session, then revert again.",
-  differs: "Check whether something still writes to the folder, then revert it again.",
+  differs: "Someone may have written these keys on purpose. Look at their values before you overwrite them.",
   unwritten: "Create a new plan to restore the rest.",
 };
 export type UnrestoredCause = keyof typeof todos;

@@ -50,6 +50,22 @@ export async function findPlanItem(
   return null;
 }
 
+/** The items of these rows of keys, by the `key` of the row. */
+export async function findKeyItems(
+  files: PartialRestoreFiles,
+  id: string,
+  keys: ReadonlySet<string>,
+): Promise<Map<string, PlanItem>> {
+  const items = new Map<string, PlanItem>();
+  for await (const { text } of files.readLines(id, "items")) {
+    if (items.size === keys.size) break;
+    const item = parsePlanItem(text);
+    const { key } = toRow(item, undefined);
+    if (item.kind === "kv" && keys.has(key)) items.set(key, item);
+  }
+  return items;
+}
+
 /** The labels of the ACL records that a plan creates, by their identity in the snapshot. */
 export async function readCreatedAcls(files: PartialRestoreFiles, id: string): Promise<Map<string, string>> {
   const labels = new Map<string, string>();

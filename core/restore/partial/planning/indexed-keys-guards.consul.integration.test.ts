@@ -65,7 +65,7 @@ async function storeArchive(file: Buffer, index: Uint8Array | null) {
 const readWholeArchive = async (choice: PlanChoice) =>
   readSelectedSnapshotData(await storeArchive(original, null), choice, signal);
 
-const revert = { folders: ["app/"], foldersNeedingKeys: [], isRepeated: false };
+const revert = { folders: ["app/"], requestedFolders: [], repeatedFolders: [] };
 it.each<[string, PartialRestoreSelection[] | null, number]>([
   ["a folder", [{ prefix: "app/" }], 2],
   ["a revert", null, 2],

@@ -17,6 +17,8 @@ import {
 export type LiveMatch = {
   index: number;
   bytes: number;
+  digest: string;
+  flags: string;
   parts: string[];
   isLock: boolean;
   /** Whether a session holds it. */
@@ -35,7 +37,7 @@ export type LiveKeys = {
   /** The number of live keys under the selected prefixes that aren't in the snapshot. */
   liveOnly: number;
   /** For a revert, those keys by name instead, because it deletes them. */
-  additions: Map<string, Pick<LiveMatch, "index" | "isLock">>;
+  additions: Map<string, Pick<LiveMatch, "index" | "digest" | "flags" | "isLock">>;
 };
 
 /**
@@ -68,8 +70,8 @@ export async function readSelectedLiveKeys(
       return;
     }
     const parts: string[] = [];
-    if (live.value.length !== snapshotKey.bytes || hashPlanValue(live.value) !== snapshotKey.digest)
-      parts.push("value");
+    const digest = hashPlanValue(live.value);
+    if (digest !== snapshotKey.digest) parts.push("value");
     if (live.flags !== snapshotKey.flags) parts.push("flags");
     plannedBytes += parts.length > 0 ? live.value.length : 0;
     if (plannedBytes > plannedBytesMax) throw createSelectionTooLargeError();
@@ -77,6 +79,8 @@ export async function readSelectedLiveKeys(
     liveKeys.matches.set(name, {
       index: live.index,
       bytes: live.value.length,
+      digest,
+      flags: live.flags,
       parts,
       before,
       isLock: isLock(live),
@@ -87,7 +91,8 @@ export async function readSelectedLiveKeys(
   let revertedBytes = wanted.keys.values().reduce((sum, { bytes }) => sum + bytes, 0);
   const addAddition = (name: string, live: LiveKvEntry): void => {
     const { additions } = liveKeys;
-    additions.set(name, { index: live.index, isLock: isLock(live) });
+    const { index, flags, value } = live;
+    additions.set(name, { index, digest: hashPlanValue(value), flags, isLock: isLock(live) });
     revertedBytes += live.value.length;
     if (wanted.keys.size + additions.size > plannedKeysMax || revertedBytes > plannedBytesMax)
       throw createSelectionTooLargeError();

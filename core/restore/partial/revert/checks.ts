@@ -18,16 +18,8 @@ const refuse = (text: string) => createPublicError("conflict", text);
  * @throws AppError with the reason.
  */
 export async function assertRevertIsSafe(reading: PlanConnection, facts: RevertFacts): Promise<void> {
-  const { revert, origin, wanted, live } = facts;
+  const { origin, wanted, live } = facts;
   if (origin.kind !== "same") throw refuse("This snapshot isn't known to be from this datacenter.");
-  const emptyFolder = revert.foldersNeedingKeys.find((folder) => {
-    const prefix = textToLatin1(folder);
-    return !wanted.keys.entries().some(([name, { isLock }]) => !isLock && name.startsWith(prefix));
-  });
-  if (emptyFolder !== undefined)
-    throw refuse(
-      `This snapshot has no keys in ${revert.folders.length === 1 ? "this folder" : emptyFolder}, and wasn't taken for it, so a revert would only delete. Check the name. Before a first deploy, use take --folder.`,
-    );
   for (const name of wanted.keys.keys())
     if (!hasNoReplacementCharacter(latin1ToKey(name).toString())) throw createInvalidNameError();
   if (live.hidden.size > 0) throw createHiddenKeysError();
@@ -35,6 +27,36 @@ export async function assertRevertIsSafe(reading: PlanConnection, facts: RevertF
     throw refuse(
       "This folder contains Vault's storage or is a part of it. A revert could destroy Vault's data.",
     );
+}
+
+/**
+ * The folders that a revert leaves alone, because the snapshot has no keys there. A misspelled name would match, and a
+ * folder that is newer than the snapshot would be emptied.
+ * @throws AppError if that leaves none.
+ */
+export function findSkippedFolders({ revert, wanted, live }: Omit<RevertFacts, "origin">): string[] {
+  const { folders, only, change, requestedFolders, repeatedFolders } = revert;
+  if (only !== undefined || change !== undefined) return [];
+  const hasKeyIn = (keys: ReadonlyMap<string, { isLock: boolean }>, folder: string): boolean => {
+    const prefix = textToLatin1(folder);
+    return keys.entries().some(([name, { isLock }]) => !isLock && name.startsWith(prefix));
+  };
+  const skippedFolders = folders.filter(
+    (folder) =>
+      !hasKeyIn(wanted.keys, folder) &&
+      !repeatedFolders.includes(folder) &&
+      !(isInFolders(folder, requestedFolders) && hasKeyIn(live.additions, folder)),
+  );
+  if (skippedFolders.length < folders.length) return skippedFolders;
+  const names = folders.join(", ");
+  if (!folders.some((folder) => hasKeyIn(live.additions, folder)))
+    throw createPublicError(
+      "not_found",
+      `No such folder: neither the snapshot nor Consul has keys in ${names}. Check the name.`,
+    );
+  throw refuse(
+    `This snapshot has no keys in ${names}, and wasn't taken for it, so a revert would only delete. Check the name. Before a first deploy, use take --folder.`,
+  );
 }
 
 /** A Vault that was set up after the snapshot only shows in the live keys. */

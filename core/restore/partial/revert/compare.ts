@@ -47,6 +47,17 @@ export function describeComparison(selections: readonly object[]) {
   };
 }
 
+/** What a revert leaves alone although it was asked for. Such a revert never ends as a match. Empty if there is nothing. */
+export function describeDoubts(revert: StoredPlanFacts["revert"]): string {
+  const { takenBack = null, skippedFolders = [] } = revert ?? {};
+  const sentences = [
+    takenBack !== null && `${takenBack.text} The revert leaves these keys alone.`,
+    skippedFolders.length > 0 &&
+      `The snapshot has no keys in ${skippedFolders.join(", ")}, so the revert does nothing there. Check the name.`,
+  ];
+  return sentences.filter(Boolean).join(" ");
+}
+
 /** The comparison decides the result of a revert, and not its writes, because others can write at the same time. */
 export function applyComparison(
   { outcome, facts }: Ended,
@@ -58,7 +69,8 @@ export function applyComparison(
     ...toUnrestoredItems([["differs", labels]]),
     names: labels.slice(0, differingNamesMax),
   };
-  if (differences.count === 0)
+  const doubts = describeDoubts(facts.revert);
+  if (differences.count === 0 && doubts === "")
     return {
       outcome: {
         state: "applied",
@@ -67,12 +79,12 @@ export function applyComparison(
       },
       facts: { ...facts, missing: differences },
     };
-  const count = describeDifferingKeys(differences.count);
+  const count = differences.count > 0 && `${describeDifferingKeys(differences.count)} from the snapshot.`;
   const hasWrites = outcome.state !== "applied" || facts.counts.applied + facts.counts.matched > 0;
   return {
     outcome: {
       state: "partial",
-      text: `${hasWrites ? outcome.text : "Nothing was written."} ${count} from the snapshot.`,
+      text: [hasWrites ? outcome.text : "Nothing was written.", count, doubts].filter(Boolean).join(" "),
       audit: facts.counts.applied > 0 ? "ok" : "failed",
     },
     facts: { ...facts, missing: { ...differences, todos: [...differences.todos, ...facts.missing.todos] } },

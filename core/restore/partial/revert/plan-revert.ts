@@ -14,7 +14,7 @@ import {
   type RevertChoice,
   toKindAndIdentity,
 } from "../selection/selection.ts";
-import { assertRevertIsSafe } from "./checks.ts";
+import { assertRevertIsSafe, findSkippedFolders } from "./checks.ts";
 import { assertNoKeyIsHidden } from "./hidden-keys.ts";
 import { saveManifest } from "./manifest.ts";
 import { findRevertScope, type RevertScope } from "./scope.ts";
@@ -90,8 +90,10 @@ export async function prepareRevert(
   const { choice, wanted, live } = sources;
   await assertRevertIsSafe(deps.reading, { revert, origin: deps.route.origin, wanted, live });
   for (const folder of revert.folders) await assertNoKeyIsHidden(deps.reading, folder, deps.snapshotVersion);
+  const skippedFolders = findSkippedFolders({ revert, wanted, live });
+  const folders = revert.folders.filter((folder) => !skippedFolders.includes(folder));
   const later = revert.change === undefined ? null : await readLaterKeys(deps, choice, revert.change);
-  const scope = findRevertScope(revert, { wanted, live, later });
+  const scope = findRevertScope({ ...revert, folders }, { wanted, live, later });
   return {
     ...keepRevertedKeys(sources, scope),
     heldLabels: scope.held.map(formatLatin1KeyLabel),
@@ -102,7 +104,9 @@ export async function prepareRevert(
       leftOut: { count: scope.rewritten.length, names: toFirstLabels(scope.rewritten) },
       consulVersion: deps.snapshotVersion,
       refusal: null,
-      endedAtMs: null,
+      takenBack: null,
+      skippedFolders,
+      isAtomic: true,
     },
   };
 }

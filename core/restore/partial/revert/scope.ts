@@ -1,3 +1,4 @@
+import { isInFolders } from "#core/kernel/consul/key-folders.ts";
 import { createPublicError } from "#core/kernel/errors.ts";
 import type { SelectedSnapshotData, SnapshotKeyToRestore } from "../planning/plan-archive.ts";
 import type { LiveKeys } from "../planning/plan-live.ts";
@@ -18,11 +19,13 @@ export type RevertScope = {
   held: string[];
   /** They are neither written nor compared. */
   locks: string[];
-  /** They belong to the change, but were written again after it. */
+  /** They belong to the change, but were changed again after it. */
   rewritten: string[];
 };
 
-const isSameVersion = (a: SnapshotKeyToRestore | undefined, b: SnapshotKeyToRestore | undefined): boolean =>
+type KeyVersion = Pick<SnapshotKeyToRestore, "digest" | "flags"> | undefined;
+
+const isSameVersion = (a: KeyVersion, b: KeyVersion): boolean =>
   a?.digest === b?.digest && a?.flags === b?.flags;
 
 /**
@@ -56,21 +59,25 @@ function classifyKey(name: string, { wanted, live, later }: FolderSides): keyof 
   if ((snapshotKey ?? addition ?? laterKey)?.isLock === true) return "locks";
   const isMatching = snapshotKey === undefined ? addition === undefined : match?.before === null;
   if (isMatching) return "reverted";
-  if (later !== null && (match ?? addition)?.index !== laterKey?.index) return "rewritten";
+  if (later !== null && !isSameVersion(match ?? addition, laterKey)) return "rewritten";
   return match?.isHeld === true ? "held" : "reverted";
 }
 
 /** @throws AppError `not_found` if `only` names a key that neither side has. */
-export function findRevertScope({ only, isRepeated }: RevertChoice, sides: FolderSides): RevertScope {
+export function findRevertScope(
+  { only, folders, repeatedFolders }: RevertChoice,
+  sides: FolderSides,
+): RevertScope {
   const { wanted, live, later } = sides;
   const names =
     only === undefined
       ? [...wanted.keys.keys(), ...(later ?? live.additions).keys()]
-      : requireNamedKeys(only, isRepeated, sides);
+      : requireNamedKeys(only, repeatedFolders.length > 0, sides);
+  const prefixes = folders.map(textToLatin1);
   const scope: RevertScope = { reverted: [], held: [], locks: [], rewritten: [] };
   for (const name of [...new Set(names)].sort()) {
     const group = classifyKey(name, sides);
-    if (group !== null) scope[group].push(name);
+    if (group !== null && isInFolders(name, prefixes)) scope[group].push(name);
   }
   return scope;
 }

@@ -14,7 +14,6 @@ export function markOutageIfUnwritten(
   counts: PartialRestoreCounts,
 ): StoredPlanFacts | null {
   if (facts.revert === null || sumResults(counts) > 0) return null;
-  const fixedFailureText =
-    "Nothing was written, because Consul had no leader, or Consul or Snapkeep was unavailable.";
+  const fixedFailureText = "Consul had no leader, or Consul or Snapkeep was unavailable. Try again.";
   return { ...facts, isOutage: true, fixedFailureText };
 }

@@ -75,10 +75,10 @@ export type PlanChoice = {
 
 export type RevertChoice = Omit<RevertSelection, "folder"> & {
   folders: readonly string[];
-  /** It is a mistake if the snapshot has no keys in one of these. */
-  foldersNeedingKeys: readonly string[];
-  /** The same revert was applied before, and may have deleted keys of `only`. */
-  isRepeated: boolean;
+  /** The snapshot was taken for these folders, so it can be from before their first deploy. */
+  requestedFolders: readonly string[];
+  /** The folders that the same revert has put back before. It may have deleted all their keys, or those of `only`. */
+  repeatedFolders: readonly string[];
 };
 
 /** What the snapshot doesn't have, and the user has chosen to delete. */

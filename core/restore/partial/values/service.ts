@@ -26,7 +26,7 @@ import type { createPartialRestoreGuard } from "../guard.ts";
 import { inferKeyChangeResult, type SettledKeyState, toApplyChange } from "../keys/key-changes.ts";
 import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
 import type { PartialRestoreFiles, PlanValueReader } from "../plan-files/files.ts";
-import { findPlanItem } from "../plan-files/items.ts";
+import { findKeyItems, findPlanItem } from "../plan-files/items.ts";
 import type { PlanItem, StoredPlanValue } from "../plan-files/plan-item.ts";
 import { findDifferingFields, toComparable } from "../records/differences.ts";
 import { type PlainFields, type PlainJsonValue, withoutNulls } from "../records/kind.ts";
@@ -48,6 +48,9 @@ type Deps = {
 
 /** Short, because the response with the values waits for Consul, too. */
 const liveTimeoutMs = 5_000;
+
+/** A page of keys has no further values after this many bytes. */
+const pageValueBytesMax = 8 * 1024 * 1024;
 
 const toUnknownItem = (text: string): LiveItem => ({ state: "unknown", text });
 const createNotFoundError = (userMessage: string) => new AppError({ code: "not_found", userMessage });
@@ -135,6 +138,20 @@ export function createPlanValues(deps: Deps) {
         );
         return { before: null, after: null, fields, live };
       }),
+
+    /** The values of a page of keys, without asking Consul. Empty if they can't be shown any more. */
+    async readKeys(plan: PartialRestoreRecord, keys: readonly string[], disclosure: Disclosure) {
+      const valuesByKey = new Map<string, PlannedValues>();
+      if (keys.length === 0 || (await findUnavailableReason(plan)) !== null) return valuesByKey;
+      await using values = await files.openValues(plan.id);
+      let bytes = 0;
+      for (const [key, item] of await findKeyItems(files, plan.id, new Set(keys))) {
+        bytes += (item.liveBytes ?? 0) + (item.snapshotBytes ?? 0);
+        if (bytes > pageValueBytesMax) break;
+        valuesByKey.set(key, await readKey(item, values, disclosure));
+      }
+      return valuesByKey;
+    },
 
     reveal: (plan: PartialRestoreRecord, key: string): Promise<PlannedValues> =>
       withItem(plan, key, async (item, values) => {

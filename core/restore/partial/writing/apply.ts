@@ -3,6 +3,7 @@ import { createKeyChunker } from "../keys/chunks.ts";
 import { toApplyChange } from "../keys/key-changes.ts";
 import { needsWrite, type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
 import { type ItemResult, openPlanJournal, type PlanJournal } from "../plan-files/results.ts";
+import { keyToLatin1 } from "../selection/selection.ts";
 import { createPlanWriter } from "./plan-writer.ts";
 import { applyRecordItem } from "./put-record.ts";
 import {
@@ -13,13 +14,17 @@ import {
   unknownIndexText,
 } from "./run.ts";
 
+const takenBackText = "Skipped, because a later restore took back the value of this snapshot.";
+
 /**
  * Writes a plan to the datacenter: keys in transactions, then the other records one by one. Ends early if Snapkeep
  * stops or if all further requests would fail, too.
+ * @param takenBackNames the keys that it skips.
  */
 export async function applyPlan(
   deps: PartialRestoreRunDeps,
   onResults: (journal: PlanJournal) => Promise<void>,
+  takenBackNames: ReadonlySet<string> = new Set(),
 ): Promise<PlanWriteEnd> {
   const { files, id, reading, isStopping } = deps;
   await using values = await files.openValues(id);
@@ -27,6 +32,7 @@ export async function applyPlan(
   const writer = createPlanWriter(deps, journal, onResults, toResult);
   const chunks = createKeyChunker();
   const records: PlanItem[] = [];
+  const skippedResults: (ItemResult & { n: number })[] = [];
   for await (const { text } of files.readLines(id, "items")) {
     if (isStopping()) return { stoppedBy: null };
     const item = parsePlanItem(text);
@@ -35,11 +41,18 @@ export async function applyPlan(
       records.push(item);
       continue;
     }
+    if (takenBackNames.has(keyToLatin1(Buffer.from(item.id, "base64url")))) {
+      skippedResults.push({ n: item.n, result: "conflict", index: 0, text: takenBackText });
+      continue;
+    }
     const change = await toApplyChange(item, values);
     const stoppedBy = change === null ? null : await writer.writeKeys(chunks.addAndTakeFullChunk(change));
     if (stoppedBy !== null) return { stoppedBy };
   }
   const keysStoppedBy = isStopping() ? null : await writer.writeKeys(chunks.takeRest());
+  // Last, because a revert without any result can be applied again after an outage.
+  if (skippedResults.length > 0 && keysStoppedBy === null && !isStopping())
+    await journal.recordResults(skippedResults);
   return {
     stoppedBy:
       keysStoppedBy ?? (await writer.writeRecords(records, (item) => applyRecordItem(reading, item, values))),
