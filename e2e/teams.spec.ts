@@ -19,13 +19,14 @@ const buildConfig = (max: number, ttl: number): string =>
 let consul: SingleServer;
 let snapkeep: Snapkeep;
 let page: Page;
+let adminPage: Page;
 /** Every response of the member's browser. What belongs to the sibling team has a mark. */
 const responses: Promise<string>[] = [];
 
 test.beforeAll(async ({ browser }) => {
   consul = await startConsulServer({ dev: true });
   snapkeep = await startSnapkeep({ CONSUL_HTTP_ADDR: consul.server.httpAddress });
-  const adminPage = await browser.newPage({
+  adminPage = await browser.newPage({
     baseURL: snapkeep.baseUrl,
     storageState: await signUp(snapkeep),
   });
@@ -40,7 +41,6 @@ test.beforeAll(async ({ browser }) => {
   });
   await deploy({ [`${folder}app.yml`]: buildConfig(4, 0), "config/orders-admin/MARKED": "MARKED" });
   await deploy({ [`${folder}level`]: "debug" });
-  await adminPage.close();
   const role = ["--role", "folder", "--cluster", "default", "--datacenter", "dc1"];
   const storageState = await signInAs(snapkeep, "maria", [
     ...role,
@@ -59,6 +59,7 @@ test.afterEach(async () =>
 );
 test.afterAll(async () => {
   await page?.close();
+  await adminPage?.close();
   await snapkeep?.stop();
   await consul?.stop();
 });
@@ -93,6 +94,34 @@ test("a member finds a changed line, and undoes only that change with three clic
     `${folder} in default/dc1, flags/orders/ in default/dc1`,
   );
   expect(errors).toEqual([]);
+});
+
+test("a member undoes one of two fresh edits with four clicks, and reads what was kept", async () => {
+  const errors = watchConsole(page);
+  await page.goto("/folders?folder=flags/orders/new/");
+  await expect(page.getByText("This folder has no keys yet.")).toBeVisible();
+  errors.length = 0;
+  await takeCompared(adminPage, "MARKED note");
+  await writeKey(consul.target(), "flags/orders/cart", "broken");
+  await writeKey(consul.target(), "flags/orders/banner", "wanted");
+  await page.goto("/folders?folder=flags/orders/");
+  await page.getByRole("button", { name: "1 key changed, 1 added" }).click();
+  await page.getByRole("button", { name: "Undo these changes…" }).click();
+  const dialog = page.getByRole("dialog");
+  await expect(dialog.getByLabel("Reason")).toBeFocused();
+  await page.keyboard.type("the cart is broken");
+  await expect(dialog).toContainText("broken → on");
+  await dialog.getByRole("checkbox", { name: "banner" }).click();
+  await expect(dialog.getByRole("button", { name: "Revert 1 key" })).toBeEnabled();
+  await expectGoodLooks(page, "a member's plan", [phone, laptop]);
+  await dialog.getByRole("button", { name: "Revert 1 key" }).click();
+  await expect(dialog.getByRole("listitem")).toHaveText([/cart.*Written/, /banner.*Kept/]);
+  expect(await readKey(consul.target(), "flags/orders/cart")).toBe("on");
+  expect(await readKey(consul.target(), "flags/orders/banner")).toBe("wanted");
+  expect(errors).toEqual([]);
+
+  await page.goto("/folders?cluster=default&datacenter=dc1&folder=billing/");
+  await expect(page.getByRole("heading", { name: "billing/ is no longer your folder" })).toBeVisible();
 });
 
 test("every other page leads a member back, and every other route and stream refuses her", async () => {

@@ -29,7 +29,10 @@ export function DeclineDialog({ name, requester, onDecline, ...common }: Props) 
       blocked={validateReason(reason)}
       onAct={() => decline.mutate(reason.trim())}
     >
-      <p className="t2">Nothing is sent to Consul. {requester} can submit a new request.</p>
+      <p className="t2">
+        Nothing is sent to Consul. {requester} reads your name and your reason, and can submit a new request.
+        Other members of a team don't.
+      </p>
       <ReasonField value={reason} onChange={setReason} />
     </ActionDialog>
   );

@@ -1,6 +1,8 @@
 "use client";
 
-import { useQuery } from "@tanstack/react-query";
+import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useEffect, useState } from "react";
+import { ApiError } from "#app/_client/requests/api.ts";
 import { timelinePeriods } from "#app/_client/url/datacenter-url.ts";
 import { folderParams } from "#app/_client/url/folder-url.ts";
 import { useUrlState } from "#app/_client/url/use-url-state.ts";
@@ -12,13 +14,44 @@ import { accountQuery } from "#app/(console)/account/index.ts";
 import { FolderHistoryPanel } from "#app/(console)/datacenters/index.ts";
 import { RevertDialog } from "./revert-dialog.tsx";
 
+/** Whether a request got 403 while this folder was shown. All that was loaded about folders is dropped then. */
+function useRefusal(folderKey: string): boolean {
+  const client = useQueryClient();
+  const [refusedKey, setRefusedKey] = useState<string | null>(null);
+  useEffect(
+    () =>
+      client.getQueryCache().subscribe((event) => {
+        const error: unknown =
+          event.type === "updated" && event.action.type === "error" && event.action.error;
+        const isAboutFolder = JSON.stringify(event.query.queryKey).includes("/folders/");
+        if (isAboutFolder && error instanceof ApiError && error.code === "forbidden")
+          setRefusedKey(folderKey);
+      }),
+    [client, folderKey],
+  );
+  const isRefused = refusedKey === folderKey;
+  useEffect(() => {
+    if (!isRefused) return;
+    client.removeQueries({ type: "inactive" });
+    void client.invalidateQueries(accountQuery);
+  }, [client, isRefused]);
+  return isRefused;
+}
+
 /** A link from a message can also name a subfolder, or be opened by a user with another role. */
 export function FoldersView() {
   const account = useQuery(accountQuery);
   const [url, setUrl] = useUrlState(folderParams);
   const ownFolders = account.data?.folders ?? [];
-  const { clusterId, datacenter, folder } =
-    url.folder === null && ownFolders[0] !== undefined ? ownFolders[0] : { ...url, clusterId: url.cluster };
+  // It stays if the user loses it, so that the page can say so.
+  const [firstFolder, setFirstFolder] = useState(ownFolders[0]);
+  if (firstFolder === undefined && ownFolders[0] !== undefined) setFirstFolder(ownFolders[0]);
+  const ownFolder =
+    url.folder === null ? firstFolder : ownFolders.find((own) => url.folder?.startsWith(own.folder));
+  const folder = url.folder ?? ownFolder?.folder ?? null;
+  const clusterId = url.cluster ?? ownFolder?.clusterId ?? null;
+  const datacenter = url.datacenter ?? ownFolder?.datacenter ?? null;
+  const isRefused = useRefusal(`${clusterId}/${datacenter}/${folder}`);
   if (clusterId === null || datacenter === null || folder === null)
     return account.isError ? (
       <ErrorPanel
@@ -36,7 +69,16 @@ export function FoldersView() {
         )}
       </Panel>
     );
-  const clusterName = ownFolders.find((ownFolder) => ownFolder.clusterId === clusterId)?.clusterName;
+  if (isRefused)
+    return (
+      <Panel>
+        <h1 className="sr-only">Your folders</h1>
+        <Empty title={`${folder} is no longer your folder`}>
+          You don't have the folder role for it. If you need it, ask an administrator.
+        </Empty>
+      </Panel>
+    );
+  const clusterName = ownFolders.find((own) => own.clusterId === clusterId)?.clusterName;
   return (
     <>
       <Crumbs
@@ -52,7 +94,11 @@ export function FoldersView() {
         onPlan={(revert) => setUrl({ revert })}
       />
       {url.revert !== null && (
-        <RevertDialog key={url.revert} id={url.revert} onClose={() => setUrl({ revert: null })} />
+        <RevertDialog
+          id={url.revert}
+          onPlan={(revert) => setUrl({ revert })}
+          onClose={() => setUrl({ revert: null })}
+        />
       )}
     </>
   );

@@ -1,7 +1,7 @@
 "use client";
 
 import { Button, Checkbox } from "@mantine/core";
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
@@ -14,35 +14,42 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { FolderRevert } from "#core/restore/folders/contract.ts";
 import { revertRequestEndTexts } from "#core/restore/folders/names.ts";
 import { countWrites } from "#core/restore/partial/names.ts";
+import { useKeyChoice, useReplan } from "../_lib/use-key-choice.ts";
 import { applyRevert } from "../actions.ts";
 import { revertQuery } from "../queries.ts";
 import { RevertPlan } from "./revert-plan.tsx";
 import { RevertResult } from "./revert-result.tsx";
 
-type Props = { id: string; onClose: () => void };
+type Props = { id: string; onPlan: (id: string) => void; onClose: () => void };
 
 /** The plan arrives after the dialog has chosen what to focus. */
 const focusReason = (field: HTMLElement | null): void => field?.querySelector("textarea")?.focus();
 
+const isOpen = ({ state, requestState }: FolderRevert): boolean =>
+  state === "planned" && requestState !== "waiting";
+
 /** A revert from its plan to its result. The address has its ID, so a reload shows a waiting request again. */
-export function RevertDialog({ id, onClose }: Props) {
+export function RevertDialog({ id, onPlan, onClose }: Props) {
   const client = useQueryClient();
-  const { data: revert, error } = useQuery(revertQuery(id));
+  const { data: revert, error } = useQuery({ ...revertQuery(id), placeholderData: keepPreviousData });
+  const [firstPlan, setFirstPlan] = useState<FolderRevert | null>(null);
+  if (firstPlan === null && revert !== undefined && isOpen(revert) && countWrites(revert.counts) > 0)
+    setFirstPlan(revert);
   const hasWritten = revert !== undefined && ["applied", "partial", "interrupted"].includes(revert.state);
   useEffect(() => {
     if (hasWritten) void client.invalidateQueries({ queryKey: ["snapshots"] });
   }, [client, hasWritten]);
-  const canApply =
-    revert?.state === "planned" && revert.requestState !== "waiting" && countWrites(revert.counts) > 0;
+  const replan = useReplan(onPlan);
+  const isAllLeftOut = revert !== undefined && isOpen(revert) && revert.leftOut.count > 0;
   return (
     <FormDialog
       opened
       onClose={onClose}
-      size={600}
+      size={640}
       title={revert?.change ? "Undo only this change" : "Put this folder back"}
     >
-      {canApply ? (
-        <RevertForm revert={revert} onClose={onClose} />
+      {firstPlan !== null && revert !== undefined && (isOpen(revert) || revert.state === "planning") ? (
+        <RevertForm {...{ id, firstPlan, revert, onPlan, onClose }} />
       ) : (
         <>
           <div className="stack">
@@ -50,11 +57,20 @@ export function RevertDialog({ id, onClose }: Props) {
             {revert === undefined ? (
               error === null && <Note tone="run">Loading…</Note>
             ) : (
-              <RevertResult revert={revert} />
+              <RevertResult revert={revert} offeredRows={firstPlan?.rows ?? []} />
             )}
+            {replan.isError && <ErrorNote title="Could not create the plan." error={replan.error} />}
           </div>
           <ModalFooter>
             <Button onClick={onClose}>Close</Button>
+            {isAllLeftOut && (
+              <Button
+                loading={replan.isPending}
+                onClick={() => replan.create({ ...revert, only: null, change: null })}
+              >
+                Put the folder back to before this change…
+              </Button>
+            )}
           </ModalFooter>
         </>
       )}
@@ -62,43 +78,62 @@ export function RevertDialog({ id, onClose }: Props) {
   );
 }
 
-function RevertForm({ revert, onClose }: { revert: FolderRevert; onClose: () => void }) {
-  const { id, counts, approvalText, refusalText, requestState } = revert;
+function RevertForm({
+  id,
+  firstPlan,
+  revert,
+  onPlan,
+  onClose,
+}: Props & Record<"firstPlan" | "revert", FolderRevert>) {
   const [reason, setReason] = useState("");
-  const [isAccepted, setIsAccepted] = useState(false);
+  const [isAllAccepted, setIsAllAccepted] = useState(false);
   const apply = useActionAndRefresh(applyRevert);
+  const choice = useKeyChoice(firstPlan, revert, id, onPlan);
+  const { counts, approvalText, refusalText, requestState, takenBack, decline } = choice.plan;
+  const hasAcceptBox =
+    takenBack !== null && (choice.onTick === null || (refusalText !== null && takenBack.writeCount === 0));
+  const isAccepted = hasAcceptBox
+    ? isAllAccepted
+    : choice.rows.some((row) => row.isTakenBack && choice.isTicked(row));
+  const writeCount = countWrites(counts) - (isAccepted ? 0 : (takenBack?.writeCount ?? 0));
+  const takenBackText = (takenBack ?? firstPlan.takenBack)?.text;
+  const obstacles = [
+    choice.obstacle,
+    refusalText !== null && !isAccepted && "Confirm the warning first",
+    writeCount === 0 && "There is nothing to write",
+  ];
   return (
     <ActionForm
       act={apply}
-      onAct={() => apply.mutate({ id, reason, accepted: isAccepted ? ["reverted"] : [] })}
+      onAct={() => apply.mutate({ id: choice.plan.id, reason, accepted: isAccepted ? ["reverted"] : [] })}
       onClose={onClose}
       danger={approvalText === null}
-      verb={
-        approvalText === null
-          ? `Revert ${formatCountWithNoun(countWrites(counts), "key")}`
-          : "Request approval"
-      }
+      verb={approvalText === null ? `Revert ${formatCountWithNoun(writeCount, "key")}` : "Request approval"}
       failed={approvalText === null ? "Could not start the revert." : "Could not request approval."}
-      blocked={refusalText !== null && !isAccepted ? "Confirm the warning first." : validateReason(reason)}
+      blocked={obstacles.find(Boolean) || validateReason(reason)}
     >
       {(requestState === "declined" || requestState === "expired") && (
-        <Note tone="warn" role="status" title={revertRequestEndTexts[requestState]}>
-          Nothing was written.
+        <Note
+          tone="warn"
+          role="status"
+          title={decline ? `${decline.byName} declined your request.` : revertRequestEndTexts[requestState]}
+        >
+          {decline?.reason && `“${decline.reason}” `}Nothing was written.
         </Note>
       )}
-      <RevertPlan revert={revert} />
-      {refusalText !== null && (
-        <>
-          <Note tone="warn" title="This can bring back changes that were already reverted.">
-            They were reverted after this snapshot was taken. To leave them out, put the folder back to an
-            earlier step, or undo only one change.
-          </Note>
-          <Checkbox
-            label="I want to bring the reverted changes back"
-            checked={isAccepted}
-            onChange={(event) => setIsAccepted(event.currentTarget.checked)}
-          />
-        </>
+      <RevertPlan revert={choice.plan} writeCount={writeCount} choice={choice} />
+      {choice.error !== null && <ErrorNote title="Could not create the plan." error={choice.error} />}
+      {takenBackText !== undefined && (
+        <Note tone="warn" title="Someone has gone back past this snapshot.">
+          {takenBackText} These keys are only written if you select them.
+        </Note>
+      )}
+      {hasAcceptBox && (
+        <Checkbox
+          label="Also write the keys that were taken back"
+          checked={isAllAccepted}
+          onChange={(event) => setIsAllAccepted(event.currentTarget.checked)}
+        />
       )}
       {approvalText !== null && <Note>{approvalText}</Note>}
       <div ref={focusReason}>

@@ -1,11 +1,28 @@
 import { Note } from "#app/_ui/status/note.tsx";
 import type { FolderRevert } from "#core/restore/folders/contract.ts";
+import { countWrites } from "#core/restore/partial/names.ts";
+import type { RevertRow } from "../_lib/use-key-choice.ts";
 import { isRevertRunning } from "../queries.ts";
-import { formatKeyNames, RevertPlan } from "./revert-plan.tsx";
+import { formatKeyNames, LeftOutKeys, RevertKeys, RevertPlan } from "./revert-plan.tsx";
 
-/** A revert that the user can't apply now. Only the comparison after its writes makes it green. */
-export function RevertResult({ revert }: { revert: FolderRevert }) {
-  const { state, requestState, outcomeText, missing } = revert;
+const doneWords = { create: "Created", update: "Written", unchanged: "Kept", delete: "Deleted" };
+
+function describeRowResult({ action, result }: RevertRow): string {
+  if (result === "applied") return doneWords[action];
+  if (result === "matched") return `${doneWords[action]} by someone else`;
+  if (result === "refused") return "Rejected by Consul";
+  return result === "unknown" ? "Unknown" : "Kept";
+}
+
+/** A revert that the user can't apply now. @param offeredRows include the keys that the user has deselected. */
+export function RevertResult({
+  revert,
+  offeredRows,
+}: {
+  revert: FolderRevert;
+  offeredRows: readonly RevertRow[];
+}) {
+  const { state, requestState, outcomeText, counts, leftOut, causeText } = revert;
   if (isRevertRunning(revert))
     return (
       <Note tone="run" role="status">
@@ -15,29 +32,21 @@ export function RevertResult({ revert }: { revert: FolderRevert }) {
       </Note>
     );
   if (state === "planned")
-    return (
+    return requestState === "waiting" ? (
       <>
-        {requestState === "waiting" ? (
-          <Note tone="warn" role="status" title="Waiting for approval.">
-            Nothing is written until a restorer approves it. You can close this dialog.
-          </Note>
-        ) : (
-          <Note role="status" title="There is nothing to write." />
-        )}
-        <RevertPlan revert={revert} />
+        <Note tone="warn" role="status" title="Waiting for approval.">
+          Nothing is written until a restorer approves it. You can close this dialog.
+        </Note>
+        <RevertPlan revert={revert} writeCount={countWrites(counts)} />
       </>
-    );
-  if (state === "applied")
-    return (
-      <Note tone="good" role="alert" title="The keys were reverted.">
-        {outcomeText}
-      </Note>
-    );
-  if (state === "partial")
-    return (
-      <Note tone="warn" role="alert" title={outcomeText}>
-        {formatKeyNames(missing)}. Check whether something still writes to the folder, then revert it again.
-      </Note>
+    ) : (
+      <>
+        <Note role="status" title="There is nothing to write.">
+          {leftOut.count > 0 && "Only whole keys are undone, so that would also undo their later changes. "}
+          {causeText}
+        </Note>
+        <LeftOutKeys revert={revert} />
+      </>
     );
   if (state === "failed")
     return (
@@ -45,15 +54,42 @@ export function RevertResult({ revert }: { revert: FolderRevert }) {
         {outcomeText}
       </Note>
     );
+  if (state !== "applied" && state !== "partial" && state !== "interrupted")
+    return (
+      <Note tone="warn" role="alert" title="A restorer has begun to undo this revert.">
+        {outcomeText} The history shows what the folder has now.
+      </Note>
+    );
+  const rows = [...new Map([...offeredRows, ...revert.rows].map((row) => [row.keyId, row])).values()];
   return (
-    <Note
-      tone="warn"
-      role="alert"
-      title={
-        state === "interrupted" ? "The revert was interrupted." : "A restorer has begun to undo this revert."
-      }
-    >
-      {outcomeText} The history shows what the folder has now.
+    <>
+      <Outcome revert={revert} />
+      {rows.length > 0 && (
+        <RevertKeys revert={revert} label="Result for each key" rows={rows} describeRow={describeRowResult} />
+      )}
+      <LeftOutKeys revert={revert} />
+    </>
+  );
+}
+
+/** Only the comparison after its writes makes a revert green. */
+function Outcome({ revert: { state, outcomeText, missing, causeText } }: { revert: FolderRevert }) {
+  if (state === "applied")
+    return (
+      <Note tone="good" role="alert" title="The keys were reverted.">
+        {outcomeText}
+      </Note>
+    );
+  if (state === "interrupted")
+    return (
+      <Note tone="warn" role="alert" title="The revert was interrupted.">
+        {outcomeText} The history shows what the folder has now.
+      </Note>
+    );
+  return (
+    <Note tone="warn" role="alert" title="Not all keys were reverted.">
+      {missing.count > 0 && `Different from the snapshot: ${formatKeyNames(missing)}. `}
+      {causeText ?? "Someone may have written these values on purpose. The history shows them."}
     </Note>
   );
 }

@@ -4,6 +4,7 @@ import { ActionIcon, Button } from "@mantine/core";
 import { IconEye, IconX } from "@tabler/icons-react";
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
+import { ApiError } from "#app/_client/requests/api.ts";
 import { pickPanelError } from "#app/_client/requests/staleness.ts";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import type { TimelineUrlPeriod } from "#app/_client/url/datacenter-url.ts";
@@ -55,6 +56,7 @@ export function FolderHistoryPanel({
   const canRestore = useCan("folder.restore", { ...dc, folder }).allowed;
   // While another period loads, the previous one stays. Another folder's steps must not.
   const pages = log.data?.pages.filter((page) => page.folder === folder) ?? [];
+  const isEmpty = onPlan !== undefined && log.error instanceof ApiError && log.error.code === "not_found";
   const now = pages[0]?.now ?? null;
   const snapshots = pages.reduce((sum, page) => sum + page.snapshots, 0);
   const unchecked = pages.reduce((sum, page) => sum + page.unchecked, 0);
@@ -111,7 +113,10 @@ export function FolderHistoryPanel({
         <p className={split.note}>No snapshot of this period has a change. {presence}</p>
       )}
       {pages.length === 0 && !log.isError && <SkeletonList rows={6} height={48} />}
-      {pickPanelError(log) !== null && (
+      {isEmpty && (
+        <p className={split.note}>This folder has no keys yet. Its history starts with the first one.</p>
+      )}
+      {pickPanelError(log) !== null && !isEmpty && (
         <ErrorNote title="Could not load the folder's history." error={log.error} />
       )}
       <footer className={`${split.foot} ${css.foot}`}>

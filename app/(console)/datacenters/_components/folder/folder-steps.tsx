@@ -28,6 +28,8 @@ export function FolderSteps({ view, now, rows }: Props) {
     ...rows,
     ...(start === null ? [] : [{ ...start, type: "start", at: start.takenAt } as const]),
   ].sort((a, b) => b.at.localeCompare(a.at));
+  const needsSeconds =
+    new Set(lines.map(({ at }) => at.slice(0, "2026-07-23T03:00".length))).size < lines.length;
   const findMark = (at: string): Mark =>
     markedAt === null || at < markedAt ? undefined : at === markedAt ? "here" : "undone";
   const countStepsAfter = (at: string): number =>
@@ -86,7 +88,7 @@ export function FolderSteps({ view, now, rows }: Props) {
   }
 
   return (
-    <ol className={css.steps}>
+    <ol className={css.steps} data-seconds={needsSeconds || undefined}>
       {now !== null && (
         <li className={`${css.step} ${css.now}`} data-mark={markedAt === null ? undefined : "undone"}>
           <NowStep view={view} now={now} />
@@ -99,7 +101,7 @@ export function FolderSteps({ view, now, rows }: Props) {
           )}
           <li className={css.step} data-type={line.type} data-mark={findMark(line.at)}>
             <time dateTime={line.at} title={times.title(line.at)}>
-              {times.minute(line.at)}
+              {needsSeconds ? times.time(line.at) : times.minute(line.at)}
             </time>
             {renderLine(line)}
           </li>
@@ -115,6 +117,9 @@ function NowStep({ view, now }: { view: FolderView; now: FolderNowStep }) {
   const snapshot = before === null ? "" : `the ${times.short(before.takenAt)} snapshot`;
   const isCompared = problem === null && before !== null;
   const unchangedText = now.keyCount === 0 ? "The folder has no keys" : `Same as ${snapshot}`;
+  const hadKeys =
+    now.keyCount - locks > now.counts.added - now.counts.removed ||
+    follows?.snapshotId === before?.snapshotId;
   const checked = (
     <span className={`${css.by} ${css.last}`}>
       {locks > 0 && `${formatCountWithNoun(locks, "lock")} left out · `}checked{" "}
@@ -134,6 +139,7 @@ function NowStep({ view, now }: { view: FolderView; now: FolderNowStep }) {
           remark={
             <span className="t3">{follows?.note ? `after “${follows.note}”` : `since ${snapshot}`}</span>
           }
+          belowValues={hadKeys && <UndoButton view={view} to={before.snapshotId} />}
         >
           {checked}
         </StepChanges>
@@ -277,8 +283,8 @@ function RevertButton({ view, snapshotId, at, byText, steps, isMarked, onMark }:
   );
 }
 
-/** The plan leaves out the keys that were written again after the change, and names them. */
-function UndoButton({ view, to, change }: { view: FolderView; to: string; change: string }) {
+/** The plan leaves out the keys that were changed again after the change, and names them. Now has no later changes. */
+function UndoButton({ view, to, change }: { view: FolderView; to: string; change?: string }) {
   const plan = useRevertPlan(view);
   return (
     <div className={css.undo}>
@@ -289,9 +295,13 @@ function UndoButton({ view, to, change }: { view: FolderView; to: string; change
         loading={plan.isPending}
         onClick={() => plan.create({ to, change })}
       >
-        Undo only this change…
+        {change === undefined ? "Undo these changes…" : "Undo only this change…"}
       </Button>
-      <span className="t3 fs12">Later changes stay.</span>
+      <span className="t3 fs12">
+        {change === undefined
+          ? "You choose the keys."
+          : "Undoes whole keys. Those that were changed again stay."}
+      </span>
     </div>
   );
 }
