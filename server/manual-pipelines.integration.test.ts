@@ -1,14 +1,19 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import * as fc from "fast-check";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { isInFolders } from "#core/kernel/consul/key-folders.ts";
+import { createTokenInProcess } from "#testing/command-in-process.ts";
 import { startFaultProxy } from "#testing/faults/fault-proxy.ts";
 import {
   type FolderValues,
+  folder,
   openRunnerFixture,
   type RunnerFixture,
   readFolderExamples,
+  sharedFolder,
 } from "#testing/fixtures/runner-fixture.ts";
+import { clusterId } from "#testing/runtime.ts";
 import { isSoaking } from "#testing/seed.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -35,47 +40,54 @@ function readLines(yaml: string, from: string, until?: string): string {
   const lines = (until === undefined ? rest : (rest.split(until)[0] ?? "")).split("\n");
   return `set -e\n${lines.map((line) => line.replace(/^ *(- )?(run: )?/, "")).join("\n")}`;
 }
+const [rollbackScript = ""] = readFolderExamples("In a CI system");
 const [github = "", gitlab = ""] = readFolderExamples("In a CI system", "yaml");
+const [githubDeployJob = "", githubRollbackJob = ""] = github.split("\n  rollback:\n");
 const systems = {
   "GitHub Actions": {
-    snapshot: readLines(github, "run: |", "  deploy:"),
-    deploy: readLines(github, "actions/checkout@v7", "- if:"),
-    after: readLines(github, "- if: failure() || cancelled()"),
+    deploy: readLines(githubDeployJob, "run: |"),
+    after: readLines(githubRollbackJob || githubDeployJob, "actions/checkout@v7"),
     isAfterSuccess: false,
+    // A job's processes only end with the job.
+    endsProcesses: githubRollbackJob.includes("if: always() && needs.deploy.result != 'success'"),
   },
   GitLab: {
-    snapshot: readLines(gitlab, "snapshot:\n  script:", "  artifacts:"),
-    deploy: readLines(gitlab, "[snapshot]\n  script:", "  after_script:"),
+    deploy: readLines(gitlab, "  script:", "  after_script:"),
     after: readLines(gitlab, "after_script:"),
     isAfterSuccess: true,
+    endsProcesses: true,
   },
 };
 
 describe.each(Object.entries(systems))("the manual's pipeline for %s", (_, system) => {
-  it("reverts a cancelled deploy, keeps its first snapshot for a retry after a dead runner, and leaves a good deploy", async () => {
-    const first = await runner.checkOut();
-    const taken = await runner.start(system.snapshot, { cwd: first, env: { GITHUB_OUTPUT: "snapshot.env" } })
-      .ended;
-    expect(taken.code, taken.errors).toBe(0);
-    const [, SNAPSHOT = ""] = readFileSync(path.join(first, "snapshot.env"), "utf8").trim().split("=");
-
-    async function runDeployJob(SMOKE: string, { isRunnerDead = false } = {}): Promise<FolderValues> {
-      const env = { SNAPSHOT, SMOKE, VERSION: createVersion() };
-      const options = { cwd: await runner.checkOut(), env };
-      const job = runner.start(system.deploy, options);
+  it("reverts a cancelled deploy, prints the command for a dead runner, and keeps a good deploy in a retry", async () => {
+    async function runAttempt(SMOKE: string, { isRunnerDead = false } = {}) {
+      const cwd = await runner.checkOut();
+      const GITHUB_OUTPUT = path.join(cwd, "output");
+      const env = { SMOKE, VERSION: createVersion(), GITHUB_OUTPUT };
+      const job = runner.start(system.deploy, { cwd, env });
+      onTestFinished(job.killGroup);
       await waitFor("the deploy", async () => (await runner.read())[`added-${env.VERSION}`] ?? null);
-      if (SMOKE === "hangs") job.cancel();
-      const { code } = await job.ended;
+      if (SMOKE === "cancelled") await job.killShell();
+      if (SMOKE === "cancelled" && system.endsProcesses) job.killGroup();
+      const { code, out } = await job.ended;
       if (!isRunnerDead && (code !== 0 || system.isAfterSuccess)) {
-        const after = await runner.start(system.after, options).ended;
+        const SNAPSHOT = existsSync(GITHUB_OUTPUT)
+          ? readFileSync(GITHUB_OUTPUT, "utf8").trim().replace("id=", "")
+          : "";
+        const after = await runner.start(system.after, { cwd, env: { SNAPSHOT } }).ended;
         expect(after.code, after.errors).toBe(0);
       }
-      return runner.read();
+      return { values: await runner.read(), command: /\.\/rollback s-\w+/.exec(out)?.[0] ?? "false" };
     }
-    expect(await runDeployJob("hangs")).toEqual(good);
-    expect(await runDeployJob("hangs", { isRunnerDead: true })).not.toEqual(good);
-    expect(await runDeployJob("fails")).toEqual(good);
-    expect((await runDeployJob("passes")).version).toBe(`v${versionCount}`);
+    expect((await runAttempt("cancelled")).values).toEqual(good);
+    const dead = await runAttempt("cancelled", { isRunnerDead: true });
+    expect(dead.values).not.toEqual(good);
+    expect((await runner.start(dead.command).ended).code).toBe(0);
+    expect(await runner.read()).toEqual(good);
+    const { values: deployed } = await runAttempt("passes");
+    expect(deployed.version).toBe(`v${versionCount}`);
+    expect((await runAttempt("fails")).values).toEqual(deployed);
   });
 });
 
@@ -105,6 +117,22 @@ describe("the manual's two curl calls", () => {
     expect((await runner.start(script, { env }).ended).out).toContain("reverted");
   });
 
+  it("repeat a revert that an outage has kept from writing, but not one to an age", async () => {
+    const startOutage = () =>
+      runner.proxy.use(
+        { kind: "answer-at-once", status: 500, text: "rpc error: connection refused" },
+        { path: /^\/v1\/kv\/.*recurse/, times: 1 },
+      );
+    await startOutage();
+    expect(await run("fails")).toMatchObject({ out: expect.stringContaining("reverted") });
+    expect(await runner.read()).toEqual(good);
+    await startOutage();
+    const toAge = script.replace(`"'"$id"'"`, '"1s"');
+    const { errors } = await runner.start(toAge, { env: { SMOKE: "fails", VERSION: createVersion() } }).ended;
+    expect(errors).toContain('"isOutage":true');
+    await runner.proxy.clear();
+  });
+
   it("start no deploy without a good snapshot", async () => {
     await runner.proxy.use({ kind: "answer-at-once", status: 500, text: "no" }, { path: /^\/v1\/snapshot/ });
     const { code, errors } = await run("passes");
@@ -126,63 +154,119 @@ it("the manual's rollback goes past a bad value that its own deploy has repeated
   expect(await runner.read()).toEqual(good);
 });
 
-it("while pipelines overlap and are killed, a rollback that exits with 0 has put good values back", async () => {
-  const mishap = fc.constantFrom("none", "none", "the job is killed", "Snapkeep is killed");
+it("while pipelines overlap and are killed, and an on-call restores, no rollback writes what was taken back", async () => {
+  const restorerToken = await createTokenInProcess(runner.server.dataFolder, "restorer", []);
+  async function callApi(route: string, body?: object): Promise<{ id: string; state: string }> {
+    const response = await fetch(`${runner.server.origin}/api/v1/recoveries${route}`, {
+      headers: { authorization: `Bearer ${restorerToken}`, "content-type": "application/json" },
+      ...(body && { method: "POST", body: JSON.stringify(body) }),
+    });
+    expect(response.ok, await response.clone().text()).toBe(true);
+    return (await response.json()) as { id: string; state: string };
+  }
+  async function restoreVersions(snapshotId: string): Promise<void> {
+    const selections = [folder, sharedFolder].map((name) => ({ prefix: `${name}version` }));
+    const { id } = await callApi("", { clusterId, datacenter: "dc1", snapshotId, selections });
+    const waitForState = (state: string) =>
+      waitFor(state, async () => (await callApi(`/${id}`)).state === state || null);
+    await waitForState("planned");
+    await callApi(`/${id}/apply`, { reason: "a repair" });
+    await waitForState("applied");
+  }
+  const readPairs = async (folders = [folder, sharedFolder]): Promise<Set<string>> => {
+    const pairs = new Set<string>();
+    for (const name of folders)
+      for (const [key, value] of Object.entries(await runner.read(name))) pairs.add(`${name}${key}=${value}`);
+    return pairs;
+  };
+  const take = async (): Promise<string> => (await runner.start("snapkeep take").ended).out.trim();
+
+  const mishap = fc.constantFrom(
+    "none",
+    "none",
+    "the job is killed",
+    "Snapkeep is killed",
+    "the on-call restores",
+  );
   // Each turn is the next step of one pipeline: its snapshot, its deploy, or its rollback.
   const turns = fc.array(fc.tuple(fc.nat(2), mishap), { minLength: 9, maxLength: 12 });
-  let rollbackCount = 0;
+  const overlap = ([0, 0, 2, 2, 0, 2] as const).map((at): [number, "none"] => [at, "none"]);
+  const codes = new Set<number | null>();
   await fc.assert(
     fc.property(turns, async (story) => {
       await reset();
-      const snapshots = new Map<string, FolderValues>();
+      const goodId = await take();
+      const snapshots = new Map<string, Set<string>>();
       const takenBack = new Set<string>();
-      const pipelines = [0, 1, 2].map(() => ({ id: "", isDeployed: false }));
+      const pipelines = [[folder], [folder], [folder, sharedFolder]].map((folders) => ({
+        folders,
+        id: "",
+        isDeployed: false,
+      }));
 
-      async function rollBack(id: string, happening: string): Promise<void> {
-        const before = await runner.read();
-        const held =
-          happening === "none"
-            ? null
-            : await runner.proxy.hold("answer", { method: "PUT", path: /^\/v1\/txn/, times: 1 });
-        const job = runner.start(`./rollback ${id}`);
+      /** @returns what it has written although that was taken back. */
+      async function noteTakenBack(work: () => Promise<void>): Promise<Set<string>> {
+        const before = await readPairs();
+        await work();
+        const after = await readPairs();
+        const writtenAgain = after.difference(before).intersection(takenBack);
+        for (const pair of before.difference(after)) takenBack.add(pair);
+        return writtenAgain;
+      }
+
+      async function rollBack(
+        { id, folders }: { id: string; folders: string[] },
+        happening: string,
+      ): Promise<void> {
+        const script = rollbackScript.replace("id=$1", `id=${id}`).replace(folder, folders.join(" "));
+        const held = happening.endsWith("is killed")
+          ? await runner.proxy.hold("answer", { method: "PUT", path: /^\/v1\/txn/, times: 1 })
+          : null;
+        const job = runner.start(script);
         if (
           held !== null &&
           (await Promise.race([held.reached.then(() => true), job.ended.then(() => false)]))
         ) {
-          if (happening === "the job is killed") job.cancel("SIGKILL");
+          if (happening === "the job is killed") job.killGroup();
           else await runner.server.killAndStartAgain();
         }
         held?.release();
         await runner.proxy.clear();
         const ended = await job.ended;
-        // A job that is retried runs its rollback again.
-        const { code, out, errors } =
-          ended.code === null ? await runner.start(`./rollback ${id}`).ended : ended;
-        expect(code, errors).toBe(0);
-        const after = await runner.read();
-        expect(after).toEqual(snapshots.get(/matches (s-\w+)/.exec(out)?.[1] ?? ""));
-        const toPairs = (values: FolderValues) =>
-          new Set(Object.entries(values).map((pair) => pair.join("=")));
-        expect([...toPairs(after).difference(toPairs(before)).intersection(takenBack)], errors).toEqual([]);
-        for (const pair of toPairs(before).difference(toPairs(after))) takenBack.add(pair);
-        rollbackCount += 1;
+        // Someone runs the printed command.
+        const { code, out, errors } = ended.code === null ? await runner.start(script).ended : ended;
+        codes.add(code);
+        if (code !== 0) return expect(`${code} ${errors}`).toMatch(/^1 .*took back/s);
+        const snapshot = snapshots.get(/match(?:es)? (s-\w+)/.exec(out)?.[1] ?? "") ?? [];
+        expect(await readPairs(folders)).toEqual(
+          new Set([...snapshot].filter((pair) => isInFolders(pair, folders))),
+        );
       }
 
       for (const [at, happening] of story) {
         const pipeline = pipelines[at] ?? expect.unreachable();
+        if (happening === "the on-call restores") await noteTakenBack(() => restoreVersions(goodId));
         if (pipeline.id === "") {
-          pipeline.id = (await runner.start("snapkeep take").ended).out.trim();
-          snapshots.set(pipeline.id, await runner.read());
+          pipeline.id = await take();
+          snapshots.set(pipeline.id, await readPairs());
         } else if (!pipeline.isDeployed) {
-          await runner.start("./deploy", { env: { VERSION: createVersion() } }).ended;
+          const version = createVersion();
+          await runner.start("./deploy", { env: { VERSION: version } }).ended;
+          if (pipeline.folders.includes(sharedFolder)) await runner.write({ version }, sharedFolder);
           pipeline.isDeployed = true;
         } else {
-          await rollBack(pipeline.id, happening);
+          expect(await noteTakenBack(() => rollBack(pipeline, happening))).toEqual(new Set());
           Object.assign(pipeline, { id: "", isDeployed: false });
         }
       }
     }),
-    { numRuns: isSoaking ? 10 : 2, endOnFailure: !isSoaking },
+    {
+      numRuns: isSoaking ? 10 : 3,
+      endOnFailure: !isSoaking,
+      examples: [
+        [[...overlap, [0, "none"], [0, "none"], [2, "none"], [2, "none"], [2, "the on-call restores"]]],
+      ],
+    },
   );
-  expect(rollbackCount).toBeGreaterThan(0);
+  expect([...codes].sort()).toEqual([0, 1]);
 });
