@@ -21,7 +21,7 @@ test("a deleted prefix is found and restored using only the keyboard", async ({ 
   await page.keyboard.press("Enter");
   const history = page.getByRole("region", { name: "History of the folder" });
   const lastFullStep = history.getByRole("listitem").filter({ hasText: "before the slip" });
-  await press(lastFullStep.getByRole("button", { name: "Put this folder back to here…" }));
+  await press(lastFullStep.getByRole("button", { name: "Revert this folder to here…" }));
   await applyPlan(page, "3 keys");
   expect(await readKey(world.dc1, `${prefix}url`)).toBe("the url");
 });

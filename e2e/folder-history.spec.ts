@@ -23,7 +23,7 @@ const write = (name: string, value: string) => writeKey(consul.target(), folder 
 const findHistory = (reader = page) => reader.getByRole("region", { name: "History of the folder" });
 const findStep = (text: string | RegExp) => findHistory().locator("ol > li").filter({ hasText: text });
 const findRevertButton = (text: string) =>
-  findStep(text).getByRole("button", { name: "Put this folder back to here…" });
+  findStep(text).getByRole("button", { name: "Revert this folder to here…" });
 
 async function countValueReads(): Promise<number> {
   const { rows } = await stored<{ rows: AuditEntry[] }>(page, "/api/v1/audit?limit=200");
@@ -136,7 +136,7 @@ test("the folder goes back to a step, its neighbour stays, and the restore stand
   await expect(findStep(/^Now/)).toContainText("Same as the");
   await expect(findStep("before orders 43")).toContainText("Same as now");
   await expect(findStep("includes the restore below")).toContainText("flags/legacy-cart");
-  const restore = findStep(/put this folder back to .*“smoke failed”/);
+  const restore = findStep(/reverted this folder to .*“smoke failed”/);
   await expect(restore.getByRole("link", { name: "Open restore" })).toHaveAttribute("href", restoreAddress);
   await expectGoodLooks(page, "a restore in a folder's history", [phone, laptop]);
   await page.getByRole("button", { name: "Back to the timeline" }).click();

@@ -157,7 +157,7 @@ async function showFolderHistory(page: Page): Promise<void> {
     await expect(deploy.getByRole("button", { expanded: true })).toBeVisible({ timeout: 1_000 });
   }).toPass();
   await expect(deploy).toContainText("30m → 30s");
-  await deploy.locator("~ li").getByRole("button", { name: "Put this folder back to here…" }).first().focus();
+  await deploy.locator("~ li").getByRole("button", { name: "Revert this folder to here…" }).first().focus();
   await shoot(page, "folder-history");
 }
 
@@ -167,7 +167,7 @@ async function showTeamPage(page: Page, demo: Demo): Promise<void> {
   const step = page
     .locator("ol > li")
     .filter({ hasText: "config.yaml" })
-    .filter({ hasText: "Put this folder" })
+    .filter({ hasText: "Revert this folder" })
     .first();
   await step.getByRole("button", { name: "1 key changed" }).click();
   await expect(step).toContainText("timeout_ms");

@@ -4,6 +4,7 @@ import type { Page } from "@playwright/test";
 import { type SingleServer, startConsulServer } from "#testing/consul-cluster.ts";
 import { readKey, writeKey } from "#testing/consul-http.ts";
 import { listEndpoints } from "#testing/endpoints.ts";
+import { askRecords } from "#testing/test-records.ts";
 import { expectGoodLooks, laptop, phone } from "./support/accessible.ts";
 import { takeCompared } from "./support/acts.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
@@ -72,7 +73,7 @@ test("a member finds a changed line, and undoes only that change with three clic
   await step.getByRole("button", { name: "1 key changed" }).click();
   await expect(step).toContainText(/pool:.*min: 1.*max: 40 → 4.*cache:.*ttl: 60 → 0/);
   await expectGoodLooks(page, "a member's folder", [phone, laptop]);
-  const revert = page.getByRole("button", { name: "Put this folder back to here…" }).first();
+  const revert = page.getByRole("button", { name: "Revert this folder to here…" }).first();
   const overlapPx = await revert.evaluate((button) => {
     button.style.fontSize = "24px";
     const neighborEnd = button.previousElementSibling?.getBoundingClientRect().right ?? Number.NaN;
@@ -120,8 +121,12 @@ test("a member undoes one of two fresh edits with four clicks, and reads what wa
   expect(await readKey(consul.target(), "flags/orders/banner")).toBe("wanted");
   expect(errors).toEqual([]);
 
-  await page.goto("/folders?cluster=default&datacenter=dc1&folder=billing/");
-  await expect(page.getByRole("heading", { name: "billing/ is no longer your folder" })).toBeVisible();
+  await page.keyboard.press("Escape");
+  const loseFolderSql = `UPDATE "User" SET "grantsJson" = REPLACE("grantsJson", 'flags/orders/', 'flags/other/')`;
+  await askRecords(snapkeep.dataFolder, loseFolderSql);
+  await page.getByRole("button", { name: "7 d" }).click();
+  await expect(page.getByRole("main")).toContainText("flags/orders/ is no longer your folder");
+  await expect(page.getByRole("main")).not.toContainText("cart");
 });
 
 test("every other page leads a member back, and every other route and stream refuses her", async () => {

@@ -64,7 +64,7 @@ Exit codes: 0 the log was printed. 2 usage error, or the server can't be reached
 } as const satisfies CommandDefinition;
 
 export const revertCommand = {
-  summary: "put folders of keys back to a snapshot",
+  summary: "revert folders of keys to a snapshot",
   usage: ["PATH/… --to ID|AGE|TIME"],
   about: `Makes a folder what it was in a snapshot, and changes nothing outside of it. It also deletes the keys that were added
 since. Without --yes, it prints the plan, and asks if there is a terminal. Several folders get one plan.

@@ -98,7 +98,7 @@ export function createFolderOperations(deps: FolderTargetDeps & RevertDeps) {
     "folders.planRevert": defineOperation({
       api: [
         "POST /folders/reverts",
-        "Plan to put folders back to a snapshot; nothing is written without `apply`",
+        "Plan to revert folders to a snapshot; nothing is written without `apply`",
         { status: 202, waitsWith: "folders.getRevert" },
       ],
       ...restoring,

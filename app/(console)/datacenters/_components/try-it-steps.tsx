@@ -74,8 +74,8 @@ export function renderDemoSteps(
       A team sees what happened to its folder in the{" "}
       <StepLink href={buildTimelineHref(dc, { key: "shop/", since: "7d" })}>history of shop/</StepLink>.{" "}
       {may("folder.restore")
-        ? "Select a step to see its values, or put the folder back to it."
-        : "Sign in as admin to see the values and put the folder back."}
+        ? "Select a step to see its values, or revert the folder to it."
+        : "Sign in as admin to see the values and revert the folder."}
     </p>,
     <p key="week">
       {aboutTheWeek} See it in the <StepLink href="/snapshots">history</StepLink> and the{" "}

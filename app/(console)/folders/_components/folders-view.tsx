@@ -42,12 +42,11 @@ function useRefusal(folderKey: string): boolean {
 export function FoldersView() {
   const account = useQuery(accountQuery);
   const [url, setUrl] = useUrlState(folderParams);
-  const ownFolders = account.data?.folders ?? [];
-  // It stays if the user loses it, so that the page can say so.
-  const [firstFolder, setFirstFolder] = useState(ownFolders[0]);
-  if (firstFolder === undefined && ownFolders[0] !== undefined) setFirstFolder(ownFolders[0]);
+  // A folder stays here if the user loses it, so that the page can say so.
+  const [ownFolders, setOwnFolders] = useState(account.data?.folders ?? []);
+  if ((account.data?.folders.length ?? 0) > ownFolders.length) setOwnFolders(account.data?.folders ?? []);
   const ownFolder =
-    url.folder === null ? firstFolder : ownFolders.find((own) => url.folder?.startsWith(own.folder));
+    url.folder === null ? ownFolders[0] : ownFolders.find((own) => url.folder?.startsWith(own.folder));
   const folder = url.folder ?? ownFolder?.folder ?? null;
   const clusterId = url.cluster ?? ownFolder?.clusterId ?? null;
   const datacenter = url.datacenter ?? ownFolder?.datacenter ?? null;
@@ -73,7 +72,7 @@ export function FoldersView() {
     return (
       <Panel>
         <h1 className="sr-only">Your folders</h1>
-        <Empty title={`${folder} is no longer your folder`}>
+        <Empty title={`${folder} ${ownFolder === undefined ? "isn't" : "is no longer"} your folder`}>
           You don't have the folder role for it. If you need it, ask an administrator.
         </Empty>
       </Panel>

@@ -46,7 +46,7 @@ export function RevertDialog({ id, onPlan, onClose }: Props) {
       opened
       onClose={onClose}
       size={640}
-      title={revert?.change ? "Undo only this change" : "Put this folder back"}
+      title={revert?.change ? "Undo only this change" : "Revert this folder"}
     >
       {firstPlan !== null && revert !== undefined && (isOpen(revert) || revert.state === "planning") ? (
         <RevertForm {...{ id, firstPlan, revert, onPlan, onClose }} />
@@ -68,7 +68,7 @@ export function RevertDialog({ id, onPlan, onClose }: Props) {
                 loading={replan.isPending}
                 onClick={() => replan.create({ ...revert, only: null, change: null })}
               >
-                Put the folder back to before this change…
+                Revert the folder to before this change…
               </Button>
             )}
           </ModalFooter>

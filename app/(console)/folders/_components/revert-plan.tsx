@@ -107,8 +107,8 @@ export function RevertPlan({ revert, writeCount, choice }: Props) {
   return (
     <>
       <p>
-        This puts {formatCountWithNoun(writeCount, "key")} of{" "}
-        <span className="mono">{folders.join(", ")}</span> in {clusterName}/{datacenter} back to the{" "}
+        This reverts {formatCountWithNoun(writeCount, "key")} of{" "}
+        <span className="mono">{folders.join(", ")}</span> in {clusterName}/{datacenter} to the{" "}
         {snapshotTakenAt && times.exact(snapshotTakenAt)} snapshot.{" "}
         {counts.delete > 0 && <b className="med">It deletes {formatCountWithNoun(counts.delete, "key")}. </b>}
         {!isAtomic && "That needs several transactions, so it isn't atomic."}

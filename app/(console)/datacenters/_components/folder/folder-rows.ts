@@ -29,7 +29,7 @@ export const countIncludedRestores = (
   rows.filter((row) => row.type === "restore" && before !== null && row.at > before.takenAt && row.at <= at)
     .length;
 
-/** `maria put this folder back to 16:00` */
+/** `maria reverted this folder to 16:00` */
 export function describeRestore(
   { kind, byName, keyCount, snapshotTakenAt, isComplete, differingKeyCount }: FolderRestoreRow,
   formatTime: (at: string) => string,
@@ -38,7 +38,7 @@ export function describeRestore(
   const target = snapshotTakenAt === null ? "" : ` to ${formatTime(snapshotTakenAt)}`;
   const [done, begun] = {
     full: [`restored the whole datacenter${target}`, `began to restore the whole datacenter${target}`],
-    revert: [`put this folder back${target}`, `began to put this folder back${target}`],
+    revert: [`reverted this folder${target}`, `began to revert this folder${target}`],
     partial: [`restored ${keys} here`, "began to restore keys here"],
     undo: ["undid a restore here", "began to undo a restore here"],
   }[kind];

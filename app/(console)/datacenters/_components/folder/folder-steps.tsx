@@ -277,7 +277,7 @@ function RevertButton({ view, snapshotId, at, byText, steps, isMarked, onMark }:
         onBlur={() => onMark(false)}
         onClick={() => plan.create({ to: snapshotId })}
       >
-        Put this folder back to here…
+        Revert this folder to here…
       </Button>
     </>
   );
