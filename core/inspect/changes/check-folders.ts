@@ -3,15 +3,14 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { FolderCheck } from "./contract.ts";
 import { toWatchedPrefixes } from "./names.ts";
-import { type IndexAccess, openSnapshotIndex } from "./snapshots-before-deletions.ts";
-import type { ChangeStore } from "./store.ts";
+import { type IndexAccess, openLatestIndex } from "./snapshots-before-deletions.ts";
 
 /**
  * Finds the folders that are a poor choice to watch, by the latest snapshots of a cluster: those without keys, and those
  * with Vault's keys. It calls none empty if that is unknown: without a snapshot, with an unreadable index, or with a role
  * for only one datacenter.
  */
-export function createEmptyOrVaultFolderFinder(deps: IndexAccess & { store: ChangeStore }) {
+export function createEmptyOrVaultFolderFinder(deps: IndexAccess) {
   const { store } = deps;
 
   return async (clusterId: string, folders: readonly string[], reach: Reach): Promise<FolderCheck> => {
@@ -21,8 +20,7 @@ export function createEmptyOrVaultFolderFinder(deps: IndexAccess & { store: Chan
     const emptyFolders = new Set(seesAll && datacenters.length > 0 ? folders : []);
     const vaultFolders = new Set<string>();
     for (const datacenter of datacenters) {
-      const [latest] = await store.listGoodSnapshots(datacenter, 1);
-      const index = latest === undefined ? null : await openSnapshotIndex(deps, latest);
+      const index = await openLatestIndex(deps, datacenter);
       if (index === null) {
         emptyFolders.clear();
         continue;

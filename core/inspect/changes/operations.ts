@@ -16,6 +16,11 @@ import type { ChangeService } from "./service.ts";
 
 /** The results contain names of keys, so they need the same permission as the contents of a snapshot. */
 const reading = { permission: "snapshot.read", audit: "none", auditAction: "snapshot.changes" } as const;
+const listing = {
+  ...reading,
+  uses: "contents",
+  target: () => ({ kind: "snapshot", id: null, label: "snapshots" }) as const,
+} as const;
 
 export function createChangeOperations(deps: {
   changes: ChangeService;
@@ -34,20 +39,16 @@ export function createChangeOperations(deps: {
     }),
     "changes.list": defineOperation({
       api: ["GET /changes", "List what changed from snapshot to snapshot, newest first"],
-      uses: "contents",
       input: changesInput,
       output: changesPage,
-      ...reading,
-      target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
+      ...listing,
       run: (context, input) => changes.listPage(input, context.reach),
     }),
     "changes.suggestFolders": defineOperation({
       api: ["GET /suggested-folders", "List the folders of a cluster whose loss a larger folder would hide"],
-      uses: "contents",
       input: suggestFoldersInput,
       output: folderSuggestions,
-      ...reading,
-      target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
+      ...listing,
       run: (context, { clusterId }) => changes.suggestFolders(clusterId, context.reach),
     }),
     "changes.findEmptyFolders": defineOperation({
@@ -55,21 +56,17 @@ export function createChangeOperations(deps: {
         "GET /empty-folders",
         "Find out which of these folders have no keys in a cluster, or have Vault's",
       ],
-      uses: "contents",
       input: folderCheckInput,
       output: folderCheck,
-      ...reading,
-      target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
+      ...listing,
       run: ({ reach }, { clusterId, folders }) =>
         changes.checkFolders(clusterId, folders.split("\n").filter(Boolean), reach),
     }),
     "changes.findKeys": defineOperation({
       api: ["GET /keys", "Find keys in the latest snapshots, removed ones included"],
-      uses: "contents",
       input: findKeysInput,
       output: foundKeys,
-      ...reading,
-      target: () => ({ kind: "snapshot", id: null, label: "snapshots" }),
+      ...listing,
       run: (context, input) => changes.findKeys(input, context.reach),
     }),
   };

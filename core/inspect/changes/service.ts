@@ -10,18 +10,13 @@ import { createKeyFinder } from "./key-search/find-keys.ts";
 import { toSnapshotChange } from "./rows.ts";
 import type { IndexAccess } from "./snapshots-before-deletions.ts";
 import { createStillMissingKeyFinder } from "./still-missing.ts";
-import type { ChangeRecord, ChangeStore } from "./store.ts";
+import type { ChangeRecord } from "./store.ts";
 import { createFolderSuggestions } from "./suggest-folders.ts";
 
 export type ChangeService = ReturnType<typeof createChangeService>;
 
 /** Returns the changes between snapshots that `summaries.ts` found. */
-export function createChangeService(
-  deps: IndexAccess & {
-    store: ChangeStore;
-    clock: Clock;
-  },
-) {
+export function createChangeService(deps: IndexAccess & { clock: Clock }) {
   const { store, clock } = deps;
   const findMissing = createStillMissingKeyFinder(deps);
   const findKeys = createKeyFinder(deps);

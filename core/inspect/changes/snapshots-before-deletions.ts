@@ -22,7 +22,11 @@ type SnapshotsBeforeDeletions = {
   isWhole: boolean;
 };
 
-export type IndexAccess = { archives: ArchiveStore; contents: Pick<ContentsService, "openExisting"> };
+export type IndexAccess = {
+  store: ChangeStore;
+  archives: ArchiveStore;
+  contents: Pick<ContentsService, "openExisting">;
+};
 
 /** Returns null if the index can't be read. */
 export const openSnapshotIndex = (
@@ -31,11 +35,16 @@ export const openSnapshotIndex = (
 ): Promise<ContentsIndex | null> =>
   contents.openExisting({ id, store: archives, stateSha256: stateSha256 ?? "" });
 
+export async function openLatestIndex(deps: IndexAccess, dc: Datacenter) {
+  const [latest] = await deps.store.listGoodSnapshots(dc, 1);
+  return latest === undefined ? null : openSnapshotIndex(deps, latest);
+}
+
 /**
  * Finds the snapshots that may have keys that are missing in the latest one. Returns null if a datacenter has no
  * snapshot.
  */
-export function createPreDeletionSnapshotFinder(deps: IndexAccess & { store: ChangeStore }) {
+export function createPreDeletionSnapshotFinder(deps: IndexAccess) {
   const { store } = deps;
   const createIndexOpener = (snapshot: GoodSnapshotRow) => () => openSnapshotIndex(deps, snapshot);
 

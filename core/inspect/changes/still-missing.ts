@@ -8,12 +8,12 @@ import {
   type IndexAccess,
   toGoodSnapshotMoment,
 } from "./snapshots-before-deletions.ts";
-import type { ChangeFilter, ChangeStore } from "./store.ts";
+import type { ChangeFilter } from "./store.ts";
 
 const pathsMax = 100;
 
 /** Finds removed keys that are still missing, and the snapshots with them. Only reads indexes. */
-export function createStillMissingKeyFinder(deps: IndexAccess & { store: ChangeStore }) {
+export function createStillMissingKeyFinder(deps: IndexAccess) {
   const getCachedAnswer = createAnswerCache<MissingKeySearch<GoodSnapshotRow>>(({ isWhole }) => isWhole);
   const findEarlierSnapshots = createPreDeletionSnapshotFinder(deps);
 

@@ -7,8 +7,7 @@ import type { FolderSuggestions } from "./contract.ts";
 import { listChildFolders } from "./folders.ts";
 import { parsePathChanges } from "./rows.ts";
 import { lostRecordsMin } from "./rule/counts.ts";
-import { type IndexAccess, openSnapshotIndex } from "./snapshots-before-deletions.ts";
-import type { ChangeStore } from "./store.ts";
+import { type IndexAccess, openLatestIndex } from "./snapshots-before-deletions.ts";
 
 type Suggestion = FolderSuggestions["folders"][number];
 
@@ -21,7 +20,7 @@ const turnoversMin = 3;
  * Suggests folders to watch. If one folder has more than half of the keys, all others can be deleted without a critical
  * alert. Vault's storage is left out, because Vault deletes keys as it works, such as the oldest version of a secret.
  */
-export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore; clock: Clock }) {
+export function createFolderSuggestions(deps: IndexAccess & { clock: Clock }) {
   const { store, clock } = deps;
 
   return async (clusterId: string, reach: Reach): Promise<FolderSuggestions> => {
@@ -29,8 +28,7 @@ export function createFolderSuggestions(deps: IndexAccess & { store: ChangeStore
     const suggestionsByFolder = new Map<string, Suggestion>();
     for (const datacenter of await store.listDatacenters(reach, datacentersMax, clusterId)) {
       const filter = { ...datacenter, reach, since };
-      const [latest] = await store.listGoodSnapshots(datacenter, 1);
-      const index = latest === undefined ? null : await openSnapshotIndex(deps, latest);
+      const index = await openLatestIndex(deps, datacenter);
       if (index === null) continue;
       const removals = (await store.listKeyRemovals(filter, 200)).map((row) =>
         parsePathChanges(row.removedFromJson),

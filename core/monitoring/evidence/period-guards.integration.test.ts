@@ -212,7 +212,7 @@ it.each<[string, boolean, Partial<Prisma.AlarmCreateManyInput>, "ok" | "denied"]
 const fallsJson = JSON.stringify([{ name: "kv", usual: 100, left: 0 }]);
 const unconfirmed = { isSeenTwice: false, endedAt: daysAgo(29) };
 const withRecords = (isBackByName: boolean) => ({
-  missingJson: toMissingJson({ ...mergeMissing([]), isBackByName }),
+  missingJson: toMissingJson({ ...mergeMissing(), isBackByName }),
 });
 
 it.each<[string, Partial<Prisma.LossCreateManyInput>, string[], string[]]>([

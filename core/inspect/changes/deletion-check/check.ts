@@ -93,11 +93,7 @@ export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: Abort
     const losses = (await store.listOpenOrBackSince(dc, latest.takenAt)).filter((loss) =>
       getLargestLossParts(loss).some(({ kind }) => kind !== "kv"),
     );
-    for (const id of new Set([
-      (base ?? latest).id,
-      latest.id,
-      ...losses.map((loss) => loss.snapshotId).filter((snapshotId) => snapshotId !== null),
-    ])) {
+    for (const id of new Set([(base ?? latest).id, latest.id, ...losses.map((loss) => loss.snapshotId)])) {
       const index = await openIndexWithRetry(deps, id);
       if (index !== null) yield index;
       else if (id === latest.id) throw createUnreadableIndexError();
@@ -177,13 +173,12 @@ export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: Abort
     if (basis.recreatedAt !== undefined)
       return { state: "waiting", keys, problem: recreatedText, notChecked };
     if (notChecked.length === 0) return { ...emptyResult, keys, state: "checked" };
-    if (refusal !== null)
-      return { state: "partial", keys, problem: describePermissionRefusal(refusal), notChecked };
     const denied = notChecked.filter((kind) => !(isTooOld && kind === "config-entry"));
+    const problem = denied.length > 0 ? describeDeniedKinds(denied) : tooOldText;
     return {
       state: "partial",
       keys,
-      problem: denied.length > 0 ? describeDeniedKinds(denied) : tooOldText,
+      problem: refusal === null ? problem : describePermissionRefusal(refusal),
       notChecked,
     };
   };

@@ -11,7 +11,7 @@ import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { findFolderNameFault, listEnclosingFolders } from "#core/kernel/consul/key-folders.ts";
 import { type IndexDeps, openIndexWithRetry } from "../losses/inventory.ts";
 import type { TrackedLoss } from "../losses/loss.ts";
-import { noKeys, toNameSet } from "../losses/missing.ts";
+import { toNameSet } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
 
 const toName = ({ bytes, start, end }: ListedKey): string => bytes.toString("utf8", start, end);
@@ -26,10 +26,10 @@ export async function hasRecreatedNeighbour(
   liveNames: NameSet,
   client: ConsulClient,
 ): Promise<boolean> {
-  const index = snapshotId === null ? null : await openIndexWithRetry(deps, snapshotId);
+  const index = await openIndexWithRetry(deps, snapshotId);
   if (index === null) return false;
   // Keys of the loss that exist again are known to be new.
-  const lostNames = toNameSet(Buffer.concat([missing?.keys ?? noKeys, missing?.back?.keys ?? noKeys]));
+  const lostNames = toNameSet(missing?.keys, missing?.back?.keys);
   const remaining = createMissingKeyFinder(
     index,
     (key) => isKeyInNameSet(liveNames, key) && !isKeyInNameSet(lostNames, key),

@@ -61,13 +61,12 @@ export function createDeletionChecks(deps: DeletionChecksDeps) {
   let restoring: ReadonlySet<string> = new Set();
 
   function getOrCreateState(key: string): CheckState {
-    const checkState = states.getOrInsertComputed(key, () => ({
+    return states.getOrInsertComputed(key, () => ({
       memory: createCheckMemory(),
       pace: initialCheckPace,
       news: null,
       running: null,
     }));
-    return checkState;
   }
 
   async function checkOrReturnFailure(

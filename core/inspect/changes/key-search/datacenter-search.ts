@@ -11,13 +11,13 @@ import {
 import { comparedSnapshotsMax, missingWithinMs } from "#core/inspect/contents/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { FoundKey } from "../contract.ts";
+import { isPathOverlap } from "../losses/missing-parts.ts";
 import {
   type GoodSnapshotRow,
   type IndexAccess,
   openSnapshotIndex,
   toGoodSnapshotMoment,
 } from "../snapshots-before-deletions.ts";
-import type { ChangeStore } from "../store.ts";
 import { listOlderSnapshots, type OlderSnapshot, olderSnapshotBatchSize } from "./older-snapshots.ts";
 
 /**
@@ -30,10 +30,7 @@ export type DatacenterSearch = ReturnType<typeof createDatacenterSearch>;
 type Query = { q: string; limit: number; dc: Datacenter; latest: GoodSnapshotRow };
 
 /** Searches the snapshots of one datacenter during one request. Each step returns null if it can't read its index. */
-export function createDatacenterSearch(
-  deps: IndexAccess & { store: ChangeStore },
-  { q, limit, dc, latest }: Query,
-) {
+export function createDatacenterSearch(deps: IndexAccess, { q, limit, dc, latest }: Query) {
   const open = (snapshot: GoodSnapshotRow) => openSnapshotIndex(deps, snapshot);
   const seenIds = new Set<string>();
   let hasSearchedLatest = false;
@@ -73,7 +70,7 @@ export function createDatacenterSearch(
   async function buildFoundKey(match: KeyPath, holder: GoodSnapshotRow, openIndex = open): Promise<FoundKey> {
     const row = { ...dc, ...match, missing: null };
     const older = match.isFolder ? await listOlderSnapshots(deps.store, dc, holder) : [];
-    const shrunk = older.filter(({ keyPaths }) => keyPaths.some((keyPath) => isOverlapping(match, keyPath)));
+    const shrunk = older.filter(({ keyPaths }) => keyPaths.some((keyPath) => isPathOverlap(match, keyPath)));
     const recent = shrunk
       .filter(({ next }) => holder.takenAt.getTime() - next.takenAt.getTime() <= missingWithinMs)
       .slice(0, comparedSnapshotsMax);
@@ -101,10 +98,8 @@ export function createDatacenterSearch(
       const matches = await searchLatestMatches();
       // The matches are mostly compared with the same snapshots.
       const indexes = new Map<string, Promise<ContentsIndex | null>>();
-      function openOnce(snapshot: GoodSnapshotRow): Promise<ContentsIndex | null> {
-        const index = indexes.getOrInsertComputed(snapshot.id, () => open(snapshot));
-        return index;
-      }
+      const openOnce = (snapshot: GoodSnapshotRow) =>
+        indexes.getOrInsertComputed(snapshot.id, () => open(snapshot));
       return matches && Promise.all(matches.map((match) => buildFoundKey(match, latest, openOnce)));
     },
     /** The matches that this snapshot was the last to have. */
@@ -129,9 +124,6 @@ export function createDatacenterSearch(
     },
   };
 }
-
-const isOverlapping = (folder: KeyPath, { text, isFolder }: KeyPath): boolean =>
-  text.startsWith(folder.text) || (isFolder && folder.text.startsWith(text));
 
 /** Few, because the rest of a page is dropped after a matching folder. */
 const pageKeys = 20;

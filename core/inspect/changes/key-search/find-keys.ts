@@ -5,7 +5,6 @@ import type { Reach } from "#core/platform/access/contract.ts";
 import type { FoundKey, FoundKeys, findKeysInput } from "../contract.ts";
 import { createKeyHitComparator } from "../names.ts";
 import type { GoodSnapshotRow, IndexAccess } from "../snapshots-before-deletions.ts";
-import type { ChangeStore } from "../store.ts";
 import { createDatacenterSearch, type DatacenterSearch } from "./datacenter-search.ts";
 import { listOlderSnapshots, type OlderSnapshot, olderSnapshotBatchSize } from "./older-snapshots.ts";
 
@@ -24,7 +23,7 @@ type Step = { cursor: string; search: DatacenterSearch; older: OlderSnapshot | n
  * Finds keys by a part of their name: first in the latest snapshot of each datacenter, then in all older ones. The
  * search of a datacenter only ends early if it has more matches than the limit.
  */
-export function createKeyFinder(deps: IndexAccess & { store: ChangeStore; clock: Clock }) {
+export function createKeyFinder(deps: IndexAccess & { clock: Clock }) {
   const { store, clock } = deps;
 
   async function* listOlderSteps(

@@ -11,9 +11,11 @@ import type { MissingPart } from "../contract.ts";
 import { type ExistingKeyState, existingKeyStates } from "../names.ts";
 import { sumPartCounts } from "./lost-counts.ts";
 import {
+  countMissingItems,
   groupKeysByState,
   type MissingRecord,
   type MissingRecordSet,
+  mergeMissing,
   type Shortfall,
   selectShownRecords,
   toNameSet,
@@ -60,6 +62,15 @@ export async function buildMissingParts(
     parts.push(await addTokenDescriptions({ ...part, of: Math.max(of, part.count) }, index, before));
   }
   return parts.sort(compareMissingParts);
+}
+
+/** The records of a loss with their parts, and with the parts from before some came back. */
+export async function describeLossParts(missing: MissingRecordSet, index: ContentsIndex) {
+  const hasShrunk = countMissingItems(mergeMissing(missing.back)) > 0;
+  const originalParts = hasShrunk
+    ? await buildMissingParts(mergeMissing(missing, missing.back), index)
+    : null;
+  return { missing, parts: await buildMissingParts(missing, index), originalParts };
 }
 
 async function buildKeyParts(

@@ -10,13 +10,7 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ReplicatingDatacenter } from "#core/engine/archive/compare/index.ts";
 import type { ContentsIndex, IndexedRecord } from "#core/engine/archive/contents-index/index.ts";
-import {
-  findRecordOwner,
-  getListField,
-  getMapField,
-  getTextField,
-  isRecordFields,
-} from "#core/engine/archive/index.ts";
+import { findRecordOwner, getListField, getTextField, isRecordFields } from "#core/engine/archive/index.ts";
 import type { ContentsService } from "#core/inspect/contents/index.ts";
 import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { AppError } from "#core/kernel/errors.ts";
@@ -43,11 +37,12 @@ export type DatacenterInventory = {
 export type LiveNameLists = ReadonlyMap<LossKind, { count: number; names: NameSet | null }>;
 
 /** Returns null if it can't be read. It tries twice, because only large losses show without an index. */
-export function openIndexWithRetry(
+export async function openIndexWithRetry(
   { contents }: IndexDeps,
-  id: string,
+  id: string | null,
   creationSignal: AbortSignal | null = null,
 ): Promise<ContentsIndex | null> {
+  if (id === null) return null;
   return contents
     .openForSinglePass(id, creationSignal)
     .catch(() => contents.openForSinglePass(id, null))
@@ -133,19 +128,10 @@ export async function estimateLiveCounts(
 
 type TokenPermissions = {
   /** What each manually created token permits, by its identity. `deadLinkIds`: its links to deleted policies and roles. */
-  byToken: ReadonlyMap<
-    string,
-    { permissions: readonly string[]; deadLinkIds: readonly string[]; secret: string }
-  >;
+  byToken: ReadonlyMap<string, { permissions: readonly string[]; deadLinkIds: readonly string[] }>;
   /** The digests of those permissions. */
   all: ReadonlySet<string>;
-  /** The fingerprints of their secrets. */
-  secrets: ReadonlySet<string>;
 };
-
-/** Empty for a record without a secret. */
-export const getSecretFingerprint = ({ fields }: IndexedRecord): string =>
-  getTextField(getMapField(fields, "SecretID"), "fingerprint");
 
 export const toLinkPermission = (kind: string, name: string): string => `${kind} ${name}`;
 
@@ -154,16 +140,7 @@ export const hashPermissions = (permissions: readonly string[]): string =>
 
 export function toTokenPermissions(byToken: TokenPermissions["byToken"]): TokenPermissions {
   const permittingTokens = byToken.values().filter(({ permissions }) => permissions.length > 0);
-  return {
-    byToken,
-    all: new Set(permittingTokens.map(({ permissions }) => hashPermissions(permissions))),
-    secrets: new Set(
-      byToken
-        .values()
-        .map(({ secret }) => secret)
-        .filter(Boolean),
-    ),
-  };
+  return { byToken, all: new Set(permittingTokens.map(({ permissions }) => hashPermissions(permissions))) };
 }
 
 /** Policies and roles count by their names, because a tool that replaces a token often replaces them, too. */
@@ -173,7 +150,7 @@ async function readTokenPermissions(index: ContentsIndex): Promise<TokenPermissi
     for await (const { fields } of readNamedRecords(index, kind))
       linkNames.set(getTextField(fields, "ID"), toLinkPermission(kind, getTextField(fields, "Name")));
 
-  const byToken = new Map<string, { permissions: string[]; deadLinkIds: string[]; secret: string }>();
+  const byToken = new Map<string, { permissions: string[]; deadLinkIds: string[] }>();
   for await (const token of readNamedRecords(index, "acl-token")) {
     if (findRecordOwner(token) !== null) continue;
     const getListItems = (...lists: string[]) =>
@@ -187,11 +164,7 @@ async function readTokenPermissions(index: ContentsIndex): Promise<TokenPermissi
       // A token from before Consul 1.4 has its own rules.
       getTextField(token.fields, "Rules"),
     ].filter((permission) => permission !== "");
-    byToken.set(token.identity, {
-      permissions,
-      deadLinkIds: linkIds.filter((id) => !linkNames.has(id)),
-      secret: getSecretFingerprint(token),
-    });
+    byToken.set(token.identity, { permissions, deadLinkIds: linkIds.filter((id) => !linkNames.has(id)) });
   }
   return toTokenPermissions(byToken);
 }

@@ -73,7 +73,7 @@ it("finds exactly the stored keys that aren't back", async () => {
   const names = fc.array(fc.string({ maxLength: 2 }), { maxLength: 200, size: "max" });
   await fc.assert(
     fc.property(names, names, (lost, present) => {
-      const { keys } = storedMissing.read(toMissingJson({ ...mergeMissing([]), keys: setOf(lost).hashes() }));
+      const { keys } = storedMissing.read(toMissingJson({ ...mergeMissing(), keys: setOf(lost).hashes() }));
       const expected = setOf(lost.filter((name) => !present.includes(name)));
       expect(toNameSet(setOf(present).findMissingHashes(keys)).digest()).toBe(expected.digest());
     }),

@@ -3,7 +3,7 @@ import type { ChangeEffect } from "#core/platform/approvals/index.ts";
 import { formatLossCounts, listLossFolders } from "../names.ts";
 import type { LostCount } from "../rule/counts.ts";
 import { isLargeLoss, type StoredLoss } from "./loss.ts";
-import { selectPartsByCountName, sumPartCounts } from "./lost-counts.ts";
+import { countUnderName, selectPartsByCountName, sumPartCounts } from "./lost-counts.ts";
 
 const nouns: Record<string, string> = {
   keys: "keys",
@@ -27,7 +27,7 @@ export function describeLostCounts(lost: readonly LostCount[]): string {
 /** What a loss lacks. Keys are counted by name, because new ones would hide some in the total. */
 export function describeMissingRecords(loss: StoredLoss): string {
   const { parts } = loss;
-  const keys = sumPartCounts(selectPartsByCountName("keys", parts));
+  const keys = countUnderName("keys", parts);
   const lost = (isLargeLoss(loss) ? loss.lostCounts : [])
     .filter(({ name }) => parts.length === 0 || selectPartsByCountName(name, parts).length > 0)
     .map((lostCount) =>

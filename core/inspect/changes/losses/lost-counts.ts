@@ -30,6 +30,9 @@ export function selectPartsByCountName(name: string, parts: readonly LostPart[])
   );
 }
 
+export const countUnderName = (name: string, parts: readonly LostPart[]): number =>
+  sumPartCounts(selectPartsByCountName(name, parts));
+
 export const toLostFolders = (lostCounts: readonly LostCount[]): KeyPath[] =>
   lostCounts
     .map(({ name }) => parseCountedFolder(name))
@@ -49,9 +52,6 @@ export const selectFallsCausedByParts = (
 ): LostCount[] =>
   lostCounts
     .filter((lost) =>
-      isLargeFallWithoutPeers(
-        { ...lost, usual: lost.left + sumPartCounts(selectPartsByCountName(lost.name, parts)) },
-        percent,
-      ),
+      isLargeFallWithoutPeers({ ...lost, usual: lost.left + countUnderName(lost.name, parts) }, percent),
     )
     .map((lost) => (lost.ofPeers === undefined ? { ...lost, usual: before[lost.name] ?? lost.usual } : lost));

@@ -102,7 +102,7 @@ const lackingPolicies = {
     },
   ]),
   missingJson: toMissingJson({
-    ...mergeMissing([]),
+    ...mergeMissing(),
     records: policyIds.map((id) => ({ kind: "acl-policy", identity: id, names: [id], isNeeded: true })),
   }),
 };

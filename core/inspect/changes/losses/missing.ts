@@ -72,32 +72,15 @@ const missingSet = storedRecordSet.extend({
 export type MissingRecordSet = z.infer<typeof missingSet>;
 type LostRecordState = "absent" | ExistingKeyState | "back";
 
-const toStoredRecordSet = ({
-  keys,
-  watchedKeys,
-  excusedKeys,
-  bigKeys,
-  records,
-  shortfalls,
-  uncomparedKeys,
-  rewrittenKeys,
-  rewrittenPeriod,
-  back,
-  isBackByName,
-  checkedAt,
-}: MissingRecordSet): object => ({
-  keys: keys.toString("base64"),
-  watchedKeys: watchedKeys.toString("base64"),
-  excusedKeys: excusedKeys.toString("base64"),
-  bigKeys: bigKeys.toString("base64"),
+const toStoredRecordSet = ({ records, back, ...rest }: MissingRecordSet): object => ({
+  ...Object.fromEntries(
+    Object.entries(rest).map(([name, value]) => [
+      name,
+      Buffer.isBuffer(value) ? value.toString("base64") : value,
+    ]),
+  ),
   records: records.map((record) => missingRecord.parse(record)),
-  shortfalls,
-  uncomparedKeys: uncomparedKeys?.toString("base64"),
-  rewrittenKeys: rewrittenKeys?.toString("base64"),
-  rewrittenPeriod,
   back: back && toStoredRecordSet(back),
-  isBackByName,
-  checkedAt,
 });
 
 export const toMissingJson = (missing: MissingRecordSet): string =>
@@ -114,13 +97,18 @@ export function selectShownRecords(records: readonly MissingRecord[]): MissingRe
   return records.filter(({ isItem, identity }) => !isItem || !entries.has(identity));
 }
 
-export const mergeMissing = (missingSets: readonly MissingRecordSet[]): MissingRecordSet => ({
-  keys: Buffer.concat(missingSets.map(({ keys }) => keys)),
-  watchedKeys: Buffer.concat(missingSets.map(({ watchedKeys }) => watchedKeys)),
-  excusedKeys: Buffer.concat(missingSets.map(({ excusedKeys }) => excusedKeys)),
-  bigKeys: Buffer.concat(missingSets.map(({ bigKeys }) => bigKeys)),
-  records: missingSets.flatMap(({ records }) => records),
-  shortfalls: missingSets.flatMap(({ shortfalls }) => shortfalls),
+const mapKeyLists = (toList: (name: "keys" | "watchedKeys" | "excusedKeys" | "bigKeys") => Buffer) => ({
+  keys: toList("keys"),
+  watchedKeys: toList("watchedKeys"),
+  excusedKeys: toList("excusedKeys"),
+  bigKeys: toList("bigKeys"),
+});
+
+/** Without arguments, it returns an empty set. */
+export const mergeMissing = (...sets: (MissingRecordSet | null | undefined)[]): MissingRecordSet => ({
+  ...mapKeyLists((name) => joinKeys(...sets.map((set) => set?.[name]))),
+  records: sets.flatMap((set) => set?.records ?? []),
+  shortfalls: sets.flatMap((set) => set?.shortfalls ?? []),
 });
 
 /** For a stored notice that doesn't say which records are excused, so that it stays a notice. */
@@ -132,21 +120,28 @@ export const markAllAsExpectedDeletions = (missing: MissingRecordSet): MissingRe
 
 export const toMissingRecordKey = ({ kind, names }: MissingRecord): string => `${kind} ${names}`;
 
-export function toNameSet(hashes: Buffer): NameSet {
+type Keys = Buffer | NameSet | undefined;
+
+const toHashes = (keys: Keys = noKeys): Buffer => (Buffer.isBuffer(keys) ? keys : keys.hashes());
+
+export const joinKeys = (...lists: Keys[]): Buffer => Buffer.concat(lists.map(toHashes));
+
+export function toNameSet(...lists: Keys[]): NameSet {
   const names = createNameSet();
-  names.addHashes(hashes);
+  for (const keys of lists) names.addHashes(toHashes(keys));
   return names;
 }
+
+/** The keys that none of the other lists has, in their order. */
+export const excludeKeys = (keys: Keys, ...others: Keys[]): Buffer =>
+  toNameSet(...others).findMissingHashes(toHashes(keys));
 
 /** The records of `missing` that aren't in `part`. A shortfall counts as one record. */
 export function subtractMissing(missing: MissingRecordSet, part: MissingRecordSet): MissingRecordSet {
   const keys = toNameSet(part.keys);
   const records = new Set(part.records.map(toMissingRecordKey));
   return {
-    keys: keys.findMissingHashes(missing.keys),
-    watchedKeys: keys.findMissingHashes(missing.watchedKeys),
-    excusedKeys: keys.findMissingHashes(missing.excusedKeys),
-    bigKeys: keys.findMissingHashes(missing.bigKeys),
+    ...mapKeyLists((name) => keys.findMissingHashes(missing[name])),
     records: missing.records.filter((record) => !records.has(toMissingRecordKey(record))),
     shortfalls: missing.shortfalls.filter(({ kind }) =>
       part.shortfalls.every((other) => other.kind !== kind),
@@ -160,21 +155,18 @@ export const intersectMissing = (missing: MissingRecordSet, part: MissingRecordS
 
 export const noKeys: Buffer = Buffer.alloc(0);
 
-export const toKeySet = (keys: Buffer = noKeys): MissingRecordSet => ({ ...mergeMissing([]), keys });
+export const toKeySet = (keys: Buffer = noKeys): MissingRecordSet => ({ ...mergeMissing(), keys });
 
-/** The hashes that a set has, in their order. */
-export const intersectKeys = (hashes: Buffer, names: NameSet): Buffer =>
-  toNameSet(names.findMissingHashes(hashes)).findMissingHashes(hashes);
+export const intersectKeys = (keys: Keys, others: Keys): Buffer =>
+  excludeKeys(keys, excludeKeys(keys, others));
 
 /** The keys that aren't back, although their names exist again. */
-export const listExistingKeys = ({
-  uncomparedKeys = noKeys,
-  rewrittenKeys = noKeys,
-}: MissingRecordSet): Buffer => Buffer.concat([uncomparedKeys, rewrittenKeys]);
+export const listExistingKeys = (missing: MissingRecordSet): Buffer =>
+  joinKeys(missing.uncomparedKeys, missing.rewrittenKeys);
 
 /** The keys of a loss by their state. Other records are absent or back, because their names are enough. */
 export const groupKeysByState = (missing: MissingRecordSet): Record<LostRecordState, Buffer> => ({
-  absent: toNameSet(listExistingKeys(missing)).findMissingHashes(missing.keys),
+  absent: excludeKeys(missing.keys, listExistingKeys(missing)),
   uncompared: missing.uncomparedKeys ?? noKeys,
   rewritten: missing.rewrittenKeys ?? noKeys,
   back: missing.back?.keys ?? noKeys,
@@ -189,7 +181,7 @@ export async function checkRecordPresence(
 ) {
   const presentNames = await inventory.readNames(isItem ? "config-entry" : kind);
   if (presentNames === null) return "unseen";
-  if (secret && (await inventory.readTokenPermissions())?.secrets.has(secret)) return "present";
+  if (secret && presentNames.has(Buffer.from(secret))) return "present";
   const nameIndex = names.findIndex((name) => presentNames.has(Buffer.from(name)));
   if (nameIndex < 0) return "missing";
   if (nameIndex === 0 || !isPolicyOrRole(kind) || !isNeeded) return "present";
@@ -204,13 +196,12 @@ export async function findStillMissing(
   missing: MissingRecordSet,
   inventory: DatacenterInventory,
 ): Promise<{ left: MissingRecordSet; seen: MissingRecordSet }> {
-  const left = mergeMissing([]);
-  const seen = mergeMissing([]);
   const presentNames = missing.keys.length === 0 ? null : await inventory.readNames("kv");
-  for (const list of ["keys", "watchedKeys", "excusedKeys", "bigKeys"] as const) {
-    left[list] = presentNames?.findMissingHashes(missing[list]) ?? missing[list];
-    if (presentNames !== null) seen[list] = left[list];
-  }
+  const left = {
+    ...mergeMissing(),
+    ...mapKeyLists((name) => presentNames?.findMissingHashes(missing[name]) ?? missing[name]),
+  };
+  const seen = mergeMissing(presentNames && left);
   for (const stored of missing.records) {
     const isReplaced =
       stored.permissions !== undefined &&

@@ -57,11 +57,16 @@ export function extractEntryItems(
   });
 }
 
+/** Empty for a record without a secret. */
+export const getSecretFingerprint = (fields: RecordFields): string =>
+  getTextField(getMapField(fields, "SecretID"), "fingerprint");
+
 /** All names that exist because a record does. */
 export function listNamesProvingPresence(kind: NonKeyLossKind, fields: RecordFields): string[] {
   const names = toRecordIdAndName(kind, fields);
   // The losses of 1.1.0 name a rule without its variable.
   if (kind === "acl-binding-rule") return [...names, toRecordName(kind, { ...fields, BindVars: null })];
+  if (kind === "acl-token") return [...names, getSecretFingerprint(fields)].filter(Boolean);
   if (kind !== "config-entry") return names;
   const isCut = ["Sources", "Services", "Listeners"].some(
     (name) => getMapField(getMapField(fields, "Entry"), name)?.cut === true,

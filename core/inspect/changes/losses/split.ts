@@ -3,16 +3,16 @@ import { createMissingKeyFinder, isKeyInNameSet } from "#core/engine/archive/cha
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { createConflictError } from "#core/kernel/errors.ts";
 import { newLossId } from "#core/kernel/ids.ts";
-import type { MissingPart } from "../contract.ts";
 import type { LossKind } from "../names.ts";
 import { isLargeFallWithoutPeers } from "../rule/counts.ts";
 import { toRawKeyName } from "../rule/keys.ts";
 import { judgeLossLevels, updateLossLevels } from "../rule/level.ts";
-import { buildMissingParts } from "./build-parts.ts";
+import { describeLossParts } from "./build-parts.ts";
 import { isLargeLoss, isNoticeOrSmaller, type TrackedLoss } from "./loss.ts";
-import { selectPartsByCountName, sumPartCounts } from "./lost-counts.ts";
+import { countUnderName } from "./lost-counts.ts";
 import {
   countMissingItems,
+  intersectKeys,
   intersectMissing,
   type MissingRecordSet,
   mergeMissing,
@@ -44,21 +44,21 @@ export async function splitLoss(
   const missing = await selectChosenRecords(loss.missing, choice, index);
   const restMissing = narrowMissing(loss.missing, subtractMissing(loss.missing, missing));
   if (countMissingItems(restMissing) === 0) return null;
-  const parts = await buildMissingParts(missing, index, loss.parts);
-  const restParts = await buildMissingParts(restMissing, index, loss.parts);
-  const { back = mergeMissing([]) } = loss.missing;
+  const marked = await describeLossParts(missing, index);
+  const unmarked = await describeLossParts(restMissing, index);
   const chosen = {
     ...loss,
     ...judgeLossLevels(missing, false),
     id: newLossId(),
-    missing,
-    parts,
-    originalParts: null,
+    ...marked,
     lostCounts: [],
     largeUntil: null,
     // It only explains the fall that its own records have caused.
     counts: Object.fromEntries(
-      Object.entries(loss.counts).map(([name, count]) => [name, count + countUnderName(name, restParts)]),
+      Object.entries(loss.counts).map(([name, count]) => [
+        name,
+        count + countUnderName(name, unmarked.parts),
+      ]),
     ),
     formerId: null,
     alertKey: null,
@@ -66,16 +66,11 @@ export async function splitLoss(
   };
   const lostCounts = loss.lostCounts.map((lost) => ({
     ...lost,
-    usual: Math.max(lost.left, lost.usual - countUnderName(lost.name, parts)),
+    usual: Math.max(lost.left, lost.usual - countUnderName(lost.name, marked.parts)),
   }));
   const rest = {
     ...loss,
-    missing: restMissing,
-    parts: restParts,
-    originalParts:
-      countMissingItems(back) === 0
-        ? null
-        : await buildMissingParts(mergeMissing([restMissing, back]), index),
+    ...unmarked,
     lostCounts: isLargeLoss(loss)
       ? lostCounts.filter((lost) => isLargeFallWithoutPeers(lost, percent))
       : loss.lostCounts,
@@ -89,9 +84,6 @@ export async function splitLoss(
     rest: isEased ? applyLossEvent({ ...judged, level: loss.level }, "partlyMarked", moment) : judged,
   };
 }
-
-const countUnderName = (name: string, parts: readonly MissingPart[]): number =>
-  sumPartCounts(selectPartsByCountName(name, parts));
 
 async function selectChosenRecords(
   missing: MissingRecordSet,
@@ -133,7 +125,7 @@ async function selectChosenRecords(
         `The loss has nothing ${label}. Review it again. A folder ends with a slash.`,
       );
   const { back: _, ...withoutBack } = missing;
-  return narrowMissing(withoutBack, mergeMissing([...pieces.values()]));
+  return narrowMissing(withoutBack, mergeMissing(...pieces.values()));
 }
 
 /** Keeps the state of each record that stays. */
@@ -141,7 +133,7 @@ function narrowMissing(missing: MissingRecordSet, part: MissingRecordSet): Missi
   return {
     ...missing,
     ...intersectMissing(missing, part),
-    uncomparedKeys: intersectMissing(toKeySet(missing.uncomparedKeys), part).keys,
-    rewrittenKeys: intersectMissing(toKeySet(missing.rewrittenKeys), part).keys,
+    uncomparedKeys: intersectKeys(missing.uncomparedKeys, part.keys),
+    rewrittenKeys: intersectKeys(missing.rewrittenKeys, part.keys),
   };
 }

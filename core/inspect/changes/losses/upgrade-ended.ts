@@ -7,7 +7,7 @@ import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
 import { toWatchedPrefixes } from "../names.ts";
-import { findLostSinceIndex } from "../search/returned.ts";
+import { findAbsentWithinLoss } from "../search/find-absent.ts";
 import { createSnapshotInventory } from "./inventory.ts";
 import { getLargestLossParts, isNoticeOrSmaller, lossKeptMs, type StoredLoss } from "./loss.ts";
 import {
@@ -50,7 +50,7 @@ export async function recallRecordsOfEndedLosses({ store, clusters, contents, cl
         (await findLostRecords(loss, complete, await open(loss.missingInId), folders).catch(() => null)));
     if (lost === null) return null;
     const back = isNoticeOrSmaller(loss.level) ? markAllAsExpectedDeletions(lost) : lost;
-    return { ...mergeMissing([]), back, isBackByName: loss.restoredBy === null };
+    return { ...mergeMissing(), back, isBackByName: loss.restoredBy === null };
   });
 }
 
@@ -61,12 +61,17 @@ async function findLostRecords(
   lacking: ContentsIndex | null,
   watchedFolders: readonly string[],
 ): Promise<MissingRecordSet | null> {
+  const parts = getLargestLossParts(loss);
+  const inventory = createSnapshotInventory(lacking ?? complete);
   if (lacking !== null)
-    return findLostSinceIndex(loss, complete, createSnapshotInventory(lacking), watchedFolders);
-  const parts = getLargestLossParts(loss).filter(({ kind, count, of }) => kind === "kv" && count === of);
-  if (parts.length === 0) return null;
-  const inventory = createSnapshotInventory(complete);
-  const readNames: typeof inventory.readNames = async (kind) => (kind === "kv" ? createNameSet() : null);
-  const wholeFolders = { ...loss, parts, originalParts: null, lostCounts: [] };
-  return findLostSinceIndex(wholeFolders, complete, { ...inventory, readNames }, watchedFolders);
+    return findAbsentWithinLoss({ ...loss, parts }, complete, { inventory }, watchedFolders);
+  const wholeFolders = parts.filter(({ kind, count, of }) => kind === "kv" && count === of);
+  if (wholeFolders.length === 0) return null;
+  inventory.readNames = async (kind) => (kind === "kv" ? createNameSet() : null);
+  return findAbsentWithinLoss(
+    { parts: wholeFolders, lostCounts: [] },
+    complete,
+    { inventory },
+    watchedFolders,
+  );
 }

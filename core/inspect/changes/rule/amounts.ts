@@ -24,23 +24,16 @@ const occurrencesMin = 3;
 /** The first two levels of folders in a name: `a/b/` for `a/b/c/d`, and `a/` for the key `a/b`. */
 export const toTwoLevelFolder = (name: string): string => /^(?:[^/]*\/){0,2}/.exec(name)?.[0] ?? "";
 
+/** `name`: a folder or record type. `group`: the folder's first level, or the record type. */
+type Amount = { name: string; group: string; count: number };
+type TimedAmount = Amount & { atMs: number };
+
 /**
  * Tells recurring removals from losses. A removal is recurring if the same folder or record type lost at least half as many in three
  * summaries of the seven days before. Summaries leave out locks.
  * @param history the summaries of one datacenter in any order. It can include the judged one and later ones.
  */
-export const createRecurringChangeFilter = (history: readonly SummaryAmounts[]) => ({
-  /** The removals that are losses. */
-  findUnusualRemovals: createUnusualRemovalFinder(history),
-});
-
-/** `name`: a folder or record type. `group`: the folder's first level, or the record type. */
-type Amount = { name: string; group: string; count: number };
-type TimedAmount = Amount & { atMs: number };
-
-function createUnusualRemovalFinder(
-  history: readonly SummaryAmounts[],
-): (summary: SummaryAmounts) => UnusualRemovals {
+export function createRecurringChangeFilter(history: readonly SummaryAmounts[]) {
   const countByFolder = (summary: SummaryAmounts): Amount[] => {
     const counts = new Map<string, number>();
     for (const keyPath of summary.removedFrom) {
@@ -58,7 +51,7 @@ function createUnusualRemovalFinder(
       .filter((amount) => amount !== null);
   let groups: Map<string, TimedAmount[]> | undefined;
 
-  return (summary) => {
+  function findUnusualRemovals(summary: SummaryAmounts): UnusualRemovals {
     groups ??= Map.groupBy(
       history
         .flatMap((pastSummary) => {
@@ -87,7 +80,8 @@ function createUnusualRemovalFinder(
       (keyPath) => keyPath.removed > 0 && folderNames.has(toTwoLevelFolder(keyPath.text)),
     );
     return { keyPaths, kinds, count: kinds.reduce((sum, { count }) => sum + count, 0) };
-  };
+  }
+  return { findUnusualRemovals };
 }
 
 /**

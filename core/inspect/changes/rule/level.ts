@@ -9,10 +9,10 @@ import {
 import { sumPartCounts } from "../losses/lost-counts.ts";
 import {
   countMissingItems,
+  excludeKeys,
   type MissingRecordSet,
   mergeMissing,
   selectShownRecords,
-  toNameSet,
 } from "../losses/missing.ts";
 import { applyLossEvent, getLossState, isLossWaiting, type LossMoment } from "../losses/state.ts";
 import { type LossLevel, selectAbsentParts } from "../names.ts";
@@ -36,15 +36,16 @@ export function judgeLossLevels(
   const { keys, watchedKeys, excusedKeys, bigKeys, records } = missing;
   const essentialRecords = records.filter(({ isNeeded }) => isNeeded);
   const unexcusedKeys = (keys.length - excusedKeys.length) / hashBytes;
-  const unexcusedBigKeys = toNameSet(excusedKeys).findMissingHashes(bigKeys).length / hashBytes;
+  const unexcusedBigKeys = excludeKeys(bigKeys, excusedKeys).length / hashBytes;
   const currentLevel = pickHighestLevel(
     hasFallen || watchedKeys.length > 0 ? "critical" : "small",
-    unexcusedKeys >= lostRecordsMin || essentialRecords.some(({ isExcused }) => !isExcused)
+    unexcusedKeys >= lostRecordsMin ||
+      unexcusedBigKeys >= bigKeysMin ||
+      essentialRecords.some(({ isExcused }) => !isExcused)
       ? "warning"
       : "small",
-    unexcusedBigKeys >= bigKeysMin ? "warning" : "small",
-    unexcusedBigKeys > 0 ? "notice" : "small",
-    countMissingItems({ ...missing, records: selectShownRecords(records) }) >= lostRecordsMin
+    unexcusedBigKeys > 0 ||
+      countMissingItems({ ...missing, records: selectShownRecords(records) }) >= lostRecordsMin
       ? "notice"
       : "small",
   );
@@ -62,7 +63,7 @@ function judgeCurrentLevels(
   const levels = judgeLossLevels(missing, isLargeLoss(loss));
   if (!isLossWaiting(loss) || !isNoticeOrSmaller(levels.currentLevel) || missing.back === undefined)
     return levels;
-  const whole = mergeMissing([missing, missing.back]);
+  const whole = mergeMissing(missing, missing.back);
   const isMostlyAbsent = 2 * sumPartCounts(selectAbsentParts(loss.parts)) > countMissingItems(whole);
   return isMostlyAbsent && !isNoticeOrSmaller(judgeLossLevels(whole, false).currentLevel)
     ? { currentLevel: "warning", level: "warning" }
@@ -71,7 +72,7 @@ function judgeCurrentLevels(
 
 /** Sets the levels of a loss again, and the state that follows from them. */
 export function updateLossLevels(loss: TrackedLoss, moment: LossMoment): TrackedLoss {
-  const { currentLevel, level } = judgeCurrentLevels(loss.missing ?? mergeMissing([]), loss);
+  const { currentLevel, level } = judgeCurrentLevels(loss.missing ?? mergeMissing(), loss);
   const next = {
     ...loss,
     currentLevel,

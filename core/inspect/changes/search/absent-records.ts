@@ -4,7 +4,6 @@ import { findRecordOwner } from "#core/engine/archive/index.ts";
 import {
   createSnapshotInventory,
   type DatacenterInventory,
-  getSecretFingerprint,
   hashPermissions,
   toLinkPermission,
 } from "../losses/inventory.ts";
@@ -13,6 +12,7 @@ import { checkRecordPresence, isPolicyOrRole, type MissingRecord } from "../loss
 import { isOwnedByPeerOrPrimary } from "../losses/owners.ts";
 import {
   extractEntryItems,
+  getSecretFingerprint,
   type NonKeyLossKind,
   readNamedRecords,
   toBindingTargetId,
@@ -51,7 +51,7 @@ export async function findAbsentRecords(
         const wholeRecord = { kind, identity, names, createIndex: toRecordVersion(fields).created };
         candidates.push({
           ...wholeRecord,
-          ...(kind === "acl-token" && { secret: getSecretFingerprint(record) }),
+          ...(kind === "acl-token" && { secret: getSecretFingerprint(fields) }),
           ...(await judgeIfEssential(wholeRecord, before, inventory, findLostAcl)),
         });
       }
@@ -69,8 +69,8 @@ export async function findAbsentRecords(
   return absentByType.flat();
 }
 
-const countManualTokens = async ({ readNames, countWithTurnover }: DatacenterInventory): Promise<number> =>
-  ((await readNames("acl-token"))?.size() ?? 0) - ((await countWithTurnover("acl-token")) ?? 0);
+const countManualTokens = async (inventory: DatacenterInventory): Promise<number> =>
+  (await inventory.readTokenPermissions())?.byToken.size ?? 0;
 
 /**
  * A token that follows its policy or role is judged by what it permitted before that loss. Other dead links don't count,

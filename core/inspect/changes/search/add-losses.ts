@@ -3,11 +3,12 @@ import { buildMissingParts } from "../losses/build-parts.ts";
 import { createStoredLoss, shouldMergeLosses, type TrackedLoss } from "../losses/loss.ts";
 import { type CountFalls, selectFallsCausedByParts } from "../losses/lost-counts.ts";
 import {
+  excludeKeys,
   groupKeysByState,
   intersectKeys,
+  joinKeys,
   type MissingRecordSet,
   mergeMissing,
-  toNameSet,
 } from "../losses/missing.ts";
 import { isLossWaiting } from "../losses/state.ts";
 import type { LossStore } from "../losses/store.ts";
@@ -17,7 +18,7 @@ import { judgeDeletion } from "../rule/judge.ts";
 import { updateLossLevels } from "../rule/level.ts";
 import type { UsualCounts } from "../usual-counts.ts";
 import { readDeletionFacts } from "./facts.ts";
-import { findAbsentKeysAndRecords, findAbsentWithinLoss } from "./find-absent.ts";
+import { findAbsentWithinLoss } from "./find-absent.ts";
 import { findLostCounts } from "./large.ts";
 import type { Observation } from "./observation.ts";
 
@@ -86,11 +87,11 @@ export async function detectAndMergeNewLosses(
 
 /** The rule only sees absent keys, so it can't excuse one whose name exists again. */
 function keepExcusesOfExistingKeys(judged: MissingRecordSet, before: MissingRecordSet): MissingRecordSet {
-  const absentKeys = toNameSet(groupKeysByState(before).absent);
-  const excusedKeys = Buffer.concat([
-    intersectKeys(judged.excusedKeys, absentKeys),
-    absentKeys.findMissingHashes(before.excusedKeys),
-  ]);
+  const { absent } = groupKeysByState(before);
+  const excusedKeys = joinKeys(
+    intersectKeys(judged.excusedKeys, absent),
+    excludeKeys(before.excusedKeys, absent),
+  );
   return { ...judged, excusedKeys };
 }
 
@@ -129,7 +130,7 @@ async function insertOrMergeLoss(
   if (continuedLoss === undefined) return [next, ...losses];
   const missing = {
     ...continuedLoss.missing,
-    ...mergeMissing([continuedLoss.missing, next.missing].filter((records) => records !== null)),
+    ...mergeMissing(continuedLoss.missing, next.missing),
   };
   const lostCounts = [
     ...continuedLoss.lostCounts.map((lost) => ({
@@ -164,10 +165,6 @@ async function buildLossFromFallenCounts(
   );
   const index = await observation.open(loss.snapshotId);
   if (index === null) return loss;
-  const missing = await findAbsentWithinLoss(
-    await findAbsentKeysAndRecords(index, observation),
-    loss,
-    observation.watchedFolders,
-  );
+  const missing = await findAbsentWithinLoss(loss, index, observation, observation.watchedFolders);
   return { ...loss, missing, parts: await buildMissingParts(missing, index) };
 }

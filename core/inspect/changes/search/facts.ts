@@ -18,7 +18,7 @@ import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
 import type { TrackedLoss } from "../losses/loss.ts";
 import { sumPartCounts } from "../losses/lost-counts.ts";
-import { mergeMissing, noKeys, toMissingRecordKey, toNameSet } from "../losses/missing.ts";
+import { excludeKeys, mergeMissing, toMissingRecordKey, toNameSet } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import type { LossStore } from "../losses/store.ts";
 import { type AddedRecord, lessonKeptMs } from "../rule/ages.ts";
@@ -45,17 +45,15 @@ export async function readDeletionFacts(
   const absent = await findAbsentKeysAndRecords(base.index, observation, findLostAcl);
   // After a restore, the base can have what a loss of another snapshot lacks.
   const claimed = mergeMissing(
-    losses
-      .map(({ missing, snapshotId }) =>
-        missing === null
-          ? null
-          : { ...missing, shortfalls: snapshotId === base.id ? missing.shortfalls : [] },
-      )
-      .filter((missing) => missing !== null),
+    ...losses.map(
+      ({ missing, snapshotId }) =>
+        missing && (snapshotId === base.id ? missing : { ...missing, shortfalls: [] }),
+    ),
   );
   // The other values can be hotfixes, so their deletion is a loss of its own, from the snapshot that has them.
-  const rewrittenKeys = Buffer.concat(earlierLosses.map(({ missing }) => missing?.rewrittenKeys ?? noKeys));
-  const claimedKeys = toNameSet(toNameSet(rewrittenKeys).findMissingHashes(claimed.keys));
+  const claimedKeys = toNameSet(
+    excludeKeys(claimed.keys, ...earlierLosses.map(({ missing }) => missing?.rewrittenKeys)),
+  );
   const claimedRecords = new Set(claimed.records.map(toMissingRecordKey));
   const keyPaths =
     claimed.keys.length === 0 || absent.keyPaths.length === 0
@@ -64,11 +62,9 @@ export async function readDeletionFacts(
   const shortfalls = absent.shortfalls
     .map(({ count, of, ...shortfall }) => {
       const claimedCount = sumPartCounts(claimed.shortfalls.filter(({ kind }) => kind === shortfall.kind));
-      return count > claimedCount
-        ? { ...shortfall, count: count - claimedCount, of: of - claimedCount }
-        : null;
+      return { ...shortfall, count: count - claimedCount, of: of - claimedCount };
     })
-    .filter((shortfall) => shortfall !== null);
+    .filter(({ count }) => count > 0);
   const hasNewRecords = absent.records.some((record) => !claimedRecords.has(toMissingRecordKey(record)));
   if (snapshot === null && keyPaths.length + shortfalls.length === 0 && !hasNewRecords) return null;
 
@@ -163,7 +159,7 @@ async function readSurvivingFolders(
 }
 
 /** A lock doesn't keep its folder alive: an application takes it again as soon as it was deleted. */
-async function readFolders(index: ContentsIndex, firstLevels: readonly string[], isPresent: KeyTest) {
+export async function readFolders(index: ContentsIndex, firstLevels: readonly string[], isPresent: KeyTest) {
   const folders = createNameSet();
   for (const firstLevel of new Set(firstLevels))
     for await (const keys of listIndexedKeys(index, toFolderKeyPath(firstLevel)))

@@ -16,6 +16,8 @@ import { type AbsentRecord, type FindLostAcl, findAbsentRecords } from "./absent
 import type { Observation } from "./observation.ts";
 import { findCountDecreases } from "./shortfalls.ts";
 
+type LaterState = Pick<Observation, "inventory"> & Partial<Pick<Observation, "primary" | "deleted">>;
+
 /** Everything of its own that a datacenter had in a snapshot and lacks later, recurring or not. */
 export type AbsentRecords = {
   keys: MissingKeyFinder;
@@ -36,10 +38,10 @@ const vaultLeader = /(?:^|\/)core\/leader\/[^/]+$/;
 
 export async function findAbsentKeysAndRecords(
   index: ContentsIndex,
-  later: Pick<Observation, "inventory" | "primary" | "deleted">,
+  later: LaterState,
   findLostAcl?: FindLostAcl,
 ): Promise<AbsentRecords> {
-  const { inventory, deleted } = later;
+  const { inventory, deleted = null, primary = null } = later;
   const presentKeys = await inventory.readNames("kv");
   const keys = createMissingKeyFinder(
     index,
@@ -47,21 +49,23 @@ export async function findAbsentKeysAndRecords(
   )
     .where((key) => deleted === null || !isKeyInNameSet(deleted.keys, key))
     .where((key) => !vaultLeader.test(toRawKeyName(key)));
-  const records = await findAbsentRecords(index, later, findLostAcl);
+  const records = await findAbsentRecords(index, { inventory, primary }, findLostAcl);
   return {
     keys,
     keyPaths: await keys.readMissingPaths(),
     records: records.filter(({ identity }) => !deleted?.identities.has(identity)),
-    shortfalls: await findCountDecreases(index, later),
+    shortfalls: await findCountDecreases(index, { inventory, primary }),
   };
 }
 
 /** The absent records in the folders and types of a loss's parts or, if it has none yet, of its lost counts. */
 export async function findAbsentWithinLoss(
-  absent: AbsentRecords,
   { parts, lostCounts }: Pick<StoredLoss, "parts" | "lostCounts">,
-  watchedFolders: readonly string[],
+  index: ContentsIndex,
+  later: LaterState,
+  watchedFolders: readonly string[] = [],
 ): Promise<MissingRecordSet> {
+  const absent = await findAbsentKeysAndRecords(index, later);
   const keyPaths =
     parts.length > 0
       ? parts.map((part) => part.place).filter((keyPath) => keyPath !== null)

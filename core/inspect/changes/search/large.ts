@@ -1,12 +1,12 @@
 // Finds the counts of which a datacenter has lost a large part.
 import {
+  createMissingKeyFinder,
   isKeyInNameSet,
   type LastingRecordCounts,
-  listIndexedKeys,
-  type NameSet,
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import { parseCountedFolder } from "../losses/lost-counts.ts";
+import { toNameSet } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import { countPeerOrReplicatedRecords } from "../losses/owners.ts";
 import {
@@ -75,13 +75,14 @@ async function isFallOfOwnRecords(
   const { name, usual, left } = lost;
   const { snapshot, primary, percent } = observation;
   const folder = parseCountedFolder(name);
-  if (folder !== null) return folder === "" || isFallOfWatchableKeys(lost, folder, observation, usualCounts);
-  // Besides keys, the deletion check only counts types that a primary replicates.
+  if (folder === "") return true;
+  // Besides all keys, the deletion check only counts types that a primary replicates.
   if (snapshot === null) return primary === null;
   const lastFullSnapshot = await usualCounts.findSnapshotBeforeFall(observation, [lost], observation.at);
   const index = await observation.open(lastFullSnapshot?.id ?? null);
-  const foreignCount =
-    index === null ? 0 : await countPeerOrReplicatedRecords(index, name, primary).catch(() => 0);
+  if (index === null) return true;
+  if (folder !== null) return isFallOfWatchableKeys(index, folder, observation).catch(() => true);
+  const foreignCount = await countPeerOrReplicatedRecords(index, name, primary).catch(() => 0);
   if (foreignCount === 0) return true;
   const ownLeft = Math.max(0, left - (await countPeerOrReplicatedRecords(snapshot.index, name, primary)));
   return isLargeFall((lastFullSnapshot?.counts[name] ?? usual) - foreignCount, ownLeft, percent);
@@ -89,29 +90,14 @@ async function isFallOfOwnRecords(
 
 /** The stored count of a watched folder includes the keys that are never watched, so its other keys have to show the fall. */
 async function isFallOfWatchableKeys(
-  lost: LostCount,
+  index: ContentsIndex,
   folder: string,
-  observation: Observation,
-  usualCounts: UsualCounts,
+  { inventory, percent }: Observation,
 ): Promise<boolean> {
-  const lastFullSnapshot = await usualCounts.findSnapshotBeforeFall(observation, [lost], observation.at);
-  const index = await observation.open(lastFullSnapshot?.id ?? null);
-  const presentKeys = await observation.inventory.readNames("kv");
-  if (index === null || presentKeys === null) return true;
-  const counts = await countWatchedKeys(index, folder, presentKeys).catch(() => null);
-  return (
-    counts === null || counts.unwatched === 0 || isLargeFall(counts.had, counts.left, observation.percent)
-  );
-}
-
-async function countWatchedKeys(index: ContentsIndex, folder: string, presentKeys: NameSet) {
-  const counts = { unwatched: 0, had: 0, left: 0 };
-  for await (const batch of listIndexedKeys(index, toFolderKeyPath(folder))) {
-    const keys = batch.filter(({ isLock }) => !isLock);
-    const watchedKeys = keys.filter((key) => isWatchableKey(toRawKeyName(key)));
-    counts.unwatched += keys.length - watchedKeys.length;
-    counts.had += watchedKeys.length;
-    counts.left += watchedKeys.filter((key) => isKeyInNameSet(presentKeys, key)).length;
-  }
-  return counts;
+  const presentKeys = (await inventory.readNames("kv")) ?? toNameSet();
+  const keyPath = toFolderKeyPath(folder);
+  const watchable = createMissingKeyFinder(index, (key) => isWatchableKey(toRawKeyName(key)));
+  const { count, of } = await watchable.count(keyPath);
+  const left = await watchable.where((key) => isKeyInNameSet(presentKeys, key)).count(keyPath);
+  return count === of || isLargeFall(count, left.count, percent);
 }

@@ -16,13 +16,13 @@ import {
   type LiveNameLists,
   openIndexWithRetry,
 } from "../losses/inventory.ts";
-import { noKeys, toNameSet } from "../losses/missing.ts";
+import { toNameSet } from "../losses/missing.ts";
 import type { LossStore, SearchableSnapshot } from "../losses/store.ts";
 import { toWatchedPrefixes } from "../names.ts";
 import { youngRecordMs } from "../rule/ages.ts";
 import type { AddLossesDeps } from "./add-losses.ts";
 import type { Observation, OpenSnapshot, OwnDeletions, OwnPartialWrites, OwnRestore } from "./observation.ts";
-import { excludeSnapshotRecords } from "./own-writes.ts";
+import { collectWrittenKeys, excludeSnapshotRecords } from "./own-writes.ts";
 
 export type ObserverDeps = IndexDeps &
   Omit<AddLossesDeps, "cleanups"> &
@@ -38,8 +38,7 @@ export type ObserverDeps = IndexDeps &
 export function createObservationReader(deps: ObserverDeps, stopping: AbortSignal) {
   const { store, clusters, usualCounts, clock } = deps;
   const findPrimary = createPrimaryFinder(deps);
-  const open: Observation["open"] = async (id, mayMake) =>
-    id === null ? null : openIndexWithRetry(deps, id, mayMake ? stopping : null);
+  const open: Observation["open"] = (id, mayMake) => openIndexWithRetry(deps, id, mayMake ? stopping : null);
 
   /** After a restore, the datacenter is meant to have what the restored snapshot has. */
   async function findBaseSnapshot(dc: Datacenter, last: SearchableSnapshot | null, until: Date) {
@@ -61,9 +60,7 @@ export function createObservationReader(deps: ObserverDeps, stopping: AbortSigna
 
   async function readEarlierWrites(dc: Datacenter, from: SearchableSnapshot, until: Date) {
     const { base } = await findBaseSnapshot(dc, from, until);
-    const { restores, undone } = await readPartialWrites(dc, from, until);
-    const hashes = [...restores, undone].map((written) => written?.keys.hashes() ?? noKeys);
-    return { baseId: base?.id ?? null, keys: toNameSet(Buffer.concat(hashes)) };
+    return { baseId: base?.id ?? null, keys: collectWrittenKeys(await readPartialWrites(dc, from, until)) };
   }
 
   /** @returns null if that snapshot is gone, or if a user has seen what was deleted after it, and has marked it. */
@@ -91,7 +88,7 @@ export function createObservationReader(deps: ObserverDeps, stopping: AbortSigna
       before === null ? undone.deleted : await excludeSnapshotRecords(undone.deleted, before);
     const newIds = undone.restoredIds.filter(({ oldId }) => identities.has(oldId)).map(({ newId }) => newId);
     return {
-      keys: toNameSet(Buffer.concat([keys.hashes(), deleted?.keys.hashes() ?? noKeys])),
+      keys: toNameSet(keys, deleted?.keys),
       identities: new Set([...identities, ...newIds, ...(deleted?.identities ?? [])]),
     };
   }

@@ -1,13 +1,13 @@
 // Which records of a loss Snapkeep has written itself since the previous snapshot.
-import { readIndexKeyNames, readIndexRecords } from "#core/engine/archive/changes/index.ts";
+import { type NameSet, readIndexKeyNames, readIndexRecords } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import {
   findStillMissing,
-  intersectKeys,
   intersectMissing,
   type MissingRecordSet,
   mergeMissing,
   subtractMissing,
+  toKeySet,
   toNameSet,
 } from "../losses/missing.ts";
 import { individuallyTrackedKinds } from "./absent-records.ts";
@@ -19,14 +19,16 @@ export const hasOwnRemovals = ({ restore, partial, deleted }: Observation): bool
   partial.undone !== null ||
   (deleted !== null && deleted.keys.size() + deleted.identities.size > 0);
 
+export const collectWrittenKeys = ({ restores, undone }: Observation["partial"]): NameSet =>
+  toNameSet(undone?.keys, ...restores.map(({ keys }) => keys));
+
 export function selectDeletedRecords(
   missing: MissingRecordSet,
   deleted: OwnDeletions | null,
 ): MissingRecordSet {
-  if (deleted === null) return mergeMissing([]);
+  if (deleted === null) return mergeMissing();
   return intersectMissing(missing, {
-    ...mergeMissing([]),
-    keys: intersectKeys(missing.keys, deleted.keys),
+    ...toKeySet(deleted.keys.hashes()),
     records: missing.records.filter(({ identity }) => deleted.identities.has(identity)),
   });
 }
@@ -49,11 +51,11 @@ export function selectWrittenRecords(
   missing: MissingRecordSet,
   written: OwnWrittenNames | null,
 ): MissingRecordSet {
-  if (written === null) return mergeMissing([]);
+  if (written === null) return mergeMissing();
   const { keys, kinds } = written;
   return intersectMissing(missing, {
     ...missing,
-    keys: intersectKeys(missing.keys, keys),
+    keys: keys.hashes(),
     records: missing.records.filter(
       ({ kind, isItem }) => kinds.has(kind) || (isItem && kinds.has("config-entry")),
     ),
@@ -80,7 +82,7 @@ export async function excludeRestored(
 ): Promise<MissingRecordSet> {
   let others = returned;
   if (restore !== null && !showsRewrittenKeys(missing, base?.takenAt ?? null))
-    others = baseInventory === null ? mergeMissing([]) : (await findStillMissing(others, baseInventory)).left;
+    others = baseInventory === null ? mergeMissing() : (await findStillMissing(others, baseInventory)).left;
   for (const written of partial.restores)
     if (!showsRewrittenKeys(missing, written.takenAt))
       others = subtractMissing(others, selectWrittenRecords(others, written));

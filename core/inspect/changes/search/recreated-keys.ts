@@ -10,14 +10,15 @@ import {
   type NameSet,
   rootFolder,
 } from "#core/engine/archive/changes/index.ts";
-import { buildMissingParts } from "../losses/build-parts.ts";
+import { listEnclosingFolders } from "#core/kernel/consul/key-folders.ts";
+import { describeLossParts } from "../losses/build-parts.ts";
 import { getLargestLossParts, isNoticeOrSmaller, type TrackedLoss } from "../losses/loss.ts";
 import {
-  countMissingItems,
+  excludeKeys,
   intersectMissing,
+  joinKeys,
   type MissingRecordSet,
   mergeMissing,
-  noKeys,
   subtractMissing,
   toKeySet,
   toNameSet,
@@ -29,8 +30,9 @@ import { lessonKeptMs } from "../rule/ages.ts";
 import { createLostKeyCollector, isWatchableKey, toRawKeyName } from "../rule/keys.ts";
 import { judgeLossLevels, updateLossLevels } from "../rule/level.ts";
 import { createEmptyLoss } from "./add-losses.ts";
-import { addParentFolders } from "./find-absent.ts";
+import { readFolders } from "./facts.ts";
 import type { Observation, OpenSnapshot } from "./observation.ts";
+import { collectWrittenKeys } from "./own-writes.ts";
 import { readWeekOldPresence } from "./past-names.ts";
 import { loadWasRestoredPredicates } from "./restored.ts";
 import { excludeVaultKeys, findChangingKeys } from "./returned-values.ts";
@@ -55,15 +57,17 @@ export async function addRecreatedKeys(
 
   const busyKeys = await findChangingKeys(names, base, 2, pair, store);
   let unclaimed = await describeRecreatedKeys(names, busyKeys, pair, store);
-  const survivingFolders = await readSurvivingFolders(pair);
+  const survives = await readFolders(
+    snapshot.index,
+    [""],
+    (key) => key.createIndex <= base.index.facts.lastIndex,
+  );
   const keys = createMissingKeyFinder(base.index, (key) => isKeyInNameSet(names, key));
   const updatedLosses: TrackedLoss[] = [];
   for (const loss of losses) {
     const keyPaths = (loss.snapshotId === base.id ? getLargestLossParts(loss) : [])
       // A mark says nothing about the folders around its own.
-      .map(({ place }) =>
-        isLossIntended(loss) ? place : place && widenToDeletedFolder(place, survivingFolders),
-      )
+      .map(({ place }) => (isLossIntended(loss) ? place : place && widenToDeletedFolder(place, survives)))
       .filter((keyPath) => keyPath !== null);
     const joiningKeys = intersectMissing(unclaimed, toKeySet(await keys.readNameHashes(keyPaths)));
     unclaimed = subtractMissing(unclaimed, joiningKeys);
@@ -86,11 +90,9 @@ async function findRecreatedNames(
   const isRecreated = (key: ListedKey): boolean =>
     key.createIndex > base.index.facts.lastIndex && isKeyInNameSet(earlierNames, key);
   const recreated = await createMissingKeyFinder(snapshot.index, isRecreated).readNameHashes([rootFolder]);
-  const explained = [
-    ...losses.map(({ missing }) => missing?.keys ?? noKeys),
-    ...[...partial.restores, partial.undone].map((written) => written?.keys.hashes() ?? noKeys),
-  ];
-  const candidates = toNameSet(toNameSet(Buffer.concat(explained)).findMissingHashes(recreated));
+  const candidates = toNameSet(
+    excludeKeys(recreated, collectWrittenKeys(partial), ...losses.map(({ missing }) => missing?.keys)),
+  );
   if (candidates.size() === 0) return candidates;
   return excludeVaultKeys(
     (await compareKeyValues(base.index, snapshot.index, candidates)).different,
@@ -134,21 +136,12 @@ async function describeRecreatedKeys(
   return { ...toKeySet(), ...lost.toLists(), excusedKeys: excused.hashes() };
 }
 
-/** The folders with a key that has existed without a break since the base. */
-async function readSurvivingFolders({ snapshot, base }: SnapshotPair): Promise<NameSet> {
-  const folders = createNameSet();
-  const isOld = ({ createIndex }: ListedKey): boolean => createIndex <= base.index.facts.lastIndex;
-  for await (const keys of createMissingKeyFinder(snapshot.index, isOld).list([rootFolder]))
-    for (const key of keys) addParentFolders(folders, key);
-  return folders;
-}
-
 /** The outermost folder around a path that was deleted as a whole, or else the path. */
-function widenToDeletedFolder(keyPath: KeyPath, survivingFolders: NameSet): KeyPath {
-  const { text, isUtf8 } = keyPath;
-  for (let end = text.indexOf("/") + 1; isUtf8 && end > 0; end = text.indexOf("/", end) + 1)
-    if (!survivingFolders.has(Buffer.from(text.slice(0, end)))) return toFolderKeyPath(text.slice(0, end));
-  return keyPath;
+function widenToDeletedFolder(keyPath: KeyPath, survives: (folder: string) => boolean): KeyPath {
+  const folder = listEnclosingFolders(keyPath.text).find(
+    (name) => !survives(Buffer.from(name).toString("latin1")),
+  );
+  return keyPath.isUtf8 && folder !== undefined ? toFolderKeyPath(folder) : keyPath;
 }
 
 async function addRewrittenKeys(
@@ -156,23 +149,14 @@ async function addRewrittenKeys(
   rewritten: MissingRecordSet,
   pair: SnapshotPair,
 ): Promise<TrackedLoss> {
-  const before = loss.missing ?? mergeMissing([]);
+  const before = loss.missing ?? mergeMissing();
   const untilMs = pair.at.getTime();
   const missing = {
     ...before,
-    ...mergeMissing([before, rewritten]),
-    rewrittenKeys: Buffer.concat([before.rewrittenKeys ?? noKeys, rewritten.keys]),
+    ...mergeMissing(before, rewritten),
+    rewrittenKeys: joinKeys(before.rewrittenKeys, rewritten.keys),
     rewrittenPeriod: { fromMs: before.rewrittenPeriod?.fromMs ?? untilMs, untilMs },
   };
-  const { back = mergeMissing([]) } = missing;
-  const parts = await buildMissingParts(missing, pair.base.index);
-  const originalParts =
-    countMissingItems(back) === 0
-      ? null
-      : await buildMissingParts(mergeMissing([missing, back]), pair.base.index);
-  return applyLossEvent(
-    updateLossLevels({ ...loss, missing, parts, originalParts }, pair),
-    "lostAgain",
-    pair,
-  );
+  const described = { ...loss, ...(await describeLossParts(missing, pair.base.index)) };
+  return applyLossEvent(updateLossLevels(described, pair), "lostAgain", pair);
 }

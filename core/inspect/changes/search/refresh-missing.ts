@@ -3,6 +3,7 @@ import {
   countMissingItems,
   findStillMissing,
   intersectMissing,
+  joinKeys,
   listExistingKeys,
   type MissingRecordSet,
   mergeMissing,
@@ -41,17 +42,17 @@ export async function refreshMissing(
   const { inventory, snapshot, at, seenAt } = observation;
   const { missing: before } = loss;
   const { lostAgain, deleted } = await findRemovedAgain(before, otherLosses, observation);
-  const candidates = mergeMissing([before, lostAgain]);
+  const candidates = mergeMissing(before, lostAgain);
   const { left, seen } = await findStillMissing(candidates, inventory);
   // A check that can't list keys leaves them as they were.
   const absent = subtractMissing(left, subtractMissing(toKeySet(listExistingKeys(before)), seen));
   const unrestored = await excludeRestored(subtractMissing(candidates, absent), before, observation);
   const { isByName, ...existing } = await judgeReturnedKeys(unrestored.keys, loss, observation, store);
-  const existingKeys = toKeySet(Buffer.concat([existing.uncomparedKeys, existing.rewrittenKeys]));
-  const stillMissing = { ...mergeMissing([absent, intersectMissing(candidates, existingKeys)]), ...existing };
+  const existingKeys = toKeySet(joinKeys(existing.uncomparedKeys, existing.rewrittenKeys));
+  const stillMissing = { ...mergeMissing(absent, intersectMissing(candidates, existingKeys)), ...existing };
 
   const returned = subtractMissing(before, stillMissing);
-  const forgotten = snapshot === null ? mergeMissing([]) : deleted;
+  const forgotten = snapshot === null ? mergeMissing() : deleted;
   const isLostAgain = countMissingItems(intersectMissing(lostAgain, stillMissing)) > 0;
   const hasRewrittenKeys = snapshot !== null && existing.rewrittenKeys.length > 0;
   if (
@@ -63,13 +64,13 @@ export async function refreshMissing(
   )
     return { missing: before, isLostAgain, isRestored: false };
 
-  const stillBack = subtractMissing(before.back ?? mergeMissing([]), mergeMissing([stillMissing, forgotten]));
+  const stillBack = subtractMissing(mergeMissing(before.back), mergeMissing(stillMissing, forgotten));
   const hasUnknownValues = isByName || countMissingItems({ ...unrestored, keys: noKeys }) > 0;
   const rewrittenPeriod = { fromMs: before.rewrittenPeriod?.fromMs ?? at.getTime(), untilMs: at.getTime() };
   const missing = {
     ...before,
     ...stillMissing,
-    back: mergeMissing([stillBack, toBackRecords(returned, unrestored)]),
+    back: mergeMissing(stillBack, toBackRecords(returned, unrestored)),
     isBackByName: hasUnknownValues || (before.isBackByName === true && countMissingItems(stillBack) > 0),
     ...(hasRewrittenKeys && { rewrittenPeriod }),
     ...(snapshot === null && { checkedAt: { atMs: at.getTime(), seenMs: seenAt.getTime() } }),

@@ -27,7 +27,7 @@ export async function findRemovedAgain(
   otherLosses: readonly TrackedLoss[],
   { inventory, baseInventory, base, restore, partial, deleted }: Observation,
 ): Promise<{ lostAgain: MissingRecordSet; deleted: MissingRecordSet }> {
-  const { back = mergeMissing([]) } = missing;
+  const back = mergeMissing(missing.back);
   const { seen: gone } = await findStillMissing(back, inventory);
   const undone = selectWrittenRecords(back, partial.undone);
   const isReverted = restore !== null && showsRewrittenKeys(missing, base?.takenAt ?? null);
@@ -35,18 +35,18 @@ export async function findRemovedAgain(
   const rewritten = partial.restores
     .filter(({ takenAt }) => !missing.rewrittenKeys?.length && showsRewrittenKeys(missing, takenAt))
     .map((written) => selectWrittenRecords(back, written));
-  const overwrittenKeys = isReverted ? back.keys : mergeMissing([undone, ...rewritten]).keys;
+  const overwrittenKeys = isReverted ? back.keys : mergeMissing(undone, ...rewritten).keys;
   const overwritten = intersectMissing(back, toKeySet(overwrittenKeys));
   if (countMissingItems(gone) + countMissingItems(overwritten) === 0)
     return { lostAgain: gone, deleted: gone };
 
   const notInBase = baseInventory === null ? gone : (await findStillMissing(gone, baseInventory)).seen;
-  const claimed = mergeMissing(otherLosses.map((loss) => loss.missing).filter((records) => records !== null));
+  const claimed = mergeMissing(...otherLosses.map((loss) => loss.missing));
   const lostAgain = subtractMissing(
-    mergeMissing([
-      intersectMissing(gone, mergeMissing([notInBase, undone, selectDeletedRecords(gone, deleted)])),
+    mergeMissing(
+      intersectMissing(gone, mergeMissing(notInBase, undone, selectDeletedRecords(gone, deleted))),
       subtractMissing(overwritten, gone),
-    ]),
+    ),
     claimed,
   );
   return { lostAgain, deleted: subtractMissing(gone, lostAgain) };

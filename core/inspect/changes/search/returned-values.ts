@@ -9,7 +9,7 @@ import {
 } from "#core/engine/archive/changes/index.ts";
 import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts";
 import type { TrackedLoss } from "../losses/loss.ts";
-import { intersectKeys, noKeys, toNameSet } from "../losses/missing.ts";
+import { excludeKeys, intersectKeys, noKeys, toNameSet } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
 import { isLossIntended } from "../losses/state.ts";
 import type { LossStore, SearchableSnapshot } from "../losses/store.ts";
@@ -32,8 +32,8 @@ export async function judgeReturnedKeys(
   const source = loss.snapshotId === null ? null : await store.findGoodSnapshot(loss.snapshotId);
   if (source === null) return allBack;
 
-  const knownRewritten = toNameSet(loss.missing?.rewrittenKeys ?? noKeys);
-  const uncomparedKeys = knownRewritten.findMissingHashes(keys);
+  const knownRewritten = loss.missing?.rewrittenKeys;
+  const uncomparedKeys = excludeKeys(keys, knownRewritten);
   const { snapshot, seenAt } = observation;
   const complete = snapshot && (await observation.open(source.id, true));
   if (snapshot === null || complete === null)
@@ -42,7 +42,7 @@ export async function judgeReturnedKeys(
   const { same, different } = await compareKeyValues(complete, snapshot.index, toNameSet(keys));
   const others = await excludeVaultKeys(different, complete);
   // A heartbeat has changed again since its return, and in both intervals before its loss.
-  const seenBefore = toNameSet(intersectKeys(others.hashes(), knownRewritten));
+  const seenBefore = toNameSet(intersectKeys(others, knownRewritten));
   const changedAgain = await findChangingKeys(seenBefore, { ...snapshot, seenAt }, 1, observation, store);
   const heartbeats = await findChangingKeys(changedAgain, source, 2, observation, store);
   const rewrittenKeys = heartbeats.findMissingHashes(intersectKeys(keys, others));
@@ -57,7 +57,7 @@ export async function excludeVaultKeys(names: NameSet, index: ContentsIndex): Pr
   const vaultKeys = await createMissingKeyFinder(index, (key) => isKeyInNameSet(names, key)).readNameHashes(
     storages,
   );
-  return toNameSet(toNameSet(vaultKeys).findMissingHashes(names.hashes()));
+  return toNameSet(excludeKeys(names, vaultKeys));
 }
 
 /** The keys that changed in each of the last intervals before a snapshot. What Snapkeep has restored is no change. */

@@ -55,32 +55,31 @@ export function createLossFollowUpWorker(deps: {
   async function runRound(): Promise<void> {
     await store.removeExpired(new Date(clock.seenMs() - lossKeptMs), new Date(clock.nowMs()));
     await deps.takeSnapshotsAfterRestores((dc) => takeAndSearch(dc, afterRestoreName));
-    await answerOpenQuestions();
+    await visitLosses(await store.listWithOpenQuestions(), answerQuestions);
     const since = new Date(clock.nowMs() - hourMs);
     const urgentLosses = await store.listUrgent(since);
     if (!urgentLosses.some(isLossWaiting)) secondLookSinceMs.clear();
-    if (urgentLosses.length === 0) return;
+    await visitLosses(urgentLosses, followUpLoss);
+  }
+
+  /** One loss after the other in each datacenter that exists, and that Snapkeep isn't writing to. */
+  async function visitLosses(
+    losses: readonly StoredLoss[],
+    visit: (loss: StoredLoss) => Promise<void>,
+  ): Promise<void> {
+    if (losses.length === 0) return;
     const restoring = await deps.restoringDatacenters();
-    const lossesOutsideRestores = urgentLosses.filter((loss) => !restoring.has(toScopeKey(loss)));
-    await Promise.all([...Map.groupBy(lossesOutsideRestores, toScopeKey).values()].map(followUpLosses));
+    async function visitInTurn(datacenterLosses: readonly StoredLoss[]): Promise<void> {
+      for (const loss of datacenterLosses)
+        if (!restoring.has(toScopeKey(loss)) && (await clusters.exists(loss.clusterId)))
+          await visit(loss).catch((error: unknown) =>
+            log.info({ err: error, lossId: loss.id }, "snapshot for a loss could not be taken yet"),
+          );
+    }
+    await Promise.all(Map.groupBy(losses, toScopeKey).values().map(visitInTurn));
   }
 
   /** Only a snapshot shows the tokens of a deleted policy, and the values of keys that exist again. */
-  async function answerOpenQuestions(): Promise<void> {
-    const losses = await store.listWithOpenQuestions();
-    if (losses.length === 0) return;
-    const restoring = await deps.restoringDatacenters();
-    async function answerInTurn(datacenterLosses: readonly StoredLoss[]): Promise<void> {
-      for (const loss of datacenterLosses) {
-        if (restoring.has(toScopeKey(loss)) || !(await clusters.exists(loss.clusterId))) return;
-        await answerQuestions(loss).catch((error: unknown) =>
-          log.info({ err: error, lossId: loss.id }, "snapshot for a loss could not be taken yet"),
-        );
-      }
-    }
-    await Promise.all([...Map.groupBy(losses, toScopeKey).values()].map(answerInTurn));
-  }
-
   async function answerQuestions(loss: StoredLoss): Promise<void> {
     await takeSnapshotUnlessTakenSince(loss, await findQuestionTime(loss));
     const key = toScopeKey(loss);
@@ -100,15 +99,7 @@ export function createLossFollowUpWorker(deps: {
     return checkedAt === undefined ? null : new Date(checkedAt.atMs);
   }
 
-  async function followUpLosses(losses: readonly StoredLoss[]): Promise<void> {
-    for (const loss of losses)
-      await followUpLoss(loss).catch((error: unknown) =>
-        log.info({ err: error, lossId: loss.id }, "second snapshot could not be taken yet"),
-      );
-  }
-
   async function followUpLoss(loss: StoredLoss): Promise<void> {
-    if (!(await clusters.exists(loss.clusterId))) return;
     const isOpen = isLossOpen(loss);
     if (isOpen && isLargeLoss(loss) && (await clusters.get(loss.clusterId)).removalPercent === 0) {
       const by = { markedBy: "snapkeep", reason: "The alert was turned off." };

@@ -66,7 +66,7 @@ it.each([
 ])("a stored shortfall that %s is counted again in the same way", async (_, marks, left) => {
   const shortfalls = [{ kind: "service" as const, count: 60, of: 70, names: [], ...marks }];
   const inventory = createSnapshotInventory(await indexWith(20, 50));
-  expect(
-    (await findStillMissing({ ...mergeMissing([]), shortfalls }, inventory)).left.shortfalls,
-  ).toHaveLength(left);
+  expect((await findStillMissing({ ...mergeMissing(), shortfalls }, inventory)).left.shortfalls).toHaveLength(
+    left,
+  );
 });

@@ -28,7 +28,7 @@ export async function findLossesRestoredUnseen(
 ): Promise<TrackedLoss[]> {
   const { base, partial, percent } = observation;
   const created = {
-    keys: toNameSet(Buffer.concat(partial.restores.map((restore) => restore.created.keys.hashes()))),
+    keys: toNameSet(...partial.restores.map((restore) => restore.created.keys)),
     identities: new Set(partial.restores.flatMap((restore) => [...restore.created.identities])),
   };
   if (base === null || created.keys.size() + created.identities.size === 0) return [];
@@ -36,7 +36,7 @@ export async function findLossesRestoredUnseen(
     .filter(({ snapshotId, grewAt }) => snapshotId === base.id || grewAt >= base.takenAt)
     .map(({ missing, ...loss }) => ({
       ...loss,
-      missing: missing && mergeMissing([missing, missing.back ?? mergeMissing([])]),
+      missing: missing && mergeMissing(missing, missing.back),
     }));
   const inventory = createInventoryWithout(base.index, created);
   const facts = await readDeletionFacts({ ...observation, snapshot: null, inventory }, seenLosses, [], store);
@@ -48,7 +48,7 @@ export async function findLossesRestoredUnseen(
     ...unseen,
     parts: await buildMissingParts(unseen.missing, base.index),
     counts: observation.counts,
-    missing: { ...mergeMissing([]), back: unseen.missing, isBackByName: false },
+    missing: { ...mergeMissing(), back: unseen.missing, isBackByName: false },
   };
   return [applyLossEvent(applyLossEvent(loss, "restored", observation), "allBack", observation)];
 }
