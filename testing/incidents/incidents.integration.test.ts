@@ -32,6 +32,7 @@ it.each<[string, string, Limit[]]>([
     [],
   ],
   ["defaults for all keys before any check are a loss", "dropAndRestart:7", ["untilNextSnapshot"]],
+  ["a deploy into a lost folder doesn't excuse its neighbour", "dropBesideDeploy:4 dropBesideDeploy:6", []],
   ["a token that follows its policy works again", "dropPolicy", []],
   ["an undo brings the defaults back into their loss", "drop defaults:5 followAndUndo:5", []],
   ["Snapkeep's own restore is no hotfix", "oldFile hour wipe", []],

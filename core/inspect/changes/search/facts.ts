@@ -16,7 +16,7 @@ import type { ContentsIndex } from "#core/engine/archive/contents-index/index.ts
 import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { getTopFolder } from "#core/kernel/consul/key-folders.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
-import type { TrackedLoss } from "../losses/loss.ts";
+import { isNoticeOrSmaller, type TrackedLoss } from "../losses/loss.ts";
 import { sumPartCounts } from "../losses/lost-counts.ts";
 import { excludeKeys, mergeMissing, toMissingRecordKey, toNameSet } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
@@ -105,7 +105,7 @@ export async function readDeletionFacts(
     keyPaths,
     shortfalls,
     watchedFolders: observation.watchedFolders,
-    added: streamAddedRecords(base.index, weekAgo.index, observation),
+    added: streamAddedRecords(base.index, weekAgo.index, losses, observation),
     survives: await readSurvivingFolders(absent.keyPaths, base.index, observation),
     vaultPaths: await readRawVaultPaths(base.index),
     lessons: (await store.ages.listRecordAgesSince(observation, since)).filter(isOfOtherSnapshot),
@@ -124,6 +124,7 @@ async function readRawVaultPaths(index: ContentsIndex): Promise<string[]> {
 async function* streamAddedRecords(
   base: ContentsIndex,
   weekOldIndex: ContentsIndex | null,
+  losses: readonly TrackedLoss[],
   { snapshot, primary }: Observation,
 ): AsyncGenerator<AddedRecord[]> {
   if (snapshot === null) return;
@@ -137,9 +138,14 @@ async function* streamAddedRecords(
   const before = await readIndexKeyNames(base);
   const addedKeys = createMissingKeyFinder(snapshot.index, (key) => !isKeyInNameSet(before, key));
   const readFoldersOnce = memoize((index: ContentsIndex) => readFolders(index, [""], () => true));
+  // A team that deploys into its lost folder doesn't replace a neighbour's.
+  const lostPaths = losses
+    .filter(({ currentLevel }) => !isNoticeOrSmaller(currentLevel))
+    .flatMap(({ parts }) => parts.map(({ place }) => Buffer.from(place?.text ?? "").toString("latin1")));
   for await (const keys of addedKeys.list([rootFolder])) {
     if (keys.length === 0) continue;
-    const existed = await readFoldersOnce(base);
+    const isInBase = await readFoldersOnce(base);
+    const existed = (folder: string) => isInBase(folder) || lostPaths.some((path) => path.startsWith(folder));
     const isOld = await readFoldersOnce(weekOldIndex ?? base).catch(() => existed);
     yield keys.map(toRawKeyName).map((name) => {
       const existingFolder = findInnermostFolder(name, existed);
