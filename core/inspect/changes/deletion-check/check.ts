@@ -111,7 +111,7 @@ export function createDeletionCheckRunner(deps: DeletionCheckDeps, signal: Abort
       const loss = await store.findTracked(id);
       if (
         loss &&
-        (await hasRecreatedNeighbour(deps, loss, liveNames, await clusters.getClient(dc.clusterId)))
+        (await hasRecreatedNeighbour(deps, loss, liveNames, await clusters.getClient(dc.clusterId), signal))
       )
         basis.recreatedAt = new Date(clock.nowMs());
       basis.probed.add(growth);

@@ -6,13 +6,15 @@ import {
   type MissingKeyFinder,
   type NameSet,
 } from "#core/engine/archive/changes/index.ts";
-import type { ConsulClient } from "#core/engine/consul/index.ts";
+import { type ConsulClient, hasConsulErrorText } from "#core/engine/consul/index.ts";
 import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { findFolderNameFault, listEnclosingFolders } from "#core/kernel/consul/key-folders.ts";
 import { type IndexDeps, openIndexWithRetry } from "../losses/inventory.ts";
 import type { TrackedLoss } from "../losses/loss.ts";
 import { toNameSet } from "../losses/missing.ts";
 import { toFolderKeyPath } from "../losses/missing-parts.ts";
+
+const limits = { itemBytesMax: 128 * 1024 * 1024, firstByteTimeoutMs: 30_000, idleTimeoutMs: 30_000 };
 
 const toName = ({ bytes, start, end }: ListedKey): string => bytes.toString("utf8", start, end);
 
@@ -25,6 +27,7 @@ export async function hasRecreatedNeighbour(
   { snapshotId, datacenter, parts, missing }: TrackedLoss,
   liveNames: NameSet,
   client: ConsulClient,
+  signal: AbortSignal,
 ): Promise<boolean> {
   const index = await openIndexWithRetry(deps, snapshotId);
   if (index === null) return false;
@@ -47,10 +50,16 @@ export async function hasRecreatedNeighbour(
       break;
     }
   for (const path of neighbours) {
-    const answer = await client.getJson(`/v1/kv/${path}?dc=${encodeURIComponent(datacenter)}`, {
-      acceptStatuses: [400, 404],
+    const items = client.getItems(`/v1/kv/${path}?dc=${encodeURIComponent(datacenter)}`, {
+      ...limits,
+      signal,
     });
-    if (Array.isArray(answer) && answer[0]?.CreateIndex > index.facts.lastIndex) return true;
+    const [item = "{}"] = await Array.fromAsync(items).catch((error: unknown) => {
+      // Some versions of Consul refuse names that they have stored.
+      if (hasConsulErrorText("keyNameInvalid", error)) return [];
+      throw error;
+    });
+    if (JSON.parse(item).CreateIndex > index.facts.lastIndex) return true;
   }
   return false;
 }
