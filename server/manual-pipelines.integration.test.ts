@@ -236,7 +236,7 @@ it("while pipelines overlap and are killed, and an on-call restores, no rollback
         // Someone runs the printed command.
         const { code, out, errors } = ended.code === null ? await runner.start(script).ended : ended;
         codes.add(code);
-        if (code !== 0) return expect(`${code} ${errors}`).toMatch(/^1 .*took back/s);
+        if (code !== 0) return expect(`${code} ${errors}`).toMatch(/^1 .*undid/s);
         const snapshot = snapshots.get(/match(?:es)? (s-\w+)/.exec(out)?.[1] ?? "") ?? [];
         expect(await readPairs(folders)).toEqual(
           new Set([...snapshot].filter((pair) => isInFolders(pair, folders))),

@@ -41,7 +41,7 @@ async function writeTeamSettings(): Promise<string> {
   const settings = entry
     .replace('"prod"', '"default"')
     .replace("9f86…", hashToken(teamToken))
-    .replace("/run/secrets/shop", path.join(fixture.folder, "chat"));
+    .replace("/run/secrets/orders", path.join(fixture.folder, "chat"));
   await fixture.write("settings.json5", `{${settings}}`);
   return path.join(fixture.folder, "settings.json5");
 }
@@ -90,7 +90,7 @@ async function openPipeline(folder: string, ...moreFolders: string[]) {
 it.each([1, 1_000])(
   "the README's team and lines roll back %i changed and as many added keys, and a deleted one, with approvals on, while other teams write",
   async (count) => {
-    const folder = "checkout/";
+    const folder = "config/prod/orders/";
     const toValues = (prefix: string, value: string) =>
       Object.fromEntries(Array.from({ length: count }, (_, at) => [`${folder}${prefix}${at}`, value]));
     await deleteTree(consul.target(), folder);
@@ -135,7 +135,7 @@ it.each([1, 1_000])(
     const others: Record<string, string> = {};
     for (let round = 0; isRunning; round += 1) {
       const values = {
-        "checkout-admin/beat": `${round}`,
+        "config/prod/orders-admin/beat": `${round}`,
         [`config/prod/shop/${count}-${round % 50}`]: `${round}`,
       };
       await write(values);
@@ -144,10 +144,10 @@ it.each([1, 1_000])(
 
     expect(await pipeline).toEqual({
       code: 1,
-      out: expect.stringMatching(/--to (s-\w+)\n.*checkout\/ in default\/dc1 matches \1/s),
+      out: expect.stringMatching(/--to (s-\w+)\n.*config\/prod\/orders\/ in default\/dc1 matches \1/s),
     });
     expect(await readContents(folder)).toEqual(before);
-    const contents = await readContents("c");
+    const contents = await readContents("config/prod/");
     expect(Object.fromEntries(contents)).toMatchObject(others);
   },
 );
@@ -376,7 +376,7 @@ describe("snapkeep log and revert", () => {
     expect(await run("revert", "billing/", "common/", "--to", secondId, "--yes")).toMatchObject({
       code: 1,
       out: "~ billing/a\n",
-      errors: expect.stringMatching(/A revert at .* UTC took back .*"common\/a".*--accept reverted/),
+      errors: expect.stringMatching(/A revert at .* UTC undid .*"common\/a".*--accept reverted/),
     });
     expect(
       (await readContents("billing/")).concat(await readContents("common/")).map(([, value]) => value),

@@ -133,16 +133,16 @@ function waitWhileRunning(
 }
 
 async function printPlan(
-  { counts, folders, locks, lockNames, isAtomic, takenBack, ...plan }: FolderRevert,
+  { counts, folders, locks, lockNames, isAtomic, restoredSince, ...plan }: FolderRevert,
   accepted: readonly string[],
   io: CommandIo,
 ): Promise<void> {
   const folder = (folders.length === 1 && folders[0]) || "";
   const isAccepted = accepted.includes("reverted");
-  const rows = plan.rows.filter(({ isTakenBack }) => isAccepted || !isTakenBack);
+  const rows = plan.rows.filter(({ isRestoredSince }) => isAccepted || !isRestoredSince);
   for (const { action, text } of rows)
     await io.out.write(`${signs[action]} ${formatKeyInFolder(text, folder)}\n`);
-  const writeCount = countWrites(counts) - (isAccepted ? 0 : (takenBack?.writeCount ?? 0));
+  const writeCount = countWrites(counts) - (isAccepted ? 0 : (restoredSince?.writeCount ?? 0));
   if (writeCount > rows.length) await io.out.write(`${describeUnprintedKeys(writeCount - rows.length)}\n`);
   await io.out.flush();
   const sentences = [
@@ -179,9 +179,9 @@ function describeDifferences(revert: FolderRevert): string {
 }
 
 /** With a space before it, or empty. */
-const describeCause = ({ causeText, takenBack }: FolderRevert): string =>
+const describeCause = ({ causeText, restoredSince }: FolderRevert): string =>
   (causeText === null ? "" : ` ${causeText}`) +
-  (takenBack === null ? "" : " To write what was taken back, add --accept reverted.");
+  (restoredSince === null ? "" : " To write those keys anyway, add --accept reverted.");
 
 const toRefusedEnd = (revert: FolderRevert): RevertEnd => ({
   revert,
@@ -195,9 +195,13 @@ function findEndWithoutWrites(revert: FolderRevert, { yes, accepted }: ApplyFlag
   if (isRevertRefused(revert, accepted)) return toRefusedEnd(revert);
   if (countWrites(revert.counts) > 0 || (yes && revert.approvalText === null)) return null;
   if (revert.missing.count === 0 && revert.causeText === null) return toMatchingEnd(revert);
-  const held =
+  const heldText =
     revert.missing.count === 0 ? "" : " A session holds these keys, or Consul's API can't write them.";
-  return { revert, code: exitCodes.found, text: describeDifferences(revert) + held + describeCause(revert) };
+  return {
+    revert,
+    code: exitCodes.found,
+    text: describeDifferences(revert) + heldText + describeCause(revert),
+  };
 }
 
 /** @param failedCode for a revert that wrote nothing. */

@@ -249,8 +249,8 @@ export const folderRevert = z.object({
   counts: partialRestore.shape.counts,
   /** False: its writes need several transactions. */
   isAtomic: z.boolean(),
-  /** A later restore took back keys of the snapshot. Without `accepted: ["reverted"]`, so many writes are skipped. */
-  takenBack: z.object({ text: z.string(), writeCount: z.number() }).nullable(),
+  /** A later restore undid what the snapshot has in some keys. Without `accepted: ["reverted"]`, so many writes are skipped. */
+  restoredSince: z.object({ text: z.string(), writeCount: z.number() }).nullable(),
   /** What it leaves alone because of a doubt, and why its writes ended early. It is no match then. Otherwise null. */
   causeText: z.string().nullable(),
   /** How many locks it leaves alone, and the first 200. */
@@ -261,7 +261,7 @@ export const folderRevert = z.object({
   /** Why the caller needs someone else's approval to apply it, or null. */
   approvalText: z.string().nullable(),
   requestState: partialRestore.shape.requestState,
-  /** Only for whoever requested it. */
+  /** Only for the caller who requested it. */
   decline: z.object({ byName: z.string(), reason: z.string().nullable() }).nullable(),
   outcomeText: z.string().nullable(),
   /** An earlier revert of all its keys has undone these changes, so it needs `accepted: ["reverted"]`. Otherwise null. */
@@ -275,7 +275,7 @@ export const folderRevert = z.object({
     keyNameSchema.extend({
       ...partialRestoreItem.pick({ action: true, result: true }).shape,
       /** Only known for the first 1,000 such keys. */
-      isTakenBack: z.boolean(),
+      isRestoredSince: z.boolean(),
       /** null: they weren't requested, have expired, or the page has too many bytes. */
       values: plannedValues.nullable(),
     }),

@@ -415,7 +415,7 @@ describe("a revert to a snapshot from before another restore", () => {
     const { folder, token, secondId, revertFirst } = await overlap();
     await revertFirst({ only: ["level"] });
     const plan = await fixture.plan(folder, secondId, token);
-    expect(plan).toMatchObject({ refusalText: null, takenBack: { writeCount: 1 } });
+    expect(plan).toMatchObject({ refusalText: null, restoredSince: { writeCount: 1 } });
     expect(await fixture.apply(plan.id, token)).toMatchObject({
       state: "partial",
       missing: { names: [`${folder}level`] },
@@ -447,7 +447,7 @@ describe("a revert to a snapshot from before another restore", () => {
       const { id } = earlyPlan ?? (await fixture.plan(folder, secondId, token));
       expect(await fixture.apply(id, token)).toMatchObject({
         state: "partial",
-        causeText: expect.stringMatching(`^A partial restore at .* UTC took back .* "${folder}level"\\.`),
+        causeText: expect.stringMatching(`^A partial restore at .* UTC undid .* "${folder}level"\\.`),
       });
       expect(await fixture.readValues(folder)).toEqual({ ...deployed, [`${folder}level`]: "info" });
 
@@ -474,7 +474,7 @@ describe("a revert to a snapshot from before another restore", () => {
     await expect
       .poll(async () => (await fixture.snapkeep.execute("recoveries.get", { id })).state)
       .toBe("undone");
-    expect((await fixture.plan(folder, secondId, token)).takenBack).toBeNull();
+    expect((await fixture.plan(folder, secondId, token)).restoredSince).toBeNull();
   });
 
   it("after a full restore, leaves alone the keys in which its source differs, or all if that is gone", async () => {
@@ -490,7 +490,9 @@ describe("a revert to a snapshot from before another restore", () => {
       askRecords(snapkeep.dataFolder, `UPDATE "Restore" SET ${sql} WHERE "id" = ?`, id);
     async function listWrittenKeys(): Promise<string[]> {
       const { rows } = await fixture.plan(folder, secondId, token);
-      return rows.filter(({ isTakenBack }) => !isTakenBack).map(({ text }) => text.slice(folder.length));
+      return rows
+        .filter(({ isRestoredSince }) => !isRestoredSince)
+        .map(({ text }) => text.slice(folder.length));
     }
     expect((await fixture.plan(folder, secondId, token)).causeText).toMatch(/^A full restore at/);
     expect(await listWrittenKeys()).toEqual(["url"]);

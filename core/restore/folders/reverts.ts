@@ -178,7 +178,7 @@ export function createReverts(deps: RevertDeps) {
           page.rows.map(({ key }) => key),
           disclosure,
         ));
-      const takenBackNames = new Set(revert?.takenBack?.names);
+      const restoredSinceNames = new Set(revert?.restoredSince?.names);
       const request = (await approvals.loadRequests([plan.id]))(plan.id);
       const { folder = "", only = null, change = null } = listRevertSelections(plan.selections)[0] ?? {};
       return {
@@ -189,7 +189,7 @@ export function createReverts(deps: RevertDeps) {
         change,
         leftOut: revert?.leftOut ?? { count: 0, names: [] },
         isAtomic: revert?.isAtomic ?? true,
-        takenBack: revert?.takenBack ?? null,
+        restoredSince: revert?.restoredSince ?? null,
         causeText: `${describeDoubts(revert)} ${fixedFailureText}`.trim() || null,
         locks: revert?.locks ?? 0,
         lockNames: revert?.lockNames ?? [],
@@ -216,7 +216,7 @@ export function createReverts(deps: RevertDeps) {
                 ...name,
                 action,
                 result,
-                isTakenBack: takenBackNames.has(name.text),
+                isRestoredSince: restoredSinceNames.has(name.text),
                 values: valuesByKey?.get(key) ?? null,
               },
         ),

@@ -24,13 +24,13 @@ function describeRequestedPlan(plan: PartialRestore, accepted: readonly string[]
   const where = folders.length === 0 ? "" : ` in ${folders.join(", ")}`;
   const acls = hasAclSelection(plan.selections) ? ", including ACL records" : "";
   const deleted = counts.delete > 0 ? `, deleting ${counts.delete} of them` : "";
-  const takenBack = accepted.includes("reverted") ? ", also where a later restore took them back" : "";
+  const restoredSince = accepted.includes("reverted") ? ", including keys that were restored since" : "";
   const titles = plan.warnings.map(({ title }) => `"${title}"`).join(" and ");
   const snapshot =
     takenAt === null
       ? snapshotId
       : `the snapshot of ${toUtcDayKey(takenAt)} ${formatUtcTimeOfDay(takenAt)} UTC`;
-  return `restore ${changes}${where} from ${snapshot}${acls}${takenBack}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
+  return `restore ${changes}${where} from ${snapshot}${acls}${restoredSince}${deleted}${titles === "" ? "" : `, despite ${titles}`}`;
 }
 
 /** @returns the ID of the waiting request. null: the plan needs no approval. @throws AppError `conflict` */

@@ -46,7 +46,7 @@ export function FoldersView() {
   const [ownFolders, setOwnFolders] = useState(account.data?.folders ?? []);
   if ((account.data?.folders.length ?? 0) > ownFolders.length) setOwnFolders(account.data?.folders ?? []);
   const ownFolder =
-    url.folder === null ? ownFolders[0] : ownFolders.find((own) => url.folder?.startsWith(own.folder));
+    url.folder === null ? ownFolders[0] : ownFolders.find((entry) => url.folder?.startsWith(entry.folder));
   const folder = url.folder ?? ownFolder?.folder ?? null;
   const clusterId = url.cluster ?? ownFolder?.clusterId ?? null;
   const datacenter = url.datacenter ?? ownFolder?.datacenter ?? null;
@@ -77,7 +77,7 @@ export function FoldersView() {
         </Empty>
       </Panel>
     );
-  const clusterName = ownFolders.find((own) => own.clusterId === clusterId)?.clusterName;
+  const clusterName = ownFolders.find((entry) => entry.clusterId === clusterId)?.clusterName;
   return (
     <>
       <Crumbs

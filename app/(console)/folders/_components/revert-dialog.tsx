@@ -52,7 +52,7 @@ export function RevertDialog({ id, onPlan, onClose }: Props) {
         <RevertForm {...{ id, firstPlan, revert, onPlan, onClose }} />
       ) : (
         <>
-          <div className="stack">
+          <div className="stack" style={{ gap: 16 }}>
             {error !== null && <ErrorNote title="Could not load the revert." error={error} />}
             {revert === undefined ? (
               error === null && <Note tone="run">Loading…</Note>
@@ -89,14 +89,15 @@ function RevertForm({
   const [isAllAccepted, setIsAllAccepted] = useState(false);
   const apply = useActionAndRefresh(applyRevert);
   const choice = useKeyChoice(firstPlan, revert, id, onPlan);
-  const { counts, approvalText, refusalText, requestState, takenBack, decline } = choice.plan;
+  const { counts, approvalText, refusalText, requestState, restoredSince, decline } = choice.plan;
   const hasAcceptBox =
-    takenBack !== null && (choice.onTick === null || (refusalText !== null && takenBack.writeCount === 0));
+    restoredSince !== null &&
+    (choice.onTick === null || (refusalText !== null && restoredSince.writeCount === 0));
   const isAccepted = hasAcceptBox
     ? isAllAccepted
-    : choice.rows.some((row) => row.isTakenBack && choice.isTicked(row));
-  const writeCount = countWrites(counts) - (isAccepted ? 0 : (takenBack?.writeCount ?? 0));
-  const takenBackText = (takenBack ?? firstPlan.takenBack)?.text;
+    : choice.rows.some((row) => row.isRestoredSince && choice.isTicked(row));
+  const writeCount = countWrites(counts) - (isAccepted ? 0 : (restoredSince?.writeCount ?? 0));
+  const restoredSinceText = (restoredSince ?? firstPlan.restoredSince)?.text;
   const obstacles = [
     choice.obstacle,
     refusalText !== null && !isAccepted && "Confirm the warning first",
@@ -123,14 +124,14 @@ function RevertForm({
       )}
       <RevertPlan revert={choice.plan} writeCount={writeCount} choice={choice} />
       {choice.error !== null && <ErrorNote title="Could not create the plan." error={choice.error} />}
-      {takenBackText !== undefined && (
+      {restoredSinceText !== undefined && (
         <Note tone="warn" title="Someone has gone back past this snapshot.">
-          {takenBackText} These keys are only written if you select them.
+          {restoredSinceText} These keys are only written if you select them.
         </Note>
       )}
       {hasAcceptBox && (
         <Checkbox
-          label="Also write the keys that were taken back"
+          label="Also write the keys that were restored since"
           checked={isAllAccepted}
           onChange={(event) => setIsAllAccepted(event.currentTarget.checked)}
         />

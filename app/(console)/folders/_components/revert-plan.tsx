@@ -101,7 +101,7 @@ export function RevertPlan({ revert, writeCount, choice }: Props) {
   const times = useTimeFormatters();
   const plannedKeyIds = new Set(revert.rows.map(({ keyId }) => keyId));
   function describeRow(row: RevertRow): string {
-    if (!choice?.onTick) return row.isTakenBack ? "Was taken back" : actions[row.action].word;
+    if (!choice?.onTick) return row.isRestoredSince ? "Was restored since" : actions[row.action].word;
     return choice.isTicked(row) && plannedKeyIds.has(row.keyId) ? actions[row.action].word : "Stays";
   }
   return (

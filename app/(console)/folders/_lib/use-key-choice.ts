@@ -45,7 +45,7 @@ export function useKeyChoice(
   }
   const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map());
   const hasCheckboxes = firstPlan.folders.length === 1 && firstPlan.nextCursor === null;
-  const isTicked = ({ keyId, isTakenBack }: RevertRow): boolean => ticks.get(keyId) ?? !isTakenBack;
+  const isTicked = ({ keyId, isRestoredSince }: RevertRow): boolean => ticks.get(keyId) ?? !isRestoredSince;
   const only =
     !hasCheckboxes || rows.every(isTicked) ? firstPlan.only : rows.filter(isTicked).map(({ text }) => text);
   const selectionKey = toSelectionKey(only);

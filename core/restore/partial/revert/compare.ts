@@ -49,9 +49,9 @@ export function describeComparison(selections: readonly object[]) {
 
 /** What a revert leaves alone although it was asked for. Such a revert never ends as a match. Empty if there is nothing. */
 export function describeDoubts(revert: StoredPlanFacts["revert"]): string {
-  const { takenBack = null, skippedFolders = [] } = revert ?? {};
+  const { restoredSince = null, skippedFolders = [] } = revert ?? {};
   const sentences = [
-    takenBack !== null && `${takenBack.text} The revert leaves these keys alone.`,
+    restoredSince !== null && `${restoredSince.text} The revert leaves these keys alone.`,
     skippedFolders.length > 0 &&
       `The snapshot has no keys in ${skippedFolders.join(", ")}, so the revert does nothing there. Check the name.`,
   ];

@@ -138,7 +138,7 @@ function listDifferingNames(
   });
 }
 
-/** Each restore that has taken back keys of the plan's snapshot, the farthest first. */
+/** Each restore that has undone values of the plan's snapshot, the farthest first. */
 async function findConflicts(deps: Deps, plan: PartialRestoreRecord, signal: AbortSignal) {
   const takenAtMs = Date.parse(parseStoredPlanFacts(plan).snapshotTakenAt ?? "");
   // One that began before the snapshot may still have been writing.
@@ -159,10 +159,10 @@ async function findConflicts(deps: Deps, plan: PartialRestoreRecord, signal: Abo
 }
 
 const describeConflict = ({ kind, startedAtMs, names }: LaterRestore & { names: string[] }): string =>
-  `A ${kind} at ${toUtcDayKey(startedAtMs)} ${formatUtcMinute(startedAtMs)} UTC took back what this snapshot has in ${formatQuotedNames(names.map(formatLatin1KeyLabel))}.`;
+  `A ${kind} at ${toUtcDayKey(startedAtMs)} ${formatUtcMinute(startedAtMs)} UTC undid what this snapshot has in ${formatQuotedNames(names.map(formatLatin1KeyLabel))}.`;
 
 /**
- * Checks whether a revert would bring back what a later restore took back.
+ * Checks whether a revert would bring back what a later restore undid.
  * @returns `names`: the keys to leave alone. `facts` name them, and have a refusal if a revert covers the whole plan.
  */
 export async function checkLaterRestores(
@@ -175,10 +175,11 @@ export async function checkLaterRestores(
   const plan = { ...row, countsJson: toFactsJson(facts) };
   const { conflicts, plannedNames } = await findConflicts(deps, plan, signal);
   const names = new Set(conflicts.flatMap((conflict) => conflict.names).sort());
-  if (names.size === 0) return { facts: { ...facts, revert: { ...facts.revert, takenBack: null } }, names };
+  if (names.size === 0)
+    return { facts: { ...facts, revert: { ...facts.revert, restoredSince: null } }, names };
   const text = [...new Set(conflicts.map(describeConflict))].join(" ");
   const writtenNames = names.intersection(plannedNames);
-  const takenBack = {
+  const restoredSince = {
     text,
     writeCount: writtenNames.size,
     names: [...writtenNames].sort().slice(0, differingNamesMax).map(formatLatin1KeyLabel),
@@ -187,7 +188,7 @@ export async function checkLaterRestores(
   if (!earlierSnapshotId) {
     const note = `${text} The plan leaves these keys alone, unless it is applied with "reverted" accepted.`;
     const notes = [...new Set([...facts.notes, note])];
-    return { facts: { ...facts, notes, revert: { ...facts.revert, takenBack } }, names };
+    return { facts: { ...facts, notes, revert: { ...facts.revert, restoredSince } }, names };
   }
   const warning: PlanWarning = {
     name: "reverted",
@@ -198,7 +199,7 @@ export async function checkLaterRestores(
   };
   const revert = {
     ...facts.revert,
-    takenBack,
+    restoredSince,
     refusal: { text: `${text} ${warning.todo}`, earlierSnapshotId },
   };
   return { facts: { ...facts, warnings: [...facts.warnings, warning], revert }, names };

@@ -104,7 +104,7 @@ export async function prepareRevert(
       leftOut: { count: scope.rewritten.length, names: toFirstLabels(scope.rewritten) },
       consulVersion: deps.snapshotVersion,
       refusal: null,
-      takenBack: null,
+      restoredSince: null,
       skippedFolders,
       isAtomic: true,
     },

@@ -14,17 +14,17 @@ import {
   unknownIndexText,
 } from "./run.ts";
 
-const takenBackText = "Skipped, because a later restore took back the value of this snapshot.";
+const restoredSinceText = "Skipped, because a later restore undid the value of this snapshot.";
 
 /**
  * Writes a plan to the datacenter: keys in transactions, then the other records one by one. Ends early if Snapkeep
  * stops or if all further requests would fail, too.
- * @param takenBackNames the keys that it skips.
+ * @param restoredSinceNames the keys that it skips.
  */
 export async function applyPlan(
   deps: PartialRestoreRunDeps,
   onResults: (journal: PlanJournal) => Promise<void>,
-  takenBackNames: ReadonlySet<string> = new Set(),
+  restoredSinceNames: ReadonlySet<string> = new Set(),
 ): Promise<PlanWriteEnd> {
   const { files, id, reading, isStopping } = deps;
   await using values = await files.openValues(id);
@@ -41,8 +41,8 @@ export async function applyPlan(
       records.push(item);
       continue;
     }
-    if (takenBackNames.has(keyToLatin1(Buffer.from(item.id, "base64url")))) {
-      skippedResults.push({ n: item.n, result: "conflict", index: 0, text: takenBackText });
+    if (restoredSinceNames.has(keyToLatin1(Buffer.from(item.id, "base64url")))) {
+      skippedResults.push({ n: item.n, result: "conflict", index: 0, text: restoredSinceText });
       continue;
     }
     const change = await toApplyChange(item, values);
