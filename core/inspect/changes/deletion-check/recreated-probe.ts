@@ -6,7 +6,8 @@ import {
   type MissingKeyFinder,
   type NameSet,
 } from "#core/engine/archive/changes/index.ts";
-import { type ConsulClient, hasConsulErrorText } from "#core/engine/consul/index.ts";
+import { isRecordFields } from "#core/engine/archive/index.ts";
+import { type ConsulClient, hasConsulErrorText, parseJsonBody } from "#core/engine/consul/index.ts";
 import { memoize } from "#core/kernel/collections/once-per-key.ts";
 import { findFolderNameFault, listEnclosingFolders } from "#core/kernel/consul/key-folders.ts";
 import { type IndexDeps, openIndexWithRetry } from "../losses/inventory.ts";
@@ -54,12 +55,13 @@ export async function hasRecreatedNeighbour(
       ...limits,
       signal,
     });
-    const [item = "{}"] = await Array.fromAsync(items).catch((error: unknown) => {
+    const [item = ""] = await Array.fromAsync(items).catch((error: unknown) => {
       // Some versions of Consul refuse names that they have stored.
       if (hasConsulErrorText("keyNameInvalid", error)) return [];
       throw error;
     });
-    if (JSON.parse(item).CreateIndex > index.facts.lastIndex) return true;
+    const fields = parseJsonBody(item);
+    if (isRecordFields(fields) && Number(fields.CreateIndex) > index.facts.lastIndex) return true;
   }
   return false;
 }
