@@ -113,6 +113,9 @@ export const events: Record<EventName, (scene: Scene, choice: number) => Promise
     const keys = namesIn(scene, folderOf(choice));
     await scene.consul.deleteFolder(folderOf(choice));
     if (choice % 2 === 0) await pass(scene, 5_000);
+    else if (choice >= 5)
+      for (const key of keys.filter((name) => scene.lastWriters.get(name) === "fixByImport"))
+        scene.excuses.set(key, "recreatedTwice");
     await writeDefaults(scene, keys, choice);
   },
   /** The token follows once a snapshot has shown that its policy is gone. */

@@ -8,6 +8,7 @@ export const limits = {
   writtenAfterGoingBack: ["lost-writes", "The datacenter had already lost its later writes"],
   ignoredOffer: ["lost-writes", "when you dismiss it, or after three days"],
   ignoredWarning: ["changes", "The status reports the loss for three days"],
+  recreatedTwice: ["changes", "keys that were already recreated in the past week"],
   rolledBack: ["restores", "discards all writes since the restore"],
 } as const;
 

@@ -69,15 +69,11 @@ function pressMainButton(scene: Scene, [main, ...others]: DatacenterAction[]): P
     const mark = { id: intended.id, kinds: ["acl-token" as const], reason: "We revoked these." };
     return scene.snapkeep.execute("losses.markIntended", mark);
   }
-  if (main?.kind === "restorePart" && intended && scene.damage().every(({ kind }) => kind !== "missing")) {
-    // As in the dialog, she leaves out the folders that still have defaults.
-    const paths = intended.choices
-      .map(({ path }) => path)
-      .filter((path) => path !== null)
-      .filter((path) => scene.damage().every(({ name }) => !name.startsWith(path)));
-    const mark = { id: intended.id, reason: "We deleted these.", ...(paths.length > 0 && { paths }) };
-    return scene.snapkeep.execute("losses.markIntended", mark);
-  }
+  if (main?.kind === "restorePart" && intended && scene.damage().every(({ kind }) => kind !== "missing"))
+    // A mark also confirms the other values, so she reviews them first.
+    return others.some(({ label }) => label === "Review differences…")
+      ? reviewDifferences(scene, main.snapshotId, intended.id)
+      : scene.snapkeep.execute("losses.markIntended", { id: intended.id, reason: "We deleted these." });
   if (main?.kind === "restorePart") return restoreLoss(scene, main.snapshotId, main.selections);
   if (snapshotId === undefined) {
     scene.faults.add(`The main button "${main?.label}" doesn't help`);
