@@ -3,7 +3,6 @@ import { defer } from "#core/kernel/disposal.ts";
 
 /** The small tables that many parts of a round ask for. */
 const sharedTables: ReadonlySet<string> = new Set([
-  "Alarm",
   "Channel",
   "Cluster",
   "Destination",

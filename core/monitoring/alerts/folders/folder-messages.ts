@@ -78,13 +78,13 @@ const toOpenEvent = ({ isGrowing: _, ...event }: FolderEvent, since: string): Op
 });
 
 /** An event is news again if it has become a warning, or if its count has doubled and then stood. */
-function updateEvent(known: OpenEvent, current: FolderEvent): OpenEvent {
-  const count = known.count ?? current.count;
+function updateEvent(storedEvent: OpenEvent, current: FolderEvent): OpenEvent {
+  const count = storedEvent.count ?? current.count;
   const hasDoubled = count !== null && !current.isGrowing && (current.count ?? 0) >= 2 * count;
-  if (isMoreSevere(current.severity, known.severity)) return toOpenEvent(current, known.since);
+  if (isMoreSevere(current.severity, storedEvent.severity)) return toOpenEvent(current, storedEvent.since);
   return hasDoubled
-    ? toOpenEvent({ ...current, severity: known.severity }, known.since)
-    : { ...known, count };
+    ? toOpenEvent({ ...current, severity: storedEvent.severity }, storedEvent.since)
+    : { ...storedEvent, count };
 }
 
 /** A team can't close an incident in Snapkeep, so a notice opens none. */
@@ -125,13 +125,15 @@ export function createFolderMessageQueuer(deps: Deps): (now: Date) => Promise<vo
     const events = await findLastingEvents(scope, facts);
     const open: OpenEvent[] = [];
     const ended: OpenEvent[] = [];
-    for (const known of state.open) {
-      const current = events.find((event) => isSameEvent(known, event));
-      const end = current === undefined ? await explainEventEnd(facts, scope, known, facts.now) : null;
-      if (end === null) open.push(current === undefined ? known : updateEvent(known, current));
-      else if (known.latest !== null) ended.push({ ...known, detail: end });
+    for (const storedEvent of state.open) {
+      const current = events.find((event) => isSameEvent(storedEvent, event));
+      const end = current === undefined ? await explainEventEnd(facts, scope, storedEvent, facts.now) : null;
+      if (end === null) open.push(current === undefined ? storedEvent : updateEvent(storedEvent, current));
+      else if (storedEvent.latest !== null) ended.push({ ...storedEvent, detail: end });
     }
-    const newEvents = events.filter((event) => !state.open.some((known) => isSameEvent(known, event)));
+    const newEvents = events.filter(
+      (event) => !state.open.some((storedEvent) => isSameEvent(storedEvent, event)),
+    );
     return {
       open: [...open, ...newEvents.map((event) => toOpenEvent(event, facts.now.toISOString()))],
       ended,
