@@ -20,7 +20,7 @@ test("a second destination is added, tested, gets copies and is encrypted", asyn
   const filesThere = () =>
     readdirSync(folder, { recursive: true }).filter((name) => /\.snap(\.age)?$/.test(String(name)));
   try {
-    await take(page, { datacenter: "dc1" });
+    const earlier = await take(page, { datacenter: "dc1" });
     const latest = await take(page, { datacenter: "dc1" });
     await page.goto("/destinations");
     await expect(page.getByText("No destinations yet")).toBeVisible();
@@ -65,7 +65,9 @@ test("a second destination is added, tested, gets copies and is encrypted", asyn
     await dialog.getByRole("button", { name: "Save" }).click();
     const copies = async () =>
       (await stored<CopyPage>(page, "/api/v1/copies")).rows.filter(({ datacenter }) => datacenter === "dc1");
-    await expect.poll(copies).toMatchObject([{ snapshotId: latest, state: "good" }]);
+    await expect
+      .poll(copies)
+      .toMatchObject([latest, earlier].map((snapshotId) => ({ snapshotId, state: "good" })));
     const locations = page.getByRole("table", { name: "Destinations" });
     await expect(locations).toContainText("not encrypted");
     await expect(locations).toContainText("on the same disk");

@@ -98,6 +98,9 @@ test("a download of production is restored into staging and rolled back, and pro
   await dialog.getByRole("button", { name: "Upload", exact: true }).click();
   await dialog.getByRole("link", { name: "Open" }).click();
   await page.getByRole("link", { name: "Restore everything…" }).click();
+  // The file has joined production, so that is its first target.
+  await expect(page.getByLabel("Type production/dc1 to confirm")).toBeEnabled();
+  await page.getByRole("button", { name: "Change target" }).click();
   await page.getByLabel("Target", { exact: true }).first().click();
   await page.getByRole("option", { name: /staging/ }).click();
 
@@ -154,7 +157,7 @@ test("a download of production is restored into staging and rolled back, and pro
     "rolled back staging/dc1",
   ])
     await expect(rowWith(deed).first()).toBeVisible();
-  await expect(rowWith("ran the preflight")).toHaveCount(3);
+  await expect(rowWith("ran the preflight")).toHaveCount(4);
   await expect(
     rowWith("restored everything in staging/dc1").getByRole("link", { name: /^snapshot .*\d:\d\d/ }),
   ).toBeVisible();
