@@ -3,6 +3,7 @@ import { createEncryptingDriver } from "#core/engine/storage/index.ts";
 import { createSecretBox } from "#core/kernel/encryption/secret-box.ts";
 import type { Env } from "#core/kernel/env.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { databaseName } from "./backup-file-names.ts";
 import {
   type BackupCriteria,
@@ -16,7 +17,6 @@ import type { DestinationContents } from "./deleted-objects.ts";
 import { BadSignatureError, type SeriesReading } from "./read-part.ts";
 import {
   describeRestoreError,
-  formatBackupTime,
   isDiskFull,
   type ReadDatabase,
   restoreSeriesDatabase,
@@ -82,7 +82,7 @@ export async function prepareSeriesRestore(
         `This recovery kit doesn't fit the backups in ${where}. Use the kit of this destination. If its keys were changed, put the keys of all its kits into the file.`,
       );
     const installationText = wantedInstallation === null ? "" : ` of installation ${wantedInstallation}`;
-    const timeText = until === undefined ? "" : ` up to ${formatBackupTime(until)}`;
+    const timeText = until === undefined ? "" : ` up to ${formatUtcTimestamp(until)}`;
     const title =
       faults.length > 0
         ? `No backup${installationText} in ${where} is complete.`
@@ -185,7 +185,7 @@ function describeFoundBackups(
   isRedated: boolean,
 ): string {
   const backupList = `Backups found: ${formatSeriesTimes(allSeries.filter((series) => isSameOwner(series, restored)))}.`;
-  if (formatSeriesTimes([restored]) === formatBackupTime(restoredAt)) return backupList;
+  if (formatSeriesTimes([restored]) === formatUtcTimestamp(restoredAt)) return backupList;
   const times = isRedated
     ? "the time inside each backup, or its file's time if that is earlier or the file is unreadable"
     : "when their files were last modified";

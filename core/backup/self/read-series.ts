@@ -4,6 +4,7 @@ import { Readable } from "node:stream";
 import { examineDatabaseCopy } from "#core/engine/db/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { anchorsName, databaseName, isAllowedBackupName, keyFileName } from "./backup-file-names.ts";
 import { isSentToDestinations } from "./backup-files.ts";
 import { applyPart, type ReadPart, type SeriesReading } from "./read-part.ts";
@@ -37,7 +38,7 @@ export async function restoreSeriesDatabase(reading: SeriesReading): Promise<Rea
     undamagedParts === null ? null : await checkDatabaseForDamage(reading, undamagedParts.about);
   if (undamagedParts === null || examination?.damage !== null)
     throw new Error(`its database is damaged (${damage})`);
-  const fault = `The database was damaged after ${formatBackupTime(new Date(undamagedParts.about.at))} (${damage}).`;
+  const fault = `The database was damaged after ${formatUtcTimestamp(new Date(undamagedParts.about.at))} (${damage}).`;
   return { ...undamagedParts, installation: examination.installation, faults: [fault] };
 }
 
@@ -54,7 +55,7 @@ async function applyParts(reading: SeriesReading, partsMax: number): Promise<App
     } catch (error) {
       if (last === null || isDiskFull(error)) throw error;
       // Earlier parts are complete, and later ones depend on this one.
-      const fault = `Changes after ${formatBackupTime(new Date(last.about.at))} couldn't be read: ${describeRestoreError(error)}`;
+      const fault = `Changes after ${formatUtcTimestamp(new Date(last.about.at))} couldn't be read: ${describeRestoreError(error)}`;
       return { ...last, fault };
     }
   }
@@ -114,6 +115,3 @@ export const isDiskFull = (error: unknown): boolean =>
 
 export const describeRestoreError = (error: unknown): string =>
   isAppError(error) ? error.userMessage : `${error instanceof Error ? error.message : String(error)}.`;
-
-export const formatBackupTime = (at: Date): string =>
-  `${at.toISOString().slice(0, 16).replace("T", " ")} UTC`;

@@ -18,6 +18,7 @@ import {
   formatShortList,
   quoteForShell,
 } from "#core/kernel/text/format-text.ts";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import {
   type BackupOptions,
   countUnlistedArchives,
@@ -34,7 +35,6 @@ import { type CommandIo, writeResult } from "../io.ts";
 import { readEnvOrThrowUsage } from "../sources/archive-file.ts";
 import { readRecoveryKeys } from "../sources/recovery-key.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
-import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 import { parseBackupChoice } from "./backup-choice.ts";
 import { findMigrationsFolder, withDatabase } from "./with-database.ts";
 
@@ -131,7 +131,7 @@ function assertAddressOptionsApply(
 function describeDestinationRestore(restored: DestinationRestore): string[] {
   return [
     ...restored.lines.map((line) => escapeForTerminal(line)),
-    `${escapeForTerminal(restored.dataFolder)}: restored the database as of ${formatUtcMinuteForTerminal(restored.at)}. Changes made later are lost.`,
+    `${escapeForTerminal(restored.dataFolder)}: restored the database as of ${formatUtcTimestamp(restored.at)}. Changes made later are lost.`,
     ...(restored.laterCopies === 0
       ? []
       : [

@@ -4,13 +4,13 @@ import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { ListedLoss } from "#core/inspect/changes/contract.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import type { DatacenterPage } from "#core/monitoring/datacenters/contract.ts";
 import { OutputFailed, UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { formatSnapshotChoice } from "../sources/choice-text.ts";
 import { describeUnwritableFile } from "../sources/new-file.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
-import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 import { type DatacenterFlags, readDatacenterChoice } from "./choose-datacenter.ts";
 import { connectToServer, downloadFromServer, type ServerFlags } from "./connect.ts";
 
@@ -67,7 +67,7 @@ export async function findAndAnnounceLatestId(
     const { id: laterId, takenAt } = toRestore.latest;
     await printToStderr(
       io,
-      `A newer snapshot exists: ${escapeForTerminal(laterId)}, from ${formatUtcMinuteForTerminal(takenAt)}.`,
+      `A newer snapshot exists: ${escapeForTerminal(laterId)}, from ${formatUtcTimestamp(takenAt)}.`,
     );
   }
   return id;
@@ -89,7 +89,7 @@ export async function findIdToRestore(
       : "It is depleted: much of the earlier data is missing.";
     await printToStderr(
       io,
-      `A stale snapshot has newer data: ${escapeForTerminal(id)}, from ${formatUtcMinuteForTerminal(takenAt)}. ${advice}`,
+      `A stale snapshot has newer data: ${escapeForTerminal(id)}, from ${formatUtcTimestamp(takenAt)}. ${advice}`,
     );
   }
   if (toRestore && toRestore.pick !== "latest")
@@ -115,7 +115,7 @@ function createLackedLossError(
   const lines = [
     `The latest snapshot was taken after the loss of ${formatCountWithNoun(count, "key or record", "keys and records")}${where}, so restoring it wouldn't bring everything back. Use an ID instead of latest:`,
     `  latest:          ${latestId}`,
-    `  before the loss: ${snapshot.snapshotId} (${formatUtcMinuteForTerminal(snapshot.takenAt)}${isRestorable ? "" : ", deleted or damaged"})`,
+    `  before the loss: ${snapshot.snapshotId} (${formatUtcTimestamp(snapshot.takenAt)}${isRestorable ? "" : ", deleted or damaged"})`,
   ];
   return new UsageError(lines.map((line) => escapeForTerminal(line)).join("\n"));
 }
@@ -149,7 +149,7 @@ async function printAndRequireLatestId(
     throw new UsageError(`Snapkeep hasn't taken a good snapshot of ${name}. ${chooseIdAdvice}`);
   await printToStderr(
     io,
-    `The latest good snapshot of ${name} is ${escapeForTerminal(latest.id)}, from ${formatUtcMinuteForTerminal(latest.takenAt)}.`,
+    `The latest good snapshot of ${name} is ${escapeForTerminal(latest.id)}, from ${formatUtcTimestamp(latest.takenAt)}.`,
   );
   return latest.id;
 }

@@ -1,6 +1,6 @@
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import type { OfferedSnapshot, SnapshotChoice } from "#core/restore/full/contract.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
-import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 
 /** Why the latest snapshot may be the wrong one, what to do, and a line for each of the two. */
 export function formatSnapshotChoice({ reason, latest, complete }: SnapshotChoice, advice: string): string {
@@ -12,4 +12,4 @@ export function formatSnapshotChoice({ reason, latest, complete }: SnapshotChoic
 }
 
 const formatOfferLine = (label: string, { id, takenAt, countsText }: OfferedSnapshot): string =>
-  `  ${label} ${id} (${formatUtcMinuteForTerminal(takenAt)}, ${countsText})`;
+  `  ${label} ${id} (${formatUtcTimestamp(takenAt)}, ${countsText})`;

@@ -4,6 +4,7 @@ import { inspectArchive } from "#core/engine/archive/index.ts";
 import { lostRecordsMin } from "#core/inspect/changes/index.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
 import {
   chooseSnapshot,
@@ -16,7 +17,6 @@ import { UsageError } from "../exit.ts";
 import { describeLoadProblem } from "../inspect/load-text.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
-import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 import type { ArchiveFile } from "./archive-file.ts";
 import { formatSnapshotChoice } from "./choice-text.ts";
 import { type FolderArchive, listArchives, openInFolder } from "./folder-archives.ts";
@@ -52,7 +52,7 @@ export async function findLatestInFolder(
   const candidates = selectOneDatacenter(folder, archives, search);
   for (const [at, candidate] of candidates.entries()) {
     const { file, takenMs } = candidate;
-    const time = formatUtcMinuteForTerminal(takenMs);
+    const time = formatUtcTimestamp(takenMs);
     if (takenMs > Date.now() + hourMs)
       throw new UsageError(
         `${escapeForTerminal(file)} is from ${time}, so a clock is or was wrong. Use a file name instead of latest.`,
@@ -88,7 +88,7 @@ export async function findLatestInFolder(
 function assertNotFromLoss(latest: FolderArchive, earlier: readonly FolderArchive[]): void {
   if (latest.mark !== "loss") return;
   const formatChoice = ({ file, takenMs }: FolderArchive, text: string): string =>
-    `\n  ${escapeForTerminal(file)} (${formatUtcMinuteForTerminal(takenMs)}, ${text})`;
+    `\n  ${escapeForTerminal(file)} (${formatUtcTimestamp(takenMs)}, ${text})`;
   const before = earlier.find(({ mark }) => mark === null);
   throw new UsageError(
     `The latest archive was taken during a loss, so it lacks records. Use a file name instead of latest:${formatChoice(latest, "the latest")}${before === undefined ? "" : formatChoice(before, "the last one before the loss")}`,
@@ -157,7 +157,7 @@ function selectLatestPerDatacenter(newestFirst: readonly FolderArchive[]): Folde
 function formatDatacenterChoice({ file, cluster, datacenter, takenMs }: FolderArchive): string {
   return escapeForTerminal(
     cluster === null
-      ? `  ${file} (${datacenter ?? "unknown datacenter"}, ${formatUtcMinuteForTerminal(takenMs)})`
+      ? `  ${file} (${datacenter ?? "unknown datacenter"}, ${formatUtcTimestamp(takenMs)})`
       : `  --cluster ${cluster} --datacenter ${datacenter} (${file})`,
   );
 }

@@ -1,8 +1,8 @@
 import path from "node:path";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { UsageError } from "../exit.ts";
 import { type CommandIo, printToStderr } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
-import { formatUtcMinuteForTerminal } from "../terminal/numbers.ts";
 import { type FolderArchive, tryInspectStart } from "./folder-archives.ts";
 
 /**
@@ -37,4 +37,4 @@ export async function assertNoLaterCopyElsewhere(
 }
 
 const formatCopy = ({ file, takenMs }: FolderArchive): string =>
-  `\n  ${escapeForTerminal(file)} (${formatUtcMinuteForTerminal(takenMs)})`;
+  `\n  ${escapeForTerminal(file)} (${formatUtcTimestamp(takenMs)})`;

@@ -11,7 +11,3 @@ export function formatBinaryBytes(bytes: number): string {
   }
   return `${value.toFixed(1)} ${units[unit]}`;
 }
-
-/** `2026-12-24 03:10 UTC` */
-export const formatUtcMinuteForTerminal = (at: string | number | Date): string =>
-  `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;

@@ -20,7 +20,7 @@ export const monthAbbreviations: readonly string[] = [
 ];
 
 /** ISO 8601 text, or milliseconds since 1970. */
-export type TimeInput = string | number | null | undefined;
+export type TimeInput = string | number | Date | null | undefined;
 
 export function toDate(at: TimeInput): Date | null {
   if (at === null || at === undefined || at === "") return null;
@@ -98,3 +98,6 @@ export function formatRpo(minutes: number): string {
   if (hours === 0) return `${rest} min`;
   return rest === 0 ? `${hours} h` : `${hours} h ${rest} min`;
 }
+
+/** `2026-07-23 02:32 UTC`, for messages and the terminal. */
+export const formatUtcTimestamp = (at: TimeInput): string => `${toUtcDayKey(at)} ${formatUtcMinute(at)} UTC`;

@@ -1,6 +1,7 @@
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { createLinkAction, formatUtcTimestamp } from "./condition-text.ts";
+import { createLinkAction } from "./condition-text.ts";
 
 /** Putting the entry back must not end the alert, and a break that can't be repaired must not keep it forever. */
 export const chainAlertDays = 30;

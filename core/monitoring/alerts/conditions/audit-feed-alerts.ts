@@ -1,6 +1,7 @@
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { createLinkAction, formatUtcTimestamp } from "./condition-text.ts";
+import { createLinkAction } from "./condition-text.ts";
 
 /** Longer than the restart of a log collector. */
 const feedPatienceMs = 15 * minuteMs;

@@ -1,3 +1,4 @@
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import type {
@@ -113,9 +114,6 @@ export function findCertificateAlerts(
     (finding) => finding === findings.find(({ clusterId }) => clusterId === finding.clusterId),
   );
 }
-
-export const formatUtcTimestamp = (at: string): string =>
-  `${new Date(at).toISOString().slice(0, 16).replace("T", " ")} UTC`;
 
 export const destinationsLinkAction = createLinkAction("Destinations", "/destinations");
 export const releaseLinkAction = createLinkAction("Release…", "/schedules#kept");

@@ -1,7 +1,7 @@
 import { isArchiveMissing } from "#core/backup/snapshots/names.ts";
 import { formatAndList, formatByteSize, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
-import { formatRpo } from "#core/kernel/text/time-text.ts";
+import { formatRpo, formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import {
   assessDatacenterCondition,
@@ -26,7 +26,6 @@ import {
   electionPatienceMs,
   findCertificateAlerts,
   formatDatacenterInCluster,
-  formatUtcTimestamp,
   hasMoreReasons,
   releaseLinkAction,
   unloadableSnapshotText,

@@ -1,11 +1,7 @@
 import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import {
-  createPerDatacenterFinder,
-  destinationsLinkAction,
-  formatUtcTimestamp,
-  releaseLinkAction,
-} from "./condition-text.ts";
+import { createPerDatacenterFinder, destinationsLinkAction, releaseLinkAction } from "./condition-text.ts";
 
 const createWarning = (key: string, words: { title: string; detail: string }): AlertFinding => ({
   key,

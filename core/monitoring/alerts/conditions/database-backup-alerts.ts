@@ -1,6 +1,7 @@
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { createLinkAction, destinationsLinkAction, formatUtcTimestamp } from "./condition-text.ts";
+import { createLinkAction, destinationsLinkAction } from "./condition-text.ts";
 import { findNoDatabaseBackupNotice } from "./exposure-alerts.ts";
 
 /** A backup is due every ten minutes. */

@@ -12,11 +12,12 @@ import {
   type ShownLoss,
 } from "#core/inspect/changes/index.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { findAlertDatacenter } from "../outcomes/datacenter-outcomes.ts";
 import type { AlertFinding, AlertOutcomeRule, ConditionContext, ConditionKind } from "./condition.ts";
-import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-text.ts";
+import { createLinkAction, formatDatacenterInCluster } from "./condition-text.ts";
 
 /** After this time, an open loss was probably intended. Heartbeats resume, and only a critical one gets reminders. */
 export const lossUrgentMs = dayMs;

@@ -1,5 +1,6 @@
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { buildDatacenterHref, type RestoreObstacle } from "#core/platform/clusters/names.ts";
 import type {
   AlertContent,
@@ -15,7 +16,6 @@ import {
   electionPatienceMs,
   endBecause,
   formatDatacenterInCluster,
-  formatUtcTimestamp,
 } from "./condition-text.ts";
 import type { MonitoredDatacenter } from "./system-status.ts";
 

@@ -1,8 +1,9 @@
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { computeProofLimitDays } from "#core/restore/drills/index.ts";
 import { isMemoryRefusal } from "#core/restore/temp-consul/index.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-text.ts";
+import { createLinkAction, formatDatacenterInCluster } from "./condition-text.ts";
 
 /** Finds drill schedules that prove nothing. Without a schedule, an old proof is only a gap of the datacenter. */
 export async function findOverdueDrills({

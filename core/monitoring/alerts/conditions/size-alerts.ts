@@ -1,8 +1,9 @@
 import { getRecordKindLabels } from "#core/engine/archive/names.ts";
 import { detectSizeJump, type SizeChange } from "#core/inspect/changes/index.ts";
 import { formatByteSize, formatCount } from "#core/kernel/text/format-text.ts";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import type { AlertFinding, ConditionContext } from "./condition.ts";
-import { createLinkAction, formatDatacenterInCluster, formatUtcTimestamp } from "./condition-text.ts";
+import { createLinkAction, formatDatacenterInCluster } from "./condition-text.ts";
 
 /** Finds archives that jumped in size or grow steadily. `removal` covers those that shrink. */
 export async function findSizeProblems({

@@ -1,5 +1,6 @@
 // What a channel with folders is told. A text names one of its folders, and nothing outside of them: no key, no other
 // team, and no count of the whole loss or restore.
+
 import { z } from "zod";
 import {
   isNoticeOrSmaller,
@@ -11,6 +12,7 @@ import { doFoldersOverlap, isInFolders } from "#core/kernel/consul/key-folders.t
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { severities } from "#core/monitoring/channels/names.ts";
 import { type ApprovalService, listRequestedFolders } from "#core/platform/approvals/index.ts";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
@@ -21,7 +23,6 @@ import {
   explainTokenExpiryEnd,
   groupTokensByExpiryDay,
 } from "../conditions/api-token-alerts.ts";
-import { formatUtcTimestamp } from "../conditions/condition-text.ts";
 
 /** `label`: `prod/dc1` */
 export type FolderScope = Datacenter & { label: string; folders: readonly string[] };

@@ -1,4 +1,5 @@
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
+import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
 import { computeProofLimitDays } from "#core/restore/drills/index.ts";
@@ -9,12 +10,7 @@ import type {
   OpenAlert,
   OutageAftermath,
 } from "../conditions/condition.ts";
-import {
-  createLinkAction,
-  endBecause,
-  formatDatacenterInCluster,
-  formatUtcTimestamp,
-} from "../conditions/condition-text.ts";
+import { createLinkAction, endBecause, formatDatacenterInCluster } from "../conditions/condition-text.ts";
 import { droppedConfigEntriesAdvice, findOfferAlertKey } from "../conditions/outage-alerts.ts";
 import type { MonitoredDatacenter } from "../conditions/system-status.ts";
 

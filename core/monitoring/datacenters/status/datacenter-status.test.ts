@@ -3,12 +3,6 @@ import type { Loss, MissingPart } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { buildDatacenterHref } from "#core/platform/clusters/names.ts";
 import { createLatestOnlyChoice } from "#core/restore/full/choice/index.ts";
-import { datacenterStatusKinds } from "../names.ts";
-import { buildFleetOverview } from "../overview/fleet.ts";
-import { countTones, summarizeFleet } from "../overview/fleet-summary.ts";
-import { buildLiveState } from "../timeline/live-state.ts";
-import { judgeDatacenterStatus } from "./datacenter-status.ts";
-import type { DatacenterSituation } from "./situation.ts";
 import {
   createTestAlert,
   createTestLoss,
@@ -27,7 +21,13 @@ import {
   withCheckState,
   withHealth,
   withLiveState,
-} from "./situations-for-tests.ts";
+} from "#testing/data/situations.ts";
+import { datacenterStatusKinds } from "../names.ts";
+import { buildFleetOverview } from "../overview/fleet.ts";
+import { countTones, summarizeFleet } from "../overview/fleet-summary.ts";
+import { buildLiveState } from "../timeline/live-state.ts";
+import { judgeDatacenterStatus } from "./datacenter-status.ts";
+import type { DatacenterSituation } from "./situation.ts";
 
 it("the status shows the most serious problem, and is only green without any", () => {
   const worse: ((all: DatacenterSituation) => DatacenterSituation)[] = [

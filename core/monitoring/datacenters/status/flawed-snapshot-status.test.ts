@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
+import { createTestLoss, missingKeysPart, protectedSituation, toTestTime } from "#testing/data/situations.ts";
 import { judgeDatacenterStatus } from "./datacenter-status.ts";
-import { createTestLoss, missingKeysPart, protectedSituation, toTestTime } from "./situations-for-tests.ts";
 
 const problem = { title: "", detail: "A node has two spellings.", todo: "Deregister it." };
 const unloadable = { id: "s-2", loadProblem: { ...problem, isCertain: true } };

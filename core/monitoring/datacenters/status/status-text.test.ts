@@ -1,8 +1,5 @@
 import { expect, it } from "vitest";
 import type { Loss } from "#core/inspect/changes/contract.ts";
-import { datacenterStatusKinds, offerKinds } from "../names.ts";
-import { judgeDatacenterStatus } from "./datacenter-status.ts";
-import type { DatacenterSituation } from "./situation.ts";
 import {
   createTestAlert,
   createTestLoss,
@@ -19,7 +16,10 @@ import {
   withCheckState,
   withHealth,
   withLiveState,
-} from "./situations-for-tests.ts";
+} from "#testing/data/situations.ts";
+import { datacenterStatusKinds, offerKinds } from "../names.ts";
+import { judgeDatacenterStatus } from "./datacenter-status.ts";
+import type { DatacenterSituation } from "./situation.ts";
 
 const error = "Consul responded with 500. It said: rpc error making call.";
 const services = {

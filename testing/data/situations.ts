@@ -1,7 +1,7 @@
 import type { Loss, MissingPart } from "#core/inspect/changes/contract.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
+import type { DatacenterSituation } from "#core/monitoring/datacenters/status/situation.ts";
 import { createLatestOnlyChoice } from "#core/restore/full/choice/index.ts";
-import type { DatacenterSituation } from "./situation.ts";
 
 export const toTestTime = (time: string) => `2026-07-23T${time}:00.000Z`;
 export const sampleSnapshot = { snapshotId: "s-1", takenAt: toTestTime("02:32") };
