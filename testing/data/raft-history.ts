@@ -1,13 +1,8 @@
 // A model of Consul's state with raft indexes, for tests that need thousands of histories.
 import type { SnapshotHistory } from "#core/engine/archive/changes/index.ts";
-import {
-  createTestIndexSource,
-  createTestKvRecord,
-  createTestRecord,
-  makeIndex,
-} from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { openContentsIndex } from "#core/engine/archive/contents-index/open.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
+import { createTestIndexSource, createTestKvRecord, createTestRecord, makeIndex } from "./contents-index.ts";
 
 const tables = { kv: "kvs", "config-entry": "config-entries", "acl-token": "acl-tokens" } as const;
 /** A value of null deletes the record. */

@@ -1,11 +1,7 @@
 import { expect, it } from "vitest";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import {
-  createTestIndexSource,
-  createTestKvRecord,
-  makeIndex,
-} from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { createTestIndexSource, createTestKvRecord, makeIndex } from "#testing/data/contents-index.ts";
 import { type HistorySnapshot, readKeyHistory } from "./key-history.ts";
 
 type Open = HistorySnapshot["open"];

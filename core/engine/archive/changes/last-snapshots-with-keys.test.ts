@@ -5,7 +5,7 @@ import {
   createTestKvRecord,
   makeIndex,
   testFacts,
-} from "../contents-index/index-for-tests.ts";
+} from "#testing/data/contents-index.ts";
 import { type ContentsIndex, openContentsIndex } from "../contents-index/open.ts";
 import { findLastSnapshotsWithKeys } from "./last-snapshots-with-keys.ts";
 import { summarizeChanges } from "./summarize.ts";

@@ -1,6 +1,6 @@
 import { createReadStream } from "node:fs";
 import { expect, it } from "vitest";
-import { createTestIndexSource } from "../contents-index/index-for-tests.ts";
+import { createTestIndexSource } from "#testing/data/contents-index.ts";
 import { openContentsIndex } from "../contents-index/open.ts";
 import { runArchiveJobInThread } from "../thread/index.ts";
 import { type ArchiveOutline, loadIndexOutline, readOutlineWithoutWorkloads } from "./outline.ts";

@@ -1,6 +1,11 @@
 import { describe, expect, it } from "vitest";
+import {
+  createTestIndexSource,
+  createTestKvRecord,
+  createTestRecord,
+  makeIndex,
+} from "#testing/data/contents-index.ts";
 import { ContentsIndexError } from "./errors.ts";
-import { createTestIndexSource, createTestKvRecord, createTestRecord, makeIndex } from "./index-for-tests.ts";
 import { openContentsIndex } from "./open.ts";
 
 const small = makeIndex([

@@ -1,8 +1,13 @@
 import { deflateRawSync } from "node:zlib";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import {
+  createTestIndexSource,
+  createTestKvRecord,
+  createTestRecord,
+  makeIndex,
+} from "#testing/data/contents-index.ts";
 import { ContentsIndexError } from "./errors.ts";
-import { createTestIndexSource, createTestKvRecord, createTestRecord, makeIndex } from "./index-for-tests.ts";
 import { decodeKvBlock } from "./kv-block.ts";
 import { KvBlockEncoder } from "./kv-block-encoder.ts";
 import { encodeFooter, readTail } from "./layout.ts";

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { createTestIndexSource, createTestKvRecord, makeIndex } from "#testing/data/contents-index.ts";
 import type { KvRecord } from "../records/visitor.ts";
 import type { KvChild } from "./contract.ts";
-import { createTestIndexSource, createTestKvRecord, makeIndex } from "./index-for-tests.ts";
 import { type ContentsIndex, openContentsIndex } from "./open.ts";
 
 // Few different bytes, so that prefixes, separators, empty segments and common beginnings are frequent.

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { ContentsQueryError } from "./errors.ts";
 import {
   createTestIndexSource,
   createTestKvRecord,
   fingerprintForTests,
   makeIndex,
   testFacts,
-} from "./index-for-tests.ts";
+} from "#testing/data/contents-index.ts";
+import { ContentsQueryError } from "./errors.ts";
 import { decodeKvKeyId } from "./key-bytes.ts";
 import { parseKeyId } from "./key-namespaces.ts";
 import { openContentsIndex } from "./open.ts";

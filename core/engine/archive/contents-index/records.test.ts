@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { createTestIndexSource, createTestRecord, makeIndex } from "#testing/data/contents-index.ts";
 import type { DecodedFieldValue } from "../records/visitor.ts";
 import { ContentsQueryError } from "./errors.ts";
-import { createTestIndexSource, createTestRecord, makeIndex } from "./index-for-tests.ts";
 import { openContentsIndex } from "./open.ts";
 import { decodeFields, encodeFieldsWithinLimit } from "./record-json.ts";
 

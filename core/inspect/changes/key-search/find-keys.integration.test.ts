@@ -1,13 +1,9 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { toKeyName } from "#core/engine/archive/contents-index/index.ts";
-import {
-  createTestKvRecord,
-  makeIndex,
-  testFacts,
-} from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { openStoredContentsIndex } from "#core/inspect/contents/archive-contents.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
+import { createTestKvRecord, makeIndex, testFacts } from "#testing/data/contents-index.ts";
 import { ago, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { type FoundKeys, findKeysInput } from "../contract.ts";
 import { createStillMissingKeyFinder } from "../still-missing.ts";

@@ -5,7 +5,7 @@ import {
   createTestRecord,
   makeIndex,
   testFacts,
-} from "#core/engine/archive/contents-index/index-for-tests.ts";
+} from "#testing/data/contents-index.ts";
 import { createSnapshotInventory } from "../losses/inventory.ts";
 import { describeLostCounts } from "../losses/loss-text.ts";
 import { findStillMissing, mergeMissing } from "../losses/missing.ts";

@@ -1,10 +1,6 @@
 import { expect, it } from "vitest";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import {
-  createTestIndexSource,
-  createTestKvRecord,
-  makeIndex,
-} from "#core/engine/archive/contents-index/index-for-tests.ts";
+import { createTestIndexSource, createTestKvRecord, makeIndex } from "#testing/data/contents-index.ts";
 import { readKeyPresence } from "./key-presence.ts";
 import { describePresenceLimit } from "./limit-text.ts";
 

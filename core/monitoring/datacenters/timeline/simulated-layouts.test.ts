@@ -1,14 +1,10 @@
 import { expect, it } from "vitest";
 import { summarizeChanges } from "#core/engine/archive/changes/index.ts";
 import { type ContentsIndex, openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import {
-  createTestIndexSource,
-  createTestKvRecord,
-  makeIndex,
-} from "#core/engine/archive/contents-index/index-for-tests.ts";
 import type { KvRecord } from "#core/engine/archive/index.ts";
 import { type CountedChange, parseSummaryChanges, type SummaryChanges } from "#core/inspect/changes/index.ts";
 import { hourMs } from "#core/kernel/time/durations.ts";
+import { createTestIndexSource, createTestKvRecord, makeIndex } from "#testing/data/contents-index.ts";
 import { classifyChanges, toSummaryColumns } from "#testing/data/summaries.ts";
 
 const weekHours = 168;

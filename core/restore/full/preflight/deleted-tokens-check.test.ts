@@ -6,7 +6,7 @@ import {
   createTestRecord,
   makeIndex,
   testFacts,
-} from "#core/engine/archive/contents-index/index-for-tests.ts";
+} from "#testing/data/contents-index.ts";
 import { checkDeletedTokens } from "./deleted-tokens-check.ts";
 
 type Records = ReturnType<typeof createTestRecord>[];

@@ -8,7 +8,7 @@ import {
   createTestRecord,
   makeIndex,
   testFacts,
-} from "#core/engine/archive/contents-index/index-for-tests.ts";
+} from "#testing/data/contents-index.ts";
 import { buildRestoreNextSteps } from "../next-steps.ts";
 import type { PreflightCheckResult } from "./check-result.ts";
 import { checkCaProvider, checkLostPeerings, checkRestoredPeerings } from "./external-system-checks.ts";

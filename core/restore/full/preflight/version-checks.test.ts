@@ -1,11 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { openContentsIndex } from "#core/engine/archive/contents-index/index.ts";
-import {
-  createTestIndexSource,
-  createTestRecord,
-  makeIndex,
-} from "#core/engine/archive/contents-index/index-for-tests.ts";
 import type { Inspection, RecordFields } from "#core/engine/archive/contract.ts";
+import { createTestIndexSource, createTestRecord, makeIndex } from "#testing/data/contents-index.ts";
 import { checkConsulEdition, checkConsulVersion, type VersionQuestion } from "./version-checks.ts";
 
 type Wanted = {

@@ -6,7 +6,7 @@ import {
   createTestRecord,
   makeIndex,
   testFacts,
-} from "#core/engine/archive/contents-index/index-for-tests.ts";
+} from "#testing/data/contents-index.ts";
 import { findWorkloadImpact } from "./workloads.ts";
 
 type Actions = Record<string, string>;

@@ -1,12 +1,12 @@
 import { hash, randomUUID } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { beforeAll, describe, expect, it } from "vitest";
-import { makeIndex } from "#core/engine/archive/contents-index/index-for-tests.ts";
 import { createArchiveVerifier, type KvRecord } from "#core/engine/archive/index.ts";
 import { createLocalStore } from "#core/engine/storage/local/index.ts";
 import { openOrCreateContentsIndex } from "#core/inspect/contents/archive-contents.ts";
 import { defer } from "#core/kernel/disposal.ts";
 import { fetchArchive } from "#testing/consul-http.ts";
+import { makeIndex } from "#testing/data/contents-index.ts";
 import { prepareConsul } from "#testing/fixtures/consul-fixture.ts";
 import { folderWith } from "#testing/fixtures/folder-fixture.ts";
 import { writeKeys } from "#testing/fixtures/partial-restore-fixture.ts";

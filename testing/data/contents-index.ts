@@ -1,10 +1,18 @@
-// Makes indexes in memory for the tests of this folder.
+// Makes indexes in memory.
 import { createHmac } from "node:crypto";
-import type { KvRecord, OtherRecord, RecordFields, RecordKind } from "../records/visitor.ts";
-import type { IndexSource } from "./blocks.ts";
-import type { ContentsFacts } from "./contract.ts";
-import { createValueFingerprinter, type ValueFingerprinter } from "./value-fingerprint.ts";
-import { createContentsIndexWriter } from "./writer.ts";
+import type { IndexSource } from "#core/engine/archive/contents-index/blocks.ts";
+import type { ContentsFacts } from "#core/engine/archive/contents-index/contract.ts";
+import {
+  createValueFingerprinter,
+  type ValueFingerprinter,
+} from "#core/engine/archive/contents-index/value-fingerprint.ts";
+import { createContentsIndexWriter } from "#core/engine/archive/contents-index/writer.ts";
+import type {
+  KvRecord,
+  OtherRecord,
+  RecordFields,
+  RecordKind,
+} from "#core/engine/archive/records/visitor.ts";
 
 export const testFacts: ContentsFacts = { stateSha256: "ab".repeat(32), lastIndex: 42, servers: ["a", "b"] };
 
