@@ -111,10 +111,10 @@ test("a token for folders needs their exact names, and reads only their logs", a
   await dialog.getByLabel("Name").fill("orders-ci");
   await choose(page, "Role 1", /^folder/);
   await choose(page, "Scope of role 1", /(?:^|\/)dc1$/);
-  await dialog.getByRole("textbox", { name: "Folder" }).fill("config/orders");
+  await dialog.getByRole("textbox", { name: "Folder" }).fill("/config/orders");
   await dialog.getByRole("button", { name: "Create token" }).click();
   await expect(dialog.getByText("Did you mean config/orders/?")).toBeVisible();
-  await dialog.getByRole("textbox", { name: "Folder" }).fill("config/orders/");
+  await dialog.getByRole("textbox", { name: "Folder" }).fill("config/orders");
   await dialog.getByRole("button", { name: "Add folder" }).click();
   await dialog.getByRole("textbox", { name: "Folder 2" }).fill("flags/orders/");
   await dialog.getByRole("button", { name: "Create token" }).click();

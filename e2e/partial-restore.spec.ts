@@ -106,7 +106,7 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   await expect(page.getByRole("heading", { name: "5 keys undone" })).toBeVisible();
   expect(await below(world.dc1, "shop/")).toEqual({});
   expect(await partialRestoreOf(page)).toMatchObject({ state: "undone", counts: { undone: 5 } });
-  await expect(page.getByRole("region", { name: "Result" })).toContainText(
+  await expect(page.getByRole("list", { name: "Later events" })).toContainText(
     /Undone by ops-primary, .*Reason: it was deleted on purpose/,
   );
   await page.getByRole("link", { name: "Back to dc1" }).click();

@@ -73,7 +73,6 @@ export type ErrorReason =
   | "not_bootstrapped"
   | "no_response"
   | "response_too_large"
-  | "consul_too_old"
   | "copy_differs"
   | "no_matching_key";
 

@@ -36,6 +36,9 @@ export function findFolderNameFault(name: string): string | null {
   return `The name of a folder ${rule}. Did you mean ${segments.join("/").trim().replace(/\/$/, "")}/?`;
 }
 
+/** For a form, which shows the name afterwards. */
+export const addFinalSlash = (name: string): string => (/[^/*]$/.test(name) ? `${name}/` : name);
+
 /** Whether a key or a folder is one of these folders, or lies inside one. */
 export const isInFolders = (name: string, folders: readonly string[]): boolean =>
   folders.some((folder) => name.startsWith(folder));

@@ -102,7 +102,7 @@ describe("a manual drill", () => {
     );
   });
 
-  it("on a Consul that is too old has no result, raises no alert, and leaves the snapshot's proof alone", async () => {
+  it("on a Consul that is too old fails with a warning, and leaves the snapshot's proof alone", async () => {
     await snapkeep.take();
     const snapshotId = await upload(readFileSync("testing/consul-snapshots/2.1/types-43-44-45.snap"));
     await askRecords(
@@ -110,15 +110,15 @@ describe("a manual drill", () => {
       `UPDATE "Snapshot" SET "drillId" = 'earlier', "drillState" = 'passed', "drilledAt" = "takenAt", "drillMs" = 1`,
     );
     const row = await ended(snapkeep, (await snapkeep.execute("drills.start", { snapshotId })).id);
-    expect(row).toMatchObject({ state: "cancelled", report: null });
+    expect(row).toMatchObject({ state: "failed", report: null });
     expect(row.outcomeText).toContain("is too old for this snapshot, which is from Consul 2.1 or later.");
     expect((await snapkeep.execute("snapshots.get", { id: snapshotId })).drill).toMatchObject({
       state: "passed",
     });
     await snapkeep.runtime.watch();
-    expect(
-      (await snapkeep.execute("alerts.list", {})).alarms.map(({ condition }) => condition),
-    ).not.toContain("drill");
+    expect((await snapkeep.execute("alerts.list", {})).alarms.map(({ condition }) => condition)).toContain(
+      "drill",
+    );
   });
 
   it("runs alone: a second one fails with a reference to the first, which can be cancelled and then proves nothing", async () => {

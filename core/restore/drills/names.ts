@@ -4,7 +4,7 @@
  * - `passed`: all data that users care about was restored.
  * - `differs`: Consul accepted the archive, but the data isn't the same.
  * - `failed`: Consul did not accept the archive or could not be started; the text says which.
- * - `cancelled`: it has no result, because it was stopped, or its Consul is too old for the snapshot.
+ * - `cancelled`: it has no result, because it was stopped.
  */
 export const drillStates = ["running", "passed", "differs", "failed", "cancelled"] as const;
 export type DrillState = (typeof drillStates)[number];

@@ -96,8 +96,6 @@ async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): P
     const { outcome: state, text, isProof } = result;
     return { state, text, result, consulVersion, isProof };
   } catch (error) {
-    if (isAppError(error) && error.reason === "consul_too_old")
-      return createInconclusiveOutcome("cancelled", error.userMessage);
     if (!signal.aborted) return createInconclusiveOutcome("failed", describeFailure(error));
     const reason: unknown = signal.reason;
     const isCancelled = isAppError(reason) && reason.code === "cancelled";

@@ -17,7 +17,7 @@ type RunStart = { row: RestoreRecord; secrets: RestoreSecrets; subject: AuditSub
 export function createRestoreJobs(deps: RestoreRunDeps) {
   const { store, clock, log, db, audit } = deps;
   const jobs = createJobs<RestoreProgress>({ audit, db, log, noun: "restore", mayFinish: isSending });
-  const restore = createRestoreRun(deps);
+  const restore = createRestoreRun(deps, endEarlierMonitoring);
   const typedSecrets = new Map<string, RestoreSecrets>();
   /** The same for the comparisons after the end of an unanswered restore. */
   const lateSecrets = new Map<string, RestoreSecrets>();
@@ -51,7 +51,7 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
     });
   }
 
-  /** A new restore ends the monitoring of earlier ones, because later changes aren't theirs. */
+  /** A restore that sends its archive ends the monitoring of earlier ones, because later changes aren't theirs. */
   async function endEarlierMonitoring(restore: RestoreRecord): Promise<void> {
     for (const other of await store.listMonitored(restore.clusterId ?? "", restore.datacenter))
       if (other.id !== restore.id) jobs.get(other.id)?.progress.watching.abort(createOvertakenError(other));
@@ -66,12 +66,7 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
     lateSecrets,
     /** Returns the function that starts a run after its row and first audit entry are committed. */
     createStarter(row: RestoreRecord, secrets: RestoreSecrets): (subject: AuditSubject) => void {
-      return (subject) => {
-        endEarlierMonitoring(row).catch((error: unknown) =>
-          log.warn({ err: error }, "monitoring of an earlier restore could not be ended"),
-        );
-        startRestoreJobAtPhase("checking", { row, secrets, subject });
-      };
+      return (subject) => startRestoreJobAtPhase("checking", { row, secrets, subject });
     },
     /** Restores that have not sent anything end immediately. Others get some time to receive Consul's response. */
     stop: jobs.stop,

@@ -280,7 +280,8 @@ describe("while a restore runs", () => {
     expect(await fixture.markIn("cancelled")).toBe("after the snapshot");
   });
 
-  it("a cancel while the safety snapshot is taken ends that, too", async () => {
+  it("a cancel while the safety snapshot is taken ends that, too, but not the monitoring of the last restore", async () => {
+    const earlier = await fixture.restore();
     await fixture.mark("cancelled");
     const input = await fixture.input();
     await fixture.proxy.hold("answer", { method: "GET", path: "/v1/snapshot" });
@@ -294,6 +295,7 @@ describe("while a restore runs", () => {
       state: "cancelled",
       safetySnapshot: { state: "cancelled" },
     });
+    expect(await fixture.read(earlier.id)).toMatchObject({ phase: "watching" });
     expect(await fixture.markIn("cancelled")).toBe("after the snapshot");
   });
 

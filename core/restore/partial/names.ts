@@ -60,6 +60,7 @@ export const valuesKeptDays = 30;
 export const planKeptDays = 1;
 /** How old an unused plan of a revert has to be before a newer one replaces it. */
 export const planReplacedAfterMs = 600_000;
+export const replacedPlanText = "A newer plan for this folder has replaced this one. No data was changed.";
 /** A plan beyond this many keys is refused: it needs a full restore. */
 export const plannedKeysMax = 200_000;
 export const plannedBytesMax = 512 * 1024 * 1024;

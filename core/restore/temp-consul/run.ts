@@ -42,7 +42,7 @@ const readBytes = 1024 * 1024;
 /**
  * Restores an archive into a Consul that is started for it, compares the result, and always removes that Consul with
  * all its files. Contacts no other host.
- * @throws AppError `storage_full` if there is not enough disk space, or with the reason `consul_too_old`; the reason of
+ * @throws AppError `storage_full` if there is not enough disk space, or `conflict` if that Consul is too old; the reason of
  * `signal` if that aborts
  */
 export async function runDrillInTempConsul(options: TempConsulRunOptions): Promise<TempConsulResult> {

@@ -10,7 +10,6 @@ import type { TempConsulResult } from "./contract.ts";
  * An earlier release of Consul crashes at newer records, or drops them, so its failure says nothing about the snapshot. An
  * earlier patch of the same release knows the same records. A drill that passes counts on any version.
  * @param minimumVersion the first version that knows the archive's records
- * @throws AppError with the reason `consul_too_old`
  */
 export function assertConsulNotTooOld(
   { outcome, isProof, archiveVersions }: Pick<TempConsulResult, "outcome" | "isProof" | "archiveVersions">,
@@ -24,7 +23,6 @@ export function assertConsulNotTooOld(
   if (isAtLeast(programVersion, major, minor)) return;
   throw new AppError({
     code: "conflict",
-    reason: "consul_too_old",
     userMessage: `Consul ${programVersion} is too old for this snapshot, which is from Consul ${major}.${minor} or later. This doesn't mean that the snapshot is bad. Set CONSUL_BIN to the consul program of your servers.`,
   });
 }

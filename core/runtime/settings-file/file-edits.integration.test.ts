@@ -296,7 +296,7 @@ it("doctor and the first start name all mistakes at once", async () => {
   expect(await runDoctor({ clusters: [prod()] })).toEqual([]);
 });
 
-it("an entry that loses its datacenter is the same entry, and any other leftover gets a notice", async () => {
+it("an entry that loses its datacenter is the same entry, and any other leftover gets a warning", async () => {
   const clusters = [{ name: "main", addresses: [consul.server.httpAddress] }];
   const withEntries = (...scopes: object[]) => ({
     clusters,

@@ -2,6 +2,7 @@
 import { ActionIcon, Button, Select, TextInput } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { Fragment, useId, useRef } from "react";
+import { addFinalSlash } from "#core/kernel/consul/key-folders.ts";
 import { isRoleValidInScope } from "#core/kernel/operations/permission.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import type { Role } from "#core/platform/access/contract.ts";
@@ -33,7 +34,7 @@ export function toGrants(drafts: readonly GrantDraft[]) {
   return [...unique.values()].map(({ role, scope, folder }) => ({
     role,
     ...parseScopeOption(scope),
-    ...(role === "folder" && { folder: folder.trim() }),
+    ...(role === "folder" && { folder: addFinalSlash(folder.trim()) }),
   }));
 }
 
@@ -103,7 +104,7 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
               label={value.length === 1 ? "Folder" : `Folder ${index + 1}`}
               description={
                 value[index - 1]?.role !== "folder" &&
-                "With its final slash. The role can read the values in this folder, and revert it."
+                "The role can read the values in this folder, and revert it."
               }
               placeholder="config/orders/"
               value={draft.folder}

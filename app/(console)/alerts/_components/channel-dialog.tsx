@@ -6,6 +6,7 @@ import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { DatacenterScopeSelect, useOnlyDatacenter } from "#app/_ui/clusters/datacenter-select.tsx";
 import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
+import { addFinalSlash } from "#core/kernel/consul/key-folders.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import type {
   ChannelList,
@@ -59,7 +60,7 @@ export function ChannelDialog({ saved: edited, ...common }: Props) {
   const canHaveFolders = (dc ?? onlyDatacenter) !== null && !isHeartbeatKind(kind);
   const folders = draft.folders
     .split("\n")
-    .map((line) => line.trim())
+    .map((line) => addFinalSlash(line.trim()))
     .filter((line) => line !== "");
   const scope = dc ?? (folders.length > 0 ? onlyDatacenter : null) ?? everywhere;
   const getsAlerts = !isHeartbeatKind(kind) && folders.length === 0;

@@ -1,19 +1,16 @@
 "use client";
 
 import { useRouter } from "next/navigation";
-import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { planWithFolders } from "../actions.ts";
 import classes from "./partial-restores.module.css";
 
 /** Opens a new plan that also has the missing keys below the selected ones. */
-export function AddFolders({ row }: { row: PartialRestore }) {
+export function AddFolders({ row, token }: { row: PartialRestore; token: string }) {
   const router = useRouter();
-  const [token, setToken] = useState("");
   const plan = useActionAndRefresh(planWithFolders, ({ id }) => router.push(`/recoveries/${id}`));
   return (
     <div className={classes.offer}>
@@ -26,9 +23,6 @@ export function AddFolders({ row }: { row: PartialRestore }) {
       >
         Plan with the missing keys
       </GuardedButton>
-      <div>
-        <OneOffTokenField value={token} onChange={setToken} purpose="the new plan" />
-      </div>
       {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
     </div>
   );

@@ -17,16 +17,17 @@ import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { restoreReasonCharsMax } from "#core/restore/full/names.ts";
-import type { PartialRestoreWithApproval } from "#core/restore/partial/contract.ts";
-import { countWrites, isRevertPlan } from "#core/restore/partial/names.ts";
+import type { PartialRestoreDetail } from "#core/restore/partial/contract.ts";
+import { countWrites } from "#core/restore/partial/names.ts";
 import { describeDeletions, formatPartialRestoreButton } from "../_lib/partial-restore-text.ts";
 import { applyPartialRestore, requestPartialRestore } from "../actions.ts";
 
+type Props = { row: PartialRestoreDetail; token: string; onTokenChange: (token: string) => void };
+
 /** The last step. Not a form on purpose: Enter never writes to a datacenter. */
-export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval }) {
+export function PartialRestoreRail({ row, token, onTokenChange }: Props) {
   const suggested = useSearchParams().get("reason") ?? "";
   const [reason, setReason] = useState(suggested.slice(0, restoreReasonCharsMax));
-  const [token, setToken] = useState("");
   const [accepted, setAccepted] = useState<string[]>([]);
   const toggleWarningAccepted = (name: string) =>
     setAccepted(accepted.includes(name) ? accepted.filter((other) => other !== name) : [...accepted, name]);
@@ -74,7 +75,7 @@ export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval })
             {row.approvalText} The plan is applied with the cluster's saved token.
           </Note>
         ) : (
-          <OneOffTokenField value={token} onChange={setToken} purpose="this restore" />
+          <OneOffTokenField value={token} onChange={onTokenChange} purpose="this restore" />
         )}
         {apply.isError && (
           <ErrorNote
@@ -105,19 +106,14 @@ export function PartialRestoreRail({ row }: { row: PartialRestoreWithApproval })
             </Button>
           </div>
         </div>
-        <p className="fs12 t3">
-          {describeDeletions(row)} You can undo the restore afterwards.{" "}
-          {!isRevertPlan(row.selections)
-            ? "Locks are only restored if you select them by name."
-            : "Keys that a session holds are left alone."}
-        </p>
+        <p className="fs12 t3">{describeDeletions(row)} You can undo the restore afterwards.</p>
       </div>
     </Panel>
   );
 }
 
 function explainApplyBlocker(
-  row: PartialRestoreWithApproval,
+  row: PartialRestoreDetail,
   reason: string,
   accepted: readonly string[],
 ): string | null {

@@ -18,17 +18,21 @@ import {
 } from "../_lib/partial-restore-text.ts";
 import { buildWarningDocsHref } from "../_lib/warning-docs.ts";
 import { AddFolders } from "./add-folders.tsx";
-import { EventText } from "./event-text.tsx";
 import classes from "./partial-restores.module.css";
 import { TokensPanel } from "./tokens-panel.tsx";
 
+/** @property token the one-off ACL token of the page, which a new plan uses, too. */
+type Props = { row: PartialRestoreDetail; token: string; list?: ReactNode };
+
 /** Says first what the plan does or did, and what it skips. */
-export function PartialRestoreResultPanel({ row, list }: { row: PartialRestoreDetail; list?: ReactNode }) {
+export function PartialRestoreResultPanel({ row, token, list }: Props) {
   const isLacking = row.state === "planned" && findUnrestoredItems(row) !== null;
-  const badge = toPartialRestoreBadge(isLacking ? "partial" : row.state);
+  const badge = toPartialRestoreBadge({
+    state: isLacking ? "partial" : row.state,
+    outcomeText: row.outcomeText,
+  });
   const percent = row.progress === null ? null : row.progress * 100;
   const differingKeysText = describeDifferingKeys(row);
-  const undo = row.state === "undone" ? row.undos.at(-1) : undefined;
   // An open request lists the warnings itself, and its plan must stay as it was requested.
   const isRequested = row.request !== null && row.request.id !== null;
   return (
@@ -37,13 +41,7 @@ export function PartialRestoreResultPanel({ row, list }: { row: PartialRestoreDe
       list={list}
       state={badge}
       title={formatPartialRestoreTitle(row)}
-      meaning={
-        undo === undefined ? (
-          (row.waitingText ?? explainPartialRestore(row))
-        ) : (
-          <EventText verb="Undone" event={undo} />
-        )
-      }
+      meaning={row.waitingText ?? explainPartialRestore(row)}
       errorText={hasCountsInTitle(row) || isPartialRestoreInProgress(row) ? null : row.outcomeText}
       actions={<BackToDatacenter row={row} />}
     >
@@ -57,7 +55,7 @@ export function PartialRestoreResultPanel({ row, list }: { row: PartialRestoreDe
             <li key={name}>
               <Note tone="warn" title={`${row.state === "planned" ? "" : "Before the restore: "}${title}.`}>
                 {detail} {todo} <ManualLink href={buildWarningDocsHref(name)} about={title} />
-                {row.canApply && folders.length > 0 && <AddFolders row={row} />}
+                {row.canApply && folders.length > 0 && <AddFolders row={row} token={token} />}
               </Note>
             </li>
           ))}
@@ -70,7 +68,7 @@ export function PartialRestoreResultPanel({ row, list }: { row: PartialRestoreDe
           ))}
         </ul>
       )}
-      {!isRequested && row.canApply && <TokensPanel row={row} />}
+      {!isRequested && row.canApply && <TokensPanel row={row} token={token} />}
     </ResultPanel>
   );
 }

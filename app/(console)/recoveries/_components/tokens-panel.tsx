@@ -1,11 +1,9 @@
 "use client";
 
 import { useRouter } from "next/navigation";
-import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { withoutTokens } from "#app/_client/without-tokens.ts";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
-import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
@@ -18,9 +16,8 @@ import classes from "./partial-restores.module.css";
 const title = "Tokens that become valid again";
 
 /** Leaving a token out creates the new plan at once, so that the page never shows a choice that its plan doesn't have. */
-export function TokensPanel({ row }: { row: PartialRestore }) {
+export function TokensPanel({ row, token }: { row: PartialRestore; token: string }) {
   const router = useRouter();
-  const [token, setToken] = useState("");
   const selections = row.selections.flatMap((selection) =>
     "differences" in selection || "folder" in selection ? [] : [selection],
   );
@@ -75,7 +72,6 @@ export function TokensPanel({ row }: { row: PartialRestore }) {
             ? "To leave a token out, go back and deselect it in the list of differences."
             : "Leaving a token out opens a new plan without it."}
         </p>
-        {!isFromList && <OneOffTokenField value={token} onChange={setToken} purpose="the new plan" />}
         {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
       </div>
     </Panel>

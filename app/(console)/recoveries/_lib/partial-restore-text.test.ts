@@ -79,9 +79,11 @@ describe("the result of a partial restore", () => {
   });
 
   it("is green only if everything was restored", () => {
-    expect(partialRestoreStates.filter((state) => toPartialRestoreBadge(state).tone === "good")).toEqual([
-      "applied",
-    ]);
+    expect(
+      partialRestoreStates.filter(
+        (state) => toPartialRestoreBadge({ state, outcomeText: null }).tone === "good",
+      ),
+    ).toEqual(["applied"]);
   });
 
   it("never says that nothing was written where it is not known", () => {
@@ -95,7 +97,7 @@ describe("the result of a partial restore", () => {
   it("shows as in progress only while planning, applying or undoing", () => {
     const moving = partialRestoreStates.filter((state) => isPartialRestoreInProgress({ state }));
     expect(moving).toEqual(["planning", "applying", "undoing"]);
-    for (const state of moving) expect(toPartialRestoreBadge(state).tone).toBe("run");
+    for (const state of moving) expect(toPartialRestoreBadge({ state, outcomeText: null }).tone).toBe("run");
   });
 });
 

@@ -12,7 +12,7 @@ import type {
   PlannedSelection,
   UnrestoredItems,
 } from "#core/restore/partial/contract.ts";
-import { countWrites, isRevertPlan } from "#core/restore/partial/names.ts";
+import { countWrites, isRevertPlan, replacedPlanText } from "#core/restore/partial/names.ts";
 import { formatMoreSuffix } from "#core/restore/partial/sentence.ts";
 
 const stateNames = {
@@ -35,14 +35,17 @@ const requestStateNames = {
 } as const;
 
 /** The state of a partial restore as shown in a row. A plan has the state of its request, if there is one. */
-export function toPartialRestoreBadge(
-  state: PartialRestoreState,
-  requestState?: PartialRestore["requestState"],
-): BadgeSpec {
+export function toPartialRestoreBadge({
+  state,
+  requestState,
+  outcomeText,
+}: Pick<PartialRestore, "state" | "requestState" | "outcomeText">): BadgeSpec {
   const [name, word] =
-    requestState === undefined || requestState === "approved"
-      ? stateNames[state]
-      : requestStateNames[requestState];
+    outcomeText === replacedPlanText
+      ? (["cancelled", "Replaced"] as const)
+      : requestState === undefined || requestState === "approved"
+        ? stateNames[state]
+        : requestStateNames[requestState];
   return { name, word, tone: states[name].tone };
 }
 

@@ -86,7 +86,7 @@ export async function findSettingsFileAlerts(context: ConditionContext): Promise
     findings.push({
       id: "leftovers",
       content: {
-        severity: "notice",
+        severity: "warning",
         title: "Former entries of the settings file override its current ones.",
         detail: `These are no longer in the file, but still apply instead of their cluster's entry: ${leftovers.join("; ")}. Remove each of them in the console, or put it back into the file.`,
         action: createLinkAction("Schedules", "/schedules"),

@@ -304,10 +304,12 @@ export function createSystemStatusReader(deps: {
               ...(await fetchTokenValidity(cluster)),
             })),
         ),
-        certificates: clusterViews.flatMap(({ id: clusterId, name: clusterName, caPem, clientCertPem }) => [
-          { clusterId, clusterName, ...readCertificateValidity(caPem) },
-          { clusterId, clusterName, isClient: true, ...readCertificateValidity(clientCertPem) },
-        ]),
+        certificates: clusterViews
+          .filter(({ addresses }) => addresses.some((address) => !address.startsWith("http://")))
+          .flatMap(({ id: clusterId, name: clusterName, caPem, clientCertPem }) => [
+            { clusterId, clusterName, ...readCertificateValidity(caPem) },
+            { clusterId, clusterName, isClient: true, ...readCertificateValidity(clientCertPem) },
+          ]),
       },
     };
   }

@@ -16,7 +16,10 @@ import { takeRestoreSafetySnapshot } from "./safety.ts";
 import { sendRestoreArchive, verifyArchiveInAdvance } from "./send.ts";
 
 /** Runs a restore: check, safety snapshot, send, compare, monitor. Always writes the outcome to the row. */
-export function createRestoreRun(deps: RestoreRunDeps) {
+export function createRestoreRun(
+  deps: RestoreRunDeps,
+  endEarlierMonitoring: (row: RestoreRecord) => Promise<void>,
+) {
   const { store, clock } = deps;
   const conclusion = createPostRestoreSteps(deps);
 
@@ -58,6 +61,7 @@ export function createRestoreRun(deps: RestoreRunDeps) {
     if (sample === null)
       await saveLiveIndexIfNoSafetySnapshot(row.id, await conclusion.recordSample(row, secrets.token));
     await assertSafetySnapshotVerified(deps, row.id);
+    await endEarlierMonitoring(row);
     return sendRestoreArchive(deps, restoring, checkedVersion);
   }
 

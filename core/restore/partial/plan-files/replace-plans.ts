@@ -2,7 +2,7 @@ import type { Database } from "#core/engine/db/index.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { listRevertedFolders, planKeptDays, planReplacedAfterMs } from "../names.ts";
+import { listRevertedFolders, planKeptDays, planReplacedAfterMs, replacedPlanText } from "../names.ts";
 import { noUnrestoredItems } from "../outcome/missing.ts";
 import { parseSelections, parseStoredPlanFacts, toFactsJson } from "../rows.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
@@ -15,8 +15,6 @@ export type ReplacePlansDeps = {
   files: PartialRestoreFiles;
   clock: Clock;
 };
-
-const replacedText = "A newer plan for this folder has replaced this one. No data was changed.";
 
 /**
  * Ends the unused plans of reverts whose caller has a newer one for the same folder, and deletes their files. Otherwise,
@@ -63,7 +61,7 @@ function toReplacedColumns(plan: PartialRestoreRecord) {
     warnings: [],
     changes: null,
     revert: null,
-    fixedFailureText: replacedText,
+    fixedFailureText: replacedPlanText,
   });
-  return { state: "failed", outcomeText: replacedText, countsJson } as const;
+  return { state: "failed", outcomeText: replacedPlanText, countsJson } as const;
 }

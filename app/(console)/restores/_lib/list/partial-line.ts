@@ -18,7 +18,7 @@ import {
 import type { RestoreLine } from "./restore-line.ts";
 
 export function toPartialRestoreLine(row: PartialRestoreRow, times: Times): RestoreLine {
-  const state = toPartialRestoreBadge(row.state, row.requestState);
+  const state = toPartialRestoreBadge(row);
   const approval = row.requestedBy === undefined ? "" : `Approved by ${row.byName}`;
   const undoneBy = row.undos.at(-1)?.byName;
   const sentence = describeChanges(row);
