@@ -105,6 +105,7 @@ it("the footer counts entries and rows separately", () => {
 });
 
 const denied = { outcome: "denied", detail: "Your session has expired." } as const;
+const guess = { ...denied, actorKind: "unknown" } as const;
 const names = { action: "recovery.apply.names", correlationId: "x" };
 
 it.each<[string, Partial<AuditRow>[], number[]]>([
@@ -113,6 +114,8 @@ it.each<[string, Partial<AuditRow>[], number[]]>([
   ["names that a search has found", [names, { correlationId: "y" }], [2, 1]],
   ["the refusals of one page", [denied, denied, denied], [3]],
   ["the refusals of two users", [denied, { ...denied, actorName: "sam" }], [2, 1]],
+  ["guessed passwords", [guess, guess], [2, 1]],
+  ["refusals for two targets", [denied, { ...denied, target: "dc2" }], [2, 1]],
   ["two attempts", [denied, { ...denied, at: "2026-07-23T03:14:00.000Z" }], [2, 1]],
 ])("the rows of %s", (_, changes, entries) => {
   const rows = changes.map((change, position) => ({ ...row(changes.length - position), ...change }));

@@ -46,14 +46,17 @@ export function findAdjacentEntry(
 
 /**
  * One row for each thing that someone did. An action's result stands for its start and for its list of names, and a
- * refusal for the equal ones just before it, as when an idle tab loads its page's data again.
+ * user's refusal for the equal ones just before it, as when an idle tab loads its page's data again. A script is as fast,
+ * but each of its attempts counts.
  */
 export function foldAuditRows(rows: readonly AuditRow[]): AuditRow[] {
   const isNameList = ({ action }: AuditRow): boolean => action.endsWith(".names");
   const shownActions = new Set(rows.filter((row) => !isNameList(row)).map((row) => row.correlationId));
   const isRepeatedRefusal = (row: AuditRow, later: AuditRow | undefined): boolean =>
+    row.actorKind === "person" &&
     row.outcome === "denied" &&
     later?.outcome === "denied" &&
+    (row.action !== later.action || row.target === later.target) &&
     (["actorName", "address", "detail"] as const).every((field) => row[field] === later[field]) &&
     Date.parse(later.at) - Date.parse(row.at) < samePageLoadMs;
   return rows.filter(
