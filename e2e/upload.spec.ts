@@ -64,6 +64,7 @@ test("an unlabelled upload shows its file name, and is compared with the datacen
   await dialog.getByLabel("Note").fill("from the cron job");
   await dialog.getByRole("button", { name: "Upload", exact: true }).click();
   const href = await dialog.getByRole("link", { name: "Open" }).getAttribute("href");
+  await expect(dialog).toContainText("the key search leaves it out");
   await dialog.getByRole("button", { name: "Done" }).click();
   await page.getByRole("button", { name: "Upload" }).first().click();
   await expect(dialog.getByLabel("Note")).toHaveValue("");

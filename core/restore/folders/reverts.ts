@@ -111,7 +111,7 @@ export function createReverts(deps: RevertDeps) {
       if (latest !== undefined) return latest.id;
       throw createPublicError(
         "not_found",
-        `${dc.datacenter} has no verified snapshot from ${until.toISOString()} or earlier.`,
+        `${dc.datacenter} has no verified snapshot from ${until.toISOString()} or earlier. An upload only counts if you give its ID.`,
       );
     }
     const snapshot = await snapshots.get(to).catch(nullIfNotFound);

@@ -159,12 +159,19 @@ function Below({ item }: { item: UploadItem }) {
   );
 }
 
-/** Warns if a stored archive contradicts what the user has chosen as *Taken from*. */
+/** Warns if a stored archive has joined no datacenter, or contradicts what the user has chosen as *Taken from*. */
 function LabelCheck({ id }: { id: string }) {
   const snapshot = useQuery(snapshotDetailQuery(id)).data;
   const isLabelled = snapshot !== undefined && snapshot.clusterId !== null;
   const { data: origin, error } = useQuery({ ...originQuery(id), enabled: isLabelled });
-  if (!isLabelled) return null;
+  if (snapshot === undefined) return null;
+  if (!isLabelled)
+    return (
+      <p className="c-warn fs12">
+        Snapkeep can't tell the datacenter from this file's servers, so the key search leaves it out. To add
+        it, delete it, and upload it again with a choice under <i>Taken from</i>.
+      </p>
+    );
   const label = formatSnapshotDatacenter(snapshot);
   const warning =
     origin?.kind === "other"
