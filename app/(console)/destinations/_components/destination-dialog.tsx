@@ -204,7 +204,7 @@ export function DestinationDialog({ suggestion, opened, onClose, onAdded, childr
       <Fold
         title="Advanced"
         look="section"
-        sub={`${kind === "s3" ? "Object Lock, " : ""}datacenter, retention and more`}
+        sub={`${kind === "s3" ? "Object Lock, " : ""}retention and more`}
         mustOpen={isUnusual || isAdvancedFieldError(save.error)}
       >
         {kind !== "folder" && (
