@@ -1,3 +1,4 @@
+import { rm } from "node:fs/promises";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { isRequestedForFoldersSql } from "#core/backup/snapshots/index.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
@@ -398,6 +399,14 @@ describe("a revert to a snapshot from before another restore", () => {
     held.release();
     await applying;
     expect((await fixture.plan(folder, duringId, token)).earlierSnapshotId).toBe(firstId);
+
+    const ask = (sql: string, ...values: string[]) =>
+      askRecords(fixture.snapkeep.dataFolder, `${sql} WHERE "id" = ?`, ...values, plan.id);
+    const [row] = await ask(`SELECT "countsJson" FROM "Recovery"`);
+    const { endedAtMs, revert, ...facts } = JSON.parse(String(row?.countsJson));
+    const formerJson = JSON.stringify({ ...facts, revert: { ...revert, endedAtMs } });
+    await ask(`UPDATE "Recovery" SET "countsJson" = ?`, formerJson);
+    expect((await fixture.plan(folder, duringId, token)).earlierSnapshotId, "as 2.1 stored it").toBe(firstId);
   });
 
   it("isn't refused for keys that both snapshots agree on, or once the other revert is undone", async () => {
@@ -475,6 +484,16 @@ describe("a revert to a snapshot from before another restore", () => {
       .poll(async () => (await fixture.snapkeep.execute("recoveries.get", { id })).state)
       .toBe("undone");
     expect((await fixture.plan(folder, secondId, token)).restoredSince).toBeNull();
+  });
+
+  it("leaves alone all that a partial restore has selected, if another host has its files", async () => {
+    const { folder, token, firstId, secondId, deployed } = await overlap();
+    const id = await restoreKeys(firstId, [`${folder}level`]);
+    for (const ending of ["items", "results", "plan"])
+      await rm(`${fixture.snapkeep.dataFolder}/recoveries/${id}.${ending}`);
+    const plan = await fixture.plan(folder, secondId, token);
+    expect((await fixture.apply(plan.id, token)).state).toBe("partial");
+    expect(await fixture.readValues(folder)).toEqual({ ...deployed, [`${folder}level`]: "info" });
   });
 
   it("after a full restore, leaves alone the keys in which its source differs, or all if that is gone", async () => {

@@ -59,6 +59,10 @@ function coversPlan(earlier: PartialRestoreRecord, plan: PartialRestoreRecord): 
   );
 }
 
+/** Where a partial restore may have written, if its files are on another host or weren't in a backup. */
+const listReachablePrefixes = (restore: PartialRestoreRecord, folders: readonly string[]): string[] =>
+  parseSelections(restore).flatMap((selection) => ("prefix" in selection ? selection.prefix : folders));
+
 async function listPartialRestores(
   { store, files }: Deps,
   plan: PartialRestoreRecord,
@@ -74,14 +78,16 @@ async function listPartialRestores(
     return {
       kind: isRevert ? "revert" : "partial restore",
       startedAtMs: other.appliedAt?.getTime(),
-      endedAtMs: facts.endedAtMs ?? other.appliedAt?.getTime() ?? 0,
+      endedAtMs: facts.endedAtMs ?? facts.revert?.endedAtMs ?? other.appliedAt?.getTime() ?? 0,
       sourceMs: facts.origin?.kind === "same" ? Date.parse(facts.snapshotTakenAt ?? "") || 0 : 0,
       coveringSnapshotId: coversPlan(other, plan) ? other.snapshotId : null,
       readManifest: async () =>
         isRevert
           ? ((await readManifest(files, other).catch(nullIfNotFound)) ??
             toUnknownManifest(readFolders(other)))
-          : readWrittenManifest(files, other.id, folders),
+          : (await files.exists(other.id, "items")) || facts.keys?.written === 0
+            ? readWrittenManifest(files, other.id, folders)
+            : toUnknownManifest(listReachablePrefixes(other, folders)),
     };
   });
 }
