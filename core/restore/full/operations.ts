@@ -54,6 +54,7 @@ export function createRestoreOperations(
       scopes: [{ clusterId, datacenter }],
     };
   };
+  const loadTargetOfInput = (_: unknown, { id }: { id: string }) => loadRestoreTarget(id);
   /** A rollback restores the safety snapshot, not the snapshot of the original restore. */
   const loadRollbackTarget = async (id: string) => {
     const { safetySnapshotId, ...row } = await restores.loadRecord(id);
@@ -94,7 +95,7 @@ export function createRestoreOperations(
       audit: "none",
       auditAction: "restore.get",
       seenWith: "restore.read",
-      target: (_, input) => loadRestoreTarget(input.id),
+      target: loadTargetOfInput,
       run: (context, input) => restores.get(input.id, context.caller, context.reach),
     }),
     ...createPreflightOperations(deps),
@@ -139,7 +140,7 @@ export function createRestoreOperations(
       audit: "change",
       signIn: "recent",
       auditAction: "restore.approve",
-      target: (_, input) => loadRestoreTarget(input.id),
+      target: loadTargetOfInput,
       run: async (context, input) => {
         const { correlationId, reason } = await restores.loadRecord(input.id);
         const { start } = await restores.approve(input.id, context.caller, context.tx);
@@ -157,7 +158,7 @@ export function createRestoreOperations(
       permission: "restore.approve",
       audit: "change",
       auditAction: "restore.decline",
-      target: (_, input) => loadRestoreTarget(input.id),
+      target: loadTargetOfInput,
       reason: (input) => input.reason,
       run: async (context, input) => {
         await restores.decline(input.id, context.caller, input.reason, context.tx);
@@ -192,7 +193,7 @@ export function createRestoreOperations(
       audit: "none",
       auditAction: "restore.get",
       seenWith: "restore.read",
-      target: (_, input) => loadRestoreTarget(input.id),
+      target: loadTargetOfInput,
       run: (_, input) => restores.checkRollbackTokens(input.id, input.token),
     }),
     "restores.checkAgain": defineOperation({
@@ -202,7 +203,7 @@ export function createRestoreOperations(
       ...running,
       audit: "long-act",
       auditAction: "restore.check",
-      target: (_, input) => loadRestoreTarget(input.id),
+      target: loadTargetOfInput,
       run: async (context, { id, token, saveToken, repair }) => {
         const saveTokenRequest = saveToken ? context.subject : undefined;
         const repairRequest = repair ? context.subject : undefined;
@@ -225,7 +226,7 @@ export function createRestoreOperations(
       audit: "none",
       auditAction: "restore.get",
       seenWith: "restore.read",
-      target: (_, input) => loadRestoreTarget(input.id),
+      target: loadTargetOfInput,
       run: (_, input) => restores.checkAuthMethods(input.id),
     }),
     "restores.writeAuthMethods": defineOperation({
@@ -237,7 +238,7 @@ export function createRestoreOperations(
       audit: "act",
       auditAction: "restore.auth_methods",
       seenWith: "restore.read",
-      target: (_, input) => loadRestoreTarget(input.id),
+      target: loadTargetOfInput,
       run: (_, input) => restores.writeAuthMethods(input.id, input.token),
     }),
     ...createRepairOperations(restores, loadRestoreTarget),
@@ -247,7 +248,7 @@ export function createRestoreOperations(
       ...running,
       audit: "act",
       auditAction: "restore.finish_watch",
-      target: (_, input) => loadRestoreTarget(input.id),
+      target: loadTargetOfInput,
       run: async (_, input) => {
         await restores.endMonitoringEarly(input.id);
         return { id: input.id };
@@ -259,7 +260,7 @@ export function createRestoreOperations(
       ...running,
       audit: "act",
       auditAction: "restore.cancel",
-      target: (_, input) => loadRestoreTarget(input.id),
+      target: loadTargetOfInput,
       run: async (context, input) => {
         await restores.cancel(input.id, context.caller);
         return { id: input.id };
