@@ -125,19 +125,22 @@ const unlistedKinds: readonly LossKind[] = ["acl-token", "acl-auth-method", "acl
  * Whether newly missing records belong to a loss: its deletion is still running, its second look finds what the deletion check
  * can't list, or a folder goes on losing a few. A confirmed loss doesn't grow by another folder or record type,
  * because no channel would be told. Nor does it grow by something more severe, which needs its own second look.
- * A notice only takes keys of its own folders, because a neighbour's deploy needs its own two minutes.
+ * A notice only takes keys of its own folders, because a neighbour's deploy needs its own two minutes. Big keys add up in
+ * a top folder, because each may be a whole application, as in `config/APP/data`.
  */
 export function shouldMergeLosses(loss: StoredLoss, next: StoredLoss): boolean {
   if (!isLossOpen(loss) || loss.snapshotId !== next.snapshotId) return false;
   const isRunning = !isSecondLookDue(next.startedAt, loss.grewAt);
-  const isCompleted =
-    !isNoticeOrSmaller(loss.currentLevel) && next.parts.some(({ kind }) => unlistedKinds.includes(kind));
+  const isNotice = isNoticeOrSmaller(loss.currentLevel);
+  const isCompleted = !isNotice && next.parts.some(({ kind }) => unlistedKinds.includes(kind));
   if (isLossWaiting(loss) && (isRunning || isCompleted)) return true;
-  const toFolder = isNoticeOrSmaller(loss.currentLevel) ? getDeepestFolder : getTopFolder;
+  const isFew = isNoticeOrSmaller(next.currentLevel) && sumPartCounts(next.parts) < lostRecordsMin;
+  // Only a big key makes a few keys more than small.
+  const addsBigKey = isFew && [loss, next].every(({ currentLevel }) => currentLevel === "notice");
+  const toFolder = isNotice && !addsBigKey ? getDeepestFolder : getTopFolder;
   const toGroup = ({ kind, place }: MissingPart): string => `${kind} ${toFolder(place?.text ?? "")}`;
   if (!new Set(next.parts.map(toGroup)).isSubsetOf(new Set(loss.parts.map(toGroup)))) return false;
-  const isFew = isNoticeOrSmaller(next.currentLevel) && sumPartCounts(next.parts) < lostRecordsMin;
-  if (isFew && isNoticeOrSmaller(loss.currentLevel)) return true;
+  if (isFew && isNotice) return true;
   return (
     isRunning &&
     rankLossLevel(next.currentLevel) <= rankLossLevel(loss.currentLevel) &&
