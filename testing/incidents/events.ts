@@ -35,6 +35,7 @@ async function writeDefaults({ consul }: Scene, keys: readonly string[], choice:
 
 /** A team adds twenty keys to its folder. */
 async function deploy(scene: Scene, folder: string): Promise<void> {
+  if (scene.untold.has("oldDisk")) scene.earlyDeploys.add(folder);
   for (let count = 0; count < 20; count += 1)
     await intend(scene, "write", `${folder}new${scene.model.writeCount()}`);
 }

@@ -25,6 +25,7 @@ it.each<[string, string, Limit[]]>([
   ["retention keeps the snapshot of an offer that has expired", "oldFile day:9", ["ignoredOffer"]],
   ["the main button takes the snapshot that an alert waits for", "rebuild follow oldDisk fixByFile:8", []],
   ["an older disk doesn't get a folder deleted that was lost with a token", "revoke:6 drop:3 oldDisk", []],
+  ["an older disk doesn't get a later deploy deleted", "oldDisk deploy", []],
   ["a full restore's preview shows the config entry that it reverts", "oldDisk configure:7! wipe", []],
   [
     "an old file's values don't look newer than a hotfix on new servers",

@@ -6,6 +6,7 @@ export const limits = {
   deletedBeforeAccident: ["lost-writes", "or between the last snapshot and the accident"],
   revokedAfterSnapshot: ["after-a-restore", "**ACL tokens deleted after the snapshot** are valid again"],
   writtenAfterGoingBack: ["lost-writes", "The datacenter had already lost its later writes"],
+  createdBeforeNoticed: ["lost-writes", "before Snapkeep noticed that the datacenter had gone back"],
   ignoredOffer: ["lost-writes", "when you dismiss it, or after three days"],
   ignoredWarning: ["changes", "The status reports the loss for three days"],
   recreatedTwice: ["changes", "keys that were already recreated in the past week"],

@@ -57,6 +57,8 @@ export async function openScene(consul: StoryConsul) {
     untold: new Map<string, readonly string[]>(),
     /** The records that a limit has kept the user from repairing. */
     excuses: new Map<string, Limit>(),
+    /** The folders that got a deploy before Snapkeep had noticed an older disk. */
+    earlyDeploys: new Set<string>(),
     /** For how many days each damaged record has waited for the user. */
     ignoredDays: new Map<string, number>(),
     /** At most one: the undo of the user's last restore. */

@@ -1,4 +1,5 @@
 import { withoutTokens } from "#app/_client/without-tokens.ts";
+import { getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
 import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts";
 import type { PartialRestoreSelection } from "#core/restore/partial/contract.ts";
@@ -23,8 +24,12 @@ async function reviewLostWrites(scene: Scene, snapshotId: string): Promise<void>
     scene.log(
       `    list: ${action} ${items.length} in ${title} (${fate}), of which ${lost.length} would help`,
     );
-    if (action === "delete" && items.length - lost.length >= 10)
+    const good = action === "delete" ? items.filter((item) => !helps(item)) : [];
+    const isEarly = ({ label }: { label: string }): boolean =>
+      fate === "unsure" && !isPreselected && scene.earlyDeploys.has(getDeepestFolder(label));
+    if (good.filter((item) => !isEarly(item)).length >= 10)
       scene.faults.add("The list of lost writes offers to delete a good folder");
+    else if (good.length >= 10) scene.limits.add("createdBeforeNoticed");
     if (fate === "rewritten") return [];
     return isPreselected ? items : lost;
   });

@@ -180,6 +180,25 @@ it("a file from before the index fell brings back old values, and only later wri
   ]);
 });
 
+it.each<[string, Write[], string]>([
+  ["a deploy after the fall", [key("a", 1), idle, key("new", 1)], "newer"],
+  ["a write before the fall was seen", [key("a", 1), key("new", 1)], "unsure"],
+  ["a file that was restored after the fall", [key("a", 1), idle, key("new", 1), key("b", 1)], "unsure"],
+])("judges a key that the snapshot lacks, after %s", async (_, writes, fate) => {
+  const saved = [key("a", 1), idle, key("new", 1), key("b", 1), key("new", null), key("a", 2)];
+  const [snapshot, live] = [replay(saved), replay(writes)];
+  const rules = await buildLostWriteRules(
+    await toHistory(snapshot),
+    await toHistory(live),
+    null,
+    null,
+    [],
+    2,
+  );
+  const { line } = differencesOf(snapshot, live).find(({ old }) => !old) ?? expect.unreachable();
+  expect(rules.classifyDifference(line)).toBe(fate);
+});
+
 it.each([
   ["nothing", [], "rewritten"],
   ["this version", [0], "unsure"],

@@ -21,6 +21,7 @@ import { toRestorableKind } from "./left-out.ts";
  * @param earlierHistory what the datacenter had before its index fell, if that was before the snapshot. A file from that time
  *   brings back old values with higher indexes than the snapshot's, and those are no hotfixes.
  * @param ownWrites what partial restores and undos have written since the snapshot. They give old values new indexes, too.
+ * @param fallenIndex the raft index that the datacenter had when Snapkeep saw that it went back
  */
 export async function buildLostWriteRules(
   snapshot: SnapshotHistory,
@@ -28,6 +29,7 @@ export async function buildLostWriteRules(
   survivorIndex: number | null,
   earlierHistory: SnapshotHistory | null = null,
   ownWrites: readonly Pick<WrittenItem, "kind" | "id" | "index">[] = [],
+  fallenIndex = Number.POSITIVE_INFINITY,
 ): Promise<DifferenceFocusRules> {
   const { highestFork } = await compareHistories(snapshot, live);
   // A survivor that is ahead of the snapshot has later writes, which must stay.
@@ -39,6 +41,7 @@ export async function buildLostWriteRules(
     earlierHistory ? (await compareHistories(earlierHistory, live)).highestFork : 0,
   );
   const wasCreatedLater = await buildCreatedAfterTest(high, [snapshot, live]);
+  const hasMovedOn = fallenIndex < high && !(await shareKeyWriteAfter(fallenIndex, snapshot, live));
   const ownIndexes = new Set(
     ownWrites.map(({ kind, id, index }) => `${index} ${toKindAndIdentity(kind, id)}`),
   );
@@ -51,6 +54,7 @@ export async function buildLostWriteRules(
     const { kind, before, after } = line;
     if (before === null) {
       if (wasCreatedLater(line)) return "newer";
+      if (kind === "kv" && hasMovedOn && (after?.modifyIndex ?? 0) > fallenIndex) return "newer";
       // Its deletion was lost, but a hotfix must stay. A revoked token is dangerous even if someone has edited it.
       if ((after?.modifyIndex ?? 0) > high) return kind === "acl-token" ? "unsure" : "newer";
       return hasFork ? "lost" : "unsure";
@@ -69,6 +73,24 @@ export async function buildLostWriteRules(
   const isMeant = (line: DifferenceLine): boolean =>
     hasFork && classifyDifference(line) === "lost" && !line.before?.lockIndex && !line.after?.lockIndex;
   return { classifyDifference, isMeant };
+}
+
+/** If they do, someone may have restored a file after the index fell, so a higher index doesn't prove a later write. */
+async function shareKeyWriteAfter(
+  raftIndex: number,
+  snapshot: SnapshotHistory,
+  live: SnapshotHistory,
+): Promise<boolean> {
+  const writes = createNameSet();
+  for (const side of [snapshot, live])
+    for await (const block of listIndexedKeys(side.index, rootFolder))
+      for (const { bytes, start, end, createIndex, modifyIndex } of block)
+        for (const index of [createIndex, modifyIndex].filter((each) => each > raftIndex)) {
+          const write = Buffer.from(`${index} ${bytes.toString("hex", start, end)}`);
+          if (side === snapshot) writes.add(write, 0, write.length);
+          else if (writes.has(write)) return true;
+        }
+  return false;
 }
 
 /** @returns a test for a record that only one side has */

@@ -175,6 +175,10 @@ export function createOutageService(deps: Deps) {
     findForkIndex: async (dc: Datacenter, offeredId: string): Promise<number | null> =>
       (await store.listOpenOrOffered(dc)).findLast(({ snapshotId }) => snapshotId === offeredId)?.forkIndex ??
       null,
+    /** The raft index that the datacenter had when it was seen not to continue an offered snapshot. */
+    findFallenIndex: async (dc: Datacenter, offeredId: string): Promise<number | undefined> =>
+      (await store.listOpenOrOffered(dc)).findLast(({ snapshotId }) => snapshotId === offeredId)?.proof
+        ?.laterIndex,
     findEarlierHistory: (dc: Datacenter, snapshotId: string) =>
       findHistoryBeforeIndexFall(deps, dc, snapshotId),
     /** Whether a snapshot that is or was offered shows an accident. */
