@@ -192,6 +192,10 @@ export function createConflictError(userMessage: string): AppError {
   return new AppError({ code: "conflict", userMessage });
 }
 
+/** @param field the invalid input field, for forms */
+export const createFieldError = (field: string, userMessage: string): AppError =>
+  new AppError({ code: "invalid_input", field, userMessage });
+
 /** A refusal whose text has nothing but what the caller has sent or may know. */
 export const createPublicError = (code: ErrorCode, userMessage: string): AppError =>
   new AppError({ code, userMessage, isPublic: true });
@@ -208,13 +212,15 @@ export function nullIfExpected(error: unknown): null {
   throw error;
 }
 
+const internalErrorText = "Internal error. Search Snapkeep's log for this request ID to see the details.";
+
 /** Turns any thrown value into an AppError. Unknown errors become `internal`. */
 export function toAppError(thrown: unknown): AppError {
   const error = findWorkError(thrown);
   if (isAppError(error)) return error;
   return new AppError({
     code: "internal",
-    userMessage: "Internal error. Search Snapkeep's log for this request ID to see the details.",
+    userMessage: internalErrorText,
     message: error instanceof Error ? error.message : String(error),
     cause: error,
   });
@@ -230,10 +236,9 @@ export type PublicError = {
 };
 
 export function toPublicError(error: AppError, requestId: string): PublicError {
-  const generic = "Internal error. Search Snapkeep's log for this request ID to see the details.";
   return {
     code: error.code,
-    message: errorTable[error.code].expected || error.isPublic ? error.userMessage : generic,
+    message: errorTable[error.code].expected || error.isPublic ? error.userMessage : internalErrorText,
     retryable: error.retryable,
     requestId,
     ...(error.field === undefined ? {} : { field: error.field }),

@@ -8,7 +8,6 @@ import {
   formatDuration,
   formatNumber,
   formatRpo,
-  formatSignedNumber,
   toMidSentenceCase,
   toWholePercent,
 } from "./format.ts";
@@ -22,9 +21,6 @@ describe("numbers", () => {
     expect(formatNumber(-42)).toBe("−42");
     expect(formatNumber(0)).toBe("0");
     expect(formatNumber(null)).toBe("—");
-    expect(formatSignedNumber(1_909)).toBe("+1,909");
-    expect(formatSignedNumber(-3)).toBe("−3");
-    expect(formatSignedNumber(0)).toBe("0");
     expect(formatCountWithNoun(1, "snapshot")).toBe("1 snapshot");
     expect(formatCountWithNoun(1204, "snapshot")).toBe("1,204 snapshots");
   });

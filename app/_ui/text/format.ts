@@ -14,12 +14,6 @@ export function formatNumber(value: number | null | undefined): string {
   return value < 0 ? minus + text : text;
 }
 
-/** `+1,909` or `−12`; `0` stays bare. */
-export function formatSignedNumber(value: number | null | undefined): string {
-  if (value === null || value === undefined) return unknownText;
-  return value > 0 ? `+${formatNumber(value)}` : formatNumber(value);
-}
-
 /** `212.4 MB`: decimal units, one digit, full bytes up to 999. `digits: 0` for headings ("198 GB"). */
 export function formatBytes(bytes: number | null | undefined, options: { digits?: number } = {}): string {
   if (bytes === null || bytes === undefined) return unknownText;

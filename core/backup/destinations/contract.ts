@@ -2,6 +2,7 @@ import { z } from "zod";
 import { keepRules, rulesInUrl } from "#core/backup/retention/contract.ts";
 import { destinationKinds, driverConfig, driverConfigEdit } from "#core/engine/storage/contract.ts";
 import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
+import { datacenterInput, idInput, pageInputs } from "#core/kernel/operations/common-inputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import {
   coverageStates,
@@ -20,8 +21,8 @@ export const saveDestinationInput = z.object({
   id: z.string().max(60).optional(),
   name: z.string().trim().min(1, "Enter a name").max(60, "At most 60 characters"),
   /** null: snapshots of every cluster. */
-  clusterId: z.string().min(1).max(60).nullable().default(null),
-  datacenter: z.string().trim().min(1).max(200).nullable().default(null),
+  clusterId: idInput.nullable().default(null),
+  datacenter: datacenterInput.nullable().default(null),
   checkDays: z.number().int().min(1).max(3_650).default(30),
   /**
    * How long a copy stays after its snapshot was deleted. If the destination has its own rules, this only applies to
@@ -70,7 +71,7 @@ export const editDestinationInput = z.object({
 });
 export type SaveDestinationInput = z.input<typeof editDestinationInput>;
 export const tryDestinationInput = z.object({ name: saveDestinationInput.shape.name, config: driverConfig });
-export const destinationRef = z.object({ id: z.string().min(1).max(60) });
+export const destinationRef = z.object({ id: idInput });
 export const copyOlderInput = destinationRef.extend({
   /** Copies only the latest good snapshot of each datacenter. */
   onlyLatest: z.boolean().default(false),
@@ -162,14 +163,14 @@ export type Destination = z.infer<typeof destinationView>;
  * snapshots.
  */
 export const copyRulesPreviewInput = z.object({
-  id: z.string().min(1).max(60),
+  id: idInput,
   ...rulesInUrl,
   outliveDays: z.coerce.number().int().min(0).max(3_650).optional(),
 });
 export type CopyRulesPreviewInput = z.input<typeof copyRulesPreviewInput>;
 
 export const removableArchivesInput = z.object({
-  id: z.string().min(1).max(60),
+  id: idInput,
   giveUpDays: z.coerce.number().int().min(0).max(3_650),
 });
 /** It is an upper limit, because an archive that a loss or a restore needs stays. */
@@ -195,7 +196,7 @@ export type SoleCopies = z.infer<typeof soleCopies>;
 /** The key of the recovery kit, shown this once. */
 export const recoveryKit = z.object({ recoveryKey: z.string() });
 export const confirmKitInput = z.object({
-  id: z.string().min(1).max(60),
+  id: idInput,
   recoveryKey: z.string().trim().min(1, "Enter the key from the recovery kit").max(200),
 });
 
@@ -305,8 +306,7 @@ export const copyListInput = z.object({
   datacenter: z.string().max(200).optional(),
   /** Only damaged, missing or unreadable copies. */
   bad: booleanInput.optional(),
-  cursor: z.string().max(200).optional(),
-  limit: z.coerce.number().int().min(1).max(200).default(50),
+  ...pageInputs,
 });
 export type CopyListInput = z.input<typeof copyListInput>;
 export const copyRef = z.object({ id: z.string().min(1).max(200) });

@@ -10,7 +10,12 @@ import {
   keepSavedAddressingStyle,
 } from "#core/engine/storage/contract.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import { AppError, createConflictError, createNotFoundError, isAppError } from "#core/kernel/errors.ts";
+import {
+  createConflictError,
+  createFieldError,
+  createNotFoundError,
+  isAppError,
+} from "#core/kernel/errors.ts";
 import { newDestinationId } from "#core/kernel/ids.ts";
 import {
   completeEdit,
@@ -154,11 +159,7 @@ export function createDestinationSaver(deps: {
         await assertLocationFree(id, config);
       const sealedConfig = config === undefined ? before?.sealedConfig : drivers.encryptConfig(id, config);
       if (sealedConfig === undefined)
-        throw new AppError({
-          code: "invalid_input",
-          field: "config",
-          userMessage: "Enter the location of the destination.",
-        });
+        throw createFieldError("config", "Enter the location of the destination.");
       const savedKeys = before && drivers.decryptKeys(before);
       const { choice, newKeys } = await applyEncryptionField(
         encryption,

@@ -1,4 +1,4 @@
-import { AppError } from "#core/kernel/errors.ts";
+import { createFieldError } from "#core/kernel/errors.ts";
 import { ruleNames } from "./names.ts";
 import type { RetentionRules } from "./plan.ts";
 
@@ -6,5 +6,5 @@ import type { RetentionRules } from "./plan.ts";
 export function assertKeepsSomething(rules: RetentionRules): void {
   if (ruleNames.some((rule) => rules[rule] > 0)) return;
   const userMessage = "At least one rule must keep a snapshot.";
-  throw new AppError({ code: "invalid_input", field: "last", userMessage });
+  throw createFieldError("last", userMessage);
 }

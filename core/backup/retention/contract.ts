@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { datacenterInput, idInput } from "#core/kernel/operations/common-inputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { guardNames, leastDaysMax, ruleMax, ruleNames } from "./names.ts";
 
@@ -6,9 +7,9 @@ export * from "./names.ts";
 
 const count = z.number().int().min(0).max(ruleMax).default(0);
 const scopeFields = {
-  clusterId: z.string().min(1).max(60),
+  clusterId: idInput,
   /** null: all datacenters of the cluster without their own rules, including new ones. */
-  datacenter: z.string().trim().min(1).max(200).nullable().default(null),
+  datacenter: datacenterInput.nullable().default(null),
 };
 
 /** A snapshot stays if any of these rules applies. */
@@ -74,7 +75,7 @@ export const retentionList = z.object({
 });
 export type RetentionList = z.infer<typeof retentionList>;
 
-export const retentionRef = z.object({ id: z.string().min(1).max(60) });
+export const retentionRef = z.object({ id: idInput });
 
 const countInUrl = z.coerce.number().int().min(0).max(ruleMax).default(0);
 /** Rules in a URL, where numbers are text. */

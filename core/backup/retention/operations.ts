@@ -5,6 +5,7 @@ import {
   type SnapshotService,
 } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
+import { idInput } from "#core/kernel/operations/common-inputs.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { savedRef, toWaitingResponse } from "#core/platform/approvals/contract.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -99,7 +100,7 @@ export function createRetentionOperations(deps: {
     "retention.why": defineOperation({
       api: ["GET /snapshots/{id}/retention", "Show why and until when a snapshot is kept"],
       uses: "preview",
-      input: z.object({ id: z.string().min(1).max(60) }),
+      input: z.object({ id: idInput }),
       output: whyKept,
       permission: "snapshot.read",
       audit: "none",

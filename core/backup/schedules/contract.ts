@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { editRetentionInput } from "#core/backup/retention/contract.ts";
 import { maxStaleMsDefault } from "#core/backup/snapshots/names.ts";
+import { datacenterInput, idInput, pageInputs } from "#core/kernel/operations/common-inputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { runStates, spreadSecondsMax } from "./names.ts";
@@ -33,9 +34,9 @@ const timeZone = z.string().trim().min(1).max(100).default("UTC");
 
 /** One per cluster and one per datacenter: saving again changes it. */
 export const saveScheduleInput = z.object({
-  clusterId: z.string().min(1).max(60),
+  clusterId: idInput,
   /** null: all datacenters of the cluster without their own schedule, including new ones. */
-  datacenter: z.string().trim().min(1).max(200).nullable().default(null),
+  datacenter: datacenterInput.nullable().default(null),
   cron,
   timeZone,
   /**
@@ -114,7 +115,7 @@ export const recentRuns = z.object({
 export type RecentRuns = z.infer<typeof recentRuns>;
 
 export const removeScheduleInput = z.object({
-  id: z.string().min(1).max(60),
+  id: idInput,
   /** What to do with the retention rules of the same scope. */
   retention: z.enum(["keep", "remove"]).default("keep"),
 });
@@ -137,7 +138,6 @@ export type SchedulePreview = z.infer<typeof schedulePreview>;
 export const runListInput = z.object({
   clusterId: z.string().max(60).optional(),
   datacenter: z.string().max(200).optional(),
-  cursor: z.string().max(200).optional(),
-  limit: z.coerce.number().int().min(1).max(200).default(50),
+  ...pageInputs,
 });
 export type RunListInput = z.input<typeof runListInput>;

@@ -11,7 +11,7 @@ import {
   toKeyFilePath,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
 import { syncFolder } from "#core/kernel/files/sync-folder.ts";
 import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
@@ -56,10 +56,9 @@ export async function writeBackup(options: BackupOptions): Promise<BackupReport>
   // Its file could replace that of production.
   if (options.env.isRehearsal) throw createRehearsalError("backups");
   if (readDatabaseUrl(options.env) !== null)
-    throw new AppError({
-      code: "conflict",
-      userMessage: `This installation uses PostgreSQL. Back up the database with pg_dump, and the data folder ${dataFolder} as files.`,
-    });
+    throw createConflictError(
+      `This installation uses PostgreSQL. Back up the database with pg_dump, and the data folder ${dataFolder} as files.`,
+    );
   if (!existsSync(path.join(dataFolder, databaseName)))
     throw new AppError({
       code: "not_found",
@@ -184,9 +183,6 @@ function lockBackup(file: string): () => void {
     return lockInstance(file);
   } catch (error) {
     if (!isAppError(error) || error.code !== "conflict") throw error;
-    throw new AppError({
-      code: "conflict",
-      userMessage: "Another backup is already running. Wait until it finishes.",
-    });
+    throw createConflictError("Another backup is already running. Wait until it finishes.");
   }
 }

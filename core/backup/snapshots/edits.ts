@@ -1,7 +1,7 @@
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import { createTurns } from "#core/kernel/concurrency/turns.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { createChangeGuards } from "#core/kernel/operations/change-guards.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { MountCheck } from "./checking/mount-check.ts";
@@ -34,19 +34,14 @@ export function createSnapshotEdits(deps: {
    */
   async function markAndRemove(id: string, isManual: boolean): Promise<SnapshotRecord> {
     const snapshot = await requireRow(id);
-    if (snapshot.pinned)
-      throw new AppError({
-        code: "conflict",
-        userMessage: "This snapshot is pinned. Unpin it first.",
-      });
+    if (snapshot.pinned) throw createConflictError("This snapshot is pinned. Unpin it first.");
     await assertChangeAllowed(id);
     // Otherwise, the row would be deleted, and the archive would return with the folder.
     await mountCheck.assertMounted();
     if (!(await store.markDeleting(id))) {
-      throw new AppError({
-        code: "conflict",
-        userMessage: "The snapshot was pinned in the meantime or is still running. Nothing was deleted.",
-      });
+      throw createConflictError(
+        "The snapshot was pinned in the meantime or is still running. Nothing was deleted.",
+      );
     }
     await deps.deletion.removeSnapshot(id, isManual);
     return snapshot;
@@ -66,7 +61,7 @@ export function createSnapshotEdits(deps: {
       );
       if (isUpdated) return;
       await requireRow(id);
-      throw new AppError({ code: "conflict", userMessage: "There is no archive to pin." });
+      throw createConflictError("There is no archive to pin.");
     },
 
     setNote: (id: string, note: string, tx: Tx) => store.update(id, { note }, tx),

@@ -3,7 +3,7 @@ import type { z } from "zod";
 import type { DeletionService } from "#core/backup/deletion/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import { AppError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, createNotFoundError, toAppError } from "#core/kernel/errors.ts";
 import { newSnapshotId, type SnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
@@ -172,14 +172,13 @@ export function createNewSnapshots(deps: {
     /** @throws AppError `conflict` if the snapshot isn't running in this process any more. */
     async cancel(id: string, byName: string): Promise<void> {
       const job = jobs.get(id);
-      if (job === null)
-        throw new AppError({ code: "conflict", userMessage: "This snapshot is no longer running." });
+      if (job === null) throw createConflictError("This snapshot is no longer running.");
       job.abort(createCancelledByError(byName, "Nothing was stored."));
       await job.done;
       const endedRow = await store.find(id);
       if (endedRow !== null && statesWithArchive.includes(endedRow.state)) {
         const userMessage = "The snapshot was stored before it could be cancelled. It is kept.";
-        throw new AppError({ code: "conflict", userMessage });
+        throw createConflictError(userMessage);
       }
     },
 

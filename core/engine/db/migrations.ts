@@ -2,7 +2,7 @@ import { hash, randomUUID } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
 import type Sqlite from "better-sqlite3";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { copyOpenDatabase } from "./copy.ts";
 import { isSqliteDamaged, toCauseMessage, toFileOpenError } from "./file-errors.ts";
 import { openSqlite } from "./open-sqlite.ts";
@@ -43,16 +43,14 @@ export function assertKnownMigrations(
   for (const row of applied) {
     const migration = names.get(row.migration_name);
     if (migration === undefined) {
-      throw new AppError({
-        code: "conflict",
-        userMessage: `The database ${file} was created by a newer version of Snapkeep (unknown migration ${row.migration_name}). Start that version, or restore the copy made before the upgrade.`,
-      });
+      throw createConflictError(
+        `The database ${file} was created by a newer version of Snapkeep (unknown migration ${row.migration_name}). Start that version, or restore the copy made before the upgrade.`,
+      );
     }
     if (migration.checksum !== row.checksum) {
-      throw new AppError({
-        code: "conflict",
-        userMessage: `Migration ${row.migration_name} was changed after it was applied to ${file}. Install an unmodified version of Snapkeep.`,
-      });
+      throw createConflictError(
+        `Migration ${row.migration_name} was changed after it was applied to ${file}. Install an unmodified version of Snapkeep.`,
+      );
     }
   }
 }
@@ -74,10 +72,9 @@ export function isDatabaseFromNewerVersion(file: string, folder: string): boolea
 export function assertMigrated(file: string, folder: string): void {
   const applied = new Set(readAppliedMigrationNames(file));
   if (readMigrations(folder).every(({ name }) => applied.has(name))) return;
-  throw new AppError({
-    code: "conflict",
-    userMessage: `${file} is from an earlier version of Snapkeep. Start or restart the server with this version first.`,
-  });
+  throw createConflictError(
+    `${file} is from an earlier version of Snapkeep. Start or restart the server with this version first.`,
+  );
 }
 
 /**

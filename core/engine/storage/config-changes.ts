@@ -1,4 +1,4 @@
-import { AppError } from "#core/kernel/errors.ts";
+import { type AppError, createFieldError } from "#core/kernel/errors.ts";
 import { describeInputFault, tryParseInput } from "#core/kernel/operations/parse-input.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type AzureAccess, parseAzureAccess } from "./azure/access.ts";
@@ -67,7 +67,7 @@ export function keepSavedAddressingStyle(saved: DriverConfig | null, typed: Driv
 }
 
 const createInvalidFieldError = (field: string, why: string): AppError =>
-  new AppError({ code: "invalid_input", field, userMessage: ensureFullStop(why) });
+  createFieldError(field, ensureFullStop(why));
 
 const getConfigSecret = (config: DriverConfig): string => {
   if (config.kind === "folder") return "";

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { parseGlob, shortenLongKey } from "#core/engine/archive/contents-index/index.ts";
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createFieldError } from "#core/kernel/errors.ts";
 import { differenceChanges, type differencesInput } from "./contract.ts";
 
 type Filter = Pick<z.output<typeof differencesInput>, "kind" | "changes" | "pattern" | "churn">;
@@ -24,21 +24,12 @@ function parseChangeTypes(text: string | undefined): ReadonlySet<string> | null 
   const names = text.split(",");
   const unknownName = names.find((name) => !differenceChanges.some((change) => change === name));
   if (unknownName === undefined) return new Set(names);
-  throw new AppError({
-    code: "invalid_input",
-    field: "changes",
-    userMessage: `Unknown change type "${unknownName}".`,
-  });
+  throw createFieldError("changes", `Unknown change type "${unknownName}".`);
 }
 
 function createKeyMatcher(pattern: string): (line: DifferenceLine) => boolean {
   if (pattern === "") return () => true;
-  if (pattern.length > 512)
-    throw new AppError({
-      code: "invalid_input",
-      field: "pattern",
-      userMessage: "Patterns can have up to 512 characters.",
-    });
+  if (pattern.length > 512) throw createFieldError("pattern", "Patterns can have up to 512 characters.");
   const glob = parseGlob(pattern);
   return (line) => {
     const key = shortenLongKey(Buffer.from(line.id, "base64url"));

@@ -5,7 +5,7 @@ import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ContentsService, Disclosure } from "#core/inspect/contents/index.ts";
 import { deferAsync } from "#core/kernel/disposal.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { type AppError, createConflictError, createFieldError } from "#core/kernel/errors.ts";
 import { newComparisonId } from "#core/kernel/ids.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
@@ -52,7 +52,7 @@ export function createComparisonService(deps: ComparisonDeps) {
     const { archives } = entry;
     if (entry.state === "ready" && archives !== null) return { ...entry, archives };
     const userMessage = entry.failure?.userMessage ?? "The comparison is still running.";
-    throw new AppError({ code: "conflict", userMessage });
+    throw createConflictError(userMessage);
   }
 
   function get(id: string): Comparison {
@@ -158,12 +158,7 @@ export function createComparisonService(deps: ComparisonDeps) {
       await runIfPostponedAndGet(input.id);
       const entry = requireReadyEntry(input.id);
       const from = Number(input.cursor ?? 0);
-      if (!Number.isSafeInteger(from) || from < 0)
-        throw new AppError({
-          code: "invalid_input",
-          field: "cursor",
-          userMessage: "Invalid page.",
-        });
+      if (!Number.isSafeInteger(from) || from < 0) throw createFieldError("cursor", "Invalid page.");
       const page = await createDifferencesReader(results, entry.id, entry.sections).readPage({
         kind: input.kind,
         matches: createDifferenceMatcher(input),

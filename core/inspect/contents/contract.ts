@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
+import { datacenterInput, idInput } from "#core/kernel/operations/common-inputs.ts";
 import { folderCharsMax, revealReasonCharsMax } from "./names.ts";
 
 export * from "./names.ts";
@@ -74,7 +75,7 @@ export const maskedInput = {
     .default(false)
     .describe("Also redact the secrets that Snapkeep recognizes inside values and texts."),
 };
-const snapshotId = z.string().min(1).max(60);
+const snapshotId = idInput;
 const keyId = z
   .string()
   .max(200_000)
@@ -101,8 +102,8 @@ export type ChildrenPage = z.infer<typeof childrenPage>;
 
 /** For a key or a folder in all snapshots of a datacenter. */
 export const historyInput = z.object({
-  clusterId: z.string().min(1).max(60),
-  datacenter: z.string().trim().min(1).max(200),
+  clusterId: idInput,
+  datacenter: datacenterInput,
   /** As plain text: `payments/gateway/` means everything below it. If no key has this name, it is used as a prefix. */
   name: z.string().min(1, "Enter a key or a prefix").max(2_000),
 });

@@ -78,8 +78,7 @@ const describeKeyFault = (key: string, fault: string): string => `${quoteName(ke
 
 function createIncompleteExportError(folder: string, faultTexts: readonly string[], count: number): AppError {
   const more = count > faultTexts.length ? ` and ${formatCount(count - faultTexts.length)} more` : "";
-  return new AppError({
-    code: "conflict",
-    userMessage: `The folder ${quoteName(folder)} has ${formatCountWithNoun(count, "key")} that consul kv import can't write: ${faultTexts.join(", ")}${more}. Download a folder without such keys, or use a partial restore.`,
-  });
+  return createConflictError(
+    `The folder ${quoteName(folder)} has ${formatCountWithNoun(count, "key")} that consul kv import can't write: ${faultTexts.join(", ")}${more}. Download a folder without such keys, or use a partial restore.`,
+  );
 }

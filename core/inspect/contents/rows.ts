@@ -9,7 +9,7 @@ import type {
 import { type Inspection, type RecordFields, toPlainFields } from "#core/engine/archive/index.ts";
 import { findCredentialRule, isRedactedValue } from "#core/engine/archive/redaction/index.ts";
 import { createFingerprinter } from "#core/engine/archive/thread/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createFieldError } from "#core/kernel/errors.ts";
 import { createConfirmationRequiredError } from "#core/platform/access/index.ts";
 import {
   type ContentsSummary,
@@ -129,11 +129,7 @@ export function resolveKeyId({
 }): string {
   const id = key === undefined ? keyId : Buffer.from(key).toString("base64url");
   if (id !== undefined) return id;
-  throw new AppError({
-    code: "invalid_input",
-    field: "key",
-    userMessage: "Specify the key with key or keyId.",
-  });
+  throw createFieldError("key", "Specify the key with key or keyId.");
 }
 
 /** For the audit log. The operation itself rejects invalid IDs. */

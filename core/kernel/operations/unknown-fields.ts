@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { AppError } from "../errors.ts";
+import { createFieldError } from "../errors.ts";
 
 /** A request can have thousands of fields, and its error is logged. */
 const namedFieldsMax = 50;
@@ -56,5 +56,5 @@ export function refuseUnknownFields(
   if (field === undefined) return;
   const more = paths.length > names.length ? ` and ${paths.length - names.length} more` : "";
   const userMessage = `Unknown ${names.length === 1 ? "field" : "fields"} ${names.map((name) => JSON.stringify(name)).join(", ")}${more}. ${advice}`;
-  throw new AppError({ code: "invalid_input", field, userMessage });
+  throw createFieldError(field, userMessage);
 }

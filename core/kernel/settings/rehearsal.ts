@@ -1,4 +1,4 @@
-import { AppError } from "../errors.ts";
+import { type AppError, createConflictError } from "../errors.ts";
 
 /** This file marks a data folder as a rehearsal: a restored installation that doesn't change production. */
 export const rehearsalFileName = "rehearsal";
@@ -15,7 +15,4 @@ const limits = {
 export type RehearsalLimit = keyof typeof limits;
 
 export const createRehearsalError = (limit: RehearsalLimit): AppError =>
-  new AppError({
-    code: "conflict",
-    userMessage: `This installation is a rehearsal, so it ${limits[limit]}.`,
-  });
+  createConflictError(`This installation is a rehearsal, so it ${limits[limit]}.`);

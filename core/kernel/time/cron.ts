@@ -1,6 +1,6 @@
 import { Cron } from "croner";
 import cronstrue from "cronstrue";
-import { AppError } from "../errors.ts";
+import { createFieldError } from "../errors.ts";
 import { dayMs } from "./durations.ts";
 
 /** A schedule: five cron fields, read in a time zone. */
@@ -33,8 +33,7 @@ function splitCronFields(cron: string): string[] {
 
 /** @throws AppError `invalid_input` with the reason. */
 function parseCron({ cron, timeZone }: CronSchedule): Cron {
-  const createInvalidCronError = (text: string) =>
-    new AppError({ code: "invalid_input", field: "cron", userMessage: `${text} ${help}` });
+  const createInvalidCronError = (text: string) => createFieldError("cron", `${text} ${help}`);
   assertTimeZone(timeZone);
   if (splitCronFields(cron).length !== 5) throw createInvalidCronError(`${cron} doesn't have five fields.`);
   try {
@@ -93,7 +92,7 @@ export function isTimeZone(name: string): boolean {
 export function assertTimeZone(name: string): void {
   if (isTimeZone(name)) return;
   const userMessage = `${name} isn't a valid time zone. Use a name like UTC or Europe/Berlin.`;
-  throw new AppError({ code: "invalid_input", field: "timeZone", userMessage });
+  throw createFieldError("timeZone", userMessage);
 }
 
 /** Each stands for several zones: Intl reads BST as Dhaka. EST and MST are names of the time zone database. */
@@ -106,13 +105,13 @@ const ambiguousZones = /^(?:ACT|ART|AST|BST|CST|ECT|IST|NST|PST|SST)$/i;
 export function assertUnambiguousZone(name: string, stored: string | undefined): void {
   if (name === stored || !ambiguousZones.test(name)) return;
   const userMessage = `${name} can mean several time zones. Use a name like Europe/London or America/New_York.`;
-  throw new AppError({ code: "invalid_input", field: "timeZone", userMessage });
+  throw createFieldError("timeZone", userMessage);
 }
 
 /** @throws AppError `invalid_input` if the schedule is invalid or never runs (31 February). */
 export function assertCronSchedule(schedule: CronSchedule, now: Date): void {
   if (parseCron(schedule).nextRun(now) !== null) return;
-  throw new AppError({ code: "invalid_input", field: "cron", userMessage: `${schedule.cron} never runs.` });
+  throw createFieldError("cron", `${schedule.cron} never runs.`);
 }
 
 /** The next times in ascending order. */

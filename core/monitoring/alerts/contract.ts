@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { foldersMax } from "#core/kernel/consul/key-folders.ts";
+import { datacenterInput, idInput, pageInputs } from "#core/kernel/operations/common-inputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { folderInput } from "#core/kernel/operations/folder-input.ts";
 import { channelConfig, channelConfigEdit, channelKinds } from "#core/monitoring/channels/contract.ts";
@@ -67,8 +68,8 @@ export type AlertView = AlertList["alarms"][number];
 
 const scope = {
   /** null: every cluster, and Snapkeep itself. */
-  clusterId: z.string().min(1).max(60).nullable().default(null),
-  datacenter: z.string().trim().min(1).max(200).nullable().default(null),
+  clusterId: idInput.nullable().default(null),
+  datacenter: datacenterInput.nullable().default(null),
 };
 
 export const saveChannelInput = z.object({
@@ -149,7 +150,7 @@ export const channelList = z.object({
   ),
 });
 export type ChannelList = z.infer<typeof channelList>;
-export const channelRef = z.object({ id: z.string().min(1).max(60) });
+export const channelRef = z.object({ id: idInput });
 
 export const delivery = z.object({
   id: z.string(),
@@ -167,7 +168,6 @@ export const delivery = z.object({
 export const deliveryPage = z.object({ rows: z.array(delivery), nextCursor: z.string().nullable() });
 export type DeliveryPage = z.infer<typeof deliveryPage>;
 export const deliveryListInput = z.object({
-  cursor: z.string().max(200).optional(),
-  limit: z.coerce.number().int().min(1).max(200).default(50),
+  ...pageInputs,
 });
 export type DeliveryListInput = z.input<typeof deliveryListInput>;

@@ -3,7 +3,7 @@ import { assertEnteredAddressAllowed, parseConsulAddress } from "#core/engine/co
 import type { Tx } from "#core/engine/db/index.ts";
 import { listOutermostFolders } from "#core/kernel/consul/key-folders.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
-import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
+import { createConflictError, createFieldError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newChannelId, newDeliveryId } from "#core/kernel/ids.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import { isAlreadySaved } from "#core/kernel/operations/already-saved.ts";
@@ -186,12 +186,7 @@ export function createAlertService(deps: Deps) {
         config === undefined
           ? before?.sealedConfig
           : box.encrypt(JSON.stringify(config), getChannelConfigContext(id));
-      if (sealedConfig === undefined)
-        throw new AppError({
-          code: "invalid_input",
-          field: "config",
-          userMessage: "Enter the channel settings.",
-        });
+      if (sealedConfig === undefined) throw createFieldError("config", "Enter the channel settings.");
       const now = new Date(clock.nowMs());
       const after: ChannelRecord = {
         ...rest,
@@ -270,7 +265,7 @@ export function createAlertService(deps: Deps) {
 /** Not part of the schema, which also reads stored channels. @throws AppError `invalid_input` */
 export function assertSmtpHost(config: ChannelConfig | undefined): void {
   const userMessage = config?.kind === "email" ? describeSmtpHostFault(config.host) : null;
-  if (userMessage !== null) throw new AppError({ code: "invalid_input", field: "config.host", userMessage });
+  if (userMessage !== null) throw createFieldError("config.host", userMessage);
 }
 
 /** @throws AppError `invalid_input` for an agent's address that can't be used. */

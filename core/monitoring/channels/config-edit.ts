@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { AppError } from "#core/kernel/errors.ts";
+import { createFieldError } from "#core/kernel/errors.ts";
 import { omitUndefined } from "#core/kernel/operations/edit-input.ts";
 import { type ChannelConfig, type channelConfigEdit, channelSecretFields } from "./contract.ts";
 
@@ -26,9 +26,8 @@ export function applyChannelConfigEdit(
     (name) => savedFields[name] && !(name in editedFields),
   );
   if (!isMoved || keptSecret === undefined) return fields;
-  throw new AppError({
-    code: "invalid_input",
-    field: `config.${keptSecret}`,
-    userMessage: `You changed the address, so send "${keptSecret}" again. A saved secret is only used for its previous address.`,
-  });
+  throw createFieldError(
+    `config.${keptSecret}`,
+    `You changed the address, so send "${keptSecret}" again. A saved secret is only used for its previous address.`,
+  );
 }

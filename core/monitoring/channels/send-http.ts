@@ -1,5 +1,5 @@
 import { request } from "undici";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { type AppError, createConflictError, isAppError } from "#core/kernel/errors.ts";
 import { extractBasicAuthHeader } from "#core/kernel/network/basic-auth.ts";
 import { readCaFile } from "#core/kernel/network/ca-file.ts";
 import { createDispatcher } from "#core/kernel/network/dispatcher.ts";
@@ -104,7 +104,7 @@ async function readResponseStart(body: AsyncIterable<Buffer>): Promise<string> {
 }
 
 const createSendError = (host: string, why: string): AppError =>
-  new AppError({ code: "conflict", userMessage: `Can't send to ${host}: ${why}.` });
+  createConflictError(`Can't send to ${host}: ${why}.`);
 
 /** Nothing is sent before the certificate is checked. */
 const isTlsFault = (cause: unknown): boolean => diagnoseTlsFault(findInnermostFault(cause)) !== null;

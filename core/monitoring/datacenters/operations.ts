@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { loadDatacenterAuditTarget } from "#core/backup/snapshots/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
+import { idInput } from "#core/kernel/operations/common-inputs.ts";
 import type { Caller } from "#core/kernel/operations/operation.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { alertList } from "#core/monitoring/alerts/contract.ts";
@@ -82,7 +83,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
     }),
     "datacenters.dismissOffer": defineOperation({
       api: [`DELETE ${path}/offers/{snapshotId}`, "Stop offering a snapshot with lost writes"],
-      input: datacenterRef.extend({ snapshotId: z.string().min(1).max(60) }),
+      input: datacenterRef.extend({ snapshotId: idInput }),
       output: datacenterRef,
       ...datacenterDefaults,
       permission: "restore.run",

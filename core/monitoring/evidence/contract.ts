@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { datacenterInput, idInput } from "#core/kernel/operations/common-inputs.ts";
 import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
 import { twoFactorStates } from "#core/platform/access/names.ts";
 import { type AuditOutcome, auditEdit, type ChainReport, chainBreak } from "#core/platform/audit/contract.ts";
@@ -13,8 +14,8 @@ export const evidenceInput = z
     /** The first and the last day, both included, in UTC. Default: the previous quarter, or since the installation. */
     from: day.optional(),
     to: day.optional(),
-    clusterId: z.string().min(1).max(60).optional(),
-    datacenter: z.string().trim().min(1).max(200).optional(),
+    clusterId: idInput.optional(),
+    datacenter: datacenterInput.optional(),
     format: z.enum(["html", "json"]).default("html"),
     /** The reviewer of the report, and a comment. */
     reviewer: z.string().trim().max(200).default(""),

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { idInput } from "#core/kernel/operations/common-inputs.ts";
 import { permissions } from "#core/kernel/operations/permission.ts";
 import { safeguardForms, safeguardNames, safeguardStates } from "./names.ts";
 
@@ -36,7 +37,7 @@ export const safeguard = z.object({
 });
 export type Safeguard = z.infer<typeof safeguard>;
 
-export const safeguardRef = z.object({ clusterId: z.string().min(1).max(60), fact: z.enum(safeguardNames) });
+export const safeguardRef = z.object({ clusterId: idInput, fact: z.enum(safeguardNames) });
 export const markNotNeededInput = safeguardRef.extend({
   reason: z.string().trim().max(500, "At most 500 characters").default(""),
 });

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { idInput } from "#core/kernel/operations/common-inputs.ts";
 import { permissions } from "#core/kernel/operations/permission.ts";
 
 const fieldChange = z.object({
@@ -75,7 +76,7 @@ export const approvalList = z.object({
   ),
 });
 export type ApprovalList = z.infer<typeof approvalList>;
-export const approvalRef = z.object({ id: z.string().min(1).max(60) });
+export const approvalRef = z.object({ id: idInput });
 export const decisionInput = approvalRef.extend({ reason: z.string().trim().max(500).optional() });
 /** `waiting`: nothing has changed yet, because another user must approve it. */
 export const savedRef = z.object({ id: z.string(), waiting: z.boolean().default(false) });

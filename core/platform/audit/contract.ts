@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { idInput } from "#core/kernel/operations/common-inputs.ts";
 import { actorKinds, auditOutcomes, chainBreaks, exportFormats } from "./names.ts";
 
 export * from "./names.ts";
@@ -229,7 +230,7 @@ export const lastChainReport = z.object({
 });
 export type LastChainReport = z.infer<typeof lastChainReport>;
 
-export const activityInput = z.object({ id: z.string().min(1).max(60) });
+export const activityInput = z.object({ id: idInput });
 export const activityEvent = auditEntry
   .pick({
     entry: true,

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { z } from "zod";
 import { assertEnteredAddressAllowed, parseConsulAddress } from "#core/engine/consul/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createConflictError, createFieldError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ClusterView, clusterInput } from "./contract.ts";
 import type { ClusterRow } from "./store.ts";
@@ -20,11 +20,10 @@ export function assertSecretsReenteredIfNewAddress(
   const savedAddresses = new Set(parseClusterTextList(before.addressesJson));
   if (input.addresses.every((address) => savedAddresses.has(address))) return;
   const createReenterError = (field: "token" | "httpAuth", what: string) =>
-    new AppError({
-      code: "invalid_input",
+    createFieldError(
       field,
-      userMessage: `You changed the address. Enter ${what} again: saved credentials are only sent to the address they were saved for.`,
-    });
+      `You changed the address. Enter ${what} again: saved credentials are only sent to the address they were saved for.`,
+    );
   if (before.sealedToken !== null && input.token === undefined)
     throw createReenterError("token", "the token");
   if (before.sealedHttpAuth !== null && input.httpAuth === undefined)
@@ -58,10 +57,9 @@ export function assertEnvConnectionUnchanged(current: ClusterView, input: Input)
 }
 
 const createSetByVariableError = (what: string, variable: string) =>
-  new AppError({
-    code: "conflict",
-    userMessage: `${what} configured through ${variable}. Change the environment variable and restart Snapkeep.`,
-  });
+  createConflictError(
+    `${what} configured through ${variable}. Change the environment variable and restart Snapkeep.`,
+  );
 
 /**
  * Checks what a schema can't: the syntax of addresses and certificates.
@@ -83,15 +81,11 @@ export function assertValidClusterInput(
       const userMessage = isInvalid
         ? "This is not a PEM certificate."
         : "This contains a private key. Enter only certificates here and use the separate field for the key.";
-      throw new AppError({ code: "invalid_input", field, userMessage });
+      throw createFieldError(field, userMessage);
     }
   }
   const key = input.clientKeyPem;
   if (key !== undefined && key !== "" && !key.includes("-----BEGIN")) {
-    throw new AppError({
-      code: "invalid_input",
-      field: "clientKeyPem",
-      userMessage: "This is not a PEM private key.",
-    });
+    throw createFieldError("clientKeyPem", "This is not a PEM private key.");
   }
 }

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { idInput } from "#core/kernel/operations/common-inputs.ts";
 import { grantSchema, newTokenGrantsSchema } from "#core/platform/access/contract.ts";
 import { lifeDaysDefault, lifeDaysMax, tokenPrefix } from "./names.ts";
 
@@ -58,4 +59,4 @@ export type TokenView = z.infer<typeof tokenView>;
 export const tokenList = z.object({ tokens: z.array(tokenView) });
 /** `text` is only in this response, because Snapkeep doesn't store it. */
 export const createdToken = z.object({ token: tokenView, text: z.string() });
-export const tokenRef = z.object({ id: z.string().min(1).max(60) });
+export const tokenRef = z.object({ id: idInput });

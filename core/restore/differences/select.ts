@@ -1,6 +1,6 @@
 import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createFieldError } from "#core/kernel/errors.ts";
 import {
   type PartialRestoreSelection,
   type PlannedSelection,
@@ -26,8 +26,7 @@ import {
 
 type IsSelected = (groupId: number, itemId: number) => boolean;
 
-const createInvalidGroupsError = (userMessage: string) =>
-  new AppError({ code: "invalid_input", field: "groups", userMessage });
+const createInvalidGroupsError = (userMessage: string) => createFieldError("groups", userMessage);
 
 const createUnlistedError = () =>
   createInvalidGroupsError("The selected group or item isn't in this comparison. Reload the list.");
@@ -42,11 +41,7 @@ export function parseItemBitmap(text: string, list: DifferenceList): ItemBitmap 
   try {
     bitmap = decodeItemBitmap(text);
   } catch {
-    throw new AppError({
-      code: "invalid_input",
-      field: "itemBitmap",
-      userMessage: "The bitmap must be in base64url.",
-    });
+    throw createFieldError("itemBitmap", "The bitmap must be in base64url.");
   }
   const unlistedIds = listItemIds([
     [0, 0],

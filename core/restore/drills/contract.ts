@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { recordKinds } from "#core/engine/archive/contract.ts";
+import { datacenterInput, idInput, pageInputs } from "#core/kernel/operations/common-inputs.ts";
 import { toEditShape } from "#core/kernel/operations/edit-input.ts";
 import { drillPhases, drillStates } from "./names.ts";
 
@@ -96,12 +97,11 @@ export const drillAbility = z.object({
 });
 export type DrillAbility = z.infer<typeof drillAbility>;
 
-export const drillRef = z.object({ id: z.string().min(1).max(60) });
-export const startDrillInput = z.object({ snapshotId: z.string().min(1).max(60) });
+export const drillRef = z.object({ id: idInput });
+export const startDrillInput = z.object({ snapshotId: idInput });
 export const drillListInput = z.object({
   snapshotId: z.string().max(60).optional(),
-  cursor: z.string().max(200).optional(),
-  limit: z.coerce.number().int().min(1).max(200).default(50),
+  ...pageInputs,
 });
 export type DrillListInput = z.input<typeof drillListInput>;
 
@@ -128,8 +128,8 @@ export type DrillSchedule = z.infer<typeof drillSchedule>;
 export const drillScheduleList = z.object({ schedules: z.array(drillSchedule) });
 /** One per datacenter: saving again changes it. */
 export const saveDrillScheduleInput = z.object({
-  clusterId: z.string().min(1).max(60),
-  datacenter: z.string().trim().min(1).max(200),
+  clusterId: idInput,
+  datacenter: datacenterInput,
   cron: z.string().trim().min(1, "Enter a cron expression with five fields, e.g. 0 4 * * 1").max(100),
   timeZone: z.string().trim().max(100).default("UTC"),
   enabled: z.boolean().default(true),

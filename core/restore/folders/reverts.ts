@@ -4,7 +4,7 @@ import type { OperationRunContext } from "#core/engine/db/index.ts";
 import { parseSince } from "#core/inspect/changes/index.ts";
 import type { Disclosure } from "#core/inspect/contents/index.ts";
 import { doFoldersOverlap, listOutermostFolders } from "#core/kernel/consul/key-folders.ts";
-import { AppError, createPublicError, nullIfNotFound } from "#core/kernel/errors.ts";
+import { createFieldError, createPublicError, nullIfNotFound } from "#core/kernel/errors.ts";
 import { describeErrorCode } from "#core/kernel/operations/fixed-error.ts";
 import { type Caller, findCallerUserId } from "#core/kernel/operations/operation.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
@@ -70,8 +70,7 @@ export function requireRevertedFolders({
   only,
   change,
 }: z.output<typeof revertInput>): string[] {
-  const refuse = (field: string, userMessage: string) =>
-    new AppError({ code: "invalid_input", field, userMessage });
+  const refuse = (field: string, userMessage: string) => createFieldError(field, userMessage);
   if (folders === undefined) {
     if (folder === undefined) throw refuse("folder", '"folder" is required.');
     return [folder];

@@ -1,5 +1,5 @@
 import { formatSnapshotAuditLabel, type SnapshotService } from "#core/backup/snapshots/index.ts";
-import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
+import { type AppError, createFieldError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { Caller, OperationTarget } from "#core/kernel/operations/operation.ts";
 import { hasOnlyFolders } from "#core/kernel/operations/permission.ts";
 import { pickScope, type Scope, toScopeKey } from "#core/kernel/operations/scope.ts";
@@ -23,7 +23,7 @@ export type FolderTargetDeps = {
 };
 
 const createRequiredFieldError = (field: string): AppError =>
-  new AppError({ code: "invalid_input", field, userMessage: `"${field}" is required.` });
+  createFieldError(field, `"${field}" is required.`);
 
 /** A caller whose only roles are for folders of one datacenter needn't name it. */
 function findOnlyDatacenter(caller: Caller): Scope | undefined {

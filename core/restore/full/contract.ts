@@ -1,6 +1,7 @@
 import { z } from "zod";
 import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { origin } from "#core/inspect/origin/contract.ts";
+import { idInput, pageInputs } from "#core/kernel/operations/common-inputs.ts";
 import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
 import { identityView } from "#core/restore/drills/contract.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
@@ -18,7 +19,7 @@ export * from "./choice/contract.ts";
 export * from "./names.ts";
 export * from "./preflight-contract.ts";
 
-export const restoreRef = z.object({ id: z.string().min(1).max(60) });
+export const restoreRef = z.object({ id: idInput });
 
 // Start, approve, roll back
 
@@ -37,7 +38,7 @@ export const startRestoreInput = z
   .object({
     ...snapshotAndTarget,
     /** The preflight that this restore is bound to: of this snapshot and this target, without a blocker. */
-    preflightId: z.string().min(1).max(60),
+    preflightId: idInput,
     /** The names of the warnings that the user has accepted. */
     accepted: z.array(z.enum(preflightNames)).max(preflightNames.length).default([]),
     /** Whether `accepted` must also contain the routine warnings. Otherwise, the restore only records them. */
@@ -365,6 +366,5 @@ export type RestoreDetail = z.infer<typeof restoreDetail>;
 
 export const restoreListInput = z.object({
   snapshotId: z.string().max(60).optional(),
-  cursor: z.string().max(200).optional(),
-  limit: z.coerce.number().int().min(1).max(200).default(50),
+  ...pageInputs,
 });

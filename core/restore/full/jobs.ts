@@ -1,4 +1,4 @@
-import { AppError } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import { createJobs } from "#core/platform/jobs/index.ts";
 import type { RestoreProgress, RestoreRunDeps, RestoreSecrets, RunningRestore } from "./run/deps.ts";
@@ -74,7 +74,7 @@ export function createRestoreJobs(deps: RestoreRunDeps) {
 }
 
 const createOvertakenError = ({ datacenter }: RestoreRecord) =>
-  new AppError({ code: "conflict", userMessage: `Another restore of ${datacenter} has started.` });
+  createConflictError(`Another restore of ${datacenter} has started.`);
 
 const isSending = ({ phase, firstByteSent }: RestoreProgress): boolean =>
   firstByteSent && (phase === "sending" || phase === "applying");

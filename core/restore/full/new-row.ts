@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { Origin } from "#core/inspect/origin/contract.ts";
-import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { createConflictError, createFieldError } from "#core/kernel/errors.ts";
 import { newRestoreId } from "#core/kernel/ids.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
@@ -79,8 +79,7 @@ export function createRestoreRowWriter(deps: NewRestoreRowDeps) {
       // contains.
       await requireMatchingPreflight(input);
       const check = await preflights.checkToken(preflightId, tokenAfter);
-      if (!check.inSnapshot)
-        throw new AppError({ code: "invalid_input", field: "tokenAfter", userMessage: check.text });
+      if (!check.inSnapshot) throw createFieldError("tokenAfter", check.text);
     },
 
     async create(request: NewRestoreRow, by: StartedBy, tx: Tx): Promise<RestoreRecord> {

@@ -3,6 +3,7 @@ import type { SnapshotState } from "#core/backup/snapshots/names.ts";
 import { recordKinds } from "#core/engine/archive/contract.ts";
 import { origin } from "#core/inspect/origin/contract.ts";
 import { consulToken } from "#core/kernel/consul/consul-token.ts";
+import { datacenterInput, idInput } from "#core/kernel/operations/common-inputs.ts";
 import { createTypedStringSchema } from "#core/kernel/operations/typed-string.ts";
 import { datacenterHealth } from "#core/platform/clusters/contract.ts";
 import { impactChanges, impactGroups, preflightNames } from "./names.ts";
@@ -139,9 +140,9 @@ export const preflight = z.object({
 export type PreflightView = z.infer<typeof preflight>;
 
 export const snapshotAndTarget = {
-  snapshotId: z.string().min(1).max(60),
-  clusterId: z.string().min(1).max(60),
-  datacenter: z.string().trim().min(1).max(200),
+  snapshotId: idInput,
+  clusterId: idInput,
+  datacenter: datacenterInput,
 };
 export const oneTimeToken = consulToken.optional();
 export const startPreflightInput = z.object({
@@ -153,7 +154,7 @@ export type StartPreflightInput = z.input<typeof startPreflightInput>;
 
 /** Whether a token is in the snapshot and is a management token. For "Check token". The token is not stored. */
 export const checkTokenInput = z.object({
-  id: z.string().min(1).max(60),
+  id: idInput,
   token: consulToken.min(1),
 });
 export const tokenCheck = z.object({

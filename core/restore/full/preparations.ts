@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { AppError, createConflictError, nullIfNotFound } from "#core/kernel/errors.ts";
+import { createConflictError, createFieldError, nullIfNotFound } from "#core/kernel/errors.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
 import type { createRestoreApprovals, RestoreRequester } from "./approvals.ts";
@@ -51,7 +51,7 @@ export function createRestoreJobPreparer(deps: Deps) {
     const name = clusterId === null ? null : (await clusters.get(clusterId)).name;
     if (typed === `${name}/${datacenter}`) return;
     const userMessage = "This doesn't match the datacenter name";
-    throw new AppError({ code: "invalid_input", field: "confirmDatacenter", userMessage });
+    throw createFieldError("confirmDatacenter", userMessage);
   }
 
   /** @param isRequest whether it waits for approval. */

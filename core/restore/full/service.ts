@@ -3,8 +3,8 @@ import { getIndexFacts } from "#core/engine/archive/changes/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import {
-  AppError,
   createConflictError,
+  createFieldError,
   createNotFoundError,
   nullIfExpected,
   nullIfNotFound,
@@ -205,7 +205,7 @@ export function createRestoreService(deps: RestoreServiceDeps) {
       const safety = await findSafetySnapshot(await loadRecord(id));
       if (!tokenAfter || safety?.state !== "verified") return;
       const { inSnapshot, text } = await preflights.checkTokenInSnapshot(safety.id, tokenAfter);
-      if (!inSnapshot) throw new AppError({ code: "invalid_input", field: "tokenAfter", userMessage: text });
+      if (!inSnapshot) throw createFieldError("tokenAfter", text);
     },
     checkRollbackTokens,
     /**

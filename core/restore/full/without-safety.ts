@@ -1,5 +1,5 @@
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
+import { createFieldError, nullIfExpected } from "#core/kernel/errors.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { type PreflightCheckView, preflightValidMs, type WithoutSafety } from "./contract.ts";
 import type { RestoreStore } from "./store.ts";
@@ -61,5 +61,5 @@ async function findRestoreWithFailedSafety(
 export function assertMaySkipSafety(reason: string | undefined, { allowed, why }: WithoutSafety): void {
   if (reason === undefined || allowed) return;
   const userMessage = `A safety snapshot is required: ${why}`;
-  throw new AppError({ code: "invalid_input", field: "withoutSafetyReason", userMessage });
+  throw createFieldError("withoutSafetyReason", userMessage);
 }

@@ -9,6 +9,7 @@ import {
 import { origin } from "#core/inspect/origin/contract.ts";
 import { consulToken } from "#core/kernel/consul/consul-token.ts";
 import { booleanInput } from "#core/kernel/operations/boolean-input.ts";
+import { datacenterInput, idInput, pageInputs } from "#core/kernel/operations/common-inputs.ts";
 import { explainedStep } from "#core/restore/verdict/contract.ts";
 import {
   exceptionsMax,
@@ -76,9 +77,9 @@ export type PlannedSelection = z.infer<typeof plannedSelection>;
 
 const token = consulToken.optional();
 export const planInput = z.object({
-  snapshotId: z.string().min(1).max(60),
-  clusterId: z.string().min(1).max(60),
-  datacenter: z.string().trim().min(1).max(200),
+  snapshotId: idInput,
+  clusterId: idInput,
+  datacenter: datacenterInput,
   selections: z.array(selection).min(1, "Select at least one key or record").max(selectionsMax),
   /** A token for this operation only. Never stored. */
   token,
@@ -281,12 +282,11 @@ export const partialRestoreListInput = z.object({
   withoutUnused: booleanInput
     .default(false)
     .describe("Leave out the plans that were never applied or requested."),
-  cursor: z.string().max(200).optional(),
-  limit: z.coerce.number().int().min(1).max(200).default(50),
+  ...pageInputs,
 });
 export type PartialRestoreListInput = z.input<typeof partialRestoreListInput>;
 
-export const partialRestoreRef = z.object({ id: z.string().min(1).max(60) });
+export const partialRestoreRef = z.object({ id: idInput });
 export const partialRestoreItemsInput = partialRestoreRef.extend({
   /** A list with commas of create, update, delete, unchanged, conflict, refused, applied, matched, undone, undo_conflict, unknown. */
   show: z.string().max(120).optional(),

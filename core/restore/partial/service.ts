@@ -2,7 +2,7 @@ import type { z } from "zod";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import type { OriginDeps } from "#core/inspect/origin/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
-import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
+import { type AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { pickScope } from "#core/kernel/operations/scope.ts";
@@ -325,5 +325,5 @@ function toStateConflict(
       : currentState === "planned"
         ? "This plan has expired. Create a new one."
         : "This plan isn't ready, or has failed.";
-  return new AppError({ code: "conflict", userMessage: text });
+  return createConflictError(text);
 }

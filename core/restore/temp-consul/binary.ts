@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { access, constants, stat } from "node:fs/promises";
 import path from "node:path";
-import { AppError } from "#core/kernel/errors.ts";
+import { type AppError, createConflictError } from "#core/kernel/errors.ts";
 
 type License = {
   readonly CONSUL_LICENSE?: string | undefined;
@@ -81,5 +81,5 @@ export function stripVersionSuffix(version: string): string {
 }
 
 function toMissingError(userMessage: string): AppError {
-  return new AppError({ code: "conflict", userMessage });
+  return createConflictError(userMessage);
 }

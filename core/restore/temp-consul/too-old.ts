@@ -3,7 +3,7 @@ import {
   isAtLeast,
   parseConsulVersion,
 } from "#core/kernel/consul/consul-version.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { TempConsulResult } from "./contract.ts";
 
 /**
@@ -21,8 +21,7 @@ export function assertConsulNotTooOld(
     findNewestConsulVersion([...archiveVersions, minimumVersion]),
   ) ?? [0, 0];
   if (isAtLeast(programVersion, major, minor)) return;
-  throw new AppError({
-    code: "conflict",
-    userMessage: `Consul ${programVersion} is too old for this snapshot, which is from Consul ${major}.${minor} or later. This doesn't mean that the snapshot is bad. Set CONSUL_BIN to the consul program of your servers.`,
-  });
+  throw createConflictError(
+    `Consul ${programVersion} is too old for this snapshot, which is from Consul ${major}.${minor} or later. This doesn't mean that the snapshot is bad. Set CONSUL_BIN to the consul program of your servers.`,
+  );
 }

@@ -11,7 +11,7 @@ import {
 } from "#core/engine/db/index.ts";
 import { defer, deferAsync } from "#core/kernel/disposal.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
 import { systemClock } from "#core/kernel/time/clock.ts";
@@ -43,8 +43,7 @@ export async function moveDatabaseToPostgresql(options: {
   const { env, to, migrationsFolder, log } = options;
   const dataFolder = path.resolve(env.SNAPKEEP_DATA);
   const file = resolveSqlitePath(env);
-  if (readDatabaseUrl(env) !== null)
-    throw new AppError({ code: "conflict", userMessage: "This installation already uses PostgreSQL." });
+  if (readDatabaseUrl(env) !== null) throw createConflictError("This installation already uses PostgreSQL.");
   if (!existsSync(file))
     throw new AppError({
       code: "not_found",
@@ -75,10 +74,9 @@ export async function moveDatabaseToPostgresql(options: {
       after.entries !== before.entries ||
       after.broken?.entry !== before.broken?.entry
     )
-      throw new AppError({
-        code: "conflict",
-        userMessage: `The audit log doesn't verify in PostgreSQL as it does in ${file}. The installation wasn't moved.`,
-      });
+      throw createConflictError(
+        `The audit log doesn't verify in PostgreSQL as it does in ${file}. The installation wasn't moved.`,
+      );
     const about = { action: "records.move", by: "command line", target: { id: null, label: "PostgreSQL" } };
     await audit.write(createSystemSubject(about), "ok");
   });

@@ -13,7 +13,7 @@ import {
 } from "#core/engine/db/index.ts";
 import { createSecretBox, type SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { type Env, secretCharsMin } from "#core/kernel/env.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { inheritFolderOwner, makePrivateIfOwn } from "#core/kernel/files/owner.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { type Keyring, readKeyring } from "./keyring.ts";
@@ -112,10 +112,9 @@ function requireLongSecret(secret: string, where: string): string {
 
 function createWrongKeyError({ env, dataFolder }: Installation, keyMark: string | null): AppError {
   const file = toKeyFilePath(dataFolder);
-  return new AppError({
-    code: "conflict",
-    userMessage: `The database in ${dataFolder} was encrypted with another key. ${describeKeyLookup(env, file)} ${describeKeyRemedy({ env, dataFolder }, keyMark)}`,
-  });
+  return createConflictError(
+    `The database in ${dataFolder} was encrypted with another key. ${describeKeyLookup(env, file)} ${describeKeyRemedy({ env, dataFolder }, keyMark)}`,
+  );
 }
 
 function describeKeyLookup(env: Env, file: string): string {

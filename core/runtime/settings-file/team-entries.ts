@@ -5,6 +5,7 @@ import {
   isInFolders,
   listOutermostFolders,
 } from "#core/kernel/consul/key-folders.ts";
+import { datacenterInput } from "#core/kernel/operations/common-inputs.ts";
 import { folderInput } from "#core/kernel/operations/folder-input.ts";
 import { channelConfig } from "#core/monitoring/channels/contract.ts";
 import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
@@ -13,7 +14,7 @@ import { tokenLine, tokenName } from "#core/platform/tokens/contract.ts";
 const teamEntry = z.strictObject({
   name: tokenName,
   cluster: z.string().trim().min(1).max(60),
-  datacenter: z.string().trim().min(1).max(200),
+  datacenter: datacenterInput,
   folders: z.array(folderInput).min(1, "Name at least one folder").max(foldersMax),
   groups: z.array(z.string().trim().min(1).max(300)).max(50).default([]),
   tokens: z.array(tokenLine).max(50).default([]),

@@ -1,11 +1,11 @@
-import { AppError } from "#core/kernel/errors.ts";
+import { type AppError, createFieldError } from "#core/kernel/errors.ts";
 import type { DestinationRecord } from "../store.ts";
 import { areKeysInUse, type DestinationKeys, withAgePublicKey } from "./keys.ts";
 
 type Choice = DestinationRecord["encryptionChoice"];
 
 export const createEncryptionError = (userMessage: string): AppError =>
-  new AppError({ code: "invalid_input", field: "encryption", userMessage });
+  createFieldError("encryption", userMessage);
 
 /**
  * Applies the field `encryption` of a saved form.

@@ -1,7 +1,7 @@
 import { Encrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
 import { z } from "zod";
 import type { DriverKeys } from "#core/engine/storage/index.ts";
-import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { createConflictError, createFieldError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 
 const keyPair = z.object({
@@ -49,18 +49,16 @@ export async function activatePendingKeys(
   enteredKey: string | null,
 ): Promise<DestinationKeys> {
   const begun = before?.begun ?? null;
-  if (before === null || begun === null)
-    throw new AppError({ code: "conflict", userMessage: "Create a recovery kit first." });
+  if (before === null || begun === null) throw createConflictError("Create a recovery kit first.");
   const recipient =
     enteredKey === null
       ? begun.recovery
       : await identityToRecipient(enteredKey.trim().toUpperCase()).catch(() => "");
   if (recipient !== begun.recovery)
-    throw new AppError({
-      code: "invalid_input",
-      field: "recoveryKey",
-      userMessage: "This is not the key from the recovery kit. The key starts with AGE-SECRET-KEY-1.",
-    });
+    throw createFieldError(
+      "recoveryKey",
+      "This is not the key from the recovery kit. The key starts with AGE-SECRET-KEY-1.",
+    );
   return { used: [begun, ...before.used], begun: null, areLost: false };
 }
 
@@ -73,7 +71,7 @@ export function assertAgeRecipient(recipient: string): void {
     new Encrypter().addRecipient(recipient);
   } catch {
     const userMessage = "This is not a valid age public key. Copy it again from the output of age-keygen -y.";
-    throw new AppError({ code: "invalid_input", field: "encryption", userMessage });
+    throw createFieldError("encryption", userMessage);
   }
 }
 

@@ -7,7 +7,7 @@ import {
   type SharedHoldDeps,
 } from "#core/backup/retention/index.ts";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createFieldError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
@@ -89,11 +89,10 @@ export function createDestinationRules(
           datacenter === null
             ? `all datacenters in ${name}`
             : formatDatacenter({ clusterId: id, clusterName: name, datacenter });
-        throw new AppError({
-          code: "invalid_input",
-          field: "lockBy",
-          userMessage: `Retention is off for ${scopeText}, so the lock would have no end date. Turn on retention, or set separate rules for copies.`,
-        });
+        throw createFieldError(
+          "lockBy",
+          `Retention is off for ${scopeText}, so the lock would have no end date. Turn on retention, or set separate rules for copies.`,
+        );
       }
     },
 

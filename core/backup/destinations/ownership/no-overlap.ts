@@ -1,7 +1,7 @@
 import path from "node:path";
 import type { DriverConfig } from "#core/engine/storage/contract.ts";
 import { resolveRealFolder } from "#core/engine/storage/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createFieldError } from "#core/kernel/errors.ts";
 
 /** With an aborted signal, it only waits for a moment. */
 const resolveRealPathOrKeep = (folder: string): Promise<string> =>
@@ -23,9 +23,8 @@ export async function assertNoOverlap(
   const resolveFolder = isSystem ? resolveRealPathOrKeep : resolveRealFolder;
   const [location, archives] = await Promise.all([resolveFolder(config.path), resolveFolder(archivesFolder)]);
   if (!containsFolder(location, archives) && !containsFolder(archives, location)) return;
-  throw new AppError({
-    code: "invalid_input",
-    field: "config",
-    userMessage: `Snapkeep stores its own archives in ${archives}. Choose a folder that doesn't overlap with it, on another disk.`,
-  });
+  throw createFieldError(
+    "config",
+    `Snapkeep stores its own archives in ${archives}. Choose a folder that doesn't overlap with it, on another disk.`,
+  );
 }

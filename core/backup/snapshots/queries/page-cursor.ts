@@ -1,4 +1,4 @@
-import { AppError } from "#core/kernel/errors.ts";
+import { createFieldError } from "#core/kernel/errors.ts";
 import { defaultSort, type SnapshotSort } from "../names.ts";
 
 /** A position between rows of the history. `rank` is the whole number that the order compares first. */
@@ -27,11 +27,7 @@ export function parseHistoryCursor(text: string, sort: SnapshotSort): HistoryCur
   const rank = Number(rankText);
   const hasPosition = !Number.isNaN(takenAt.getTime()) && id !== "" && Number.isSafeInteger(rank);
   if ((direction !== "older" && direction !== "newer") || !hasPosition || cursorSort !== sort) {
-    throw new AppError({
-      code: "invalid_input",
-      field: "cursor",
-      userMessage: "Invalid page. Go back to the first page.",
-    });
+    throw createFieldError("cursor", "Invalid page. Go back to the first page.");
   }
   return { isBackwards: direction === "newer", rank, takenAt, id };
 }

@@ -6,7 +6,7 @@ import type { ArchiveFinding } from "#core/engine/archive/index.ts";
 import { findSnapshotVersion } from "#core/engine/archive/loadable/index.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { ArchiveStore } from "#core/engine/storage/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { deriveSnapshotId, newSnapshotId } from "#core/kernel/ids.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { SeenClock } from "#core/kernel/time/clock.ts";
@@ -152,10 +152,9 @@ export function createImporter(deps: Deps) {
       const sha256 = await hashStream(open());
       const duplicate = await findDuplicate(options, sha256);
       if (duplicate !== null && !isRemoteOnly(duplicate) && (await archives.stat(duplicate.id)) === null)
-        throw new AppError({
-          code: "conflict",
-          userMessage: `It is in the history as ${duplicate.id}, but the archive folder doesn't have it. Set SNAPKEEP_ARCHIVES as for the server, or copy the file there as ${duplicate.id}.snap.`,
-        });
+        throw createConflictError(
+          `It is in the history as ${duplicate.id}, but the archive folder doesn't have it. Set SNAPKEEP_ARCHIVES as for the server, or copy the file there as ${duplicate.id}.snap.`,
+        );
       if (duplicate !== null) return assignClusterToDuplicate(duplicate, options, subject);
       // A server that uses another folder would never find the archive.
       if (!options.isInStore && !deps.mayBeNew) await mountCheck.assertMounted();
@@ -176,10 +175,7 @@ export function createImporter(deps: Deps) {
       }
       if (report.digests.archiveSha256 !== sha256) {
         await writer.abort();
-        throw new AppError({
-          code: "conflict",
-          userMessage: "The file changed during the import.",
-        });
+        throw createConflictError("The file changed during the import.");
       }
       const plainRow = toImportedRow(options, id, clock, findArchiveDatacenter(inspection?.datacenters));
       await assertLabelFitsFile(deps, report.metaJson, plainRow).catch(async (error: unknown) => {

@@ -1,6 +1,6 @@
 import type { RaftServers } from "#core/kernel/consul/consul-servers.ts";
 import { extractServers } from "#core/kernel/consul/consul-servers.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { Scope } from "#core/kernel/operations/scope.ts";
 import { parseStoredSnapshotMeta } from "../history/rows.ts";
 
@@ -22,9 +22,7 @@ export async function assertLabelFitsFile(
   const writer = await findOtherWriter(extractServers(parseStoredSnapshotMeta(metaJson ?? "")), label);
   const isInLabelledCluster = label.datacenter === null && writer?.clusterId === label.clusterId;
   if (writer === null || isInLabelledCluster) return;
-  throw new AppError({
-    code: "conflict",
-    userMessage:
-      "This file was written by the servers of another datacenter that Snapkeep knows, so it wasn't stored with this label. Label it with its own datacenter, or with none. You can still restore it into any datacenter.",
-  });
+  throw createConflictError(
+    "This file was written by the servers of another datacenter that Snapkeep knows, so it wasn't stored with this label. Label it with its own datacenter, or with none. You can still restore it into any datacenter.",
+  );
 }

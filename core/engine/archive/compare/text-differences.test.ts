@@ -1,13 +1,7 @@
 import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { toPrettyJson } from "./json-text.ts";
-import {
-  type DiffHunk,
-  type DiffLine,
-  diffTexts,
-  type TextDiffResult,
-  toSplitViewRows,
-} from "./text-differences.ts";
+import { type DiffHunk, type DiffLine, diffTexts, type TextDiffResult } from "./text-differences.ts";
 import { classifyValueBytes } from "./value-text.ts";
 
 // The search gives up after a second. On a busy host, only the time that this process gets may count.
@@ -87,20 +81,6 @@ describe("diffTexts", () => {
   it("marks a last line without a line feed", () => {
     const [removed, added] = hunksOf(diffTexts("a", "a\n"))[0]?.lines ?? [];
     expect([removed?.open, added?.open]).toEqual([true, false]);
-  });
-
-  it("gives the rows of a split view", () => {
-    const hunk = hunksOf(diffTexts("a\nb\nc\nd\n", "a\nB\nC\nX\nd\nY\n"))[0];
-    const rows = hunk === undefined ? [] : toSplitViewRows(hunk);
-    const text = (line: DiffLine | null) => (line === null ? null : textOf(line));
-    expect(rows.map(({ before, after }) => [text(before), text(after)])).toEqual([
-      ["a", "a"],
-      ["b", "B"],
-      ["c", "C"],
-      [null, "X"],
-      ["d", "d"],
-      [null, "Y"],
-    ]);
   });
 
   it("compares JSON by content on request", () => {

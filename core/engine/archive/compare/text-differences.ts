@@ -173,24 +173,3 @@ function toHunk(allLines: readonly DiffLine[], from: number, to: number): DiffHu
     lines,
   };
 }
-
-/** The rows of a split view, with removed lines next to added ones. */
-export function toSplitViewRows(
-  hunk: DiffHunk,
-): { readonly before: DiffLine | null; readonly after: DiffLine | null }[] {
-  const rows: { before: DiffLine | null; after: DiffLine | null }[] = [];
-  let free = 0;
-  for (const line of hunk.lines) {
-    const row = rows[free];
-    if (line.kind === "added" && row !== undefined && row.after === null) {
-      row.after = line;
-      free += 1;
-    } else if (line.kind === "removed") {
-      rows.push({ before: line, after: null });
-    } else {
-      rows.push({ before: line.kind === "same" ? line : null, after: line });
-      free = rows.length;
-    }
-  }
-  return rows;
-}

@@ -7,8 +7,9 @@ import {
   type RecordKind,
   recordKinds,
 } from "../records/visitor.ts";
-import { findSecretPaths, redactFields, redactRecord } from "./redact-record.ts";
+import { redactFields, redactRecord } from "./redact-record.ts";
 import { isRedactedValue } from "./redacted-value.ts";
+import { replaceSecrets } from "./walk-secrets.ts";
 
 const computeFingerprint = (bytes: Uint8Array) =>
   createHmac("sha256", "k").update(bytes).digest("hex").slice(0, 12);
@@ -133,7 +134,11 @@ const cases: readonly [RecordKind, RecordFields, readonly string[]][] = [
 describe("the fields that are secrets", () => {
   it("are exactly the ones with a secret", () => {
     for (const [kind, fields, wanted] of cases) {
-      const found = findSecretPaths(kind, fields).map((path) => path.join("."));
+      const found: string[] = [];
+      replaceSecrets(kind, fields, (value, path) => {
+        found.push(path.join("."));
+        return value;
+      });
       expect([kind, found]).toEqual([kind, wanted]);
     }
   });

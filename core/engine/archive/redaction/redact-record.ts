@@ -3,19 +3,6 @@ import type { DecodedFieldValue, RecordFields, RecordKind } from "../records/vis
 import { type Fingerprinter, type RedactedFieldValue, redactValue } from "./redacted-value.ts";
 import { replaceSecrets } from "./walk-secrets.ts";
 
-/** The path of a secret: field names, and numbers for positions in lists. */
-export type FieldPath = readonly string[];
-
-/** The paths of all secrets in a record. To reveal one, read the record again. */
-export function findSecretPaths(kind: RecordKind, fields: RecordFields): readonly FieldPath[] {
-  const secretPaths: FieldPath[] = [];
-  replaceSecrets(kind, fields, (value, path) => {
-    secretPaths.push(path);
-    return value;
-  });
-  return secretPaths;
-}
-
 /** The fields with a `RedactedFieldValue` in place of each secret. */
 export function redactFields(
   kind: RecordKind,

@@ -1,4 +1,4 @@
-import { AppError } from "#core/kernel/errors.ts";
+import { type AppError, createFieldError } from "#core/kernel/errors.ts";
 import { hasTokenParameter, tidyAddress } from "#core/kernel/text/pasted-text.ts";
 
 /** The target of requests: an HTTP origin, or the path of a Unix socket. */
@@ -84,9 +84,5 @@ function redactAddress(text: string): string {
 }
 
 function createInvalidAddressError(text: string, reason: string): AppError {
-  return new AppError({
-    code: "invalid_input",
-    field: "addresses",
-    userMessage: `Invalid address ${JSON.stringify(redactAddress(text))}: ${reason}.`,
-  });
+  return createFieldError("addresses", `Invalid address ${JSON.stringify(redactAddress(text))}: ${reason}.`);
 }

@@ -1,4 +1,4 @@
-import { AppError } from "#core/kernel/errors.ts";
+import { createFieldError } from "#core/kernel/errors.ts";
 import type { Proxies } from "#core/kernel/network/proxies.ts";
 import { parseIpLiteral, type TargetPolicy } from "#core/kernel/network/target-policy.ts";
 import type { ConsulAddress } from "./address.ts";
@@ -30,11 +30,10 @@ export type ConsulConnection = {
 export function assertEnteredAddressAllowed(address: ConsulAddress, targets: TargetPolicy): void {
   assertIpLiteralAllowed(address, targets);
   if (address.socketPath === null) return;
-  throw new AppError({
-    code: "invalid_input",
-    field: "addresses",
-    userMessage: `Can't use ${address.text}: Unix sockets are only supported through CONSUL_HTTP_ADDR.`,
-  });
+  throw createFieldError(
+    "addresses",
+    `Can't use ${address.text}: Unix sockets are only supported through CONSUL_HTTP_ADDR.`,
+  );
 }
 
 /** Names are checked when they are resolved. IP addresses need no resolution and are checked here. */
@@ -42,11 +41,7 @@ export function assertIpLiteralAllowed(address: ConsulAddress, targets: TargetPo
   const literal = address.socketPath === null ? parseIpLiteral(address.host) : null;
   const reason = literal === null ? null : targets.findRefusalReason(literal);
   if (reason === null) return;
-  throw new AppError({
-    code: "invalid_input",
-    field: "addresses",
-    userMessage: `Can't use ${address.text}: ${reason}.`,
-  });
+  throw createFieldError("addresses", `Can't use ${address.text}: ${reason}.`);
 }
 
 /** CONSUL_TLS_SERVER_NAME can have a port like an address. The name in a certificate has none. */

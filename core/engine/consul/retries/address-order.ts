@@ -1,4 +1,4 @@
-import { AppError, type ErrorCode, isAppError } from "#core/kernel/errors.ts";
+import { AppError, createFieldError, type ErrorCode, isAppError } from "#core/kernel/errors.ts";
 import { formatAndList } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import type { ConsulAddress } from "../connection/address.ts";
@@ -60,11 +60,7 @@ export function createAddressOrder(addresses: readonly ConsulAddress[]) {
     selectAddress(text: string): ConsulAddress[] {
       const matches = addresses.filter((address) => address.text === text);
       if (matches.length > 0) return matches;
-      throw new AppError({
-        code: "invalid_input",
-        field: "address",
-        userMessage: `${text} is not an address of this cluster.`,
-      });
+      throw createFieldError("address", `${text} is not an address of this cluster.`);
     },
   };
 }

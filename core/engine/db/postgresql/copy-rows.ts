@@ -1,5 +1,5 @@
 import type Sqlite from "better-sqlite3";
-import { AppError } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { openSqlite } from "../open-sqlite.ts";
 import type { PostgresqlConnection } from "./connection.ts";
 import { hashedNull } from "./hashed-null.ts";
@@ -40,10 +40,9 @@ export async function copyRowsFromSqlite(
     const { rows } = await client.query(`SELECT count(*) AS "count" FROM "${table.name}"`);
     const rowCount = Number(rows[0]?.count);
     if (rowCount !== expected)
-      throw new AppError({
-        code: "conflict",
-        userMessage: `${table.name} has ${expected} rows in ${file}, but ${rowCount} arrived in PostgreSQL.`,
-      });
+      throw createConflictError(
+        `${table.name} has ${expected} rows in ${file}, but ${rowCount} arrived in PostgreSQL.`,
+      );
     counts[table.name] = rowCount;
   }
   await resetSequences(client);

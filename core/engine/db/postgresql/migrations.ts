@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { type AppliedRow, assertKnownMigrations, readMigrations } from "../migrations.ts";
 import { formatDatabaseAddress } from "./address.ts";
 import type { PostgresqlConnection } from "./connection.ts";
@@ -48,13 +48,11 @@ export async function migratePostgresql(
     const appliedNames = new Set(applied.map((row) => row.migration_name));
     const pending = knownMigrations.filter((migration) => !appliedNames.has(migration.name));
     if (pending.length > 0 && !options.mayMigrate)
-      throw new AppError({
-        code: "conflict",
-        userMessage:
-          applied.length === 0
-            ? `No Snapkeep data in ${address}. Start the server once.`
-            : `The data in ${address} is from an earlier version of Snapkeep. Start or restart the server with this version first.`,
-      });
+      throw createConflictError(
+        applied.length === 0
+          ? `No Snapkeep data in ${address}. Start the server once.`
+          : `The data in ${address} is from an earlier version of Snapkeep. Start or restart the server with this version first.`,
+      );
     if (pending.length > 0) {
       options.assertKey?.(applied.length === 0 ? null : await readKeyMark(client));
       await client.query(migrationsTable);
@@ -104,15 +102,11 @@ export async function assertServerVersionAndEncoding(
   );
   const [server = { version: "", number: "0", encoding: "" }] = rows;
   if (Number(server.number) < oldestVersion)
-    throw new AppError({
-      code: "conflict",
-      userMessage: `Snapkeep requires PostgreSQL 15 or later. ${address} runs ${server.version}.`,
-    });
+    throw createConflictError(`Snapkeep requires PostgreSQL 15 or later. ${address} runs ${server.version}.`);
   if (server.encoding !== "UTF8")
-    throw new AppError({
-      code: "conflict",
-      userMessage: `The database ${address} has the encoding ${server.encoding}. Create it with ENCODING 'UTF8' TEMPLATE template0.`,
-    });
+    throw createConflictError(
+      `The database ${address} has the encoding ${server.encoding}. Create it with ENCODING 'UTF8' TEMPLATE template0.`,
+    );
 }
 
 async function listAppliedMigrations(client: PostgresqlConnection): Promise<AppliedRow[]> {

@@ -1,4 +1,4 @@
-import { AppError } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import { formatDatabaseAddress } from "./address.ts";
 import { longStatementMs, type PostgresqlSource, withConnection } from "./connect.ts";
 import type { PostgresqlConnection } from "./connection.ts";
@@ -31,10 +31,9 @@ export async function copyToPostgresql(
     const { rowCount } = await client.query(findUnusedCopy, [movingKey]);
     if (rowCount === 1) await truncateTables(client);
     else if (await hasSnapkeepData(client))
-      throw new AppError({
-        code: "conflict",
-        userMessage: `${formatDatabaseAddress(source.url)} already contains Snapkeep data. Create an empty database for the move.`,
-      });
+      throw createConflictError(
+        `${formatDatabaseAddress(source.url)} already contains Snapkeep data. Create an empty database for the move.`,
+      );
     const filled = await copyRowsFromSqlite(file, client);
     await client.query(`INSERT INTO "Setting" ("key", "value") VALUES ($1, $2)`, [movingKey, file]);
     return filled;

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { AppError } from "#core/kernel/errors.ts";
+import { createFieldError } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
 import type { ChannelRecord } from "../store.ts";
@@ -17,8 +17,7 @@ export const hasFolders = ({ foldersJson }: FolderColumn): boolean => foldersJso
 /** @throws AppError `invalid_input` if a setting has no effect on a channel with folders. */
 export function assertFitsFolders(channel: ChannelRecord): void {
   if (!hasFolders(channel)) return;
-  const refuse = (field: string, text: string) =>
-    new AppError({ code: "invalid_input", field, userMessage: `A channel with folders ${text}.` });
+  const refuse = (field: string, text: string) => createFieldError(field, `A channel with folders ${text}.`);
   if (channel.clusterId === null || channel.datacenter === null)
     throw refuse("folders", "needs a cluster and a datacenter");
   if (isHeartbeatKind(channel.kind))

@@ -1,7 +1,8 @@
 import { z } from "zod";
+import { datacenterInput, idInput } from "#core/kernel/operations/common-inputs.ts";
 import { silenceLimits } from "../names.ts";
 
-const id = z.string().min(1).max(60);
+const id = idInput;
 
 export const silenceRef = z.object({ id });
 
@@ -12,7 +13,7 @@ export const createSilenceInput = z
     /** null: every cluster, and Snapkeep itself. */
     clusterId: id.nullable().optional(),
     /** If unset, the whole cluster. */
-    datacenter: z.string().trim().min(1).max(200).nullable().default(null),
+    datacenter: datacenterInput.nullable().default(null),
     /** If unset, it starts now. */
     startsAt: z.iso.datetime({ offset: true }).max(40).optional(),
     minutes: z

@@ -1,5 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
+import { createConflictError, createFieldError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newSilenceId } from "#core/kernel/ids.ts";
 import type { CallerRoles } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
@@ -17,8 +17,7 @@ import type { CreateSilenceInput, SilenceView } from "./silence-contract.ts";
 
 export type SilenceService = ReturnType<typeof createSilenceService>;
 
-const createInvalidStartError = (userMessage: string) =>
-  new AppError({ code: "invalid_input", field: "startsAt", userMessage });
+const createInvalidStartError = (userMessage: string) => createFieldError("startsAt", userMessage);
 
 /** The active and planned silences. After its end, a silence is only in the audit log. */
 export function createSilenceService(deps: {

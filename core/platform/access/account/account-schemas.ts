@@ -1,6 +1,7 @@
 import { z } from "zod";
+import { idInput } from "#core/kernel/operations/common-inputs.ts";
 import { passwordCharsMax } from "../names.ts";
-import { idSchema, passwordSchema } from "../users/grant-schemas.ts";
+import { passwordSchema } from "../users/grant-schemas.ts";
 import { grantView, signInMethods } from "../users/user-schemas.ts";
 
 /** Browsers bind passkeys to a host name, never to an IP address. */
@@ -53,7 +54,7 @@ export const sessionView = z.object({
   current: z.boolean(),
 });
 export const sessionList = z.object({ sessions: z.array(sessionView) });
-export const sessionRef = z.object({ id: idSchema });
+export const sessionRef = z.object({ id: idInput });
 
 /** For changes of the user's own sign-in. */
 export const currentPasswordInput = z.object({ password: currentPassword });
@@ -77,7 +78,7 @@ export const passkeyView = z.object({
   synced: z.boolean(),
 });
 export const passkeyList = z.object({ passkeys: z.array(passkeyView), passkeySupport });
-export const passkeyRef = z.object({ id: idSchema });
+export const passkeyRef = z.object({ id: idInput });
 /** The `optionsJSON` for `startRegistration` or `startAuthentication` of @simplewebauthn/browser. */
 export const passkeyOptions = z.object({ options: z.looseObject({ challenge: z.string() }) });
 /** A response with a chain of certificates has about 10,000. */

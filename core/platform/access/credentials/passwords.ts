@@ -1,5 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, createFieldError } from "#core/kernel/errors.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Throttle } from "../sign-in/throttle.ts";
 import { type AccessStore, userKeys } from "../store.ts";
@@ -31,11 +31,7 @@ export function createPasswords(deps: {
 
   async function assertNotCurrent(userId: string, password: string, tx?: Tx): Promise<void> {
     if (!(await verify(userId, password, tx))) return;
-    throw new AppError({
-      code: "invalid_input",
-      field: "newPassword",
-      userMessage: "This is your current password. Choose a new one.",
-    });
+    throw createFieldError("newPassword", "This is your current password. Choose a new one.");
   }
 
   return {
@@ -55,18 +51,11 @@ export function createPasswords(deps: {
      */
     async assertCurrent({ userId, password, address, field }: EnteredPassword, tx: Tx): Promise<void> {
       if ((await store.readPasswordHash(userId, tx)) === null) {
-        throw new AppError({
-          code: "conflict",
-          userMessage: "This account signs in through the identity provider and has no password.",
-        });
+        throw createConflictError("This account signs in through the identity provider and has no password.");
       }
       const markSucceeded = throttle.countAttemptOrThrow(`password ${userId}`, address, true);
       if (!(await verify(userId, password, tx)))
-        throw new AppError({
-          code: "invalid_input",
-          field,
-          userMessage: "The current password is wrong.",
-        });
+        throw createFieldError(field, "The current password is wrong.");
       markSucceeded();
     },
 

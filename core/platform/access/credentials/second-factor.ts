@@ -3,7 +3,7 @@ import { symmetricDecrypt, symmetricEncrypt } from "better-auth/crypto";
 import { Secret, TOTP } from "otpauth";
 import { encode } from "uqr";
 import type { Tx } from "#core/engine/db/index.ts";
-import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { type AppError, createConflictError, createFieldError } from "#core/kernel/errors.ts";
 import { quoteForShell } from "#core/kernel/text/format-text.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { TotpBegun } from "../contract.ts";
@@ -114,7 +114,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     /** @throws AppError `conflict` if an app is already set up. It must be disabled first. */
     async beginAppSetup(userId: string, name: string, tx: Tx): Promise<TotpBegun> {
       if ((await findEnabledApp(userId, tx)) !== null) {
-        throw new AppError({ code: "conflict", userMessage: "An authenticator app is already set up." });
+        throw createConflictError("An authenticator app is already set up.");
       }
       const secret = new Secret({ buffer: new Uint8Array(randomBytes(secretBytes)).buffer }).base32;
       const encrypted = await encrypt(`${secretMark}${secret}`);
@@ -128,7 +128,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
     async confirmAppSetup(userId: string, code: string, tx: Tx): Promise<string[]> {
       const row = await store.findTwoFactor(userId, tx);
       if (row === null || row.verified !== false) {
-        throw new AppError({ code: "conflict", userMessage: "The setup has expired. Start again." });
+        throw createConflictError("The setup has expired. Start again.");
       }
       const step = await findCodeTimeStep(row, code, tx);
       if (step === null || !(await consumeTimeStep(userId, step, tx))) throw createWrongCodeError();
@@ -140,7 +140,7 @@ export function createSecondFactor(deps: { auth: Auth; store: AccessStore; clock
 
     async renewRecoveryCodes(userId: string, tx: Tx): Promise<string[]> {
       if ((await findEnabledApp(userId, tx)) === null) {
-        throw new AppError({ code: "conflict", userMessage: "No authenticator app is set up." });
+        throw createConflictError("No authenticator app is set up.");
       }
       const codes = await generateRecoveryCodes();
       await store.confirmTwoFactor(userId, codes.encrypted, tx);
@@ -163,11 +163,7 @@ export const wrongRecoveryCodeText = "This code is wrong or has already been use
 export const wrongCodeText = `${wrongRecoveryCodeText} If new codes fail, too, check the clocks of your device and the Snapkeep host.`;
 
 function createWrongCodeError(): AppError {
-  return new AppError({
-    code: "invalid_input",
-    field: "code",
-    userMessage: wrongCodeText,
-  });
+  return createFieldError("code", wrongCodeText);
 }
 
 /** Ignores capitals, spaces and dashes. */

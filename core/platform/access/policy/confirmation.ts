@@ -1,5 +1,5 @@
 import type { Database, Tx } from "#core/engine/db/index.ts";
-import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
+import { createConflictError, createFieldError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import type { ConfirmationView, SignInProof } from "../contract.ts";
@@ -84,11 +84,7 @@ export function createConfirmation(deps: {
         true,
       );
       if (!(await verifyProof(caller.userId, proof)))
-        throw new AppError({
-          code: "invalid_input",
-          field: "proof",
-          userMessage: wrongProofTexts[proof.with],
-        });
+        throw createFieldError("proof", wrongProofTexts[proof.with]);
       markSucceeded();
       await recordConfirmation(caller, proof.with !== "password");
     },

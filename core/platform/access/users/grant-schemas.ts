@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { datacenterInput, idInput } from "#core/kernel/operations/common-inputs.ts";
 import { folderInput } from "#core/kernel/operations/folder-input.ts";
 import {
   isRoleOnlyForAllClusters,
@@ -8,12 +9,10 @@ import {
   roles,
 } from "../names.ts";
 
-export const idSchema = z.string().min(1).max(60);
-
 export const grantSchema = z.object({
   role: z.enum(roles),
-  clusterId: idSchema.nullable().default(null),
-  datacenter: z.string().trim().min(1).max(200).nullable().default(null),
+  clusterId: idInput.nullable().default(null),
+  datacenter: datacenterInput.nullable().default(null),
   folder: folderInput.optional().describe("Only for the role folder."),
 });
 export const grantsSchema = z

@@ -1,6 +1,7 @@
 import { z } from "zod";
+import { idInput } from "#core/kernel/operations/common-inputs.ts";
 import { twoFactorStates } from "../names.ts";
-import { idSchema, newUserGrantsSchema, newUsernameSchema } from "./grant-schemas.ts";
+import { newUserGrantsSchema, newUsernameSchema } from "./grant-schemas.ts";
 
 /** A stored role. It may no longer exist. */
 export const grantView = z.object({
@@ -53,7 +54,7 @@ export const userList = z.object({
   localSignIn: z.enum(["all", "break-glass"]),
 });
 
-export const userRef = z.object({ id: idSchema });
+export const userRef = z.object({ id: idInput });
 export const createUserInput = z.object({
   name: newUsernameSchema,
   grants: newUserGrantsSchema.min(1, "Select at least one role"),

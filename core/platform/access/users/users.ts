@@ -1,5 +1,5 @@
 import type { Tx } from "#core/engine/db/index.ts";
-import { AppError, createNotFoundError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import type { Grant } from "#core/kernel/operations/permission.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { findStrongestRole, type UserView } from "../contract.ts";
@@ -57,7 +57,7 @@ export function createUsers(deps: {
       provider,
       unproven: await listOneTimePasswordUserIds(tx),
     });
-    if (refusalText !== null) throw new AppError({ code: "conflict", userMessage: refusalText });
+    if (refusalText !== null) throw createConflictError(refusalText);
     await work();
     return {
       before: toAuditedUser(before),
@@ -74,7 +74,7 @@ export function createUsers(deps: {
   async function requireLocalUser(id: string, tx: Tx, refusalText: string): Promise<UserRow> {
     const user = await get(id, tx);
     if (isLocalUser(user)) return user;
-    throw new AppError({ code: "conflict", userMessage: refusalText });
+    throw createConflictError(refusalText);
   }
   const describeProvider = () => provider ?? "the identity provider";
 

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { z } from "zod";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, createFieldError } from "#core/kernel/errors.ts";
 import { getAuditColumn, type StoredRow } from "../chain/canonical.ts";
 import {
   type AuditCluster,
@@ -322,9 +322,5 @@ function parseCursorOrThrow(text: string | undefined): AuditCursor | null {
   if (text === undefined) return null;
   const cursor = parseAuditCursor(text);
   if (cursor !== null) return cursor;
-  throw new AppError({
-    code: "invalid_input",
-    userMessage: "This page doesn't exist. Go back to the first page.",
-    field: "cursor",
-  });
+  throw createFieldError("cursor", "This page doesn't exist. Go back to the first page.");
 }

@@ -1,4 +1,4 @@
-import { AppError } from "#core/kernel/errors.ts";
+import { type AppError, createFieldError } from "#core/kernel/errors.ts";
 import { isRoutineWarning } from "#core/restore/verdict/index.ts";
 import type { PreflightCheckView } from "../contract.ts";
 import { formatWarningWithName, type PreflightCheckResult } from "./check-result.ts";
@@ -29,8 +29,7 @@ export function findStoppingWarnings(
 }
 
 export const createMissingAcceptanceError = (missing: readonly PreflightCheckView[]): AppError =>
-  new AppError({
-    code: "invalid_input",
-    field: "accepted",
-    userMessage: `Accept the warnings first. Missing: ${missing.map(formatWarningWithName).join("; ")}. Add these names to "accepted".`,
-  });
+  createFieldError(
+    "accepted",
+    `Accept the warnings first. Missing: ${missing.map(formatWarningWithName).join("; ")}. Add these names to "accepted".`,
+  );

@@ -1,4 +1,4 @@
-import { AppError } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { PreflightCheckView } from "../contract.ts";
 import { isWithoutAcls, parsePreflightChecks } from "../preflight/check-result.ts";
 import { listCountedTokenIds, listTokenIds } from "../preflight/deleted-tokens-check.ts";
@@ -23,10 +23,9 @@ function assertNoNewProblems({ returnOf }: RestoreRecord, newProblems: readonly 
   if (newProblems.length === 0) return;
   const titles = newProblems.map(({ title, detail }) => `${title}. ${detail}`).join(" ");
   const advice = newProblems.find(({ name }) => name === "version")?.todo;
-  throw new AppError({
-    code: "conflict",
-    userMessage: `${returnOf === null ? "The target has changed since the preflight" : "The target isn't ready for the rollback"}: ${titles}${advice ? ` ${advice}` : ""}`,
-  });
+  throw createConflictError(
+    `${returnOf === null ? "The target has changed since the preflight" : "The target isn't ready for the rollback"}: ${titles}${advice ? ` ${advice}` : ""}`,
+  );
 }
 
 /** Repeats the quick checks, which compare no data. @throws AppError `conflict` with what is new. */
@@ -97,6 +96,5 @@ export async function assertSafetySnapshotVerified(
   const safetyId = (await store.find(restoreId))?.safetySnapshotId ?? null;
   if (safetyId === null) return;
   const { state } = await snapshots.openArchive(safetyId);
-  if (state !== "verified")
-    throw new AppError({ code: "conflict", userMessage: `The safety snapshot is ${state}.` });
+  if (state !== "verified") throw createConflictError(`The safety snapshot is ${state}.`);
 }

@@ -1,7 +1,7 @@
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
 import type { ArchiveOutline } from "#core/engine/archive/changes/index.ts";
 import type { Tx } from "#core/engine/db/index.ts";
-import { AppError, nullIfExpected } from "#core/kernel/errors.ts";
+import { createConflictError, nullIfExpected } from "#core/kernel/errors.ts";
 import { newRequestId } from "#core/kernel/ids.ts";
 import { formatByteSize } from "#core/kernel/text/format-text.ts";
 import type { AuditSubject } from "#core/platform/audit/index.ts";
@@ -32,7 +32,7 @@ export async function takeRestoreSafetySnapshot(deps: SafetyDeps, restoring: Run
     job.signal.throwIfAborted();
     if (safetySnapshot.state !== "verified") {
       const userMessage = `The safety snapshot failed: ${safetySnapshot.failureText ?? safetySnapshot.state}`;
-      throw new AppError({ code: "conflict", userMessage });
+      throw createConflictError(userMessage);
     }
     assertLoadProblemAccepted(row, safetySnapshot);
     await deps.store.update(row.id, {
@@ -52,7 +52,7 @@ function assertLoadProblemAccepted(row: RestoreRecord, { loadProblem }: Snapshot
   if (loadProblem === null || row.returnOf !== null || parseAcceptedWarningNames(row).includes("way_back"))
     return;
   const userMessage = `The safety snapshot can't be used for a rollback: ${loadProblem.title}. ${loadProblem.detail}`;
-  throw new AppError({ code: "conflict", userMessage });
+  throw createConflictError(userMessage);
 }
 
 /**

@@ -6,7 +6,7 @@ import {
   toKindAndIdentityKey,
 } from "#core/engine/archive/identity/index.ts";
 import { extractServers } from "#core/kernel/consul/consul-servers.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createConflictError } from "#core/kernel/errors.ts";
 import type { RestoreComparisonSide } from "#core/restore/verdict/index.ts";
 import { otherConsulText, wereClusterAddressesReplaced } from "../other-consul.ts";
 import { assertSameServersAsChecked, type SameServersDeps } from "../same-servers.ts";
@@ -59,8 +59,7 @@ export function createVerificationSnapshotTaker(
   return {
     async take(token: string | undefined, signal: AbortSignal): Promise<void> {
       if (last !== null) await discard();
-      if (await wereClusterAddressesReplaced(clusters, row))
-        throw new AppError({ code: "conflict", userMessage: `${otherConsulText}.` });
+      if (await wereClusterAddressesReplaced(clusters, row)) throw createConflictError(`${otherConsulText}.`);
       const target = { clusterId: row.clusterId ?? "", datacenter: row.datacenter };
       const file = { id, store: checks };
       const taken = await snapshots.takeTemporary({

@@ -1,6 +1,6 @@
 import type { z } from "zod";
 import { pageKeyBytesFull, toShortName } from "#core/engine/archive/contents-index/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { createFieldError } from "#core/kernel/errors.ts";
 import {
   isAclKind,
   type PartialRestoreItem,
@@ -98,7 +98,7 @@ function toRow(item: PlanItem, result: ItemResult | undefined): PartialRestoreIt
 function toOffset(cursor: string | undefined, fileBytes: number): number {
   const from = Number(cursor ?? 0);
   if (Number.isSafeInteger(from) && from >= 0 && from <= fileBytes) return from;
-  throw new AppError({ code: "invalid_input", field: "cursor", userMessage: "Invalid page." });
+  throw createFieldError("cursor", "Invalid page.");
 }
 
 const allowedFilters: readonly string[] = [...partialRestoreActions, ...partialRestoreResults];
@@ -109,11 +109,6 @@ function parseItemFilters(show: string | undefined): ReadonlySet<string> | null 
     .map((filter) => filter.trim())
     .filter((filter) => filter !== "");
   const unknownFilter = filters.find((filter) => !allowedFilters.includes(filter));
-  if (unknownFilter !== undefined)
-    throw new AppError({
-      code: "invalid_input",
-      field: "show",
-      userMessage: `Unknown filter "${unknownFilter}".`,
-    });
+  if (unknownFilter !== undefined) throw createFieldError("show", `Unknown filter "${unknownFilter}".`);
   return filters.length === 0 ? null : new Set(filters);
 }

@@ -6,7 +6,7 @@ import {
 } from "#core/engine/archive/contents-index/index.ts";
 import { findRecordOwner, type OtherRecord } from "#core/engine/archive/index.ts";
 import { isNamespacedKeyId } from "#core/inspect/contents/names.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, createFieldError } from "#core/kernel/errors.ts";
 import {
   isAclKind,
   type PartialRestoreSelection,
@@ -238,12 +238,10 @@ function toKeySelection(
 
 function decodeSelectedKeyId(keyId: string): Buffer {
   if (isNamespacedKeyId(keyId))
-    throw new AppError({
-      code: "invalid_input",
-      field: "selections",
-      userMessage:
-        "This key exists in several namespaces or partitions. Partial restores don't support such keys.",
-    });
+    throw createFieldError(
+      "selections",
+      "This key exists in several namespaces or partitions. Partial restores don't support such keys.",
+    );
   try {
     return decodeKvKeyId(keyId);
   } catch (cause) {
