@@ -28,6 +28,7 @@ it.each([
   ["cd8751078", 7, firstKey],
   ["6d2dd6aac", 7, firstKey],
   ["400af4b4d", 10, firstKey],
+  ["1e8147b41", 9, firstKey],
 ])(
   "the key of a data folder of release %s can be rotated, and its audit log still verifies",
   async (release, secrets, oldKey) => {
