@@ -48,8 +48,8 @@ export function FoldersView() {
   const ownFolder =
     url.folder === null ? ownFolders[0] : ownFolders.find((entry) => url.folder?.startsWith(entry.folder));
   const folder = url.folder ?? ownFolder?.folder ?? null;
-  const clusterId = url.cluster ?? ownFolder?.clusterId ?? null;
-  const datacenter = url.datacenter ?? ownFolder?.datacenter ?? null;
+  const clusterId = url.cluster ?? (ownFolder ?? ownFolders[0])?.clusterId ?? null;
+  const datacenter = url.datacenter ?? (ownFolder ?? ownFolders[0])?.datacenter ?? null;
   const isRefused = useRefusal(`${clusterId}/${datacenter}/${folder}`);
   if (clusterId === null || datacenter === null || folder === null)
     return account.isError ? (

@@ -285,7 +285,7 @@ const formatSeconds = (ms: number | null): string => (ms === null ? "" : `${Math
 const describeRecords = ({ records }: Drill): string =>
   records === null
     ? "not compared"
-    : `${records.wanted}, ${records.different === 0 ? "all match the snapshot" : `${records.different} different`}`;
+    : `${records.wanted}, ${records.different === 0 ? "no unexplained differences" : `${records.different} different`}`;
 const renderOutcome = ({ state, text }: Drill): ReportCell =>
   state === "succeeded"
     ? state
