@@ -28,12 +28,21 @@ export async function findOnServer(id: string, flags: ServerFlags, io: CommandIo
      */
     async saveTo(handle: FileHandle, file: string): Promise<{ isIntact: boolean }> {
       const hash = createHash("sha256");
-      for await (const chunk of downloadFromServer(flags, `${path}/archive`)) {
-        hash.update(chunk);
-        await handle.appendFile(chunk).catch((error: unknown) => {
-          throw new OutputFailed(escapeForTerminal(describeUnwritableFile(file, error)));
-        });
-        io.progress.add(id, chunk.length, snapshot.archiveBytes);
+      try {
+        for await (const chunk of downloadFromServer(flags, `${path}/archive`)) {
+          hash.update(chunk);
+          await handle.appendFile(chunk).catch((error: unknown) => {
+            throw new OutputFailed(escapeForTerminal(describeUnwritableFile(file, error)));
+          });
+          io.progress.add(id, chunk.length, snapshot.archiveBytes);
+        }
+      } catch (error) {
+        // The server ends the transfer when it finds the damage.
+        if (
+          snapshot.state === "corrupt" ||
+          (await api<SnapshotDetail>(path).catch(() => null))?.state !== "corrupt"
+        )
+          throw error;
       }
       io.progress.hide();
       return { isIntact: hash.digest("hex") === snapshot.archiveSha256 };
