@@ -102,7 +102,7 @@ it("a restore indexes its snapshots only afterwards, also without an allowance f
 
 it("a deleted token is named before and after a restore, and has to be accepted", async () => {
   const create = (Description: string) => acls.token(["global-management"], [], { Description });
-  const [contractor, late] = [await create("contractor"), await create("revoked after the preflight")];
+  const [contractor, late] = [await create("contractor"), await create("revoked after the first preflight")];
   const snapshotId = (await snapkeep.take(dc)).id;
   await acls.remove(`token/${contractor.AccessorID}`);
   const input = await words.input({ ...dc, snapshotId });
@@ -111,10 +111,10 @@ it("a deleted token is named before and after a restore, and has to be accepted"
   );
   await acls.remove(`token/${late.AccessorID}`);
   const admin = await create("only in the safety snapshot");
-  const { id, nextSteps } = await words.restore(input);
+  const { id, nextSteps } = await words.restore(await words.input({ ...dc, snapshotId }));
   const { text } = nextSteps.find(({ title }) => title.includes("revoked on purpose")) ?? {};
   expect(text).toContain(`management token contractor (${contractor.AccessorID.slice(0, 8)})`);
-  expect(text).toContain("management token revoked after the preflight");
+  expect(text).toContain("management token revoked after the first preflight");
   const back = await snapkeep.execute("restores.returnToSafety", {
     id,
     confirmDatacenter: "dc1",

@@ -328,7 +328,7 @@ it("a revert to a snapshot without the restored keys reopens their loss", async 
       async () => (await snapkeep.execute("folders.getRevert", { id: revert.id })).state === state || null,
     );
   await waitForState("planned");
-  await snapkeep.execute("folders.applyRevert", { id: revert.id, reason: "a test" });
+  await snapkeep.execute("folders.applyRevert", { id: revert.id, reason: "a test", accepted: ["reverted"] });
   await waitForState("applied");
   expect((await check()).losses).toMatchObject([{ id, count: 20, severity: "warning" }]);
   await take();
