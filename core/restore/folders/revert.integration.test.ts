@@ -696,7 +696,9 @@ describe("with approvals", () => {
     await fixture.waitForRevert(planId, token);
     await expect.poll(listRequests).toEqual([]);
     const { rows } = await fixture.snapkeep.execute("folders.log", { folder: "twice/" }, token);
-    expect(rows.filter(({ type }) => type === "restore")).toMatchObject([{ byName: token.name }]);
+    expect(rows.filter((row) => row.type === "restore" && row.kind === "revert")).toMatchObject([
+      { byName: token.name },
+    ]);
   });
 
   it("the list of restores has the plans that were applied or requested, and no others", async () => {

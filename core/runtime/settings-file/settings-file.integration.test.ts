@@ -345,9 +345,10 @@ it("the remaining one of two duplicate entries is applied, also if the file is c
   expect(retentions.find(({ datacenter }) => datacenter === null)).toMatchObject({ monthly: 12, last: 2 });
   await runtime.watch();
   const { alarms: alerts } = await execute("alerts.list", {});
-  expect(alerts.find(({ condition }) => condition === "settings")?.detail).toContain(
-    "prod under retention: last.",
-  );
+  expect(alerts.filter(({ condition }) => condition === "settings")).toMatchObject([
+    { severity: "warning", detail: expect.stringContaining("prod/dc2 under retention") },
+    { severity: "notice", detail: expect.stringContaining("prod under retention: last.") },
+  ]);
 });
 
 it("rules get no ambiguous time zone, but keep the one that they have", async () => {

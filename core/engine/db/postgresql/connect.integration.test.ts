@@ -51,7 +51,7 @@ describe("typical PostgreSQL setups", () => {
       log: createLogger("silent"),
     });
     const db = await openPostgresql({ url, migrationsFolder: postgresqlMigrations, lease });
-    const row = { id: "ä\\€", at: new Date("2026-03-04T05:06:07.089Z"), isManual: false };
+    const row = { id: "ä\\€", at: new Date("2026-03-04T05:06:07.089Z"), isManual: false, isUnloadable: true };
     await db.prisma.deletion.create({ data: row });
     expect(await db.prisma.deletion.findMany()).toEqual([row]);
     const inSql = `SELECT "at", length("id") AS "length", current_setting('transaction_isolation') AS "level" FROM "Deletion"`;
