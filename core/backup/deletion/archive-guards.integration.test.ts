@@ -101,7 +101,9 @@ describe("the deletion of a snapshot", () => {
     expect(await fixture.archives()).toEqual(["t", "u"]);
     expect(await rowsOf(fixture)).toEqual(["t", "u"]);
     expect(existsSync(fixture.archiveFile("s", "contents"))).toBe(false);
-    expect(await fixture.db.prisma.deletion.findMany()).toEqual([{ id: "s", at: ago(0), isManual: false }]);
+    expect(await fixture.db.prisma.deletion.findMany()).toEqual([
+      { id: "s", at: ago(0), isManual: false, isUnloadable: false },
+    ]);
   });
 
   it.each<SnapshotChange | null>([
