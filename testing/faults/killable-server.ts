@@ -139,7 +139,11 @@ class ServerLine {
     const waiting = this.#waiting.get(message.call);
     this.#waiting.delete(message.call);
     if (message.kind === "answer") waiting?.resolve(message.output);
-    else waiting?.reject(new AppError({ code: toCode(message.code), userMessage: message.text }));
+    else {
+      // Only the log has the cause of an internal error.
+      const cause = message.code === "internal" ? this.output.slice(-4_000) : undefined;
+      waiting?.reject(new AppError({ code: toCode(message.code), userMessage: message.text, cause }));
+    }
   }
 }
 
