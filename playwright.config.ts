@@ -15,7 +15,7 @@ const frugal = ["--js-flags=--no-opt --no-maglev --single-threaded-gc"];
 const evenText = process.env.SCREENSHOTS === undefined ? [] : ["--font-render-hinting=none"];
 const isRoot = process.getuid?.() === 0;
 const chromium = process.env.CHROMIUM_BIN;
-const longest = "{datacenter,destinations,in-trouble,installed,pages,screens,tasks}.spec.ts";
+const longest = "{datacenter,demo,destinations,in-trouble,installed,screens,two-clusters}.spec.ts";
 
 export default defineConfig({
   testDir: "e2e",

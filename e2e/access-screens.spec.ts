@@ -222,7 +222,7 @@ test("the reference shows every endpoint of the document, finds them by words, i
 
 const addresses = ["/access", "/access?tab=tokens", "/access?tab=roles", "/access?tab=sign-in", "/account"];
 
-test("the access pages are accessible and fit the screen", async ({ page }) => {
+test("the access pages are accessible and fit the screen", { tag: "@long" }, async ({ page }) => {
   for (const address of addresses) {
     await page.goto(address);
     await expect(page.getByRole("heading", { level: 1 }).first()).toBeVisible();

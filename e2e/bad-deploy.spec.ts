@@ -56,7 +56,9 @@ let clicks = 0;
 
 test.describe.configure({ mode: "serial" });
 
-test("a bad deploy is undone with six clicks and a reason, and other writes stay", async () => {
+test("a bad deploy is undone with six clicks and a reason, and other writes stay", {
+  tag: "@long",
+}, async () => {
   await deploy("good", "http");
   await writeKey(consul.target(), "billing/password", "old");
   const before = await takeCompared(page, "before the deploy");
@@ -108,7 +110,9 @@ test("a bad deploy is undone with six clicks and a reason, and other writes stay
   expect(await readKey(consul.target(), "orders/1")).toBe("new");
 });
 
-test("a bad deploy is undone with only the keyboard, and a hotfix and a deselected key stay", async () => {
+test("a bad deploy is undone with only the keyboard, and a hotfix and a deselected key stay", {
+  tag: "@long",
+}, async () => {
   const keys = ["api/host", "api/port", "api/timeout", "api/zone"];
   const writeAll = (value: string) => Promise.all(keys.map((key) => writeKey(consul.target(), key, value)));
   await writeAll("good");
@@ -148,7 +152,9 @@ test("a bad deploy is undone with only the keyboard, and a hotfix and a deselect
   expect(values).toEqual(["good", "bad", "good", "hotfix"]);
 });
 
-test("a filter keeps the selection, a long folder loads while scrolling, and its last row is restored alone", async () => {
+test("a filter keeps the selection, a long folder loads while scrolling, and its last row is restored alone", {
+  tag: "@long",
+}, async () => {
   const writes = Array.from({ length: 700 }, (_, n) => `long/list/${String(n).padStart(3, "0")}`);
   const writeAll = async (value: string) => {
     for (let start = 0; start < writes.length; start += 50) {
@@ -192,7 +198,9 @@ test("a filter keeps the selection, a long folder loads while scrolling, and its
   await expect(page.getByRole("main")).toContainText("long/list/699");
 });
 
-test("a folder includes its subfolders, and a selection stays after a reload, and in the next comparison without what was written since", async () => {
+test("a folder includes its subfolders, and a selection stays after a reload, and in the next comparison without what was written since", {
+  tag: "@long",
+}, async () => {
   const keys = ["cart/limit", "cart/ttl", "gateway/retries", "gateway/timeout", "port"].map(
     (key) => `store/${key}`,
   );
@@ -242,7 +250,7 @@ test("a folder includes its subfolders, and a selection stays after a reload, an
   await expectGoodLooks(page, "a selection that could not be kept");
 });
 
-test("comparing again doesn't select a hotfix or a new difference", async () => {
+test("comparing again doesn't select a hotfix or a new difference", { tag: "@long" }, async () => {
   const write = (key: string, value: string) => writeKey(consul.target(), `mail/${key}`, value);
   for (const key of ["host", "port", "user"]) await write(key, "good");
   const snapshotId = await takeCompared(page, "with mail");
@@ -257,7 +265,9 @@ test("comparing again doesn't select a hotfix or a new difference", async () => 
   await expect(findDifferences(page).checkbox("mail/host")).toBeChecked();
 });
 
-test("a selection that the user has left doesn't come back with the next link", async () => {
+test("a selection that the user has left doesn't come back with the next link", {
+  tag: "@long",
+}, async () => {
   const writeBoth = (value: string) =>
     Promise.all(["left/a", "left/b"].map((key) => writeKey(consul.target(), key, value)));
   await writeBoth("good");
@@ -271,7 +281,9 @@ test("a selection that the user has left doesn't come back with the next link", 
   }
 });
 
-test("a viewer sees the sizes of a difference, and nothing to select", async ({ browser }) => {
+test("a viewer sees the sizes of a difference, and nothing to select", { tag: "@long" }, async ({
+  browser,
+}) => {
   await writeKey(consul.target(), "viewed/port", "80");
   const a = await takeCompared(page, "before the viewer");
   await writeKey(consul.target(), "viewed/port", "8080");
@@ -288,7 +300,9 @@ test("a viewer sees the sizes of a difference, and nothing to select", async ({ 
   await context.close();
 });
 
-test("a snapshot's changes wait for the user if an archive would have to be downloaded", async () => {
+test("a snapshot's changes wait for the user if an archive would have to be downloaded", {
+  tag: "@long",
+}, async () => {
   const previous = await takeCompared(page, "only at its destinations");
   await writeKey(consul.target(), "viewed/port", "8443");
   const id = await takeCompared(page, "local");

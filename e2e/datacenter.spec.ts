@@ -180,7 +180,8 @@ test("a team marks its own folder of a loss as intended, and the other team's st
   await callConsul(consul.target(), "PUT", "/v1/txn", removals);
   await page.goto("/");
   await expect(parts.now).toContainText("24 keys in config/prod/billing/ and config/prod/orders/");
-  await page.getByRole("button", { name: "Mark as intended…" }).first().click();
+  const lossRow = parts.timeline.getByRole("listitem").filter({ hasText: "24 keys in config/prod/billing/" });
+  await lossRow.getByRole("button", { name: "Mark as intended…" }).first().click();
   await page.getByLabel("Reason").fill("orders has moved");
   const mark = page.getByRole("button", { name: "Mark as intended", exact: true });
   await expect(mark).toBeDisabled();

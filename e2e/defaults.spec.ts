@@ -6,9 +6,9 @@ import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-test("an application's defaults keep a loss open, until a user selects and restores the old values", async ({
-  browser,
-}) => {
+test("an application's defaults keep a loss open, until a user selects and restores the old values", {
+  tag: "@long",
+}, async ({ browser }) => {
   const consul = await startConsulServer({ dev: true });
   const fill = (folder: string, count: number, value: string) =>
     Promise.all(Array.from({ length: count }, (_, at) => writeKey(consul.target(), `${folder}${at}`, value)));

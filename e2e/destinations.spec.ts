@@ -170,9 +170,9 @@ test("after an upgrade, a form offers a reload, and keeps its input until then",
   await page.close();
 });
 
-test("a destination for one datacenter is encrypted before its first file, and gets the database only by choice", async ({
-  page,
-}) => {
+test("a destination for one datacenter is encrypted before its first file, and gets the database only by choice", {
+  tag: "@long",
+}, async ({ page }) => {
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-first-"));
   const saved = async () => (await stored<DestinationList>(page, "/api/v1/destinations")).destinations[0];
   try {
@@ -217,9 +217,9 @@ test("a destination for one datacenter is encrypted before its first file, and g
   }
 });
 
-test("a destination whose disk isn't mounted is on hold until a user confirms the location", async ({
-  page,
-}) => {
+test("a destination whose disk isn't mounted is on hold until a user confirms the location", {
+  tag: "@long",
+}, async ({ page }) => {
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-hold-"));
   const aside = `${folder}-aside`;
   try {
@@ -275,7 +275,9 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
   }
 });
 
-test("snapshots that another instance may need wait for an administrator's decision", async ({ page }) => {
+test("snapshots that another instance may need wait for an administrator's decision", {
+  tag: "@long",
+}, async ({ page }) => {
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-unknown-"));
   try {
     mkdirSync(path.join(folder, "lost", "dc1"), { recursive: true });

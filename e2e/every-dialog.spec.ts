@@ -227,7 +227,9 @@ const toPageKind = (address: string): string => {
   return `${pathname.replace(/\/[a-z]+-\w{8,}.*/, "/:id")} ${searchParams.get("tab") ?? ""}`;
 };
 
-test("in every dialog, a double click acts once, and an empty number is an error", async () => {
+test("in every dialog, a double click acts once, and an empty number is an error", {
+  tag: "@long",
+}, async () => {
   test.setTimeout(1_800_000);
   const addresses = new Map(["/", "/account"].map((address) => [toPageKind(address), address]));
   const checked = new Map<string, { numberFields: number } | null>();

@@ -45,7 +45,9 @@ test.afterAll(async () => {
   await consul?.stop();
 });
 
-test("while Snapkeep is stopped, menus open, a dialog waits for another try, and the selection stays", async () => {
+test("while Snapkeep is stopped, menus open, a dialog waits for another try, and the selection stays", {
+  tag: "@long",
+}, async () => {
   const dialog = findFailedDialog();
   await snapkeep.restart(async () => {
     await page.getByRole("button", { name: /^Filter/ }).click();
@@ -97,7 +99,7 @@ test("after an upgrade, a value and a dialog offer a reload, which keeps the sel
   await expect(page.getByRole("button", { name: "Restore 6 keys…" })).toBeVisible();
 });
 
-test("the messages about lost responses go away with the next comparison", async () => {
+test("the messages about lost responses go away with the next comparison", { tag: "@long" }, async () => {
   const messages = page.getByText("Snapkeep's response didn't arrive.");
   const restoreButton = page.getByRole("button", { name: "Restore 6 keys…" });
   await page.goto(address.replace(/&b=.*/, "&b=live"));

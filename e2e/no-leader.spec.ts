@@ -78,9 +78,9 @@ test("without a leader, Consul's message and the next steps are shown, and a sta
   }
 });
 
-test("a restored datacenter that loses its leader turns the page of its restore red, and the page keeps the time of that", async ({
-  browser,
-}) => {
+test("a restored datacenter that loses its leader turns the page of its restore red, and the page keeps the time of that", {
+  tag: "@long",
+}, async ({ browser }) => {
   const cluster = await startConsulCluster({ servers: 2 });
   const snapkeep = await startSnapkeep({ CONSUL_HTTP_ADDR: cluster.target().httpAddress });
   const context = await browser.newContext({

@@ -90,7 +90,7 @@ const starting: Record<string, Row & { before: string }> = {
   },
 };
 
-test("every page can be read without scripts, and comes with all of its data", async ({
+test("every page can be read without scripts, and comes with all of its data", { tag: "@long" }, async ({
   browser,
   world: { dc1 },
 }) => {

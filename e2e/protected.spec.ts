@@ -9,7 +9,10 @@ import { partsOf } from "./support/datacenter-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { admin, startSnapkeep } from "./support/snapkeep.ts";
 
-test("a new user reaches a protected datacenter in 4 screens and 12 clicks", async ({ browser, world }) => {
+test("a new user reaches a protected datacenter in 4 screens and 12 clicks", { tag: "@long" }, async ({
+  browser,
+  world,
+}) => {
   const s3 = await startS3Server();
   const snapkeep = await startSnapkeep({ CONSUL_BIN: process.env.CONSUL_BIN ?? "consul" });
   const receiver = createServer((_, response) => response.end());

@@ -29,9 +29,9 @@ function moveTimesBack(dataFolder: string, ms: number): void {
   records.close();
 }
 
-test("a deleted folder, then all keys: the alert, the overview, the protected snapshot and the suggested restore", async ({
-  browser,
-}) => {
+test("a deleted folder, then all keys: the alert, the overview, the protected snapshot and the suggested restore", {
+  tag: "@long",
+}, async ({ browser }) => {
   const consul: SingleServer = await startConsulServer({ dev: true });
   const fill = (folder: string, count: number) =>
     Promise.all(Array.from({ length: count }, (_, at) => writeKey(consul.target(), `${folder}${at}`, "x")));

@@ -31,7 +31,10 @@ const test = base.extend<{ page: Page; consul: FaultProxy }>({
   },
 });
 
-test("a question about backups is answered within three clicks of the overview", async ({ page, consul }) => {
+test("a question about backups is answered within three clicks of the overview", { tag: "@long" }, async ({
+  page,
+  consul,
+}) => {
   await page.goto("/");
   const set = (path: string, data: object) => send(page, "put", path, data);
   const datacenters = async () => (await stored<ScheduleList>(page, "/api/v1/schedules")).places;

@@ -22,7 +22,7 @@ function writeGrowingFiles(folder: string): void {
   }
 }
 
-test("the chart shows the trend of imported files, and sorting finds the largest", async ({
+test("the chart shows the trend of imported files, and sorting finds the largest", { tag: "@long" }, async ({
   browser,
   world: { dc1 },
 }) => {

@@ -7,9 +7,9 @@ import { findDifferences } from "./support/differences-page.ts";
 import { expect, test, watchConsole } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-test("a restore from the command line is noticed, and its lost writes are restored without undoing a hotfix", async ({
-  browser,
-}) => {
+test("a restore from the command line is noticed, and its lost writes are restored without undoing a hotfix", {
+  tag: "@long",
+}, async ({ browser }) => {
   const consul = await startConsulServer({ acl: { management: "bootstrapped" } });
   const target = consul.target();
   const snapkeep = await startSnapkeep({

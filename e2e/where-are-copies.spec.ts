@@ -9,10 +9,9 @@ import { dc1Page, partsOf } from "./support/datacenter-page.ts";
 import { expect, test } from "./support/fixtures.ts";
 import { signUp, startSnapkeep } from "./support/snapkeep.ts";
 
-test("one click from the page of dc1 shows where its copies are, and which snapshots have no off-host copy", async ({
-  browser,
-  world: { dc1 },
-}) => {
+test("one click from the page of dc1 shows where its copies are, and which snapshots have no off-host copy", {
+  tag: "@long",
+}, async ({ browser, world: { dc1 } }) => {
   test.skip(process.platform !== "linux", "needs Linux to tell disks apart");
   const folder = mkdtempSync(path.join(tmpdir(), "snapkeep-e2e-where-"));
   const s3 = await startS3Server();

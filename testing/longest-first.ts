@@ -8,7 +8,6 @@ const longest = [
   "core/inspect/changes/search/removed-again",
   "core/runtime/instances/two-instances",
   "core/inspect/changes/search/ages",
-  "core/monitoring/evidence/quarter",
   "core/monitoring/datacenters/outages/outage",
   "core/backup/self/destinations",
   "core/backup/destinations/copying/hanging-folders",

@@ -126,7 +126,7 @@ export const checks: TestCheck[] = [
   {
     id: "long-e2e",
     name: "long browser tests",
-    programs: ["consul", "chromium"],
+    programs: ["consul", "chromium", ...s3],
     run: (name, context, step) => runBrowserTests(name, { ...context, filters: ["--grep=@long"] }, step),
   },
 ];
