@@ -27,8 +27,9 @@ test("an archive from Consul's own API is verified, joins its datacenter, and is
   page,
   world,
 }) => {
-  await take(page, { datacenter: "dc1" });
-  const archive = await fetchArchive(world.dc1);
+  // Other tests of the worker take snapshots of dc1 under a second cluster, so its files could belong to either.
+  await take(page, { datacenter: "dc2" });
+  const archive = await fetchArchive(world.dc2);
   await choose(page, "from-the-shelf.snap", archive);
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("link", { name: "Open" }).click();
@@ -36,7 +37,7 @@ test("an archive from Consul's own API is verified, joins its datacenter, and is
   await expect(page.getByText("Verified").first()).toBeVisible();
   const { rows } = await stored<SnapshotPage>(page, uploads);
   expect(rows[0]).toMatchObject({ state: "verified", source: "upload", archiveBytes: archive.length });
-  expect(rows[0]).toMatchObject({ clusterId: expect.any(String), datacenter: "dc1", pinned: true });
+  expect(rows[0]).toMatchObject({ clusterId: expect.any(String), datacenter: "dc2", pinned: true });
 
   await choose(page, "once-more.snap", archive);
   await expect(dialog).toContainText("already stored as");
