@@ -295,7 +295,7 @@ test("a snapshot's page shows its history, and links to the same entries in the 
   await expect(rows(page).filter({ hasText: "downloaded snapshot" }).getByTitle(second)).toHaveCount(1);
 });
 
-test("the log and an entry are accessible, and fit a phone", { tag: "@long" }, async ({ page }) => {
+test("the log and an entry are accessible, and fit a phone", async ({ page }) => {
   const { rows: pins } = await stored<AuditPage>(page, "/api/v1/audit?action=snapshot.pin");
   const entry = pins[0]?.entry ?? 1;
   await page.goto(`/audit?time=24h&entry=${entry}`);

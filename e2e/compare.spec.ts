@@ -303,7 +303,7 @@ test("the page shows the same counts as the API", async ({ page }) => {
   expect(page1.rows).toHaveLength(count);
 });
 
-test("a difference is accessible and fits the screen", { tag: "@long" }, async ({ page }) => {
+test("a difference is accessible and fits the screen", async ({ page }) => {
   await openPair(page, `&pattern=${root}/`);
   await option(page, "/limits, Changed").click();
   await expect(page.locator("mark").first()).toBeVisible();

@@ -275,7 +275,7 @@ test("tables can be filtered, and a token's secret is never shown", async ({ pag
   await expect(page.getByRole("table", { name: "ACL tokens" })).toBeVisible();
 });
 
-test("the contents are accessible and fit on the screen", { tag: "@long" }, async ({ page }) => {
+test("the contents are accessible and fit on the screen", async ({ page }) => {
   const addresses = [
     `?key=${keyId("checkout/config/limits")}`,
     `?key=${keyId("checkout/config/payment_provider_key")}`,

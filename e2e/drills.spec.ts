@@ -164,7 +164,7 @@ test("a drill schedule is set, refused if it is invalid, changed and removed", a
   expect(await schedules()).toEqual([]);
 });
 
-test("the drill pages are accessible and fit the screen", { tag: "@long" }, async ({ page }) => {
+test("the drill pages are accessible and fit the screen", async ({ page }) => {
   const panel = page.getByRole("region", { name: "Restore drill" });
   const addresses = [
     { path: "/drills", seen: page.getByRole("region", { name: "Drills" }) },

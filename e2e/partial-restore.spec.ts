@@ -273,9 +273,7 @@ test("on a phone, a row far down a long plan stays in view when it opens", async
   await expect(row.getByText("earlier")).toBeInViewport();
 });
 
-test("the pages of partial restores are accessible and fit the screen", { tag: "@long" }, async ({
-  page,
-}) => {
+test("the pages of partial restores are accessible and fit the screen", async ({ page }) => {
   await planFolder(page, id, "shop/");
   await expect(page.getByRole("list", { name: "Planned changes" })).toBeVisible();
   await page.setViewportSize(phone);

@@ -73,3 +73,13 @@ export function isRoleValidInScope(grant: Omit<Grant, "role">, scope: Scope): bo
 /** Such a caller is refused everything that isn't made for folders. */
 export const hasOnlyFolders = ({ grants }: { grants: readonly Grant[] }): boolean =>
   grants.length > 0 && grants.every(({ role }) => role === "folder");
+
+/** The audited actions that hand out a datacenter's secrets, and the permissions for it. A backup token gets each archive that it takes. */
+export const permissionsBySecretAction = {
+  "snapshot.download": ["snapshot.download", "snapshot.save"],
+  "snapshot.values": ["snapshot.values"],
+  "folder.values": ["folder.restore"],
+  "secret.reveal": ["secret.reveal"],
+  "restore.send": ["restore.run"],
+} as const;
+export const secretPermissions = Object.values(permissionsBySecretAction).flat();

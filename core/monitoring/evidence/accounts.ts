@@ -1,7 +1,6 @@
-import { permissions } from "#core/kernel/operations/permission.ts";
+import { permissions, secretPermissions } from "#core/kernel/operations/permission.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { sortByName } from "#core/kernel/text/compare-names.ts";
-import { secretPermissions } from "#core/platform/audit/names.ts";
 import type { HeldGrant } from "./account-histories.ts";
 import type { EvidenceReport } from "./contract.ts";
 import { toRolePeriods } from "./held-roles.ts";

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { secretPermissions } from "#core/kernel/operations/permission.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
@@ -14,7 +15,6 @@ import {
   listFieldEdits,
   parseChanges,
 } from "#core/platform/audit/index.ts";
-import { secretPermissions } from "#core/platform/audit/names.ts";
 import { listAccounts } from "./accounts.ts";
 import { rolesActions, rulesActions } from "./actions.ts";
 import { type AlertSources, gatherAlerts } from "./alerts.ts";

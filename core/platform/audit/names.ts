@@ -1,5 +1,7 @@
 // Lists and limits, without zod: the browser imports these.
 
+import { permissionsBySecretAction } from "#core/kernel/operations/permission.ts";
+
 export const auditOutcomes = ["intent", "ok", "denied", "failed", "unknown"] as const;
 export type AuditOutcome = (typeof auditOutcomes)[number];
 
@@ -9,17 +11,8 @@ export const actorKinds = ["person", "token", "system", "unknown"] as const;
 export const restoreActions =
   "restore.request,restore.approve,restore.decline,restore.run,restore.send,recovery.apply.request,recovery.apply,recovery.apply.names,recovery.undo,recovery.undo.names";
 
-/** Everything that hands out the secrets of a datacenter, and the permissions for it. A backup token gets each archive that it takes. */
-const permissionsBySecretAction = {
-  "snapshot.download": ["snapshot.download", "snapshot.save"],
-  "snapshot.values": ["snapshot.values"],
-  "folder.values": ["folder.restore"],
-  "secret.reveal": ["secret.reveal"],
-  "restore.send": ["restore.run"],
-} as const;
-/** As a filter. */
+/** The filter for everything that hands out secrets. */
 export const secretActions = Object.keys(permissionsBySecretAction).join(",");
-export const secretPermissions = Object.values(permissionsBySecretAction).flat();
 
 /** The maximum when counting matches: "10,000+". */
 export const countMax = 10_000;
