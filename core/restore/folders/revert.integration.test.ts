@@ -696,7 +696,8 @@ describe("with approvals", () => {
     await fixture.waitForRevert(planId, token);
     await expect.poll(listRequests).toEqual([]);
     const { rows } = await fixture.snapkeep.execute("folders.log", { folder: "twice/" }, token);
-    expect(rows.filter((row) => row.type === "restore" && row.kind === "revert")).toMatchObject([
+    // The full restores of other tests are in every folder's log.
+    expect(rows.filter((row) => row.type === "restore" && row.kind !== "full")).toMatchObject([
       { byName: token.name },
     ]);
   });
