@@ -74,7 +74,7 @@ export function isRoleValidInScope(grant: Omit<Grant, "role">, scope: Scope): bo
 export const hasOnlyFolders = ({ grants }: { grants: readonly Grant[] }): boolean =>
   grants.length > 0 && grants.every(({ role }) => role === "folder");
 
-/** The audited actions that hand out a datacenter's secrets, and the permissions for it. A backup token gets each archive that it takes. */
+/** The audited actions that hand out a datacenter's secrets, and their permissions. A backup token gets each archive that it takes. */
 export const permissionsBySecretAction = {
   "snapshot.download": ["snapshot.download", "snapshot.save"],
   "snapshot.values": ["snapshot.values"],
