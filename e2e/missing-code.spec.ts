@@ -14,6 +14,7 @@ let page: Page;
 let address: string;
 
 const findFailedDialog = () => page.getByRole("dialog", { name: "Could not open this dialog" });
+const openShortcuts = () => page.getByRole("button", { name: "More actions" }).press("?");
 /** A new version doesn't have the files of an older one. */
 const removeUnloadedCode = () =>
   page.route("**/_next/static/chunks/**", (route) =>
@@ -60,14 +61,14 @@ test("while Snapkeep is stopped, menus open, a dialog waits for another try, and
     await expect(page.getByRole("option", { name: /Alerts/ }).first()).toBeVisible();
     await page.keyboard.press("Escape");
 
-    await chooseAction(page, "Use a different ACL token…");
+    await openShortcuts();
     await expect(dialog.getByRole("button", { name: "Try again" })).toBeFocused();
     await page.keyboard.press("Escape");
     await expect(dialog).toBeHidden();
     await expect(page.getByRole("button", { name: "More actions" })).toBeFocused();
     await expect(findDifferences(page).checkbox("shop/")).toBeChecked();
 
-    await chooseAction(page, "Use a different ACL token…");
+    await openShortcuts();
     const failedRequest = page.waitForEvent("requestfailed", (request) => request.url().includes("/chunks/"));
     await dialog.getByRole("button", { name: "Try again" }).click();
     await failedRequest;
@@ -75,7 +76,7 @@ test("while Snapkeep is stopped, menus open, a dialog waits for another try, and
     await expectGoodLooks(page, "a dialog without its code");
   });
   await dialog.getByRole("button", { name: "Try again" }).click();
-  await expect(page.getByRole("dialog").getByLabel(/^Token for/)).toBeFocused();
+  await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Restore 6 keys…" })).toBeVisible();
 });
@@ -89,7 +90,7 @@ test("after an upgrade, a value and a dialog offer a reload, which keeps the sel
   await expect(checkbox("shop/a")).toBeChecked();
   await expectGoodLooks(page, "a value without its code");
   await page.setViewportSize(desktop);
-  await chooseAction(page, "Use a different ACL token…");
+  await openShortcuts();
   await expect(findFailedDialog()).toBeVisible();
   await expect(page.locator("body")).not.toContainText("chunk");
 

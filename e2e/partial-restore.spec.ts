@@ -81,6 +81,7 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   // A plan writes nothing.
   expect(await below(world.dc1, "shop/")).toEqual({});
 
+  await expect(page.getByRole("main")).not.toContainText("different ACL token");
   const restorePart = page.getByRole("button", { name: "Restore 5 keys in dc1" });
   await expect(restorePart).toHaveAttribute("aria-disabled", "true");
   await expect(page.getByLabel("Reason")).toBeFocused();
@@ -101,6 +102,7 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   await expect(dialog.getByRole("button", { name: "Cancel" })).toBeFocused();
   const undo = dialog.getByRole("button", { name: "Undo the restore of 5 keys in dc1" });
   await expect(undo).toBeDisabled();
+  await expect(dialog).not.toContainText("different ACL token");
   await dialog.getByLabel("Reason").fill("it was deleted on purpose");
   await undo.click();
   await expect(page.getByRole("heading", { name: "5 keys undone" })).toBeVisible();
@@ -113,6 +115,42 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   await expect(page.getByRole("main")).toContainText(
     /ops-primary undid the restore of shop\/.{0,5}it was deleted on purpose/,
   );
+});
+
+test("another ACL token is only offered once Consul has hidden keys or refused a snapshot", async ({ page, world }) => {
+  await writeKey(world.dc1, "hidden/name", "before");
+  const snapshotId = await take(page, { datacenter: "dc1" });
+  await writeKey(world.dc1, "hidden/name", "after");
+  const weak = await aclWords(world.dc1).token([policy]);
+  const offer = page.getByRole("button", { name: /^Use a different ACL token/ });
+  const openComparison = async () => {
+    await page.goto(`/comparisons?a=${snapshotId}&b=live`);
+    await expect(page.getByRole("region", { name: "Differences" })).toContainText("hidden/");
+  };
+  await openComparison();
+  await expect(offer).toHaveCount(0);
+
+  const dc = { clusterId: "c-environment", datacenter: "dc1" };
+  const input = { ...dc, snapshotId, selections: [{ prefix: "hidden/" }], token: weak.SecretID };
+  await page.goto(`/recoveries/${(await send<{ id: string }>(page, "post", "/recoveries", input)).id}`);
+  await expect(page.getByRole("heading", { name: "The plan doesn't include hidden/name" })).toBeVisible();
+  await expect(offer).toHaveCount(1);
+  await openComparison();
+  await offer.click();
+  await page.getByLabel("Token for this plan", { exact: true }).fill(world.dc1.token ?? "");
+  await expectGoodLooks(page, "a comparison with another token", [phone, desktop]);
+
+  await page.evaluate(() => localStorage.clear());
+  await page.goto("/snapshots?take=dc1");
+  await expect(page.getByRole("dialog").getByLabel(/^Note/)).toBeVisible();
+  await expect(offer).toHaveCount(0);
+  const refused = await send<{ id: string }>(page, "post", "/snapshots", { ...dc, token: weak.SecretID });
+  await page.goto(`/snapshots/${refused.id}`);
+  await page.getByRole("button", { name: /again/ }).click();
+  await expect(offer).toBeVisible();
+  await page.keyboard.press("Escape");
+  await take(page, { datacenter: "dc1" });
+  await aclWords(world.dc1).remove(`token/${weak.AccessorID}`);
 });
 
 test("a result links to a comparison", async ({ page, world }) => {

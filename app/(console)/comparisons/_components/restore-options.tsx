@@ -5,36 +5,25 @@ import { IconX } from "@tabler/icons-react";
 import { DatacenterField } from "./datacenter-field.tsx";
 import type { DifferenceRestoreState } from "./use-restore.ts";
 
-/** The target and the token of the plan. A comparison with the live data only names them if the user has chosen them. */
+const resetLabel = "Restore into the compared datacenter";
+
+/** The target of the plan. A comparison with the live data only names it if the user has chosen it. */
 export function PlanTargetOptions({ restore, isLive }: { restore: DifferenceRestoreState; isLive: boolean }) {
+  if (isLive && !restore.hasOwnTarget) return null;
   return (
-    <>
-      {(!isLive || restore.hasOwnTarget) && (
-        <div className="row">
-          <DatacenterField label="Target datacenter" value={restore.target} onChange={restore.setTarget} />
-
-          {isLive && (
-            <RemoveButton
-              label="Restore into the compared datacenter"
-              onClick={() => restore.setTarget(null)}
-            />
-          )}
-        </div>
+    <div className="row">
+      <DatacenterField label="Target datacenter" value={restore.target} onChange={restore.setTarget} />
+      {isLive && (
+        <ActionIcon
+          size="xs"
+          variant="ghost"
+          aria-label={resetLabel}
+          title={resetLabel}
+          onClick={() => restore.setTarget(null)}
+        >
+          <IconX size={14} aria-hidden />
+        </ActionIcon>
       )}
-      {restore.token !== "" && (
-        <div className="row t2">
-          With a different ACL token
-          <RemoveButton label="Use the saved ACL token" onClick={() => restore.setToken("")} />
-        </div>
-      )}
-    </>
-  );
-}
-
-function RemoveButton({ label, onClick }: { label: string; onClick: () => void }) {
-  return (
-    <ActionIcon size="xs" variant="ghost" aria-label={label} title={label} onClick={onClick}>
-      <IconX size={14} aria-hidden />
-    </ActionIcon>
+    </div>
   );
 }

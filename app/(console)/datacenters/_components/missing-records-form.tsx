@@ -9,7 +9,7 @@ import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import type { PickedSnapshot, PickGroup } from "#core/monitoring/datacenters/contract.ts";
-import { isAclKind, selectionsMax } from "#core/restore/partial/names.ts";
+import { selectionsMax } from "#core/restore/partial/names.ts";
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { usePlanAndOpenPartialRestore } from "../_lib/use-plan-partial-restore.ts";
 import { MissingRecordGroups } from "./missing-record-groups.tsx";
@@ -68,13 +68,7 @@ export function MissingRecordsForm({ picked: { snapshot, comesBack }, dc, onChoo
         >
           Restore selected…
         </GuardedButton>
-        {/* The saved token may have lost its permissions with the ACL records. */}
-        {(token !== "" ||
-          selections.some((selection) => "kind" in selection && isAclKind(selection.kind))) && (
-          <div>
-            <OneOffTokenField value={token} onChange={setToken} purpose="this plan" />
-          </div>
-        )}
+        <OneOffTokenField dc={dc} value={token} onChange={setToken} purpose="this plan" />
         {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
       </div>
     </>

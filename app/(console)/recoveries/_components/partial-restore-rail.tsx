@@ -75,7 +75,7 @@ export function PartialRestoreRail({ row, token, onTokenChange }: Props) {
             {row.approvalText} The plan is applied with the cluster's saved token.
           </Note>
         ) : (
-          <OneOffTokenField value={token} onChange={onTokenChange} purpose="this restore" />
+          <OneOffTokenField dc={row} value={token} onChange={onTokenChange} purpose="this restore" />
         )}
         {apply.isError && (
           <ErrorNote

@@ -31,7 +31,7 @@ export function UndoDialog({ row, ...common }: Props) {
         deleted. Anything changed since the restore is skipped and listed.
       </p>
       <ReasonField value={reason} onChange={setReason} />
-      <OneOffTokenField value={token} onChange={setToken} purpose="this action" />
+      <OneOffTokenField dc={row} value={token} onChange={setToken} purpose="this action" />
     </ActionDialog>
   );
 }

@@ -13,6 +13,7 @@ import {
   formatUndoSentence,
   isPartialRestoreInProgress,
   listSelectionLabels,
+  mayNeedOtherToken,
   toPartialRestoreBadge,
 } from "./partial-restore-text.ts";
 
@@ -143,4 +144,22 @@ it("names the keys that differ after a revert, without saying that its writes ar
   };
   expect(formatPartialRestoreTitle(row)).toBe("shop/late differs from the snapshot");
   expect(explainPartialRestore(row)).toBe("2 keys restored. Revert it again.");
+});
+
+const createWarning = (name: "token" | "links" | "vault", detail = "") => ({ name, title: "", detail, todo: "", accept: "" });
+
+it.each<[boolean, Partial<Parameters<typeof mayNeedOtherToken>[0]>]>([
+  [false, { notes: ["1 key is not included, because locks aren't data"], warnings: [createWarning("vault")] }],
+  [false, { state: "failed", outcomeText: "No cluster leader. No data was changed." }],
+  [false, { state: "undone-partial", counts: { ...zeroCounts, undone: 1, undoConflict: 1 } }],
+  [true, { state: "failed", outcomeText: "ACL not found. No data was changed." }],
+  [true, { state: "failed", outcomeText: "Snapkeep's ACL token can't read all keys in this folder." }],
+  [true, { notes: ["The plan doesn't delete an item if the token can't read it: shop/a."] }],
+  [true, { warnings: [createWarning("links", "Could not find the tokens and roles: Permission denied")] }],
+  [true, { warnings: [createWarning("token")] }],
+  [true, { state: "partial", counts: { ...zeroCounts, applied: 1, refused: 1 } }],
+  [true, { state: "undone-partial", counts: { ...zeroCounts, applied: 1 } }],
+])("offers another token: %s, for %j", (isOffered, fields) => {
+  const row = { counts: zeroCounts, warnings: [], notes: [], outcomeText: null };
+  expect(mayNeedOtherToken({ state: "planned", ...row, ...fields })).toBe(isOffered);
 });

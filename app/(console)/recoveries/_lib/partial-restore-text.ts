@@ -58,6 +58,27 @@ export function isPartialRestoreInProgress(row: Pick<PartialRestore, "state">): 
 export const isInEffect = ({ state, undoneAt }: Pick<PartialRestore, "state" | "undoneAt">): boolean =>
   undoneAt === null && (state === "applied" || state === "partial" || state === "interrupted");
 
+/** Consul's refusals, and the notes about what it hides. A plan only stores them as texts. */
+const refusalPattern =
+  /permission denied|ACL not found|must be bootstrapped|token (?:can't read|does not exist|has expired)/i;
+
+/** Whether Consul has refused the token or hidden records from it, or the plan changes the token's permissions. */
+export function mayNeedOtherToken({
+  state,
+  counts,
+  warnings,
+  notes,
+  outcomeText,
+}: Pick<PartialRestore, "state" | "counts" | "warnings" | "notes" | "outcomeText">): boolean {
+  return (
+    counts.refused > 0 ||
+    // What Consul refuses to undo stays applied.
+    (state === "undone-partial" && counts.applied > 0) ||
+    warnings.some(({ name, detail }) => name === "token" || refusalPattern.test(detail)) ||
+    refusalPattern.test([outcomeText, ...notes].join())
+  );
+}
+
 /** "Keys" if only keys are selected, "records" if there are none. */
 function chooseNouns(selections: readonly PlannedSelection[]): readonly [one: string, many: string] {
   const records = selections.filter((selection) => "kind" in selection).length;

@@ -1,5 +1,6 @@
 "use client";
 
+import { useRememberTokenRefusal } from "#app/_client/shared-data/token-refusals.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
 import { ErrorManualLink } from "#app/_ui/controls/manual-link.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
@@ -8,6 +9,7 @@ import classes from "./take/take.module.css";
 
 /** The unchanged request and response, for copying into a ticket. */
 export function FailureLines({ row }: { row: SnapshotDetail }) {
+  useRememberTokenRefusal(row, row.failureCode === "consul_denied");
   const [method, ...rest] = (row.requestLine ?? "").split(" ");
   const status = row.responseStatus === null ? "" : String(row.responseStatus);
   const when = [`${formatUtcTimeOfDay(row.takenAt)} UTC`, row.requestId].filter(Boolean).join(", ");

@@ -143,6 +143,8 @@ export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...commo
         onChange={setDraft}
         name={name}
         blocked={false}
+        dc={row}
+        isTokenInDoubt={tokenWarning !== undefined || check.problem !== null}
         needsToken={lacksToken || needsTokenAfter || hasTokenBlocker(check.preflight)}
         checkAgain={checkAgain}
       />

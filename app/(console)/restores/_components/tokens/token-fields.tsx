@@ -2,7 +2,7 @@
 
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
 
-export type RestoreTokenDraft = { token: string; tokenAfter: string };
+type RestoreTokenDraft = { token: string; tokenAfter: string };
 
 type Props = RestoreTokenDraft & { takesFocus: boolean; onChange: (tokens: RestoreTokenDraft) => void };
 

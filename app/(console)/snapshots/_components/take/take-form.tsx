@@ -61,14 +61,9 @@ export function TakeForm({ seed }: { seed: TakeDialogDefaults }) {
         <DatacenterSelect label="Datacenter" value={target} onChange={setTarget} />
         <ModeCards mode={options.mode} onMode={(mode) => updateOptions({ mode })} />
         <NoteFields options={options} onChange={updateOptions} />
-        <Fold
-          look="section"
-          title="Advanced"
-          sub="maximum staleness, ACL token, command line"
-          mustOpen={token !== ""}
-        >
+        <OneOffTokenField dc={target} value={token} onChange={setToken} purpose="this snapshot" />
+        <Fold look="section" title="Advanced" sub="maximum staleness, command line">
           <StalenessField options={options} onChange={updateOptions} />
-          <OneOffTokenField value={token} onChange={setToken} purpose="this snapshot" />
           {target !== null && <TakeCommands target={target} stale={options.mode === "stale"} />}
         </Fold>
         {take.isError && <ErrorNote title="Could not start the snapshot." error={take.error} />}
