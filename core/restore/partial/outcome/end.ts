@@ -15,7 +15,7 @@ import {
   formatListedWrites,
   formatSelectionNames,
 } from "../selection/selection-names.ts";
-import { chooseAppliedTense, describePlanWrites } from "../sentence.ts";
+import { chooseAppliedTense, describePlanWrites, type RestoreSentence } from "../sentence.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
 import type { PartialRestoreOutcome } from "./outcome.ts";
 
@@ -62,7 +62,7 @@ export async function buildPartialRestoreEnd(
   const namesSubject = { ...subject, action, target: { ...subject.target, snapshotId: null } };
   const sentence =
     subject.action === "recovery.apply" && outcome.audit === "ok"
-      ? describePlanWrites(facts, chooseAppliedTense(state, facts.counts))
+      ? buildAuditSentence(ended)
       : null;
   return {
     subject: sentence === null ? subject : { ...subject, changes: { before: null, after: { sentence } } },
@@ -84,6 +84,13 @@ export async function buildPartialRestoreEnd(
         await audit.write(namesSubject, "ok", detail, tx);
     },
   };
+}
+
+/** The sentence about keys and records has no path, but the row of the audit log stands for the entries with the names. */
+function buildAuditSentence({ outcome, facts }: Ended): RestoreSentence | null {
+  const sentence = describePlanWrites(facts, chooseAppliedTense(outcome.state, facts.counts));
+  const path = facts.changes?.path;
+  return sentence?.path === "" && path ? { ...sentence, action: `${sentence.action}, including`, path } : sentence;
 }
 
 /**
