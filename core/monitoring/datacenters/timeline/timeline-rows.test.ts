@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { toPlainText } from "../phrase.ts";
-import { buildPartialRestoreRow } from "./timeline-rows.ts";
+import { buildPartialRestoreRow, buildUndoRow } from "./timeline-rows.ts";
 
 const buildTitle = (selections: object[]) =>
   buildPartialRestoreRow({
@@ -52,4 +52,21 @@ it.each([
     }),
   });
   expect(JSON.stringify(row.detail)).toContain(text);
+});
+
+it("names both folders of an undone restore, and only them as names", () => {
+  const changes = { restoredKeys: 3, deletedKeys: 0, recordKind: null, path: "config/", otherPaths: 1 };
+  const { title } = buildUndoRow({
+    id: "v-1",
+    state: "undone",
+    position: 0,
+    isLast: true,
+    at: new Date(0),
+    byName: "ada",
+    reason: "",
+    selectionJson: JSON.stringify([{ differences: "config/web/ (differences)" }, { differences: "flags/ (differences)" }]),
+    countsJson: JSON.stringify({ create: 3, undone: 3, changes }),
+  });
+  expect(toPlainText(title)).toBe("ada undid the restore of config/web/ and flags/");
+  expect(title.filter(({ isName }) => isName).map(({ text }) => text)).toEqual(["config/web/", "flags/"]);
 });

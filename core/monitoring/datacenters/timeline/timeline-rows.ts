@@ -380,7 +380,9 @@ export function buildPartialRestoreRow(partialRestore: PartialRestoreEntry): Tim
 
 export function buildUndoRow(undo: UndoEntry): TimelineRow {
   const selections = parseSelections(undo);
-  const writesText = formatListedWrites(selections, parseStoredPlanFacts(undo));
+  const facts = parseStoredPlanFacts(undo);
+  // The writes only name the first of several folders.
+  const writesText = facts.changes?.otherPaths ? null : formatListedWrites(selections, facts);
   // Only a path has a slash, and only paths look like keys.
   const what =
     writesText === null
