@@ -22,6 +22,7 @@ import { NextAction } from "./next-action.tsx";
 /** Shows the state of the restore, what that means for the data, and what the user can do next. */
 export function RestoreResultPanel({ row }: { row: RestoreDetail }) {
   const { title, meaning, ...state } = describeRestoreResult(row, useTimeFormatters(), useOutageAlert(row));
+  const isToldInFull = row.state === "succeeded" || row.isRolledBack || row.approval?.state === "withdrawn";
   return (
     <>
       <ResultPanel
@@ -30,7 +31,7 @@ export function RestoreResultPanel({ row }: { row: RestoreDetail }) {
         title={title}
         meaning={meaning}
         errorText={
-          row.state === "succeeded" || row.isRolledBack || row.outcomeText === null
+          isToldInFull || row.outcomeText === null
             ? null
             : relabelOutcomeDatacenter(row.outcomeText, row)
         }
