@@ -4,6 +4,7 @@ import {
   type PartialRestoreCounts,
   type PartialRestoreSelection,
   partialRestoreStates,
+  replacedPlanText,
 } from "#core/restore/partial/contract.ts";
 import {
   describePlanCounts,
@@ -85,6 +86,14 @@ describe("the result of a partial restore", () => {
         (state) => toPartialRestoreBadge({ state, outcomeText: null }).tone === "good",
       ),
     ).toEqual(["applied"]);
+  });
+
+  it("calls a replaced plan replaced, and not failed", () => {
+    expect(toPartialRestoreBadge({ state: "failed", outcomeText: replacedPlanText })).toMatchObject({
+      name: "cancelled",
+      word: "Replaced",
+    });
+    expect(toPartialRestoreBadge({ state: "failed", outcomeText: "No cluster leader." }).word).toBe("Failed");
   });
 
   it("never says that nothing was written where it is not known", () => {
