@@ -207,8 +207,19 @@ test("a destination for one datacenter is encrypted before its first file, and g
     await expect(dialog).toContainText("No other off-host destination has a backup");
     await dialog.getByRole("button", { name: "Delete backups" }).click();
     await expect.poll(async () => (await saved())?.databaseUse).toBe("none");
-    await page.getByRole("button", { name: "Actions for share" }).click();
-    await page.getByRole("menuitem", { name: "Remove…" }).click();
+    const openRemoval = async () => {
+      await page.getByRole("button", { name: "Actions for share" }).click();
+      await page.getByRole("menuitem", { name: "Remove…" }).click();
+    };
+    const json = { count: 8, latest: [], removalObstacle: "The archives of 2 snapshots are stored only here." };
+    await page.route("**/sole-copies*", (route) => route.fulfill({ json }), { times: 1 });
+    await openRemoval();
+    await expect(dialog).toContainText(json.removalObstacle);
+    await expect(dialog).not.toContainText("8 snapshots");
+    await expect(dialog.getByRole("button", { name: "Remove share" })).toBeDisabled();
+    await dialog.getByRole("button", { name: "Cancel" }).click();
+    await expect(dialog).toBeHidden();
+    await openRemoval();
     await expect(dialog).toContainText("No snapshot is stored only there.");
     await dialog.getByRole("button", { name: "Remove share" }).click();
     await expect(page.getByText("No destinations yet")).toBeVisible();

@@ -17,6 +17,8 @@ type Props = {
   children: ReactNode;
   /** Stands below that paragraph. */
   details?: ReactNode;
+  /** The reason why the button is disabled. */
+  blocked?: string | null;
 };
 
 /** Asks before removing a setting. */

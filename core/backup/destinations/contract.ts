@@ -190,6 +190,8 @@ export const soleCopies = z.object({
       takenAt: z.string(),
     }),
   ),
+  /** Why the destination can't be removed now, or null. */
+  removalObstacle: z.string().nullable(),
 });
 export type SoleCopies = z.infer<typeof soleCopies>;
 

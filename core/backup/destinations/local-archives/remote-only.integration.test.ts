@@ -127,6 +127,10 @@ it("keeps its destination from being removed or pointed elsewhere", async () => 
   await expect(snapkeep().execute("copies.removeDestination", { id: destinationId })).rejects.toThrow(
     /stored only at this destination\. Turn off “Remove older local archives”/,
   );
+  const { removalObstacle } = await snapkeep().execute("copies.soleCopies", { id: destinationId });
+  await expect(snapkeep().execute("copies.removeDestination", { id: destinationId })).rejects.toMatchObject({
+    userMessage: removalObstacle,
+  });
   removeTempFolder(other);
 });
 
