@@ -92,7 +92,13 @@ test("retention is set without a schedule, for snapshots that scripts take", asy
   await page.getByRole("link", { name: "Off, keeps everything" }).first().click();
   await page.getByRole("switch", { name: /^Delete old snapshots/ }).click();
   await expect(page.getByRole("img", { name: "in the same hour count as one" })).toBeVisible();
-  await expect(page.getByText("Saving won't delete anything.")).toBeVisible();
+  const effect = page.getByText("Saving won't delete anything.");
+  await expect(effect).toBeVisible();
+  await page.getByLabel("Minimum age").fill("0.5");
+  await expect(effect).toBeHidden();
+  expect((await page.getByText("Enter a whole number").boundingBox())?.height).toBeLessThan(24);
+  await page.getByLabel("Minimum age").fill("1");
+  await expect(effect).toBeVisible();
   await page.getByLabel("Daily", { exact: true }).fill("7");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByRole("dialog")).toHaveCount(0);

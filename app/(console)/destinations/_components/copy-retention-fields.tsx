@@ -5,6 +5,7 @@ import { useState } from "react";
 import { copyRetentionPreviewQuery } from "#app/_client/shared-data/copy-queries.ts";
 import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import { RetentionEffectNote } from "#app/_ui/retention/effect-note.tsx";
+import ruleCss from "#app/_ui/retention/rule-fields.module.css";
 import { RuleFields } from "#app/_ui/retention/rule-fields.tsx";
 import { TimeZoneField } from "#app/_ui/timetable/time-zone-field.tsx";
 import type { KeepRules } from "#core/backup/retention/contract.ts";
@@ -74,5 +75,5 @@ function Preview({ id, value: { outliveDays, rules }, isChanged }: Omit<Props, "
   const [debouncedRulesJson] = useDebouncedValue(JSON.stringify(rules ?? { outliveDays }), 300);
   const { data } = useQuery(copyRetentionPreviewQuery(id, JSON.parse(debouncedRulesJson)));
   if (data === undefined) return null;
-  return <RetentionEffectNote effect={data} isChanged={isChanged} words={["copy", "copies"]} />;
+  return <div className={ruleCss.preview}><RetentionEffectNote effect={data} isChanged={isChanged} words={["copy", "copies"]} /></div>;
 }

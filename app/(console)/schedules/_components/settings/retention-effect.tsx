@@ -1,4 +1,5 @@
 import { describeRetentionEffect } from "#app/_ui/retention/effect-note.tsx";
+import ruleCss from "#app/_ui/retention/rule-fields.module.css";
 import { StateIcon } from "#app/_ui/status/state-text.tsx";
 import type { RetentionPreview } from "#core/backup/retention/contract.ts";
 
@@ -9,7 +10,7 @@ export function RetentionEffectHint({ preview: { now, expiring }, isChanged }: P
   const words = ["snapshot", "snapshots"] as const;
   const { tone, title, text } = describeRetentionEffect({ effect: now, expiring, isChanged, words });
   return (
-    <span className="row t2" role="status">
+    <span className={`row t2 ${ruleCss.preview}`} role="status">
       {tone === "warn" && <StateIcon state="warning" />}
       <span className="stack">
         <b className={tone === "warn" ? "med c-warn" : "med"}>{title}</b> {text}

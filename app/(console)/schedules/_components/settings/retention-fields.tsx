@@ -3,6 +3,7 @@ import { IconInfoCircle } from "@tabler/icons-react";
 import { useId } from "react";
 import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import { Tip } from "#app/_ui/popups/tip.tsx";
+import type { RuleCounts } from "#app/_ui/retention/rule-fields.tsx";
 import { retentionRuleLabels } from "#app/_ui/retention/rule-text.ts";
 import { formatAge, formatBytes, formatNumber } from "#app/_ui/text/format.ts";
 import type { RetentionPreview } from "#core/backup/retention/contract.ts";
@@ -24,6 +25,16 @@ const lastRuleHint = "API snapshots taken in the same hour count as one.";
 export function RetentionFields({ value, preview, onChange }: Props) {
   const id = useId();
   const year = preview?.year ?? null;
+  const renderCountInput = (name: keyof RuleCounts, range: { max: number; suffix?: string }) => (
+    <WholeNumberInput
+      {...range}
+      id={`${id}-${name}`}
+      size="xs"
+      value={value[name]}
+      min={0}
+      onChange={(count) => onChange({ ...value, [name]: count })}
+    />
+  );
   return (
     <>
       <div className={css.rules}>
@@ -48,28 +59,13 @@ export function RetentionFields({ value, preview, onChange }: Props) {
                 </Tip>
               )}
             </span>
-            <WholeNumberInput
-              id={`${id}-${rule}`}
-              size="xs"
-              value={value[rule]}
-              min={0}
-              max={ruleMax}
-              onChange={(count) => onChange({ ...value, [rule]: count })}
-            />
+            {renderCountInput(rule, { max: ruleMax })}
             {year !== null && <RetentionLane rule={rule} kept={year.kept} />}
           </div>
         ))}
         <div className={css.rule}>
-          <label htmlFor={`${id}-age`}>Minimum age</label>
-          <WholeNumberInput
-            id={`${id}-age`}
-            size="xs"
-            value={value.leastDays}
-            min={0}
-            max={leastDaysMax}
-            suffix=" d"
-            onChange={(leastDays) => onChange({ ...value, leastDays })}
-          />
+          <label htmlFor={`${id}-leastDays`}>Minimum age</label>
+          {renderCountInput("leastDays", { max: leastDaysMax, suffix: " d" })}
           <span className="t3 fs12">Nothing newer is deleted. Uploads count from the time of upload.</span>
         </div>
         {preview !== undefined && <YearSummary preview={preview} />}
