@@ -117,6 +117,9 @@ test("a token for folders needs their exact names, and reads only their logs", a
   await dialog.getByRole("textbox", { name: "Folder" }).fill("config/orders");
   await dialog.getByRole("button", { name: "Add folder" }).click();
   await dialog.getByRole("textbox", { name: "Folder 2" }).fill("flags/orders/");
+  await dialog.getByRole("button", { name: "Add folder" }).click();
+  await expect(dialog.getByRole("combobox", { name: /role \d/i })).toHaveCount(2);
+  await dialog.getByRole("button", { name: "Remove Folder 3" }).click();
   await dialog.getByRole("button", { name: "Create token" }).click();
   await expect(dialog.getByText("snapkeep log config/orders/")).toBeVisible();
   const text = noteSecret((await dialog.locator("code").first().textContent()) ?? "");

@@ -1,5 +1,5 @@
 "use client";
-import { ActionIcon, Button, Select, TextInput } from "@mantine/core";
+import { ActionIcon, Button, CloseButton, Select, TextInput } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
 import { Fragment, useId, useRef } from "react";
 import { addFinalSlash } from "#core/kernel/consul/key-folders.ts";
@@ -12,8 +12,11 @@ import { type GrantableScopesByRole, roleNames, roleTexts } from "../_lib/role-n
 import { type ClusterScopes, useClustersWithDatacenters } from "../_lib/use-scopes.ts";
 import css from "./access.module.css";
 
-/** A row of the editor. `key` distinguishes rows with equal values. Only the role `folder` uses `folder`. */
-export type GrantDraft = { key: number; role: Role; scope: string; folder: string };
+/**
+ * A row of the editor. `key` distinguishes rows with equal values. Only the role `folder` uses `folder`.
+ * `isChosen`: the user has chosen its role, so it keeps its own fields for the role and the scope.
+ */
+export type GrantDraft = { key: number; role: Role; scope: string; folder: string; isChosen?: true };
 
 export const createGrantDraftRow = (role: Role, scope = "", folder = ""): GrantDraft => ({
   key: allocateDraftKey(),
@@ -38,6 +41,16 @@ export function toGrants(drafts: readonly GrantDraft[]) {
   }));
 }
 
+/** Consecutive folders in one datacenter share the fields for their role and scope. */
+function findFirstOfGroup(drafts: readonly GrantDraft[], draft: GrantDraft): GrantDraft {
+  const previous = drafts[drafts.indexOf(draft) - 1];
+  const continuesGroup =
+    !draft.isChosen && draft.role === "folder" && previous?.role === "folder" && previous.scope === draft.scope;
+  return continuesGroup ? findFirstOfGroup(drafts, previous) : draft;
+}
+
+const addButtonProps = { size: "xs", variant: "ghost", leftSection: <IconPlus size={14} aria-hidden /> };
+
 type Props = {
   value: readonly GrantDraft[];
   onChange: (value: GrantDraft[]) => void;
@@ -53,78 +66,81 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
   const id = useId();
   const add = useRef<HTMLButtonElement>(null);
   const clusters = useClustersWithDatacenters();
-  const replaceDraft = (changed: GrantDraft) =>
-    onChange(value.map((draft) => (draft.key === changed.key ? changed : draft)));
-  const removeGrantDraft = (key: number) => {
-    onChange(value.filter((draft) => draft.key !== key));
+  const updateDrafts = (drafts: readonly GrantDraft[], change: Partial<GrantDraft>) =>
+    onChange(value.map((draft) => (drafts.includes(draft) ? { ...draft, ...change } : draft)));
+  const removeDrafts = (drafts: readonly GrantDraft[]) => {
+    onChange(value.filter((draft) => !drafts.includes(draft)));
     add.current?.focus();
   };
-  const folderDraft = value.at(-1)?.role === "folder" ? value.at(-1) : undefined;
-  const createNextDraft = (): GrantDraft =>
-    folderDraft === undefined
-      ? createDefaultGrantDraft(grantable)
-      : createGrantDraftRow("folder", folderDraft.scope);
+  const groups = Map.groupBy(value, (draft) => findFirstOfGroup(value, draft));
+  const last = value.at(-1);
   return (
     <fieldset className={css.editor} aria-labelledby={id}>
       <div id={id} className={css.label} style={{ marginBottom: 0 }}>
         Roles
       </div>
-      {value.map((draft, index) => (
-        <Fragment key={draft.key}>
+      {[...groups].map(([first, drafts], index) => (
+        <Fragment key={first.key}>
           <div className={css.grant}>
             <RoleSelect
-              draft={draft}
+              draft={first}
               number={index + 1}
               grantable={grantable}
               onChange={(role) =>
-                replaceDraft({
-                  ...draft,
+                updateDrafts([first], {
                   role,
-                  scope: chooseAllowedScope(role, draft.scope, grantable, clusters),
+                  scope: chooseAllowedScope(role, first.scope, grantable, clusters),
+                  isChosen: true,
                 })
               }
             />
             <ScopeSelect
-              draft={draft}
+              draft={first}
               number={index + 1}
               clusters={clusters}
               grantable={grantable}
-              onChange={(scope) => replaceDraft({ ...draft, scope })}
+              onChange={(scope) => updateDrafts(drafts, { scope })}
             />
             <ActionIcon
               aria-label={`Remove role ${index + 1}`}
-              disabled={value.length === 1}
-              onClick={() => removeGrantDraft(draft.key)}
+              disabled={groups.size === 1}
+              onClick={() => removeDrafts(drafts)}
             >
               <IconX size={14} aria-hidden />
             </ActionIcon>
           </div>
-          {draft.role === "folder" && (
-            <TextInput
-              label={value.length === 1 ? "Folder" : `Folder ${index + 1}`}
-              description={
-                value[index - 1]?.role !== "folder" &&
-                "The role can read the values in this folder, and revert it."
-              }
-              placeholder="config/orders/"
-              value={draft.folder}
-              required
-              autoComplete="off"
-              spellCheck={false}
-              onChange={(event) => replaceDraft({ ...draft, folder: event.currentTarget.value })}
-            />
-          )}
+          {first.role === "folder" &&
+            drafts.map((draft) => {
+              const label = value.length === 1 ? "Folder" : `Folder ${value.indexOf(draft) + 1}`;
+              return (
+                <TextInput
+                  key={draft.key}
+                  label={label}
+                  description={draft === first && "The role can read the values in this folder, and revert it."}
+                  placeholder="config/orders/"
+                  value={draft.folder}
+                  required
+                  autoComplete="off"
+                  spellCheck={false}
+                  onChange={(event) => updateDrafts([draft], { folder: event.currentTarget.value })}
+                  rightSection={
+                    drafts.length > 1 && (
+                      <CloseButton aria-label={`Remove ${label}`} onClick={() => removeDrafts([draft])} />
+                    )
+                  }
+                />
+              );
+            })}
         </Fragment>
       ))}
       <div className="row">
-        <Button
-          ref={add}
-          size="xs"
-          variant="ghost"
-          leftSection={<IconPlus size={14} aria-hidden />}
-          onClick={() => onChange([...value, createNextDraft()])}
-        >
-          {folderDraft === undefined ? "Add role" : "Add folder"}
+        {last?.role === "folder" && (
+          <Button {...addButtonProps} onClick={() => onChange([...value, createGrantDraftRow("folder", last.scope)])}>
+            Add folder
+          </Button>
+        )}
+        <Button {...addButtonProps} ref={add} onClick={() => onChange([...value, createDefaultGrantDraft(grantable)])}>
+          Add role
         </Button>
         {error !== undefined && <span className="fs12 c-bad med">{error}</span>}
       </div>
