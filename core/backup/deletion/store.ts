@@ -18,6 +18,11 @@ const listedStates = ["verified", "stale", "corrupt"] as const;
 export function createDeletionStore({ prisma, transaction }: Database) {
   const updateOneRow = async (text: string, ...values: unknown[]): Promise<boolean> =>
     (await prisma.$executeRawUnsafe(text, ...values)) === 1;
+  /** Marks one of Snapkeep's own copies as deleted, unless its state has changed. */
+  const claimCopyIf = (copy: CopyToDelete, conditionSql: string, ...values: unknown[]): Promise<boolean> =>
+ updateOneRow(
+`UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
+        AND (${conditionSql})`, copy.id, copy.state, ...values);
 
   return {
     findSnapshot: (id: string) =>
@@ -61,22 +66,18 @@ export function createDeletionStore({ prisma, transaction }: Database) {
 
     /** Marks a copy as deleted whose snapshot a user or a rule has deleted. */
     claimCopyOfDeletedSnapshot: (copy: CopyToDelete): Promise<boolean> =>
-      updateOneRow(
-        `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
-          AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
+      claimCopyIf(
+ copy,
+ `NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
           AND EXISTS (SELECT 1 FROM "Destination" WHERE "id" = "c"."destinationId" AND "heldFor" IS NULL)`,
-        copy.id,
-        copy.state,
       ),
     /** Marks a copy as deleted whose archive is here, and was read a moment ago. */
     claimIfArchiveIsLocal: (copy: CopyToDelete): Promise<boolean> =>
-      updateOneRow(
-        `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
-          AND EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."state" IN ('verified', 'stale')
+      claimCopyIf(
+ copy,
+ `EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."state" IN ('verified', 'stale')
             AND "s"."awayAt" IS NULL AND NOT "s"."pinned")
           AND EXISTS (SELECT 1 FROM "Destination" WHERE "id" = "c"."destinationId" AND "heldFor" IS NULL)`,
-        copy.id,
-        copy.state,
       ),
     /** Marks a copy as deleted if another one exists that was read completely. */
     claimIfOtherCopyIsGood: (
@@ -84,15 +85,13 @@ export function createDeletionStore({ prisma, transaction }: Database) {
       otherId: string,
       location: CopyReadSettings,
     ): Promise<boolean> =>
-      updateOneRow(
-        `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
-          AND NOT EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."pinned")
+      claimCopyIf(
+ copy,
+ `NOT EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."pinned")
           AND EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."id" = ? AND "o"."id" <> "c"."id" AND "o"."snapshotId" = "c"."snapshotId" AND "o"."state" = 'good'
               AND NOT "o"."isFound" AND ${hasSameSettingsSql})
           AND EXISTS (SELECT 1 FROM "Destination" WHERE "id" = "c"."destinationId" AND "heldFor" IS NULL)`,
-        copy.id,
-        copy.state,
         otherId,
         location.sealedConfig,
         location.sealedKeys,
@@ -103,13 +102,11 @@ export function createDeletionStore({ prisma, transaction }: Database) {
       otherId: string,
       location: CopyReadSettings,
     ): Promise<boolean> =>
-      updateOneRow(
-        `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
-          AND NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
+      claimCopyIf(
+ copy,
+ `NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
           AND EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."id" = ? AND "o"."state" = 'good' AND "d"."rulesJson" IS NULL AND ${hasSameSettingsSql})`,
-        copy.id,
-        copy.state,
         otherId,
         location.sealedConfig,
         location.sealedKeys,

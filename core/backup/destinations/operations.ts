@@ -38,7 +38,8 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     id,
     label: (await destinationService.requireDestination(id)).name,
   });
-  const manageDefaults = { permission: "destination.manage", output: destinationRef } as const;
+  const manageDefaults = { permission: "destination.manage", output: destinationRef,
+ target: (_: unknown, { id }: { id: string }) => loadAuditTarget(id) } as const;
   const previewDefaults = {
     uses: "preview",
     permission: "destination.manage",
@@ -130,7 +131,6 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       signIn: "recent",
       auditAction: "destination.remove",
       auditFields: destinationAuditFields,
-      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
         context.changed(destinationService.toAudited(await destinationService.remove(id, context.tx)), null);
         return { id };
@@ -145,7 +145,6 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       audit: "change",
       signIn: "recent",
       auditAction: "destination.copy_older",
-      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, onlyLatest }) => {
         await (onlyLatest
           ? destinationService.copyLatest(id)
@@ -159,7 +158,6 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       input: destinationRef,
       audit: "change",
       auditAction: "destination.retry",
-      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
         await destinationService.retryCopiesNow(id, context.tx);
         return { id };
@@ -172,7 +170,6 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       audit: "change",
       signIn: "recent",
       auditAction: "destination.confirm",
-      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => {
         await destinationService.confirmLocationAndRecheckCopies(id, context.tx);
         return { id };
@@ -191,7 +188,6 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       signIn: "recent",
       auditAction: "destination.choose_database",
       auditFields: ["databaseChoice"],
-      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, getsDatabase }) => {
         const { before, after } = await destinationService.setGetsDatabaseBackups(
           id,
@@ -213,7 +209,6 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       audit: "change",
       signIn: "recent",
       auditAction: "destination.make_kit",
-      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id }) => ({
         recoveryKey: await destinationService.createPendingRecoveryKey(id, context.tx),
       }),
@@ -228,7 +223,6 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       audit: "change",
       signIn: "recent",
       auditAction: "destination.encrypt",
-      target: (_, { id }) => loadAuditTarget(id),
       run: async (context, { id, recoveryKey }) => {
         const isApproved = context.request.cause?.kind === "approval";
         await destinationService.activateKeysAndEncryptCopies(
@@ -249,7 +243,6 @@ export function createDestinationOperations(deps: { destinationService: Destinat
       input: destinationRef,
       audit: "act",
       auditAction: "destination.test",
-      target: (_, { id }) => loadAuditTarget(id),
       run: async (_, { id }) => {
         await destinationService.test(id);
         return { id };

@@ -5,7 +5,6 @@ import { IconX } from "@tabler/icons-react";
 import { useState } from "react";
 import { explainNotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
 import {
-  type DatacenterChoice,
   DatacenterSelect,
   toDatacenterChoice,
 } from "#app/_ui/clusters/datacenter-select.tsx";
@@ -15,7 +14,6 @@ import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { SnapshotDetail } from "#core/backup/snapshots/contract.ts";
-import type { PlanInput } from "#core/restore/partial/contract.ts";
 import { clearSelectedItems, deselectItem, type SelectedSnapshotItem } from "../_lib/selection-store.ts";
 import { useCreateAndOpenPlan } from "../_lib/use-create-plan.ts";
 import classes from "./selection-tray.module.css";
@@ -51,7 +49,7 @@ export function PartialRestoreTray({ row, chosen }: Props) {
           reason={reason ?? (target === null ? "Choose a datacenter" : null)}
           variant="primary"
           loading={plan.isPending}
-          onClick={() => target !== null && plan.mutate(toPlanInput(row.id, target, chosen, token))}
+          onClick={() => target !== null && plan.mutate({ snapshotId: row.id, ...target, selections: chosen.map(({ selection }) => selection), token: token || undefined })}
         >
           Review changes
         </GuardedButton>
@@ -86,14 +84,4 @@ function Chips({ id, chosen }: { id: string; chosen: readonly SelectedSnapshotIt
       })}
     </ul>
   );
-}
-
-function toPlanInput(
-  snapshotId: string,
-  { clusterId, datacenter }: DatacenterChoice,
-  chosen: readonly SelectedSnapshotItem[],
-  token: string,
-): PlanInput {
-  const selections = chosen.map(({ selection }) => selection);
-  return { snapshotId, clusterId, datacenter, selections, ...(token === "" ? {} : { token }) };
 }

@@ -11,7 +11,7 @@ import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { Tip } from "#app/_ui/popups/tip.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -42,10 +42,9 @@ export function TokensView({ grantable }: { grantable: GrantableScopesByRole }) 
   const inactiveCount = allTokens?.filter(isTokenInactive).length ?? 0;
   const visibleTokens = withOver ? allTokens : allTokens?.filter((token) => !isTokenInactive(token));
   const make = (
-    <CreateTokenButton
-      refusal={can.allowed ? null : can.reason}
-      onMake={() => dialog.open({ act: "new", token: null })}
-    />
+    <GuardedButton permission="token.make" variant="primary" leftSection={<IconPlus aria-hidden />} onClick={() => dialog.open({ act: "new", token: null })}>
+      New token…
+    </GuardedButton>
   );
   return (
     <AccessFrame tab="tokens" sub={<Sub tokens={allTokens} />} actions={<Actions>{make}</Actions>}>
@@ -121,21 +120,4 @@ function NoToken({ make }: { make: ReactNode }) {
       than you.
     </Empty>
   );
-}
-
-/** Can get the focus while disabled, to show the reason. */
-function CreateTokenButton({ refusal, onMake }: { refusal: string | null; onMake: () => void }) {
-  const button = (
-    <Button
-      variant="primary"
-      leftSection={<IconPlus aria-hidden />}
-      data-disabled={refusal !== null || undefined}
-      aria-disabled={refusal !== null}
-      onClick={() => refusal === null && onMake()}
-    >
-      New token…
-      {refusal !== null && <span className="sr-only">, disabled: {refusal}</span>}
-    </Button>
-  );
-  return refusal === null ? button : <Tip text={refusal}>{button}</Tip>;
 }

@@ -1,5 +1,4 @@
 "use client";
-import { Button } from "@mantine/core";
 import { IconUserPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useCan } from "#app/_client/session/use-viewer.ts";
@@ -8,7 +7,7 @@ import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { Tip } from "#app/_ui/popups/tip.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -32,7 +31,6 @@ const UserActionDialog = lazyDialog(() =>
 type Open = { act: "add"; user: null } | { act: UserMenuAction; user: UserView };
 
 /** Users belong to no cluster, so a role for a single one isn't enough. */
-const refusal = "Requires the administrator role for all clusters";
 
 /** The users and their roles. */
 export function UsersView() {
@@ -41,7 +39,9 @@ export function UsersView() {
   const dialog = useDialog<Open>();
   const list = users.data;
   const add = (
-    <AddButton refusal={can.allowed ? null : refusal} onAdd={() => dialog.open({ act: "add", user: null })} />
+    <GuardedButton permission="access.manage" scopes={[everywhere]} variant="primary" leftSection={<IconUserPlus aria-hidden />} onClick={() => dialog.open({ act: "add", user: null })}>
+      Add user…
+    </GuardedButton>
   );
   return (
     <AccessFrame
@@ -73,7 +73,7 @@ function NotShown() {
   return (
     <Panel>
       <Empty title="You can't view users" picture={false}>
-        {refusal}. To see your own roles, password and sessions, go to{" "}
+        Requires the administrator role for all clusters. To see your own roles, password and sessions, go to{" "}
         <Link className="link" href="/account">
           your account
         </Link>
@@ -93,23 +93,6 @@ function BreakGlassNote({ list }: { list: UserList }) {
       for when {list.provider} is down.
     </Note>
   );
-}
-
-/** Can get the focus while disabled, to show the reason. */
-function AddButton({ refusal, onAdd }: { refusal: string | null; onAdd: () => void }) {
-  const button = (
-    <Button
-      variant="primary"
-      leftSection={<IconUserPlus aria-hidden />}
-      data-disabled={refusal !== null || undefined}
-      aria-disabled={refusal !== null}
-      onClick={() => refusal === null && onAdd()}
-    >
-      Add user…
-      {refusal !== null && <span className="sr-only">, disabled: {refusal}</span>}
-    </Button>
-  );
-  return refusal === null ? button : <Tip text={refusal}>{button}</Tip>;
 }
 
 type DialogProps = { asked: Open; provider: string | null; opened: boolean; onClose: () => void };

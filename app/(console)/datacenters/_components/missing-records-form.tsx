@@ -63,7 +63,7 @@ export function MissingRecordsForm({ picked: { snapshot, comesBack }, dc, onChoo
           leftSection={<IconArrowBackUp aria-hidden />}
           loading={plan.isPending}
           onClick={() =>
-            plan.mutate({ ...dc, snapshotId: snapshot.id, selections, ...(token === "" ? {} : { token }) })
+            plan.mutate({ ...dc, snapshotId: snapshot.id, selections, token: token || undefined })
           }
         >
           Restore selected…

@@ -16,7 +16,7 @@ import { DataTable } from "#app/_ui/table/data-table.tsx";
 import { Time } from "#app/_ui/text/time.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { describeEncryptionQuestion } from "#core/backup/destinations/names.ts";
-import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import { destinationsQuery } from "../queries.ts";
 import { destinationColumns, isSnapkeepHostRow, type SnapkeepHostRow } from "./destination-columns.tsx";
 import type { DestinationDialogName, OpenDestinationDialog } from "./destination-dialogs.tsx";
@@ -139,12 +139,8 @@ function renderProblemLines(destination: Destination, onAsk: (dialogName: Destin
 const rcloneText =
   "An rclone mount doesn't count as off-host, because its cache can keep a copy on the Snapkeep host. Add a bucket, a container or a file server.";
 
-const namedMost = 5;
-
 function describeSkippedFolders(folders: readonly string[]): string {
-  const moreText = folders.length > namedMost ? ` and ${folders.length - namedMost} more` : "";
-  const names = `${folders.slice(0, namedMost).join(", ")}${moreText}`;
-  return `Snapkeep skips ${formatCountWithNoun(folders.length, "folder")} that it has no permission to read: ${names}. This doesn't affect any known copy.`;
+  return `Snapkeep skips ${formatCountWithNoun(folders.length, "folder")} that it has no permission to read: ${formatShortList(folders, 5)}. This doesn't affect any known copy.`;
 }
 
 type MenuProps = {

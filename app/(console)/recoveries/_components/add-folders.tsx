@@ -19,7 +19,7 @@ export function AddFolders({ row, token }: { row: PartialRestore; token: string 
         scopes={[row]}
         size="xs"
         loading={plan.isPending}
-        onClick={() => plan.mutate({ id: row.id, ...(token === "" ? {} : { token }) })}
+        onClick={() => plan.mutate({ id: row.id, token: token || undefined })}
       >
         Plan with the missing keys
       </GuardedButton>

@@ -36,7 +36,7 @@ export function PartialRestoreRail({ row, token, onTokenChange }: Props) {
     const input = { id: row.id, reason: reason.trim(), accepted, strict: true };
     return isRequest
       ? requestPartialRestore(input)
-      : applyPartialRestore({ ...input, ...(token === "" ? {} : { token }) });
+      : applyPartialRestore({ ...input, token: token || undefined });
   });
   const missing = explainApplyBlocker(row, reason, accepted);
   const reasonField = useRef<HTMLTextAreaElement>(null);

@@ -28,7 +28,7 @@ export function TokensPanel({ row, token }: { row: PartialRestore; token: string
         clusterId: row.clusterId ?? "",
         datacenter: row.datacenter,
         selections: withoutTokens(selections, [accessorId]),
-        ...(token === "" ? {} : { token }),
+        token: token || undefined,
       }),
     // The back button must not lead to the plan with the token.
     ({ id }) => router.replace(`/recoveries/${id}`),

@@ -24,7 +24,7 @@ export function UndoDialog({ row, ...common }: Props) {
       verb={formatUndoSentence(row)}
       failed="Could not undo the restore."
       blocked={validateReason(reason)}
-      onAct={() => undo.mutate({ id: row.id, reason: reason.trim(), ...(token === "" ? {} : { token }) })}
+      onAct={() => undo.mutate({ id: row.id, reason: reason.trim(), token: token || undefined })}
     >
       <p>
         Snapkeep deletes the keys and records that the restore created, and brings back what it overwrote or
