@@ -1,12 +1,13 @@
 import { Textarea } from "@mantine/core";
+import type { Ref } from "react";
 import { restoreReasonCharsMax } from "#core/restore/full/names.ts";
 
 export const validateReason = (reason: string): string | null =>
   reason.trim() === "" ? "Enter a reason" : null;
 
-type Props = { value: string; onChange: (reason: string) => void };
+type Props = { value: string; onChange: (reason: string) => void; disabled?: boolean; ref?: Ref<HTMLTextAreaElement> };
 
-export function ReasonField({ value, onChange }: Props) {
+export function ReasonField({ onChange, ...props }: Props) {
   return (
     <Textarea
       label="Reason"
@@ -14,7 +15,7 @@ export function ReasonField({ value, onChange }: Props) {
       rows={2}
       resize="vertical"
       maxLength={restoreReasonCharsMax}
-      value={value}
+      {...props}
       onChange={(event) => onChange(event.currentTarget.value)}
     />
   );

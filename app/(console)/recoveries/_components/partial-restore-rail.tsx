@@ -1,6 +1,6 @@
 "use client";
 
-import { Button, Textarea } from "@mantine/core";
+import { Button } from "@mantine/core";
 import { IconArrowBackUp } from "@tabler/icons-react";
 import { useSearchParams } from "next/navigation";
 import { useEffect, useRef, useState } from "react";
@@ -12,7 +12,7 @@ import { Link } from "#app/_ui/controls/link.tsx";
 import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { PlainCheckbox } from "#app/_ui/controls/plain-checkbox.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
-import { validateReason } from "#app/_ui/restores/reason-field.tsx";
+import { ReasonField, validateReason } from "#app/_ui/restores/reason-field.tsx";
 import layout from "#app/_ui/restores/restore-page.module.css";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -59,17 +59,7 @@ export function PartialRestoreRail({ row, token, onTokenChange }: Props) {
             {accept}
           </PlainCheckbox>
         ))}
-        <Textarea
-          ref={reasonField}
-          label="Reason"
-          description="Saved in the audit log."
-          rows={2}
-          resize="vertical"
-          maxLength={restoreReasonCharsMax}
-          disabled={!row.canApply}
-          value={reason}
-          onChange={(event) => setReason(event.currentTarget.value)}
-        />
+        <ReasonField ref={reasonField} disabled={!row.canApply} value={reason} onChange={setReason} />
         {needsApproval ? (
           <Note tone="warn" title="Requires approval.">
             {row.approvalText} The plan is applied with the cluster's saved token.

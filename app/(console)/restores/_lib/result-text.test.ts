@@ -6,6 +6,7 @@ import { createTimeFormatters } from "#app/_ui/text/times.ts";
 import type { AlertView } from "#core/monitoring/alerts/contract.ts";
 import { type RestoreSample, restorePhases, restoreStates } from "#core/restore/full/contract.ts";
 import { describeRestoreResult, type RestoreResultInput } from "./result-text.ts";
+import { findOutcomeDetails } from "./stored-text.ts";
 
 const now = Date.parse("2026-07-23T03:20:00Z");
 const times = createTimeFormatters("UTC", now);
@@ -330,4 +331,11 @@ it("warns of records that are missing after a proven restore, and advises no rol
     /was restored to .*, but 2 records are missing now\. .* except for 2 missing records/,
   );
   expect(say(row)).not.toMatch(/roll ?back/i);
+});
+
+it("doesn't repeat that a request was withdrawn, but keeps the reason of a decline", () => {
+  const withdrawn = { state: "cancelled", requestState: "withdrawn", outcomeText: "Withdrawn by ada." } as const;
+  expect(findOutcomeDetails({ ...base, ...withdrawn })).toBeNull();
+  const declined = { state: "declined", requestState: "declined", outcomeText: "bo declined the request: no." } as const;
+  expect(findOutcomeDetails({ ...base, ...declined })).toBe(declined.outcomeText);
 });

@@ -14,7 +14,7 @@ import type { TableColumn } from "#app/_ui/table/column.ts";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { Ago, Time } from "#app/_ui/text/time.tsx";
 import type { RetentionList } from "#core/backup/retention/contract.ts";
-import type { ScheduleRun, ScheduleRunPage } from "#core/backup/schedules/contract.ts";
+import type { ScheduleRun } from "#core/backup/schedules/contract.ts";
 import { toScopeKey } from "#core/kernel/operations/scope.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { toRunBadge } from "../_lib/run-text.ts";
@@ -56,7 +56,7 @@ export function RunsView() {
               A run appears here each time a schedule is due.
             </EmptyJobList>
           ) : (
-            <RunsPanel
+            <PagedTable label="Run history" columns={columns}
               page={page}
               cursor={params.cursor}
               onCursor={(cursor) => setParams({ cursor }, "push")}
@@ -67,13 +67,6 @@ export function RunsView() {
       <LastRetentionPanel />
     </>
   );
-}
-
-type Props = { page: ScheduleRunPage; cursor: string | null; onCursor: (cursor: string | null) => void };
-
-/** All scheduled runs, with or without a snapshot. */
-function RunsPanel(props: Props) {
-  return <PagedTable label="Run history" {...props} columns={columns} />;
 }
 
 /** Details of a run besides its state. */

@@ -13,7 +13,7 @@ import { Announcement } from "#app/_ui/status/announcement.tsx";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
 import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { describeRestoreResult } from "../../_lib/result-text.ts";
-import { relabelOutcomeDatacenter } from "../../_lib/stored-text.ts";
+import { findOutcomeDetails } from "../../_lib/stored-text.ts";
 import { useOutageAlert } from "../../_lib/use-outage-alert.ts";
 import { checkAgain } from "../../actions.ts";
 import { RollbackOffer } from "../rollback/rollback-offer.tsx";
@@ -22,7 +22,6 @@ import { NextAction } from "./next-action.tsx";
 /** Shows the state of the restore, what that means for the data, and what the user can do next. */
 export function RestoreResultPanel({ row }: { row: RestoreDetail }) {
   const { title, meaning, ...state } = describeRestoreResult(row, useTimeFormatters(), useOutageAlert(row));
-  const isToldInFull = row.state === "succeeded" || row.isRolledBack || row.approval?.state === "withdrawn";
   return (
     <>
       <ResultPanel
@@ -30,11 +29,7 @@ export function RestoreResultPanel({ row }: { row: RestoreDetail }) {
         state={state}
         title={title}
         meaning={meaning}
-        errorText={
-          isToldInFull || row.outcomeText === null
-            ? null
-            : relabelOutcomeDatacenter(row.outcomeText, row)
-        }
+        errorText={findOutcomeDetails(row)}
         actions={<Actions row={row} />}
       />
       <Announcement

@@ -98,7 +98,7 @@ export function useRestoreReview({
     const dc = { clusterId: to.clusterId, datacenter: to.datacenter };
     setChosen(dc);
     isStarting.current = true;
-    start.mutate({ snapshotId: id, ...dc, ...(token === "" ? {} : { token }) });
+    start.mutate({ snapshotId: id, ...dc, token: token || undefined });
   }
   const health = datacenters.data?.datacenters.find(
     (dc) => dc.clusterId === target?.clusterId && dc.datacenter === target.datacenter,
