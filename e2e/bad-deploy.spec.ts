@@ -109,7 +109,9 @@ test("a bad deploy is undone with six clicks and a reason, and other writes stay
   expect(await read("/v1/config/service-defaults")).toMatchObject(Array(20).fill({ Protocol: "http" }));
   expect(await readKey(consul.target(), "orders/1")).toBe("new");
   await page.goto("/audit");
-  await expect(page.getByRole("main")).toContainText("restored 259 keys and 20 records, including web/ in dc1");
+  await expect(page.getByRole("main")).toContainText(
+    "restored 259 keys and 20 records, including web/ in dc1",
+  );
 });
 
 test("a bad deploy is undone with only the keyboard, and a hotfix and a deselected key stay", {

@@ -211,7 +211,11 @@ test("a destination for one datacenter is encrypted before its first file, and g
       await page.getByRole("button", { name: "Actions for share" }).click();
       await page.getByRole("menuitem", { name: "Remove…" }).click();
     };
-    const json = { count: 8, latest: [], removalObstacle: "The archives of 2 snapshots are stored only here." };
+    const json = {
+      count: 8,
+      latest: [],
+      removalObstacle: "The archives of 2 snapshots are stored only here.",
+    };
     await page.route("**/sole-copies*", (route) => route.fulfill({ json }), { times: 1 });
     await openRemoval();
     await expect(dialog).toContainText(json.removalObstacle);

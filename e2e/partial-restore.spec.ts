@@ -117,7 +117,10 @@ test("a deleted prefix is selected, planned, restored unchanged, and the restore
   );
 });
 
-test("another ACL token is only offered once Consul has hidden keys or refused a snapshot", async ({ page, world }) => {
+test("another ACL token is only offered once Consul has hidden keys or refused a snapshot", async ({
+  page,
+  world,
+}) => {
   await writeKey(world.dc1, "hidden/name", "before");
   const snapshotId = await take(page, { datacenter: "dc1" });
   await writeKey(world.dc1, "hidden/name", "after");

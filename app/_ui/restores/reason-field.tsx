@@ -5,7 +5,12 @@ import { restoreReasonCharsMax } from "#core/restore/full/names.ts";
 export const validateReason = (reason: string): string | null =>
   reason.trim() === "" ? "Enter a reason" : null;
 
-type Props = { value: string; onChange: (reason: string) => void; disabled?: boolean; ref?: Ref<HTMLTextAreaElement> };
+type Props = {
+  value: string;
+  onChange: (reason: string) => void;
+  disabled?: boolean;
+  ref?: Ref<HTMLTextAreaElement>;
+};
 
 export function ReasonField({ onChange, ...props }: Props) {
   return (

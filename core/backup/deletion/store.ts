@@ -20,9 +20,13 @@ export function createDeletionStore({ prisma, transaction }: Database) {
     (await prisma.$executeRawUnsafe(text, ...values)) === 1;
   /** Marks one of Snapkeep's own copies as deleted, unless its state has changed. */
   const claimCopyIf = (copy: CopyToDelete, conditionSql: string, ...values: unknown[]): Promise<boolean> =>
- updateOneRow(
-`UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
-        AND (${conditionSql})`, copy.id, copy.state, ...values);
+    updateOneRow(
+      `UPDATE "Copy" AS "c" SET "state" = 'expired' WHERE "id" = ? AND "state" = ? AND NOT "isFound"
+        AND (${conditionSql})`,
+      copy.id,
+      copy.state,
+      ...values,
+    );
 
   return {
     findSnapshot: (id: string) =>
@@ -67,15 +71,15 @@ export function createDeletionStore({ prisma, transaction }: Database) {
     /** Marks a copy as deleted whose snapshot a user or a rule has deleted. */
     claimCopyOfDeletedSnapshot: (copy: CopyToDelete): Promise<boolean> =>
       claimCopyIf(
- copy,
- `NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
+        copy,
+        `NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
           AND EXISTS (SELECT 1 FROM "Destination" WHERE "id" = "c"."destinationId" AND "heldFor" IS NULL)`,
       ),
     /** Marks a copy as deleted whose archive is here, and was read a moment ago. */
     claimIfArchiveIsLocal: (copy: CopyToDelete): Promise<boolean> =>
       claimCopyIf(
- copy,
- `EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."state" IN ('verified', 'stale')
+        copy,
+        `EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."state" IN ('verified', 'stale')
             AND "s"."awayAt" IS NULL AND NOT "s"."pinned")
           AND EXISTS (SELECT 1 FROM "Destination" WHERE "id" = "c"."destinationId" AND "heldFor" IS NULL)`,
       ),
@@ -86,8 +90,8 @@ export function createDeletionStore({ prisma, transaction }: Database) {
       location: CopyReadSettings,
     ): Promise<boolean> =>
       claimCopyIf(
- copy,
- `NOT EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."pinned")
+        copy,
+        `NOT EXISTS (SELECT 1 FROM "Snapshot" AS "s" WHERE "s"."id" = "c"."snapshotId" AND "s"."pinned")
           AND EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."id" = ? AND "o"."id" <> "c"."id" AND "o"."snapshotId" = "c"."snapshotId" AND "o"."state" = 'good'
               AND NOT "o"."isFound" AND ${hasSameSettingsSql})
@@ -103,8 +107,8 @@ export function createDeletionStore({ prisma, transaction }: Database) {
       location: CopyReadSettings,
     ): Promise<boolean> =>
       claimCopyIf(
- copy,
- `NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
+        copy,
+        `NOT EXISTS (SELECT 1 FROM "Snapshot" WHERE "id" = "c"."snapshotId")
           AND EXISTS (SELECT 1 FROM "Copy" AS "o" JOIN "Destination" AS "d" ON "d"."id" = "o"."destinationId"
             WHERE "o"."id" = ? AND "o"."state" = 'good' AND "d"."rulesJson" IS NULL AND ${hasSameSettingsSql})`,
         otherId,

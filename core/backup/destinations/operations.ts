@@ -38,8 +38,11 @@ export function createDestinationOperations(deps: { destinationService: Destinat
     id,
     label: (await destinationService.requireDestination(id)).name,
   });
-  const manageDefaults = { permission: "destination.manage", output: destinationRef,
- target: (_: unknown, { id }: { id: string }) => loadAuditTarget(id) } as const;
+  const manageDefaults = {
+    permission: "destination.manage",
+    output: destinationRef,
+    target: (_: unknown, { id }: { id: string }) => loadAuditTarget(id),
+  } as const;
   const previewDefaults = {
     uses: "preview",
     permission: "destination.manage",

@@ -4,10 +4,7 @@ import { Button } from "@mantine/core";
 import { IconX } from "@tabler/icons-react";
 import { useState } from "react";
 import { explainNotRestorable } from "#app/_client/shared-data/snapshot-state.ts";
-import {
-  DatacenterSelect,
-  toDatacenterChoice,
-} from "#app/_ui/clusters/datacenter-select.tsx";
+import { DatacenterSelect, toDatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
 import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
 import { Panel, PanelHeader } from "#app/_ui/layout/panel.tsx";
@@ -49,7 +46,15 @@ export function PartialRestoreTray({ row, chosen }: Props) {
           reason={reason ?? (target === null ? "Choose a datacenter" : null)}
           variant="primary"
           loading={plan.isPending}
-          onClick={() => target !== null && plan.mutate({ snapshotId: row.id, ...target, selections: chosen.map(({ selection }) => selection), token: token || undefined })}
+          onClick={() =>
+            target !== null &&
+            plan.mutate({
+              snapshotId: row.id,
+              ...target,
+              selections: chosen.map(({ selection }) => selection),
+              token: token || undefined,
+            })
+          }
         >
           Review changes
         </GuardedButton>

@@ -45,7 +45,10 @@ export function toGrants(drafts: readonly GrantDraft[]) {
 function findFirstOfGroup(drafts: readonly GrantDraft[], draft: GrantDraft): GrantDraft {
   const previous = drafts[drafts.indexOf(draft) - 1];
   const continuesGroup =
-    !draft.isChosen && draft.role === "folder" && previous?.role === "folder" && previous.scope === draft.scope;
+    !draft.isChosen &&
+    draft.role === "folder" &&
+    previous?.role === "folder" &&
+    previous.scope === draft.scope;
   return continuesGroup ? findFirstOfGroup(drafts, previous) : draft;
 }
 
@@ -116,7 +119,9 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
                 <TextInput
                   key={draft.key}
                   label={label}
-                  description={draft === first && "The role can read the values in this folder, and revert it."}
+                  description={
+                    draft === first && "The role can read the values in this folder, and revert it."
+                  }
                   placeholder="config/orders/"
                   value={draft.folder}
                   required
@@ -135,11 +140,18 @@ export function GrantsEditor({ value, onChange, grantable, error }: Props) {
       ))}
       <div className="row">
         {last?.role === "folder" && (
-          <Button {...addButtonProps} onClick={() => onChange([...value, createGrantDraftRow("folder", last.scope)])}>
+          <Button
+            {...addButtonProps}
+            onClick={() => onChange([...value, createGrantDraftRow("folder", last.scope)])}
+          >
             Add folder
           </Button>
         )}
-        <Button {...addButtonProps} ref={add} onClick={() => onChange([...value, createDefaultGrantDraft(grantable)])}>
+        <Button
+          {...addButtonProps}
+          ref={add}
+          onClick={() => onChange([...value, createDefaultGrantDraft(grantable)])}
+        >
           Add role
         </Button>
         {error !== undefined && <span className="fs12 c-bad med">{error}</span>}

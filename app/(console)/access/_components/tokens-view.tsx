@@ -5,13 +5,13 @@ import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { ToggleChip } from "#app/_ui/controls/chip.tsx";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -42,7 +42,12 @@ export function TokensView({ grantable }: { grantable: GrantableScopesByRole }) 
   const inactiveCount = allTokens?.filter(isTokenInactive).length ?? 0;
   const visibleTokens = withOver ? allTokens : allTokens?.filter((token) => !isTokenInactive(token));
   const make = (
-    <GuardedButton permission="token.make" variant="primary" leftSection={<IconPlus aria-hidden />} onClick={() => dialog.open({ act: "new", token: null })}>
+    <GuardedButton
+      permission="token.make"
+      variant="primary"
+      leftSection={<IconPlus aria-hidden />}
+      onClick={() => dialog.open({ act: "new", token: null })}
+    >
       New token…
     </GuardedButton>
   );

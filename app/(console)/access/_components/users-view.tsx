@@ -2,12 +2,12 @@
 import { IconUserPlus } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useCan } from "#app/_client/session/use-viewer.ts";
+import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Link } from "#app/_ui/controls/link.tsx";
 import { DialogSlot } from "#app/_ui/dialogs/dialog-slot.tsx";
 import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useDialog } from "#app/_ui/dialogs/use-dialog.ts";
 import { Panel } from "#app/_ui/layout/panel.tsx";
-import { GuardedButton } from "#app/_ui/controls/guarded-button.tsx";
 import { Empty } from "#app/_ui/status/empty.tsx";
 import { ErrorPanel } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -39,7 +39,13 @@ export function UsersView() {
   const dialog = useDialog<Open>();
   const list = users.data;
   const add = (
-    <GuardedButton permission="access.manage" scopes={[everywhere]} variant="primary" leftSection={<IconUserPlus aria-hidden />} onClick={() => dialog.open({ act: "add", user: null })}>
+    <GuardedButton
+      permission="access.manage"
+      scopes={[everywhere]}
+      variant="primary"
+      leftSection={<IconUserPlus aria-hidden />}
+      onClick={() => dialog.open({ act: "add", user: null })}
+    >
       Add user…
     </GuardedButton>
   );

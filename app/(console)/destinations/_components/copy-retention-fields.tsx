@@ -75,5 +75,9 @@ function Preview({ id, value: { outliveDays, rules }, isChanged }: Omit<Props, "
   const [debouncedRulesJson] = useDebouncedValue(JSON.stringify(rules ?? { outliveDays }), 300);
   const { data } = useQuery(copyRetentionPreviewQuery(id, JSON.parse(debouncedRulesJson)));
   if (data === undefined) return null;
-  return <div className={ruleCss.preview}><RetentionEffectNote effect={data} isChanged={isChanged} words={["copy", "copies"]} /></div>;
+  return (
+    <div className={ruleCss.preview}>
+      <RetentionEffectNote effect={data} isChanged={isChanged} words={["copy", "copies"]} />
+    </div>
+  );
 }

@@ -15,7 +15,12 @@ type Props = { destination: Destination; opened: boolean; onClose: () => void };
 
 export function RemoveDestinationDialog({ destination, ...common }: Props) {
   // Read again for each dialog, but not after the removal, when the destination is gone.
-  const { data, error } = useQuery({ ...soleCopiesQuery(destination.id), subscribed: common.opened, staleTime: "static", gcTime: 0 });
+  const { data, error } = useQuery({
+    ...soleCopiesQuery(destination.id),
+    subscribed: common.opened,
+    staleTime: "static",
+    gcTime: 0,
+  });
   return (
     <RemoveDialog
       what={destination.name}
@@ -41,7 +46,12 @@ function SoleCopiesNote({ data, error }: { data: SoleCopies | undefined; error: 
   if (error !== null) return <ErrorNote title="Could not check which snapshots only it has." error={error} />;
   if (data === undefined) return <p className="t2">Checking which snapshots only it has…</p>;
   const { count, latest, removalObstacle } = data;
-  if (removalObstacle !== null) return <Note tone="bad" title="It can't be removed yet.">{removalObstacle}</Note>;
+  if (removalObstacle !== null)
+    return (
+      <Note tone="bad" title="It can't be removed yet.">
+        {removalObstacle}
+      </Note>
+    );
   if (count === 0) return <p className="t2">No snapshot is stored only there.</p>;
   return (
     <Note

@@ -155,10 +155,19 @@ it("names the keys that differ after a revert, without saying that its writes ar
   expect(explainPartialRestore(row)).toBe("2 keys restored. Revert it again.");
 });
 
-const createWarning = (name: "token" | "links" | "vault", detail = "") => ({ name, title: "", detail, todo: "", accept: "" });
+const createWarning = (name: "token" | "links" | "vault", detail = "") => ({
+  name,
+  title: "",
+  detail,
+  todo: "",
+  accept: "",
+});
 
 it.each<[boolean, Partial<Parameters<typeof mayNeedOtherToken>[0]>]>([
-  [false, { notes: ["1 key is not included, because locks aren't data"], warnings: [createWarning("vault")] }],
+  [
+    false,
+    { notes: ["1 key is not included, because locks aren't data"], warnings: [createWarning("vault")] },
+  ],
   [false, { state: "failed", outcomeText: "No cluster leader. No data was changed." }],
   [false, { state: "undone-partial", counts: { ...zeroCounts, undone: 1, undoConflict: 1 } }],
   [true, { state: "failed", outcomeText: "ACL not found. No data was changed." }],

@@ -334,8 +334,16 @@ it("warns of records that are missing after a proven restore, and advises no rol
 });
 
 it("doesn't repeat that a request was withdrawn, but keeps the reason of a decline", () => {
-  const withdrawn = { state: "cancelled", requestState: "withdrawn", outcomeText: "Withdrawn by ada." } as const;
+  const withdrawn = {
+    state: "cancelled",
+    requestState: "withdrawn",
+    outcomeText: "Withdrawn by ada.",
+  } as const;
   expect(findOutcomeDetails({ ...base, ...withdrawn })).toBeNull();
-  const declined = { state: "declined", requestState: "declined", outcomeText: "bo declined the request: no." } as const;
+  const declined = {
+    state: "declined",
+    requestState: "declined",
+    outcomeText: "bo declined the request: no.",
+  } as const;
   expect(findOutcomeDetails({ ...base, ...declined })).toBe(declined.outcomeText);
 });

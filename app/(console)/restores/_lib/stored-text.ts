@@ -14,7 +14,10 @@ export function relabelOutcomeDatacenter(
 
 /** The stored outcome, unless the page's own sentences say it all. */
 export function findOutcomeDetails(
-  row: Pick<RestoreRow, "clusterName" | "datacenter" | "state" | "requestState" | "isRolledBack" | "outcomeText">,
+  row: Pick<
+    RestoreRow,
+    "clusterName" | "datacenter" | "state" | "requestState" | "isRolledBack" | "outcomeText"
+  >,
 ): string | null {
   const isSaid = row.state === "succeeded" || row.isRolledBack || row.requestState === "withdrawn";
   return isSaid || row.outcomeText === null ? null : relabelOutcomeDatacenter(row.outcomeText, row);

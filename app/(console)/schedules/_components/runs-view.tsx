@@ -56,7 +56,9 @@ export function RunsView() {
               A run appears here each time a schedule is due.
             </EmptyJobList>
           ) : (
-            <PagedTable label="Run history" columns={columns}
+            <PagedTable
+              label="Run history"
+              columns={columns}
               page={page}
               cursor={params.cursor}
               onCursor={(cursor) => setParams({ cursor }, "push")}

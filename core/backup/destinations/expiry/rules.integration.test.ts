@@ -121,7 +121,11 @@ describe("copies with their own retention rules", () => {
     const { archiveBytes } = await snapkeep.execute("snapshots.get", { id: ids[0] ?? "" });
     expect(await countRemovable(0)).toEqual({ count: 1, bytes: archiveBytes });
     expect(await countRemovable(9)).toEqual({ count: 0, bytes: 0 });
-    expect(await snapkeep.execute("copies.soleCopies", { id })).toEqual({ count: 0, latest: [], removalObstacle: null });
+    expect(await snapkeep.execute("copies.soleCopies", { id })).toEqual({
+      count: 0,
+      latest: [],
+      removalObstacle: null,
+    });
     await expect(snapkeep.execute("copies.soleCopies", { id: "e-mistyped" })).rejects.toMatchObject({
       code: "not_found",
     });

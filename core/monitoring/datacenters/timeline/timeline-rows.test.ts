@@ -64,7 +64,10 @@ it("names both folders of an undone restore, and only them as names", () => {
     at: new Date(0),
     byName: "ada",
     reason: "",
-    selectionJson: JSON.stringify([{ differences: "config/web/ (differences)" }, { differences: "flags/ (differences)" }]),
+    selectionJson: JSON.stringify([
+      { differences: "config/web/ (differences)" },
+      { differences: "flags/ (differences)" },
+    ]),
     countsJson: JSON.stringify({ create: 3, undone: 3, changes }),
   });
   expect(toPlainText(title)).toBe("ada undid the restore of config/web/ and flags/");

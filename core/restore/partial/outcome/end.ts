@@ -61,9 +61,7 @@ export async function buildPartialRestoreEnd(
   const action = isUndo ? "recovery.undo.names" : "recovery.apply.names";
   const namesSubject = { ...subject, action, target: { ...subject.target, snapshotId: null } };
   const sentence =
-    subject.action === "recovery.apply" && outcome.audit === "ok"
-      ? buildAuditSentence(ended)
-      : null;
+    subject.action === "recovery.apply" && outcome.audit === "ok" ? buildAuditSentence(ended) : null;
   return {
     subject: sentence === null ? subject : { ...subject, changes: { before: null, after: { sentence } } },
     outcome: outcome.audit,
@@ -90,7 +88,9 @@ export async function buildPartialRestoreEnd(
 function buildAuditSentence({ outcome, facts }: Ended): RestoreSentence | null {
   const sentence = describePlanWrites(facts, chooseAppliedTense(outcome.state, facts.counts));
   const path = facts.changes?.path;
-  return sentence?.path === "" && path ? { ...sentence, action: `${sentence.action}, including`, path } : sentence;
+  return sentence?.path === "" && path
+    ? { ...sentence, action: `${sentence.action}, including`, path }
+    : sentence;
 }
 
 /**
