@@ -142,16 +142,20 @@ function describeState(row: RestoreResultInput, times: Times): Sentences {
       return { title: `The restore of ${dc} was declined`, meaning: explainEndedRequest(row, "Declined") };
     case "expired":
       if (row.approval?.state === "outdated")
-        return { title: `The request to restore ${dc} is outdated`, meaning: explainOutdated(dc) };
-      return { title: `The request to restore ${dc} has expired`, meaning: explainExpired(dc) };
+        return {
+          title: `The request to restore ${dc} is outdated`,
+          meaning: `Nobody can approve it any more. ${describeNothingSent(dc)}`,
+        };
+      return {
+        title: `The request to restore ${dc} has expired`,
+        meaning: `Nobody approved it in time. ${describeNothingSent(dc)}`,
+      };
     default:
       return row.state satisfies never;
   }
 }
 
 const describeNothingSent = (dc: string) => `Nothing was sent to Consul. No data in ${dc} was replaced.`;
-const explainOutdated = (dc: string) => `Nobody can approve it any more. ${describeNothingSent(dc)}`;
-const explainExpired = (dc: string) => `Nobody approved it in time. ${describeNothingSent(dc)}`;
 
 function explainEndedRequest(row: RestoreResultInput, verb: string): string {
   const by = row.approval?.byName;

@@ -61,7 +61,7 @@ it("names both folders of an undone restore, and only them as names", () => {
     state: "undone",
     position: 0,
     isLast: true,
-    at: new Date(0),
+    at: new Date(0).toISOString(),
     byName: "ada",
     reason: "",
     selectionJson: JSON.stringify([
