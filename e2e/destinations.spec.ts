@@ -248,8 +248,6 @@ test("a destination whose disk isn't mounted is on hold until a user confirms th
     await dialog.getByRole("switch", { name: /^Encrypt copies/ }).uncheck();
     await dialog.getByLabel("Folder").last().fill(folder);
     await dialog.getByRole("button", { name: "Save" }).click();
-    await page.getByRole("button", { name: "Copy…" }).click();
-    await dialog.getByRole("button", { name: /^Copy \d+ snapshots?$/ }).click();
     const locations = page.getByRole("table", { name: "Destinations" });
     const id = await take(page, { datacenter: "dc1" });
     const copyOf = async (snapshotId = id) =>
