@@ -110,7 +110,7 @@ test("a bad deploy is undone with six clicks and a reason, and other writes stay
   expect(await readKey(consul.target(), "orders/1")).toBe("new");
   await page.goto("/audit");
   await expect(page.getByRole("main")).toContainText(
-    "restored 259 keys and 20 records, including web/ in dc1",
+    "restored 259 keys and 20 records, including web/config/ in dc1",
   );
 });
 
