@@ -149,10 +149,12 @@ test("another ACL token is only offered once Consul has hidden keys or refused a
   await expect(offer).toHaveCount(0);
   const refused = await send<{ id: string }>(page, "post", "/snapshots", { ...dc, token: weak.SecretID });
   await page.goto(`/snapshots/${refused.id}`);
-  await page.getByRole("button", { name: /again/ }).click();
+  await page.getByRole("region", { name: "Error" }).getByRole("button", { name: "Take snapshot…" }).click();
   await expect(offer).toBeVisible();
   await page.keyboard.press("Escape");
+  // Other tests of this worker expect no failure.
   await take(page, { datacenter: "dc1" });
+  await send(page, "delete", `/snapshots/${refused.id}`, {});
   await aclWords(world.dc1).remove(`token/${weak.AccessorID}`);
 });
 
