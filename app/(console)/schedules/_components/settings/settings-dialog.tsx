@@ -23,7 +23,7 @@ type Props = SettingsRequest & {
 /** The form waits for the saved settings. It would otherwise show them as off, and could save that. */
 export function SettingsDialog({ start, canChoose = false, opened, ...request }: Props) {
   const [dc, setDc] = useState({ clusterId: start.clusterId, datacenter: start.datacenter });
-  const isPhone = useMediaQuery("(max-width: 767.98px)", false, { getInitialValueInEffect: false });
+  const isPhone = useMediaQuery("(width < 768px)", false, { getInitialValueInEffect: false });
   const isOnlyDatacenter = useOnlyDatacenter() !== null;
   const schedules = useQuery(schedulesQuery);
   const rules = useQuery(retentionsQuery);
