@@ -32,7 +32,7 @@ export function LostWritesNotes({ list, onShowAll }: { list: DifferenceList; onS
           {newer > 0 && list.accident === undefined && (
             <span className="t2">
               {formatCountWithNoun(newer, "newer change isn't", "newer changes aren't")} listed.{" "}
-              <button type="button" className={`link ${css.textButton}`} onClick={onShowAll}>
+              <button type="button" className="link" onClick={onShowAll}>
                 Show all differences
               </button>
             </span>

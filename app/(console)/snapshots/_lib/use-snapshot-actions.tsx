@@ -51,7 +51,6 @@ function UndoButton({ onClick }: { onClick: () => void }) {
     <button
       type="button"
       className="link"
-      style={{ border: 0, background: "none", padding: 0, cursor: "pointer" }}
       onClick={onClick}
     >
       Undo

@@ -134,7 +134,7 @@ function TakeLink({ health }: { health: DatacenterHealth }) {
   const can = useCan("snapshot.take", health);
   if (!can.allowed) return <span className="t3 fs12">{can.reason}</span>;
   return (
-    <button type="button" className={`link fs12 ${classes.plain}`} onClick={() => openTakeDialog()}>
+    <button type="button" className="link fs12" onClick={() => openTakeDialog()}>
       Take
     </button>
   );
