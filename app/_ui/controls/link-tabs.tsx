@@ -37,7 +37,7 @@ export function LinkTabs<Name extends string>({
         <Way
           key={name}
           href={href}
-          className={css.tab}
+          className={`focus-inside ${css.tab}`}
           {...(onSelect && { onClick: createTabClickHandler(name) })}
           {...(name === current ? { "aria-current": "page" } : {})}
         >

@@ -7,7 +7,7 @@ type Props = { label: string; children: ReactNode };
 export function LongList({ label, children }: Props) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to be reachable by the keyboard
-    <ul className={`lines ${css.longList}`} aria-label={label} tabIndex={0}>
+    <ul className={`lines focus-inside ${css.longList}`} aria-label={label} tabIndex={0}>
       {children}
     </ul>
   );

@@ -18,7 +18,7 @@ export function WarningLine({ title, fact, note, startsOpen, children }: Props) 
   return (
     <li className={css.line}>
       <details open={startsOpen} suppressHydrationWarning>
-        <summary className={css.summary}>
+        <summary className={`focus-inside ${css.summary}`}>
           <IconChevronRight size={14} className={css.chevron} aria-hidden />
           <StateIcon state="warning" label="Warning" />
           <span className="med">{title}</span>

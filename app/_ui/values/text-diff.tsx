@@ -61,7 +61,7 @@ export function TextDiffViewer({ hunks, view, label, contextLines }: Props) {
       ref={frame}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
       tabIndex={0}
-      className={css.diff}
+      className={`focus-inside ${css.diff}`}
       data-view={view}
       aria-label={`Diff of ${label}`}
       onCopy={copySelectedLines}

@@ -76,7 +76,7 @@ function TextLines({ text }: { text: string }) {
   if (text.length > wholeCharsMax) return <LongText text={text} />;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-    <pre className={css.whole} tabIndex={0} onCopy={copySelectedLines}>
+    <pre className={`focus-inside ${css.whole}`} tabIndex={0} onCopy={copySelectedLines}>
       {text.split(/(?<=\n)/).map((line, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the lines of a text never move
         <span key={index} data-number={index + 1} data-line="" data-continues="">
@@ -129,7 +129,7 @@ function Lines({ count, children }: { count: number; children: (at: number) => R
   const { seen, tops } = useVirtualRows(scroller, heights);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard
-    <div ref={scroller} className={css.lines} tabIndex={0}>
+    <div ref={scroller} className={`focus-inside ${css.lines}`} tabIndex={0}>
       <div style={{ height: tops[count], position: "relative" }}>
         {seen.map((at) => (
           <div key={at} className={css.line} style={{ transform: `translateY(${tops[at]}px)` }}>

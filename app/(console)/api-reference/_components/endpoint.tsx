@@ -11,7 +11,7 @@ export function EndpointEntry({ endpoint }: { endpoint: EndpointView }) {
   const locations = new Map(parameters.map((parameter) => [parameter.name, parameter.location]));
   return (
     <details id={endpoint.id}>
-      <summary className={css.line}>
+      <summary className={`focus-inside ${css.line}`}>
         <IconChevronRight size={14} aria-hidden />
         <span className={css.method}>{method}</span>
         <code className={css.path}>{path}</code>

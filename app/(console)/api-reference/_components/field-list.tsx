@@ -24,7 +24,7 @@ export function FieldList({ fields, label, isAnswer = false, describeLocation }:
             </div>
           ) : (
             <details className={css.nested}>
-              <summary className={css.field}>
+              <summary className={`focus-inside ${css.field}`}>
                 <Name field={field}>
                   <IconChevronRight size={12} aria-hidden />
                 </Name>

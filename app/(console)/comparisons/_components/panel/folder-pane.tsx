@@ -67,7 +67,7 @@ export function DifferenceFolderPane(props: Props) {
         <span className="t2 tn">{counts}</span>
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
-      <ul className={`${css.body} ${css.names}`} aria-label="Contents" tabIndex={0}>
+      <ul className={`focus-inside ${css.body} ${css.names}`} aria-label="Contents" tabIndex={0}>
         {visibleLines.map(({ name, note }, position) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a folder can be in a section twice
           <li key={position} className="row between">

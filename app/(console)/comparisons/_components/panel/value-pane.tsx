@@ -82,7 +82,7 @@ export function ValuePane({ differences: { comparison, isForRestore }, address, 
         )}
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable by keyboard */}
-      <section className={css.body} aria-label="Both sides" tabIndex={0}>
+      <section className={`focus-inside ${css.body}`} aria-label="Both sides" tabIndex={0}>
         {row?.byConsul && (
           <div className={panes.message}>
             <Note>{row.byConsul.text}</Note>

@@ -28,7 +28,7 @@ export function LogPanel({ row }: Props) {
         actions={<CopyAll text={formatRestoreLog(row.log)} />}
       />
       <section
-        className={classes.log}
+        className={`focus-inside ${classes.log}`}
         aria-label="Log lines"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls has to be reachable by the keyboard
         tabIndex={0}

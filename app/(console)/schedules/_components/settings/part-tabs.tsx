@@ -32,7 +32,7 @@ export function PartTabs({ parts, openPart, changedParts, onOpen, children }: Ta
     >
       <Tabs.List className={`${tabsCss.tabs} ${css.tabs}`}>
         {parts.map((part) => (
-          <Tabs.Tab key={part} value={part} className={tabsCss.tab}>
+          <Tabs.Tab key={part} value={part} className={`focus-inside ${tabsCss.tab}`}>
             {partTexts[part].tab}
             {changedParts.includes(part) && (
               <span className={css.dot} role="img" aria-label="Unsaved changes" />
