@@ -9,7 +9,7 @@ import { AlertCount } from "./alert-count.tsx";
 import { isInArea, navigationAreas, settingsAreas } from "./areas.ts";
 import css from "./shell.module.css";
 
-const MoreSheet = lazyDialog(() => import("./more-sheet.tsx").then((module) => module.MoreSheet));
+const MoreSheet = lazyDialog(() => import("./more-sheet.tsx"), "MoreSheet");
 
 const tabs = navigationAreas.filter((area) => area.underMore !== true);
 

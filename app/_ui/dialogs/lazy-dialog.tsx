@@ -6,11 +6,14 @@ import { RetryOrReload } from "../controls/retry-or-reload.tsx";
 import { ModalFooter } from "./modal-footer.tsx";
 
 /** A dialog without `opened` is open for as long as it is rendered. */
-type DialogProps = { opened?: boolean; onClose: () => void };
+type LazyDialogProps = { opened?: boolean; onClose: () => void };
 
 /** A dialog whose code is loaded when it is first opened. If that fails, a small dialog says so in its place. */
-export function lazyDialog<Props extends DialogProps>(load: () => Promise<ComponentType<Props>>) {
-  const dialog = defineOnDemand(load);
+export function lazyDialog<Name extends string, Props extends LazyDialogProps>(
+  load: () => Promise<Record<NoInfer<Name>, ComponentType<Props>>>,
+  exportName: Name,
+) {
+  const dialog = defineOnDemand(async () => (await load())[exportName]);
   // biome-ignore lint/correctness/noComponentHookFactories: like `lazy`, it is called once, at the top of a module
   return function LazyDialog(props: Props) {
     const { code: Dialog, hasFailed, ...attempt } = useOnDemand(dialog, props.opened);

@@ -16,7 +16,7 @@ import { Time, useNow } from "../text/time.tsx";
 import { formatTimeLeft } from "./job-text.ts";
 import layout from "./restore-page.module.css";
 
-const DeclineDialog = lazyDialog(() => import("./decline-dialog.tsx").then((module) => module.DeclineDialog));
+const DeclineDialog = lazyDialog(() => import("./decline-dialog.tsx"), "DeclineDialog");
 
 type Result = Promise<ActionResult<unknown>>;
 /** `decliner`: has the role for the target, but not for the snapshot. */

@@ -4,7 +4,7 @@ import { endReauthentication, waitingActions } from "#app/_client/session/confir
 import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 
-const ConfirmDialog = lazyDialog(() => import("./confirm-dialog.tsx").then((module) => module.ConfirmDialog));
+const ConfirmDialog = lazyDialog(() => import("./confirm-dialog.tsx"), "ConfirmDialog");
 
 /** Every open dialog closes on Esc, and the one below this one has the user's input. */
 function cancelConfirmationOnEscape(event: KeyboardEvent): void {

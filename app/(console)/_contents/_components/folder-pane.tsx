@@ -27,7 +27,7 @@ export function KeyFolderPane({ row, path, size }: Props) {
   );
 }
 
-const FolderDialog = lazyDialog(() => import("./folder-dialog.tsx").then((module) => module.FolderDialog));
+const FolderDialog = lazyDialog(() => import("./folder-dialog.tsx"), "FolderDialog");
 
 function FolderDownload({ id, folder }: { id: string; folder: { text: string; isUtf8: boolean } }) {
   const dialog = useDialog<string>();

@@ -14,7 +14,7 @@ import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { formatMinutesOrHours, policyScopeLabels } from "../_lib/policy-text.ts";
 import { policyQuery } from "../queries.ts";
 
-const PolicyDialog = lazyDialog(() => import("./policy-dialog.tsx").then((module) => module.PolicyDialog));
+const PolicyDialog = lazyDialog(() => import("./policy-dialog.tsx"), "PolicyDialog");
 
 /** The sign-in policy. Only shown to users who can change it. */
 export function PolicyPanel({ provider }: { provider: string | null }) {

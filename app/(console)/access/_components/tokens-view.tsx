@@ -25,10 +25,8 @@ import css from "./access.module.css";
 import { AccessFrame } from "./access-frame.tsx";
 import { TokenTable } from "./token-table.tsx";
 
-const NewTokenDialog = lazyDialog(() =>
-  import("./new-token-dialog.tsx").then((module) => module.NewTokenDialog),
-);
-const RevokeDialog = lazyDialog(() => import("./revoke-dialog.tsx").then((module) => module.RevokeDialog));
+const NewTokenDialog = lazyDialog(() => import("./new-token-dialog.tsx"), "NewTokenDialog");
+const RevokeDialog = lazyDialog(() => import("./revoke-dialog.tsx"), "RevokeDialog");
 
 type Open = { act: "new"; token: null } | { act: "revoke"; token: TokenView };
 

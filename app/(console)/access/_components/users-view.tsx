@@ -20,13 +20,9 @@ import { AccessFrame } from "./access-frame.tsx";
 import type { UserMenuAction } from "./user-row-menu.tsx";
 import { UserTable } from "./user-table.tsx";
 
-const AddUserDialog = lazyDialog(() =>
-  import("./add-user-dialog.tsx").then((module) => module.AddUserDialog),
-);
-const RolesDialog = lazyDialog(() => import("./roles-dialog.tsx").then((module) => module.RolesDialog));
-const UserActionDialog = lazyDialog(() =>
-  import("./user-action-dialog.tsx").then((module) => module.UserActionDialog),
-);
+const AddUserDialog = lazyDialog(() => import("./add-user-dialog.tsx"), "AddUserDialog");
+const RolesDialog = lazyDialog(() => import("./roles-dialog.tsx"), "RolesDialog");
+const UserActionDialog = lazyDialog(() => import("./user-action-dialog.tsx"), "UserActionDialog");
 
 type Open = { act: "add"; user: null } | { act: UserMenuAction; user: UserView };
 

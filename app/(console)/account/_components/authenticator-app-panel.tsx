@@ -10,15 +10,9 @@ import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { OwnAccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 
-const SetUpAppDialog = lazyDialog(() =>
-  import("./set-up-app-dialog.tsx").then((module) => module.SetUpAppDialog),
-);
-const NewCodesDialog = lazyDialog(() =>
-  import("./new-codes-dialog.tsx").then((module) => module.NewCodesDialog),
-);
-const RemoveAppDialog = lazyDialog(() =>
-  import("./remove-app-dialog.tsx").then((module) => module.RemoveAppDialog),
-);
+const SetUpAppDialog = lazyDialog(() => import("./set-up-app-dialog.tsx"), "SetUpAppDialog");
+const NewCodesDialog = lazyDialog(() => import("./new-codes-dialog.tsx"), "NewCodesDialog");
+const RemoveAppDialog = lazyDialog(() => import("./remove-app-dialog.tsx"), "RemoveAppDialog");
 
 type Open = "set-up" | "codes" | "remove";
 const fewCodes = 3;

@@ -13,15 +13,9 @@ import type { OwnAccountView, PasskeyView } from "#core/platform/access/contract
 import { passkeysQuery } from "../queries.ts";
 import css from "./account.module.css";
 
-const AddPasskeyDialog = lazyDialog(() =>
-  import("./add-passkey-dialog.tsx").then((module) => module.AddPasskeyDialog),
-);
-const RenamePasskeyDialog = lazyDialog(() =>
-  import("./rename-passkey-dialog.tsx").then((module) => module.RenamePasskeyDialog),
-);
-const RemovePasskeyDialog = lazyDialog(() =>
-  import("./remove-passkey-dialog.tsx").then((module) => module.RemovePasskeyDialog),
-);
+const AddPasskeyDialog = lazyDialog(() => import("./add-passkey-dialog.tsx"), "AddPasskeyDialog");
+const RenamePasskeyDialog = lazyDialog(() => import("./rename-passkey-dialog.tsx"), "RenamePasskeyDialog");
+const RemovePasskeyDialog = lazyDialog(() => import("./remove-passkey-dialog.tsx"), "RemovePasskeyDialog");
 
 type Open = { act: "add"; passkey: null } | { act: "rename" | "remove"; passkey: PasskeyView };
 

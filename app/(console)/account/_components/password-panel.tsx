@@ -7,9 +7,7 @@ import { Panel, PanelBody, PanelHeader } from "#app/_ui/layout/panel.tsx";
 import type { OwnAccountView } from "#core/platform/access/contract.ts";
 import css from "./account.module.css";
 
-const PasswordDialog = lazyDialog(() =>
-  import("./password-dialog.tsx").then((module) => module.PasswordDialog),
-);
+const PasswordDialog = lazyDialog(() => import("./password-dialog.tsx"), "PasswordDialog");
 
 export function PasswordPanel({ account }: { account: OwnAccountView }) {
   const dialog = useDialog<null>();

@@ -18,8 +18,9 @@ import { describeUserAgent } from "../_lib/user-agent-text.ts";
 import { endSession } from "../actions.ts";
 import { sessionsQuery } from "../queries.ts";
 
-const EndOtherSessionsDialog = lazyDialog(() =>
-  import("./end-other-sessions-dialog.tsx").then((module) => module.EndOtherSessionsDialog),
+const EndOtherSessionsDialog = lazyDialog(
+  () => import("./end-other-sessions-dialog.tsx"),
+  "EndOtherSessionsDialog",
 );
 
 /** All browsers in which the user is signed in. */

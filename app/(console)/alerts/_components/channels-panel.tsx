@@ -35,9 +35,7 @@ import { channelsQuery } from "../queries.ts";
 import css from "./alerts.module.css";
 import { ChannelDialog } from "./later.ts";
 
-const RemoveChannelDialog = lazyDialog(() =>
-  import("./remove-channel-dialog.tsx").then((module) => module.RemoveChannelDialog),
-);
+const RemoveChannelDialog = lazyDialog(() => import("./remove-channel-dialog.tsx"), "RemoveChannelDialog");
 
 export type OpenChannelDialog = { act: "add" } | { act: "edit" | "remove"; channel: ChannelView };
 

@@ -1,8 +1,4 @@
 import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 
-export const ChannelDialog = lazyDialog(() =>
-  import("./channel-dialog.tsx").then((module) => module.ChannelDialog),
-);
-export const SilenceDialog = lazyDialog(() =>
-  import("./silence-dialog.tsx").then((module) => module.SilenceDialog),
-);
+export const ChannelDialog = lazyDialog(() => import("./channel-dialog.tsx"), "ChannelDialog");
+export const SilenceDialog = lazyDialog(() => import("./silence-dialog.tsx"), "SilenceDialog");

@@ -75,9 +75,7 @@ function useVerifyHashChain() {
   return useActionAndRefresh(() => verifyChain({}));
 }
 
-const EvidenceDialog = lazyDialog(() =>
-  import("./evidence-dialog.tsx").then((module) => module.EvidenceDialog),
-);
+const EvidenceDialog = lazyDialog(() => import("./evidence-dialog.tsx"), "EvidenceDialog");
 
 /** Asks for a period and saves the evidence report as a file. */
 function EvidenceButton({ url }: { url: AuditUrl }) {

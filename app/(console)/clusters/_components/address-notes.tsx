@@ -68,9 +68,7 @@ function DismissButton({ dc }: { dc: Datacenter }) {
   );
 }
 
-const ChooseSideDialog = lazyDialog(() =>
-  import("./choose-side-dialog.tsx").then((module) => module.ChooseSideDialog),
-);
+const ChooseSideDialog = lazyDialog(() => import("./choose-side-dialog.tsx"), "ChooseSideDialog");
 
 /** A button for each group of addresses. They look alike, because Snapkeep can't tell which is right. */
 function AddressSides({ cluster }: { cluster: ClusterView }) {

@@ -23,19 +23,14 @@ import type { ClusterDialogRequest } from "./cluster-menu.tsx";
 import { ClusterTable } from "./cluster-table.tsx";
 import { WatchedFolderNotes } from "./watched-folder-notes.tsx";
 
-const AddClusterDialog = lazyDialog(() =>
-  import("./add-cluster-dialog.tsx").then((module) => module.AddClusterDialog),
+const AddClusterDialog = lazyDialog(() => import("./add-cluster-dialog.tsx"), "AddClusterDialog");
+const ClusterDialog = lazyDialog(() => import("./cluster-dialog.tsx"), "ClusterDialog");
+const RemoveClusterDialog = lazyDialog(() => import("./remove-cluster-dialog.tsx"), "RemoveClusterDialog");
+const RemoveDatacenterDialog = lazyDialog(
+  () => import("./remove-datacenter-dialog.tsx"),
+  "RemoveDatacenterDialog",
 );
-const ClusterDialog = lazyDialog(() => import("./cluster-dialog.tsx").then((module) => module.ClusterDialog));
-const RemoveClusterDialog = lazyDialog(() =>
-  import("./remove-cluster-dialog.tsx").then((module) => module.RemoveClusterDialog),
-);
-const RemoveDatacenterDialog = lazyDialog(() =>
-  import("./remove-datacenter-dialog.tsx").then((module) => module.RemoveDatacenterDialog),
-);
-const ConnectionTestDialog = lazyDialog(() =>
-  import("./test-dialog.tsx").then((module) => module.ConnectionTestDialog),
-);
+const ConnectionTestDialog = lazyDialog(() => import("./test-dialog.tsx"), "ConnectionTestDialog");
 
 type Open = { act: "add"; cluster: null } | ClusterDialogRequest;
 /** The last opened dialog, which stays rendered while it fades out. */

@@ -13,12 +13,11 @@ import type { DatacenterAction } from "#core/monitoring/datacenters/contract.ts"
 import { useLeftOutTokens } from "../_lib/left-out-tokens.tsx";
 import { usePlanAndOpenPartialRestore } from "../_lib/use-plan-partial-restore.ts";
 
-const IntendedDeletionDialog = lazyDialog(() =>
-  import("./intended-deletion-dialog.tsx").then((module) => module.IntendedDeletionDialog),
+const IntendedDeletionDialog = lazyDialog(
+  () => import("./intended-deletion-dialog.tsx"),
+  "IntendedDeletionDialog",
 );
-const DismissOfferDialog = lazyDialog(() =>
-  import("./dismiss-offer-dialog.tsx").then((module) => module.DismissOfferDialog),
-);
+const DismissOfferDialog = lazyDialog(() => import("./dismiss-offer-dialog.tsx"), "DismissOfferDialog");
 
 /** What an action needs and does, as a button or in a menu. */
 export type DatacenterActionBehavior = {

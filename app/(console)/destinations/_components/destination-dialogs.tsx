@@ -5,24 +5,21 @@ import type { DialogController } from "#app/_ui/dialogs/use-dialog.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { AddDestination } from "./later.ts";
 
-const DestinationDialog = lazyDialog(() =>
-  import("./destination-dialog.tsx").then((module) => module.DestinationDialog),
+const DestinationDialog = lazyDialog(() => import("./destination-dialog.tsx"), "DestinationDialog");
+const ConfirmLocationDialog = lazyDialog(
+  () => import("./confirm-location-dialog.tsx"),
+  "ConfirmLocationDialog",
 );
-const ConfirmLocationDialog = lazyDialog(() =>
-  import("./confirm-location-dialog.tsx").then((module) => module.ConfirmLocationDialog),
+const CopyOlderDialog = lazyDialog(() => import("./copy-older-dialog.tsx"), "CopyOlderDialog");
+const DatabaseDialog = lazyDialog(() => import("./database-dialog.tsx"), "DatabaseDialog");
+const EncryptDialog = lazyDialog(() => import("./encrypt-dialog.tsx"), "EncryptDialog");
+const LeaveUnencryptedDialog = lazyDialog(
+  () => import("./leave-unencrypted-dialog.tsx"),
+  "LeaveUnencryptedDialog",
 );
-const CopyOlderDialog = lazyDialog(() =>
-  import("./copy-older-dialog.tsx").then((module) => module.CopyOlderDialog),
-);
-const DatabaseDialog = lazyDialog(() =>
-  import("./database-dialog.tsx").then((module) => module.DatabaseDialog),
-);
-const EncryptDialog = lazyDialog(() => import("./encrypt-dialog.tsx").then((module) => module.EncryptDialog));
-const LeaveUnencryptedDialog = lazyDialog(() =>
-  import("./leave-unencrypted-dialog.tsx").then((module) => module.LeaveUnencryptedDialog),
-);
-const RemoveDestinationDialog = lazyDialog(() =>
-  import("./remove-destination-dialog.tsx").then((module) => module.RemoveDestinationDialog),
+const RemoveDestinationDialog = lazyDialog(
+  () => import("./remove-destination-dialog.tsx"),
+  "RemoveDestinationDialog",
 );
 
 export type DestinationDialogName =

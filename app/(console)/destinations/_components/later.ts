@@ -1,5 +1,3 @@
 import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 
-export const AddDestination = lazyDialog(() =>
-  import("./add-destination.tsx").then((module) => module.AddDestination),
-);
+export const AddDestination = lazyDialog(() => import("./add-destination.tsx"), "AddDestination");

@@ -1,5 +1,6 @@
 import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 
-export const RemoveDrillScheduleDialog = lazyDialog(() =>
-  import("./remove-schedule-dialog.tsx").then((module) => module.RemoveDrillScheduleDialog),
+export const RemoveDrillScheduleDialog = lazyDialog(
+  () => import("./remove-schedule-dialog.tsx"),
+  "RemoveDrillScheduleDialog",
 );

@@ -54,7 +54,7 @@ function ResultSteps({ row, clusterId }: { row: PartialRestore; clusterId: strin
   );
 }
 
-const UndoDialog = lazyDialog(() => import("./undo-dialog.tsx").then((module) => module.UndoDialog));
+const UndoDialog = lazyDialog(() => import("./undo-dialog.tsx"), "UndoDialog");
 
 /** Offers to undo the restore. Explains the reason if that isn't possible. */
 function Undo({ row }: { row: PartialRestore }) {

@@ -17,7 +17,7 @@ import type { KeptList } from "#core/backup/retention/contract.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { keptSnapshotsQuery } from "../queries.ts";
 
-const ReleaseDialog = lazyDialog(() => import("./release-dialog.tsx").then((module) => module.ReleaseDialog));
+const ReleaseDialog = lazyDialog(() => import("./release-dialog.tsx"), "ReleaseDialog");
 
 const title = "Kept beyond the rules";
 const firstRows = 4;

@@ -17,11 +17,10 @@ import { findEffectiveSetting } from "../_lib/settings-draft.ts";
 import { retentionsQuery } from "../queries.ts";
 import css from "./datacenters.module.css";
 
-const RemoveScheduleDialog = lazyDialog(() =>
-  import("./remove-schedule-dialog.tsx").then((module) => module.RemoveScheduleDialog),
-);
-const RemoveRetentionDialog = lazyDialog(() =>
-  import("./remove-retention-dialog.tsx").then((module) => module.RemoveRetentionDialog),
+const RemoveScheduleDialog = lazyDialog(() => import("./remove-schedule-dialog.tsx"), "RemoveScheduleDialog");
+const RemoveRetentionDialog = lazyDialog(
+  () => import("./remove-retention-dialog.tsx"),
+  "RemoveRetentionDialog",
 );
 
 type Props = { name: string; dc: Datacenter | null; schedule: Schedule | null; drill: DrillSchedule | null };

@@ -65,9 +65,7 @@ function Actions({ row }: { row: RestoreDetail }) {
   );
 }
 
-const TokenActionDialog = lazyDialog(() =>
-  import("../tokens/token-action-dialog.tsx").then((module) => module.TokenActionDialog),
-);
+const TokenActionDialog = lazyDialog(() => import("../tokens/token-action-dialog.tsx"), "TokenActionDialog");
 
 /** Checks an unknown outcome again. The datacenter only has to respond once. */
 function CheckAgain({ row, isSuggested = true }: { row: RestoreDetail; isSuggested?: boolean }) {

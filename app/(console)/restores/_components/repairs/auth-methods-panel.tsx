@@ -15,9 +15,7 @@ import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { writeAuthMethods } from "../../actions.ts";
 import { authMethodsCheckQuery } from "../../queries.ts";
 
-const TokenActionDialog = lazyDialog(() =>
-  import("../tokens/token-action-dialog.tsx").then((module) => module.TokenActionDialog),
-);
+const TokenActionDialog = lazyDialog(() => import("../tokens/token-action-dialog.tsx"), "TokenActionDialog");
 
 /**
  * Old Consul versions leave auth methods out of their snapshots. This panel restores them, after a restore as well as

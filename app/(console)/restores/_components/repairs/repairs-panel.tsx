@@ -18,9 +18,7 @@ import { oldIdsText, unsyncedText } from "#core/restore/new-servers/names.ts";
 import { dismissRepairs, restorePreviousToken } from "../../actions.ts";
 import { formatPreviousTokenLabel } from "../tokens/rejected-token-note.tsx";
 
-const RepairNodesDialog = lazyDialog(() =>
-  import("./repair-nodes-dialog.tsx").then((module) => module.RepairNodesDialog),
-);
+const RepairNodesDialog = lazyDialog(() => import("./repair-nodes-dialog.tsx"), "RepairNodesDialog");
 
 /** What a restore onto new servers leaves to do. It stays afterwards, because sessions can still be ended. */
 export function RepairsPanel({ row }: { row: RestoreDetail }) {

@@ -15,9 +15,7 @@ import type { RestoreDetail } from "#core/restore/full/contract.ts";
 import { buildNewRestoreHref } from "#core/restore/full/names.ts";
 import { restoreDetailQuery } from "../../queries.ts";
 
-const RollbackDialog = lazyDialog(() =>
-  import("./rollback-dialog.tsx").then((module) => module.RollbackDialog),
-);
+const RollbackDialog = lazyDialog(() => import("./rollback-dialog.tsx"), "RollbackDialog");
 
 /** Offers the rollback, or says why it isn't possible. */
 export function RollbackOffer({ row }: { row: RestoreDetail }) {

@@ -1,5 +1,3 @@
 import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 
-export const SettingsDialog = lazyDialog(() =>
-  import("./settings-dialog.tsx").then((module) => module.SettingsDialog),
-);
+export const SettingsDialog = lazyDialog(() => import("./settings-dialog.tsx"), "SettingsDialog");

@@ -7,7 +7,7 @@ import { lazyDialog } from "#app/_ui/dialogs/lazy-dialog.tsx";
 import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { closeTakeDialog, openTakeDialog, useTakeDialog } from "../../_lib/take-store.ts";
 
-const TakeDialog = lazyDialog(() => import("./take-dialog.tsx").then((module) => module.TakeDialog));
+const TakeDialog = lazyDialog(() => import("./take-dialog.tsx"), "TakeDialog");
 
 /** Shows the dialog on each page that can take snapshots. `t` opens it, and so does `?take=dc1`. */
 export function TakeHost() {

@@ -8,7 +8,7 @@ import { useReturnFocus } from "#app/_ui/dialogs/use-return-focus.ts";
 import { addFilesAndOpenDialog, closeUploadDialog, useUploads } from "../../_lib/upload-store.ts";
 import classes from "./upload.module.css";
 
-const UploadDialog = lazyDialog(() => import("./upload-dialog.tsx").then((module) => module.UploadDialog));
+const UploadDialog = lazyDialog(() => import("./upload-dialog.tsx"), "UploadDialog");
 
 /** Accepts files dropped anywhere on the page and opens the upload dialog. */
 export function DropArea() {
