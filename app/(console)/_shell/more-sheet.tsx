@@ -10,6 +10,7 @@ import { IconBook, IconUserCircle } from "@tabler/icons-react";
 import { useTransition } from "react";
 import { useViewer } from "#app/_client/session/use-viewer.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { signOutAndReload } from "#app/sign-in/index.ts";
 import { foldersArea, navigationAreas, settingsAreas } from "./areas.ts";
 import { colorSchemeOptions } from "./color-schemes.ts";
@@ -17,7 +18,7 @@ import { DatacentersInTrouble } from "./datacenters-in-trouble.tsx";
 import css from "./more-sheet.module.css";
 import { VersionNote } from "./version.tsx";
 
-type Props = { opened: boolean; onClose: () => void };
+type Props = DialogProps;
 
 /** The parts of the sidebar that don't fit into the phone's tabs. */
 export function MoreSheet({ opened, onClose }: Props) {

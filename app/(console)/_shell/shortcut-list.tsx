@@ -1,5 +1,6 @@
 "use client";
 import { Modal } from "@mantine/core";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { FactList } from "#app/_ui/layout/facts.tsx";
 
 type Shortcut = { keys: readonly string[]; does: string; join?: string };
@@ -37,7 +38,7 @@ const groups: { title: string; shortcuts: readonly Shortcut[] }[] = [
   },
 ];
 
-export function ShortcutList({ opened, onClose }: { opened: boolean; onClose: () => void }) {
+export function ShortcutList({ opened, onClose }: DialogProps) {
   return (
     <Modal opened={opened} onClose={onClose} title="Keyboard shortcuts" size={480}>
       <div className="stack" style={{ gap: 16 }}>

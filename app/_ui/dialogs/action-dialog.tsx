@@ -4,6 +4,9 @@ import { Modal, type ModalProps } from "@mantine/core";
 import type { ReactNode } from "react";
 import { ActionForm, type ActionFormProps } from "./action-form.tsx";
 
+/** What a `DialogSlot` passes to its dialog. */
+export type DialogProps = { opened: boolean; onClose: () => void };
+
 type FrameProps = {
   opened: boolean;
   onClose: () => void;

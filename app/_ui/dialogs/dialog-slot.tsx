@@ -1,9 +1,10 @@
 import { Fragment, type ReactNode } from "react";
+import type { DialogProps } from "./action-dialog.tsx";
 import type { DialogController } from "./use-dialog.ts";
 
 type Props<T> = {
   dialog: DialogController<T>;
-  children: (common: { opened: boolean; onClose: () => void }, what: T) => ReactNode;
+  children: (common: DialogProps, what: T) => ReactNode;
 };
 
 /** Mounts a dialog again for every opening, so drafts and secrets don't survive. */

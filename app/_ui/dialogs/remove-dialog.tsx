@@ -2,15 +2,13 @@
 import type { ReactNode } from "react";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "./action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "./action-dialog.tsx";
 import { toastIfAwaitingApproval } from "./approval-toast.ts";
 
-type Props = {
+type Props = DialogProps & {
   /** "the schedule of dc1", for the title and the button. */
   what: string;
   remove: () => Promise<ActionResult<unknown>>;
-  opened: boolean;
-  onClose: () => void;
   /** Opens another page after the removal. If unset, only the dialog closes. */
   onRemoved?: () => void;
   /** Explains the consequences. */

@@ -3,16 +3,14 @@
 import { useState } from "react";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "../dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "../dialogs/action-dialog.tsx";
 import { ReasonField, validateReason } from "./reason-field.tsx";
 
-type Props = {
+type Props = DialogProps & {
   /** The datacenter. */
   name: string;
   requester: string;
   onDecline: (reason: string) => Promise<ActionResult<unknown>>;
-  opened: boolean;
-  onClose: () => void;
 };
 
 /** Asks the approver for the reason, which the requester reads. */

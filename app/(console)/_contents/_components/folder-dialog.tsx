@@ -5,7 +5,7 @@ import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
 import { startDownload } from "#app/_client/server-actions/start-download.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { KeyNameText } from "#app/_ui/values/key-name.tsx";
 import { revealReasonCharsMax } from "#core/inspect/contents/names.ts";
@@ -13,7 +13,7 @@ import { describeVaultOverlap } from "../_lib/vault-note.ts";
 import { exportFolder } from "../actions.ts";
 import { contentsSummaryQuery } from "../queries.ts";
 
-type Props = { id: string; path: string; opened: boolean; onClose: () => void };
+type Props = DialogProps & { id: string; path: string };
 
 /** Asks for the reason to download a folder, and says what importing it does. */
 export function FolderDialog({ id, path, opened, onClose }: Props) {

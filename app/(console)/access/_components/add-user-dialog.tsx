@@ -3,13 +3,13 @@ import { Checkbox, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { OneTimePassword } from "#core/platform/access/contract.ts";
 import { createUser } from "../actions.ts";
 import { createDefaultGrantDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
 import { OneTimePasswordResult } from "./one-time-password-result.tsx";
 
-type Props = { provider: string | null; opened: boolean; onClose: () => void };
+type Props = DialogProps & { provider: string | null };
 
 const fields = ["name", "grants"] as const;
 

@@ -3,7 +3,7 @@ import { Button, Input, SegmentedControl, TextInput } from "@mantine/core";
 import { useId, useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { CliStrip } from "#app/_ui/layout/cli-strip.tsx";
 import { CliTabs } from "#app/_ui/layout/cli-tabs.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -19,7 +19,7 @@ import { DoneFooter } from "./done-footer.tsx";
 import { createDefaultGrantDraft, createGrantDraft, GrantsEditor, toGrants } from "./grants-editor.tsx";
 import { OneTimeSecret } from "./one-time-secret.tsx";
 
-type Props = { grantable: GrantableScopesByRole; opened: boolean; onClose: () => void };
+type Props = DialogProps & { grantable: GrantableScopesByRole };
 type Made = { token: TokenView; text: string };
 
 const fields = ["name", "grants", "lifeDays"] as const;

@@ -5,13 +5,13 @@ import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { ApiError } from "#app/_client/requests/api.ts";
 import { fetchFreshBeforeSave } from "#app/_client/requests/fetch-saved.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { SignInPolicy } from "#core/platform/access/contract.ts";
 import { twoFactorScopes } from "#core/platform/access/names.ts";
 import { formatMinutesOrHours, policyScopeLabels } from "../_lib/policy-text.ts";
 import { getSignInPolicy, setSignInPolicy } from "../actions.ts";
 
-type Props = { saved: SignInPolicy; provider: string | null; opened: boolean; onClose: () => void };
+type Props = DialogProps & { saved: SignInPolicy; provider: string | null };
 
 export function PolicyDialog({ saved, provider, ...common }: Props) {
   const [policy, setDraft] = useState(saved);

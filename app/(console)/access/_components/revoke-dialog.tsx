@@ -1,11 +1,11 @@
 "use client";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Ago } from "#app/_ui/text/time.tsx";
 import type { TokenView } from "#core/platform/tokens/contract.ts";
 import { revokeToken } from "../actions.ts";
 
-type Props = { token: TokenView; opened: boolean; onClose: () => void };
+type Props = DialogProps & { token: TokenView };
 
 export function RevokeDialog({ token, ...common }: Props) {
   const revoke = useActionAndRefresh(revokeToken, common.onClose);

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { fetchFreshBeforeSave } from "#app/_client/requests/fetch-saved.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { UserView } from "#core/platform/access/contract.ts";
 import { describeGrantScope, encodeScopeOption, parseScopeOption } from "../_lib/grant-text.ts";
 import { roleNames } from "../_lib/role-names.ts";
@@ -17,7 +17,7 @@ import {
   toGrants,
 } from "./grants-editor.tsx";
 
-type Props = { user: UserView; opened: boolean; onClose: () => void };
+type Props = DialogProps & { user: UserView };
 
 export function RolesDialog({ user, ...common }: Props) {
   const [grants, setDrafts] = useState(() => ensureAtLeastOneDraft(toGrantDrafts(user)));

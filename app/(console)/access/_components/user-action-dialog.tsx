@@ -2,7 +2,7 @@
 import { useState } from "react";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { OneTimePassword, UserView } from "#core/platform/access/contract.ts";
 import { describeUserAction, type UserAction } from "../_lib/user-actions.ts";
 import {
@@ -27,7 +27,7 @@ const calls: Record<UserAction, (id: string) => Promise<ActionResult<{ id: strin
   remove: (id) => removeUser({ id }),
 };
 
-type Props = { act: UserAction; user: UserView; opened: boolean; onClose: () => void };
+type Props = DialogProps & { act: UserAction; user: UserView };
 
 /** Explains the consequences of an action on a user before it is confirmed. */
 export function UserActionDialog({ act, user, opened, onClose }: Props) {

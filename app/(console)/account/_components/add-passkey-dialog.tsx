@@ -4,12 +4,13 @@ import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { createPasskeyInBrowser } from "../_lib/register-passkey.ts";
 import { describeUserAgent } from "../_lib/user-agent-text.ts";
 import { beginPasskey, finishPasskey } from "../actions.ts";
 import { ConfirmPasswordDialog } from "./confirm-password.tsx";
 
-type Props = { opened: boolean; onClose: () => void };
+type Props = DialogProps;
 
 export function AddPasskeyDialog({ opened, onClose }: Props) {
   const [name, setName] = useState(() => describeUserAgent(navigator.userAgent));

@@ -1,10 +1,10 @@
 "use client";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { endOtherSessions } from "../actions.ts";
 
-type Props = { others: number; opened: boolean; onClose: () => void };
+type Props = DialogProps & { others: number };
 
 export function EndOtherSessionsDialog({ others, ...common }: Props) {
   const end = useActionAndRefresh(endOtherSessions, common.onClose);

@@ -1,10 +1,11 @@
 "use client";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { newRecoveryCodes } from "../actions.ts";
 import { ConfirmPasswordDialog } from "./confirm-password.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 
-type Props = { name: string; opened: boolean; onClose: () => void };
+type Props = DialogProps & { name: string };
 
 export function NewCodesDialog({ name, opened, onClose }: Props) {
   const make = useActionAndRefresh(newRecoveryCodes);

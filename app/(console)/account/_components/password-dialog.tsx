@@ -3,7 +3,7 @@ import { PasswordInput } from "@mantine/core";
 import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { showToast } from "#app/_ui/status/toast.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { passwordCharsMin } from "#core/platform/access/names.ts";
@@ -11,7 +11,7 @@ import { changePassword } from "../actions.ts";
 
 const fields = ["currentPassword", "newPassword"] as const;
 
-type Props = { name: string; opened: boolean; onClose: () => void };
+type Props = DialogProps & { name: string };
 
 export function PasswordDialog({ name, ...common }: Props) {
   const [currentPassword, setCurrent] = useState("");

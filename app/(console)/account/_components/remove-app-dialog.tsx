@@ -1,9 +1,10 @@
 "use client";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { disableTotp } from "../actions.ts";
 import { ConfirmPasswordDialog } from "./confirm-password.tsx";
 
-type Props = { opened: boolean; onClose: () => void };
+type Props = DialogProps;
 
 export function RemoveAppDialog({ opened, onClose }: Props) {
   const remove = useActionAndRefresh(disableTotp, onClose);

@@ -1,9 +1,10 @@
 "use client";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { PasskeyView } from "#core/platform/access/contract.ts";
 import { removePasskey } from "../actions.ts";
 
-type Props = { passkey: PasskeyView; opened: boolean; onClose: () => void };
+type Props = DialogProps & { passkey: PasskeyView };
 
 export function RemovePasskeyDialog({ passkey, ...common }: Props) {
   return (

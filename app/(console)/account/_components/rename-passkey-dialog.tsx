@@ -3,11 +3,11 @@ import { TextInput } from "@mantine/core";
 import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { PasskeyView } from "#core/platform/access/contract.ts";
 import { renamePasskey } from "../actions.ts";
 
-type Props = { passkey: PasskeyView; opened: boolean; onClose: () => void };
+type Props = DialogProps & { passkey: PasskeyView };
 
 export function RenamePasskeyDialog({ passkey, ...common }: Props) {
   const [name, setName] = useState(passkey.name);

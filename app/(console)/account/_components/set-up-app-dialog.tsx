@@ -4,7 +4,7 @@ import { useState } from "react";
 import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { CopyButton } from "#app/_ui/controls/copy-button.tsx";
-import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { type DialogProps, FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import { Stepper } from "#app/_ui/status/stepper.tsx";
 import type { TotpBegun } from "#core/platform/access/contract.ts";
@@ -13,7 +13,7 @@ import css from "./account.module.css";
 import { ConfirmPasswordStep } from "./confirm-password.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";
 
-type Props = { name: string; opened: boolean; onClose: () => void };
+type Props = DialogProps & { name: string };
 type Step = { at: "password" } | { at: "scan"; begun: TotpBegun } | { at: "codes"; codes: readonly string[] };
 const steps = { password: 0, scan: 1, codes: 2 } as const;
 

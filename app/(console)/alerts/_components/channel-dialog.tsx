@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { DatacenterScopeSelect, useOnlyDatacenter } from "#app/_ui/clusters/datacenter-select.tsx";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import { addFinalSlash } from "#core/kernel/consul/key-folders.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
@@ -31,10 +31,8 @@ import css from "./alerts.module.css";
 import { ChannelTestButton } from "./channel-test-button.tsx";
 import { ChannelConfigFields } from "./config-fields.tsx";
 
-type Props = {
+type Props = DialogProps & {
   saved: ChannelView | null;
-  opened: boolean;
-  onClose: () => void;
 };
 type Config = TryChannelInput["config"];
 

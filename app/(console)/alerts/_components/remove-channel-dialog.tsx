@@ -1,9 +1,10 @@
 "use client";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { ChannelView } from "#core/monitoring/alerts/contract.ts";
 import { removeChannel } from "../actions.ts";
 
-type Props = { channel: ChannelView; opened: boolean; onClose: () => void };
+type Props = DialogProps & { channel: ChannelView };
 
 export function RemoveChannelDialog({ channel, ...common }: Props) {
   return (

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { usePermissionCheck } from "#app/_client/session/viewer.tsx";
 import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import { Time, useNow, useTimeFormatters } from "#app/_ui/text/time.tsx";
@@ -26,7 +26,7 @@ import css from "./alerts.module.css";
 
 /** Without both, it offers every cluster and datacenter. */
 export type SilenceSubject = { alerts?: readonly AlertRef[]; scope?: NamedScope };
-type Props = SilenceSubject & { opened: boolean; onClose: () => void };
+type Props = SilenceSubject & DialogProps;
 
 const durations = [
   { value: "30", label: "30 minutes" },

@@ -6,12 +6,12 @@ import { pickFieldErrors } from "#app/_client/forms/field-errors.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { type DatacenterChoice, DatacenterScopeSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { downloadAsFile } from "#app/_ui/controls/save-file.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { makeEvidence } from "../actions.ts";
 
 const fields = ["from", "to"] as const;
 
-type Props = { period: { from: string; to: string }; opened: boolean; onClose: () => void };
+type Props = DialogProps & { period: { from: string; to: string } };
 
 /** The period and datacenter of the evidence report. */
 export function EvidenceDialog({ period: atStart, ...common }: Props) {

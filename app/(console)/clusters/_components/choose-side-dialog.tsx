@@ -1,6 +1,6 @@
 "use client";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import {
   draftToClusterInput,
@@ -12,7 +12,7 @@ import { formatAndList } from "#core/kernel/text/format-text.ts";
 import type { AddressSide, ClusterView } from "#core/platform/clusters/contract.ts";
 import { describeAddressServers } from "#core/platform/clusters/names.ts";
 
-type Props = { cluster: ClusterView; side: AddressSide; opened: boolean; onClose: () => void };
+type Props = DialogProps & { cluster: ClusterView; side: AddressSide };
 
 /** Saves a cluster with only the addresses of one side, and keeps its other settings. */
 export function ChooseSideDialog({ cluster, side, ...common }: Props) {

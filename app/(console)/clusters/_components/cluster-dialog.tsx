@@ -1,6 +1,6 @@
 "use client";
 import { TextInput } from "@mantine/core";
-import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { type DialogProps, FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ActionForm } from "#app/_ui/dialogs/action-form.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { ApprovalField } from "./approval-field.tsx";
@@ -9,7 +9,7 @@ import { LossAlertFields } from "./loss-alert-fields.tsx";
 import { RpoField } from "./rpo-field.tsx";
 import { useClusterForm } from "./use-cluster-form.ts";
 
-type Props = { saved: ClusterView; opened: boolean; onClose: () => void };
+type Props = DialogProps & { saved: ClusterView };
 
 /** Edits a cluster. Renaming is safe, because snapshots refer to the cluster's ID. */
 export function ClusterDialog({ saved, opened, onClose }: Props) {

@@ -1,9 +1,10 @@
 "use client";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { removeCluster } from "../actions.ts";
 
-type Props = { cluster: ClusterView; opened: boolean; onClose: () => void };
+type Props = DialogProps & { cluster: ClusterView };
 
 export function RemoveClusterDialog({ cluster, ...common }: Props) {
   return (

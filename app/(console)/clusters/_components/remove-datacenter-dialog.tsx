@@ -1,10 +1,11 @@
 "use client";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { ClusterView } from "#core/platform/clusters/contract.ts";
 import { removeDatacenter } from "../actions.ts";
 
-type Props = { cluster: ClusterView; datacenter: string; opened: boolean; onClose: () => void };
+type Props = DialogProps & { cluster: ClusterView; datacenter: string };
 
 /** For a datacenter that was permanently shut down. Until it is removed, it counts as an outage. */
 export function RemoveDatacenterDialog({ cluster, datacenter, ...common }: Props) {

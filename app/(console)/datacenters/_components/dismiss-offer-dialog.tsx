@@ -2,11 +2,11 @@
 
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
 import { dismissOffer } from "../actions.ts";
 
-type Props = { snapshotId: string; isKept: boolean; dc: Datacenter; opened: boolean; onClose: () => void };
+type Props = DialogProps & { snapshotId: string; isKept: boolean; dc: Datacenter };
 
 /** Ends the offer of a snapshot with lost writes. */
 export function DismissOfferDialog({ snapshotId, isKept, dc, ...common }: Props) {

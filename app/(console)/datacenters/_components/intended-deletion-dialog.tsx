@@ -4,7 +4,7 @@ import { Checkbox } from "@mantine/core";
 import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField, validateReason } from "#app/_ui/restores/reason-field.tsx";
 import { showToast } from "#app/_ui/status/toast.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
@@ -12,11 +12,9 @@ import type { DatacenterAction, MarkChoice } from "#core/monitoring/datacenters/
 import { markIntended } from "../actions.ts";
 import css from "./intended-deletion-dialog.module.css";
 
-type Props = {
+type Props = DialogProps & {
   action: Extract<DatacenterAction, { kind: "intended" }>;
   dc: Datacenter;
-  opened: boolean;
-  onClose: () => void;
 };
 
 const toChoiceValue = ({ kind, path, isLoose }: MarkChoice): string => `${kind} ${isLoose} ${path}`;

@@ -1,6 +1,7 @@
 "use client";
 
 import type { SettingsPart } from "#app/_client/url/settings-url.ts";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ChannelDialog } from "#app/(console)/alerts/index.ts";
 import { AddDestination } from "#app/(console)/destinations/index.ts";
 import { SettingsDialog } from "#app/(console)/schedules/index.ts";
@@ -9,12 +10,11 @@ import type { SafeguardFormName } from "#core/monitoring/protection/names.ts";
 
 export type SafeguardFormRequest = { form: SafeguardFormName | SettingsPart; isGap: boolean };
 
-type Props = SafeguardFormRequest & {
-  dc: Datacenter;
-  opened: boolean;
-  onClose: () => void;
-  onDestination: (id: string) => void;
-};
+type Props = SafeguardFormRequest &
+  DialogProps & {
+    dc: Datacenter;
+    onDestination: (id: string) => void;
+  };
 
 /** Most folders are on the Snapkeep host, so they wouldn't provide the missing off-host copy. */
 const offHost = { name: "Off-site", kind: "s3" } as const;

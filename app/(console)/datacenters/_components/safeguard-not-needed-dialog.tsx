@@ -2,13 +2,13 @@
 
 import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField } from "#app/_ui/restores/reason-field.tsx";
 import type { DatacenterStatusRow, Safeguard } from "#core/monitoring/datacenters/contract.ts";
 import { safeguardLabels } from "#core/monitoring/protection/names.ts";
 import { markNotNeeded } from "../actions.ts";
 
-type Props = { fact: Safeguard; row: DatacenterStatusRow; opened: boolean; onClose: () => void };
+type Props = DialogProps & { fact: Safeguard; row: DatacenterStatusRow };
 
 export function SafeguardNotNeededDialog({ fact, row: { clusterId, clusterName }, ...common }: Props) {
   const [reason, setReason] = useState("");

@@ -2,16 +2,15 @@
 import { Checkbox } from "@mantine/core";
 import { useState } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { createFailureToastHandler } from "#app/_ui/status/failure-toast.ts";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { copyOlder } from "../actions.ts";
 import { DestinationDialog, type DestinationSuggestion } from "./destination-dialog.tsx";
 import { type EnableDestinationAction, EncryptDialog } from "./encrypt-dialog.tsx";
 
-type Props = {
+type Props = DialogProps & {
   suggestion?: DestinationSuggestion;
-  opened: boolean;
-  onClose: () => void;
   /** The caller should test it: the form's own test was without encryption, and the user may have skipped it. */
   onAdded: (id: string) => void;
 };

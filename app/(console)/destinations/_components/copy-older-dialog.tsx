@@ -1,11 +1,11 @@
 "use client";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { copyOlder } from "../actions.ts";
 
-type Props = { destination: Destination; opened: boolean; onClose: () => void };
+type Props = DialogProps & { destination: Destination };
 
 /** A new destination gets the latest snapshot and all new ones. This dialog offers to copy the older ones, too. */
 export function CopyOlderDialog({ destination: { id, name, older, rules }, ...common }: Props) {

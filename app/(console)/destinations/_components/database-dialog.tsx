@@ -3,7 +3,7 @@ import { Radio } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
@@ -11,7 +11,7 @@ import { chooseDatabase } from "../actions.ts";
 import { destinationsQuery } from "../queries.ts";
 import css from "./destinations.module.css";
 
-type Props = { destination: Destination; opened: boolean; onClose: () => void };
+type Props = DialogProps & { destination: Destination };
 
 /** Says what the database contains before an administrator sends it to a destination that isn't for all clusters. */
 export function DatabaseDialog({ destination, ...common }: Props) {

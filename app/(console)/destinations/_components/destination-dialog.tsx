@@ -7,7 +7,7 @@ import { ApiError } from "#app/_client/requests/api.ts";
 import { fetchFreshBeforeSave } from "#app/_client/requests/fetch-saved.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { DatacenterScopeSelect, toDatacenterChoice } from "#app/_ui/clusters/datacenter-select.tsx";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { Fold } from "#app/_ui/layout/fold.tsx";
 import type { Destination, SaveDestinationInput } from "#core/backup/destinations/contract.ts";
@@ -27,11 +27,9 @@ import { RemoveLocalField } from "./remove-local-field.tsx";
 
 export type DestinationSuggestion = Pick<Destination, "name" | "kind">;
 
-type Props = {
+type Props = DialogProps & {
   suggestion?: DestinationSuggestion | undefined;
   saved: Destination | null;
-  opened: boolean;
-  onClose: () => void;
   /** Called with the new destination as the server returns it. `enable`: call it once it is encrypted; null: it won't be. */
   onAdded?: (destination: Destination, enable: EnableDestinationAction | null) => void;
   /** Further fields. */

@@ -5,19 +5,17 @@ import { useEffect, useRef, useState } from "react";
 import { type ActionResult, awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { useAction, useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { downloadAsFile } from "#app/_ui/controls/save-file.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { encryptCopies, makeRecoveryKit } from "../actions.ts";
 
 export type EnableDestinationAction = () => Promise<ActionResult<{ id: string }>>;
-type Props = {
+type Props = DialogProps & {
   destination: Destination;
   /** For a new destination that is disabled until it is encrypted. */
   first?: { enable: EnableDestinationAction; onDone: () => void };
-  opened: boolean;
-  onClose: () => void;
 };
 
 const encryptionTexts = {

@@ -1,10 +1,10 @@
 "use client";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Destination } from "#core/backup/destinations/contract.ts";
 import { saveDestination } from "../actions.ts";
 
-type Props = { destination: Destination; opened: boolean; onClose: () => void };
+type Props = DialogProps & { destination: Destination };
 
 /** Records the decision against encryption. */
 export function LeaveUnencryptedDialog({ destination: { id, name, place: location }, ...common }: Props) {

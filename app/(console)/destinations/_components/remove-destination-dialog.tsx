@@ -1,5 +1,6 @@
 "use client";
 import { useQuery } from "@tanstack/react-query";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
@@ -11,7 +12,7 @@ import { formatMoreSuffix } from "#core/restore/partial/sentence.ts";
 import { removeDestination } from "../actions.ts";
 import { soleCopiesQuery } from "../queries.ts";
 
-type Props = { destination: Destination; opened: boolean; onClose: () => void };
+type Props = DialogProps & { destination: Destination };
 
 export function RemoveDestinationDialog({ destination, ...common }: Props) {
   // Read again for each dialog, but not after the removal, when the destination is gone.

@@ -2,7 +2,7 @@
 
 import { useQuery } from "@tanstack/react-query";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ErrorNote } from "#app/_ui/status/error-panel.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { StateText } from "#app/_ui/status/state-text.tsx";
@@ -13,7 +13,7 @@ import type { DrillAbility } from "#core/restore/drills/contract.ts";
 import { startDrill } from "../actions.ts";
 import { drillAbilityQuery } from "../queries.ts";
 
-type Props = { row: SnapshotDetail; opened: boolean; onClose: () => void };
+type Props = DialogProps & { row: SnapshotDetail };
 
 /** Explains a drill and whether it can run here. It starts without confirmation, because it touches no cluster. */
 export function DrillDialog({ row, ...common }: Props) {

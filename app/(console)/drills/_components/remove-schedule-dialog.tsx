@@ -1,11 +1,12 @@
 "use client";
 
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
+import type { DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { RemoveDialog } from "#app/_ui/dialogs/remove-dialog.tsx";
 import type { DrillSchedule } from "#core/restore/drills/contract.ts";
 import { removeDrillSchedule } from "../actions.ts";
 
-type Props = { schedule: DrillSchedule; opened: boolean; onClose: () => void };
+type Props = DialogProps & { schedule: DrillSchedule };
 
 export function RemoveDrillScheduleDialog({ schedule, ...common }: Props) {
   return (

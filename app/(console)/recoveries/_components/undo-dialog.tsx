@@ -3,13 +3,13 @@
 import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { OneOffTokenField } from "#app/_ui/controls/one-off-token-field.tsx";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ReasonField, validateReason } from "#app/_ui/restores/reason-field.tsx";
 import type { PartialRestore } from "#core/restore/partial/contract.ts";
 import { formatUndoSentence } from "../_lib/partial-restore-text.ts";
 import { undoPartialRestore } from "../actions.ts";
 
-type Props = { row: PartialRestore; opened: boolean; onClose: () => void };
+type Props = DialogProps & { row: PartialRestore };
 
 export function UndoDialog({ row, ...common }: Props) {
   const [reason, setReason] = useState("");

@@ -1,10 +1,10 @@
 "use client";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { releaseSnapshots } from "../actions.ts";
 
-type Props = { count: number; opened: boolean; onClose: () => void };
+type Props = DialogProps & { count: number };
 
 /** Asks whether retention may delete the snapshots that are kept although no rule keeps them. */
 export function ReleaseDialog({ count, ...common }: Props) {

@@ -1,13 +1,13 @@
 "use client";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
 import type { Retention } from "#core/backup/retention/contract.ts";
 import { describeScheduleScope } from "../_lib/run-text.ts";
 import { removeRetention } from "../actions.ts";
 import { InheritedRulesEffect, useInheritedRules } from "./inherited-rules.tsx";
 
-type Props = { rules: Retention; opened: boolean; onClose: () => void };
+type Props = DialogProps & { rules: Retention };
 
 export function RemoveRetentionDialog({ rules, ...common }: Props) {
   const inheritedRules = useInheritedRules(rules, true);

@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { schedulesQuery } from "#app/_client/shared-data/schedule-queries.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import type { Schedule } from "#core/backup/schedules/contract.ts";
 import { describeScheduleScope } from "../_lib/run-text.ts";
 import { findEffectiveSetting } from "../_lib/settings-draft.ts";
@@ -12,7 +12,7 @@ import { removeSchedule } from "../actions.ts";
 import { retentionsQuery } from "../queries.ts";
 import { InheritedRulesEffect, useInheritedRules } from "./inherited-rules.tsx";
 
-type Props = { schedule: Schedule; opened: boolean; onClose: () => void };
+type Props = DialogProps & { schedule: Schedule };
 type Choice = "keep" | "remove";
 
 /** Also asks whether to remove the retention rules of the same datacenter or cluster. */

@@ -5,7 +5,7 @@ import { useState } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { useAction, useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { validateReason } from "#app/_ui/restores/reason-field.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { SkeletonList } from "#app/_ui/status/skeleton-rows.tsx";
@@ -19,7 +19,7 @@ import { useRunWhenTurnsTrue } from "../review/use-review.ts";
 import { RejectedTokenNote } from "../tokens/rejected-token-note.tsx";
 import { OneTimeToken } from "../tokens/token-action-dialog.tsx";
 
-type Props = { row: RestoreDetail; opened: boolean; onClose: () => void };
+type Props = DialogProps & { row: RestoreDetail };
 
 /** Lists the nodes first. If the saved token can't read them, the button tries again with the entered one. */
 export function RepairNodesDialog({ row, ...common }: Props) {

@@ -7,7 +7,7 @@ import { useState } from "react";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import { Link } from "#app/_ui/controls/link.tsx";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { formatRestorePoint } from "#app/_ui/restores/restore-text.ts";
 import { Note } from "#app/_ui/status/note.tsx";
 import { useTimeFormatters } from "#app/_ui/text/time.tsx";
@@ -35,14 +35,12 @@ import { SaveTokenCheckbox } from "../tokens/save-token-checkbox.tsx";
 import { useClusterForTokenChange } from "../tokens/use-token-cluster.ts";
 import { RevokedTokensNote, useRevokedTokens } from "./revoked-tokens.tsx";
 
-type Props = {
+type Props = DialogProps & {
   row: RestoreDetail;
   snapshotId: string;
   takenAt: string;
   /** The reason of an earlier attempt. */
   reason?: string;
-  opened: boolean;
-  onClose: () => void;
 };
 
 export function RollbackDialog({ row, snapshotId, takenAt, reason = "", ...common }: Props) {

@@ -4,11 +4,11 @@ import { type ReactNode, useState } from "react";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { SaveTokenCheckbox } from "./save-token-checkbox.tsx";
 import { useClusterForTokenChange } from "./use-token-cluster.ts";
 
-type Props = {
+type Props = DialogProps & {
   id: string;
   act: (input: { id: string; token?: string; saveToken?: boolean }) => Promise<ActionResult<unknown>>;
   /** The cluster whose token the action can replace with the typed one. */
@@ -16,8 +16,6 @@ type Props = {
   title: string;
   verb: string;
   failed: string;
-  opened: boolean;
-  onClose: () => void;
   /** The explanation of the action. */
   children: ReactNode;
   note?: ReactNode;

@@ -4,16 +4,14 @@ import { useState } from "react";
 import { awaitActionData } from "#app/_client/server-actions/action-result.ts";
 import { useAction } from "#app/_client/server-actions/use-action.ts";
 import { SecretInput } from "#app/_ui/controls/secret-input.tsx";
-import { ActionDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { ActionDialog, type DialogProps } from "#app/_ui/dialogs/action-dialog.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import type { TokenCheck } from "#core/restore/full/contract.ts";
 import { checkToken } from "../../actions.ts";
 
-type Props = {
+type Props = DialogProps & {
   preflightId: string;
   onFound: ((token: string) => void) | undefined;
-  opened: boolean;
-  onClose: () => void;
 };
 
 /** Checks in the archive whether a token will work after the restore. If so, the form gets it. */

@@ -7,7 +7,7 @@ import { useState } from "react";
 import { useCan } from "#app/_client/session/use-viewer.ts";
 import { type DatacenterChoice, DatacenterSelect } from "#app/_ui/clusters/datacenter-select.tsx";
 import { OptionalMark } from "#app/_ui/controls/optional.tsx";
-import { FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
+import { type DialogProps, FormDialog } from "#app/_ui/dialogs/action-dialog.tsx";
 import { ModalFooter } from "#app/_ui/dialogs/modal-footer.tsx";
 import { formatBytes } from "#app/_ui/text/format.ts";
 import { noteCharsMax } from "#core/backup/snapshots/names.ts";
@@ -25,7 +25,7 @@ import classes from "./upload.module.css";
 import { UploadRow } from "./upload-row.tsx";
 
 /** For archives from `consul snapshot save`, another Snapkeep or a backup. */
-export function UploadDialog({ opened, onClose }: { opened: boolean; onClose: () => void }) {
+export function UploadDialog({ opened, onClose }: DialogProps) {
   const { items } = useUploads();
   const client = useQueryClient();
   const [from, setFrom] = useState<DatacenterChoice | null>(null);
