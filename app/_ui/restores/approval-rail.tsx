@@ -87,7 +87,7 @@ function ApproverButtons(props: Props) {
   const approve = useActionAndRefresh(onApprove);
   return (
     <div className={layout.submit}>
-      {approve.isError && <ErrorNote title="Could not approve the restore." error={approve.error} />}
+      <ErrorNote title="Could not approve the restore." error={approve.error} />
       {isExpired !== true && viewerRole === "approver" && (
         <Button
           fullWidth
@@ -116,7 +116,7 @@ function RequesterButtons({ isExpired, onWithdraw }: Props) {
   const withdraw = useActionAndRefresh(onWithdraw);
   return (
     <div className={layout.submit}>
-      {withdraw.isError && <ErrorNote title="Could not withdraw the request." error={withdraw.error} />}
+      <ErrorNote title="Could not withdraw the request." error={withdraw.error} />
       {isExpired !== true && (
         <Button
           fullWidth

@@ -62,7 +62,7 @@ export function ErrorPanel({ title, error, onRetry, children, actions }: Props) 
   );
 }
 
-/** The same in a form or a dialog, under the fields. */
+/** The same in a form or a dialog, under the fields. It shows nothing while `error` is null. */
 export function ErrorNote({
   title,
   error,
@@ -72,6 +72,7 @@ export function ErrorNote({
   error: unknown;
   children?: ReactNode;
 }) {
+  if (error === null) return null;
   const id = getRequestId(error);
   if (isUpgradeError(error)) return <UpgradeNote error={error} />;
   // The title would say that the action has failed.

@@ -78,7 +78,7 @@ export function RevealForm({ title, what, scopes, pending, error, onReveal }: Pr
           )}
         </div>
         {!verdict.allowed && <p className="fs12 t3">{verdict.reason}.</p>}
-        {error !== null && <ErrorNote title="Could not reveal the secret." error={error} />}
+        <ErrorNote title="Could not reveal the secret." error={error} />
       </div>
     </form>
   );

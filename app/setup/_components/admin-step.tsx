@@ -101,15 +101,13 @@ export function AdminStep() {
           label={<b className="med">Require two-factor authentication</b>}
           description={`Recommended. Applies to roles with access to secrets, including yours: you set it up in the next step. Sensitive actions need a sign-in within the last ${recommendedPolicy.recentMinutes} min, and idle sessions expire after ${recommendedPolicy.idleMinutes} min. You can change this policy under Access.`}
         />
-        {error !== null && (
-          <ErrorNote title="Could not create the account." error={error}>
-            {error instanceof ApiError && error.code === "conflict" && (
-              <Link href="/sign-in" className="link">
-                Sign in
-              </Link>
-            )}
-          </ErrorNote>
-        )}
+        <ErrorNote title="Could not create the account." error={error}>
+          {error instanceof ApiError && error.code === "conflict" && (
+            <Link href="/sign-in" className="link">
+              Sign in
+            </Link>
+          )}
+        </ErrorNote>
         <StepActions>
           <Button type="submit" variant="primary" loading={create.isPending}>
             Create administrator

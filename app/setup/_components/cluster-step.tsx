@@ -92,7 +92,7 @@ function NewCluster({ onDone }: Props) {
     >
       <StepBody>
         <ConnectionFields form={form} />
-        {form.saveError !== null && <ErrorNote title="Could not save the cluster." error={form.saveError} />}
+        <ErrorNote title="Could not save the cluster." error={form.saveError} />
         <StepActions left={<SkipSetupLink />}>
           <Button type="submit" variant="primary" loading={form.saving || form.testing.pending}>
             {form.failed ? "Save anyway and continue" : "Save and continue"}

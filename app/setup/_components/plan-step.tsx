@@ -16,7 +16,7 @@ export function PlanStep({ cluster, onBack }: { cluster: ClusterView; onBack: ()
   return (
     <StepBody>
       <BackupPlanFields plan={plan} />
-      {finish.error !== null && <ErrorNote title="Could not finish the setup." error={finish.error} />}
+      <ErrorNote title="Could not finish the setup." error={finish.error} />
       <StepActions left={<SkipSetupLink />}>
         <Button onClick={onBack}>Back</Button>
         <Button

@@ -40,7 +40,7 @@ export function ConfirmAtProvider({ ways, provider, onConfirmed }: Props) {
         Continue with {provider}
       </Button>
       <p className="fs12 t3">{provider} opens in a new tab.</p>
-      {begin.error !== null && <ErrorNote title={`Could not open ${provider}.`} error={begin.error} />}
+      <ErrorNote title={`Could not open ${provider}.`} error={begin.error} />
       {now !== undefined && now.userId !== ways.userId && (
         <Note tone="warn" role="alert" title={`You signed in as ${now.name}.`}>
           To continue, sign in as {ways.name}.

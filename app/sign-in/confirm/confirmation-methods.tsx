@@ -53,7 +53,7 @@ function WithPasskey({ onConfirmed }: Props) {
       >
         Use a passkey
       </Button>
-      {confirm.error !== null && <ErrorNote title={failed} error={confirm.error} />}
+      <ErrorNote title={failed} error={confirm.error} />
     </>
   );
 }
@@ -110,7 +110,7 @@ function WithText({ ways, onConfirmed }: Props) {
         data-autofocus={!ways.passkey || undefined}
         error={pickFieldErrors(confirm.error, ["proof"]).proof}
       />
-      {error !== null && <ErrorNote title={failed} error={error} />}
+      <ErrorNote title={failed} error={error} />
       <Button type="submit" variant={ways.passkey ? "default" : "primary"} loading={confirm.isPending}>
         Confirm
       </Button>

@@ -27,7 +27,7 @@ export function UnmetRpoNote({ id, name, unmet }: { id: string; name: string; un
         {unmet.text} Take snapshots more often, or let the RPO follow the schedule for the whole {name}{" "}
         cluster.
       </Note>
-      {follow.error !== null && <ErrorNote title="Could not change the RPO." error={follow.error} />}
+      <ErrorNote title="Could not change the RPO." error={follow.error} />
     </>
   );
 }

@@ -61,7 +61,7 @@ export function PartialRestoreTray({ row, chosen }: Props) {
         <div className={classes.wide}>
           <OneOffTokenField dc={target} value={token} onChange={setToken} purpose="this plan" />
           <p className="fs12 t3 from-768">You can review the changes before anything is written.</p>
-          {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
+          <ErrorNote title="Could not create the plan." error={plan.error} />
         </div>
       </div>
     </Panel>

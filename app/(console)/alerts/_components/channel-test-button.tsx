@@ -24,9 +24,7 @@ export function ChannelTestButton({ saved, draft }: Props) {
         Test
       </Button>
       {attempt.isSuccess && <Note tone="good" title="Test notification delivered." role="status" />}
-      {attempt.isError && (
-        <ErrorNote title="Could not deliver the test notification." error={attempt.error} />
-      )}
+      <ErrorNote title="Could not deliver the test notification." error={attempt.error} />
     </div>
   );
 }

@@ -60,11 +60,9 @@ export function ChannelsPanel({ dialog }: { dialog: DialogController<OpenChannel
       <PanelHeader id="channels" title="Notification channels" />
       {(test.isError || test.isSuccess || query.isError) && (
         <PanelBody>
-          {test.isError && <ErrorNote title="Could not deliver the test notification." error={test.error} />}
+          <ErrorNote title="Could not deliver the test notification." error={test.error} />
           {test.isSuccess && <Note tone="good" title="Test notification delivered." role="status" />}
-          {pickPanelError(query) !== null && (
-            <ErrorNote title="Could not load notification channels." error={query.error} />
-          )}
+          <ErrorNote title="Could not load notification channels." error={pickPanelError(query)} />
         </PanelBody>
       )}
       {query.isPending && <SkeletonList rows={2} height={52} />}

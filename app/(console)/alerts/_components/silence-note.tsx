@@ -45,7 +45,7 @@ export function SilenceNote({ silence }: { silence: SilenceView }) {
       >
         {byName}: <bdi>{reason}</bdi>
       </Note>
-      {end.error !== null && <ErrorNote title="Could not end the silence." error={end.error} />}
+      <ErrorNote title="Could not end the silence." error={end.error} />
     </>
   );
 }

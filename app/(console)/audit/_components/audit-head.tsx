@@ -53,11 +53,9 @@ export function AuditHead({ url }: { url: AuditUrl }) {
           }
         />
       </div>
-      {verify.isError && (
-        <ErrorNote title="Could not verify the hash chain." error={verify.error}>
-          This doesn't mean the log was changed.
-        </ErrorNote>
-      )}
+      <ErrorNote title="Could not verify the hash chain." error={verify.error}>
+        This doesn't mean the log was changed.
+      </ErrorNote>
       {report?.state === "unchecked" && (
         <Note tone="warn" role="alert" title={report.readError}>
           This doesn't mean the log was changed. Snapkeep's server log has the error. Fix it, then verify

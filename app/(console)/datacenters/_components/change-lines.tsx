@@ -78,9 +78,7 @@ export function ChangeLines({ dc, change }: Props) {
         )}
         {showsBackground && renderLines(fullDetails.data?.change?.background.lines ?? [])}
       </ul>
-      {fullDetails.isError && (
-        <ErrorNote title="Could not load the other folders." error={fullDetails.error} />
-      )}
+      <ErrorNote title="Could not load the other folders." error={fullDetails.error} />
     </>
   );
 }

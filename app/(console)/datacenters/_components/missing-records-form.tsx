@@ -69,7 +69,7 @@ export function MissingRecordsForm({ picked: { snapshot, comesBack }, dc, onChoo
           Restore selected…
         </GuardedButton>
         <OneOffTokenField dc={dc} value={token} onChange={setToken} purpose="this plan" />
-        {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
+        <ErrorNote title="Could not create the plan." error={plan.error} />
       </div>
     </>
   );

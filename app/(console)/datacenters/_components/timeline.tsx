@@ -80,7 +80,7 @@ export function TimelinePanel({ page, list, view, search, onFind, onUrl }: Props
         </WrittenAtContext>
       </ol>
       {list.isPending && <SkeletonList rows={8} height={32} />}
-      {pickPanelError(list) !== null && <ErrorNote title="Could not load the timeline." error={list.error} />}
+      <ErrorNote title="Could not load the timeline." error={pickPanelError(list)} />
       <footer className={split.foot}>
         <span className="grow">{first !== undefined && describeTimelineCount(first, url)}</span>
         {list.hasNextPage && (

@@ -45,9 +45,7 @@ export function CopiesPanel(props: Props) {
   };
   return (
     <>
-      {bringBackMutation.isError && (
-        <ErrorNote title="Could not restore the snapshot to the history." error={bringBackMutation.error} />
-      )}
+      <ErrorNote title="Could not restore the snapshot to the history." error={bringBackMutation.error} />
       <PagedTable label="Copies" {...props} columns={[...columns, details]} />
     </>
   );

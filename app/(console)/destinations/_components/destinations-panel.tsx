@@ -56,7 +56,7 @@ export function DestinationsPanel({
     <Panel aria-busy={query.isPending}>
       {(error !== null || hasPassed) && (
         <PanelBody>
-          {error !== null && <ErrorNote title={errorTitle} error={error} />}
+          <ErrorNote title={errorTitle} error={error} />
           {hasPassed && (
             <Note
               tone="good"

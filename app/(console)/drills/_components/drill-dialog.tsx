@@ -39,9 +39,7 @@ export function DrillDialog({ row, ...common }: Props) {
       {ability.data === undefined && !ability.isError && (
         <StateText state="running" word="Looking for Consul" />
       )}
-      {ability.isError && (
-        <ErrorNote title="Could not check whether a drill can run." error={ability.error} />
-      )}
+      <ErrorNote title="Could not check whether a drill can run." error={ability.error} />
       {ability.data !== undefined && <Ability ability={ability.data} row={row} />}
     </ActionDialog>
   );

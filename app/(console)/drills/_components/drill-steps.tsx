@@ -33,7 +33,7 @@ export function DrillSteps({ row }: { row: DrillRow }) {
           </GuardedButton>
         )}
       </div>
-      {cancel.isError && <ErrorNote title="Could not cancel the drill." error={cancel.error} />}
+      <ErrorNote title="Could not cancel the drill." error={cancel.error} />
       <p className="sr-only" role="status" aria-live="polite">
         {drillPhaseLabels[row.phase]}
       </p>

@@ -53,13 +53,13 @@ export function RevertDialog({ id, onPlan, onClose }: Props) {
       ) : (
         <>
           <div className="stack" style={{ gap: 16 }}>
-            {error !== null && <ErrorNote title="Could not load the revert." error={error} />}
+            <ErrorNote title="Could not load the revert." error={error} />
             {revert === undefined ? (
               error === null && <Note tone="run">Loading…</Note>
             ) : (
               <RevertResult revert={revert} offeredRows={firstPlan?.rows ?? []} />
             )}
-            {replan.isError && <ErrorNote title="Could not create the plan." error={replan.error} />}
+            <ErrorNote title="Could not create the plan." error={replan.error} />
           </div>
           <ModalFooter>
             <Button onClick={onClose}>Close</Button>
@@ -123,7 +123,7 @@ function RevertForm({
         </Note>
       )}
       <RevertPlan revert={choice.plan} writeCount={writeCount} choice={choice} />
-      {choice.error !== null && <ErrorNote title="Could not create the plan." error={choice.error} />}
+      <ErrorNote title="Could not create the plan." error={choice.error} />
       {restoredSinceText !== undefined && (
         <Note tone="warn" title="Someone has gone back past this snapshot.">
           {restoredSinceText} These keys are only written if you select them.

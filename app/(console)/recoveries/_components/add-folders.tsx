@@ -23,7 +23,7 @@ export function AddFolders({ row, token }: { row: PartialRestore; token: string 
       >
         Plan with the missing keys
       </GuardedButton>
-      {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
+      <ErrorNote title="Could not create the plan." error={plan.error} />
     </div>
   );
 }

@@ -67,12 +67,10 @@ export function PartialRestoreRail({ row, token, onTokenChange }: Props) {
         ) : (
           <OneOffTokenField dc={row} value={token} onChange={onTokenChange} purpose="this restore" />
         )}
-        {apply.isError && (
-          <ErrorNote
-            title={apply.variables ? "Could not request approval." : "Could not start the restore."}
-            error={apply.error}
-          />
-        )}
+        <ErrorNote
+          title={apply.variables ? "Could not request approval." : "Could not start the restore."}
+          error={apply.error}
+        />
         <div className={layout.submit}>
           <GuardedButton
             permission="restore.run"

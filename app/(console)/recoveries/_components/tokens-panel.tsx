@@ -72,7 +72,7 @@ export function TokensPanel({ row, token }: { row: PartialRestore; token: string
             ? "To leave a token out, go back and deselect it in the list of differences."
             : "Leaving a token out opens a new plan without it."}
         </p>
-        {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
+        <ErrorNote title="Could not create the plan." error={plan.error} />
       </div>
     </Panel>
   );

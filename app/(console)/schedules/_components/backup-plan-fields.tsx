@@ -41,7 +41,7 @@ export function BackupPlanFields({ plan }: { plan: BackupPlanState }) {
           Snapkeep keeps checking. You can also finish without a first snapshot.
         </Note>
       )}
-      {error !== null && <ErrorNote title="Could not load the suggested settings." error={error} />}
+      <ErrorNote title="Could not load the suggested settings." error={error} />
     </>
   );
 }

@@ -50,7 +50,7 @@ export function InheritedRulesEffect({ effect, error }: ReturnType<typeof useInh
       {effect !== undefined && (
         <RetentionEffectNote effect={effect} isChanged words={["snapshot", "snapshots"]} />
       )}
-      {error !== null && <ErrorNote title="Could not preview the rules." error={error} />}
+      <ErrorNote title="Could not preview the rules." error={error} />
     </>
   );
 }

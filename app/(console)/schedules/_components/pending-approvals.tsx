@@ -123,7 +123,7 @@ function PendingChange({ change }: { change: Waiting }) {
           />
         )}
       </Note>
-      {end.isError && <ErrorNote title="Could not complete the request." error={end.error} />}
+      <ErrorNote title="Could not complete the request." error={end.error} />
     </div>
   );
 }

@@ -40,7 +40,7 @@ export function DatacenterCardsOverview({ list, demo }: { list: FleetOverviewDat
       <ApprovalsWaitingForUser />
       {shared.length > 0 && <AlertGroups groups={shared} />}
       <KeyNote name={key} />
-      {error !== null && <ErrorNote title="Could not load the details of the datacenters." error={error} />}
+      <ErrorNote title="Could not load the details of the datacenters." error={error} />
       <WrittenAtContext value={cards.dataUpdatedAt}>
         <div className={css.cards}>
           {list.datacenters.map((row) => (

@@ -94,7 +94,7 @@ export function SelectedVersion({ dc, keyId, row: { version, earlierId }, live, 
         </GuardedButton>
       </header>
       <div className={panes.message}>
-        {plan.isError && <ErrorNote title="Could not create the plan." error={plan.error} />}
+        <ErrorNote title="Could not create the plan." error={plan.error} />
         <RemoteArchiveNote snapshotId={snapshotId} />
       </div>
       <VersionValue dc={dc} keyId={keyId} version={version} />

@@ -70,7 +70,7 @@ function CancelRestoreButton({ row }: Props) {
           {row.returnOf === null ? "Cancel restore" : "Cancel rollback"}
         </GuardedButton>
       )}
-      {cancel.isError && <ErrorNote title="Could not cancel the restore." error={cancel.error} />}
+      <ErrorNote title="Could not cancel the restore." error={cancel.error} />
     </>
   );
 }
@@ -88,7 +88,7 @@ function EndMonitoring({ row }: Props) {
       >
         End monitoring
       </GuardedButton>
-      {finish.isError && <ErrorNote title="Could not end monitoring." error={finish.error} />}
+      <ErrorNote title="Could not end monitoring." error={finish.error} />
     </>
   );
 }

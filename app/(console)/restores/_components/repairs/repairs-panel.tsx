@@ -59,7 +59,7 @@ function OtherServers({ row }: { row: RestoreDetail }) {
       <Note title="Snapkeep can't check the remaining repairs." action={button}>
         {uncheckedRepairsText}
       </Note>
-      {mutation.isError && <ErrorNote title="Could not dismiss the repairs." error={mutation.error} />}
+      <ErrorNote title="Could not dismiss the repairs." error={mutation.error} />
     </>
   );
 }
@@ -85,7 +85,7 @@ function PreviousToken({ row, whyNot }: { row: RestoreDetail; whyNot: string | n
         Consul rejects the cluster's saved ACL token.{" "}
         {whyNot ?? "The token that took the snapshot works again."}
       </Note>
-      {mutation.isError && <ErrorNote title="Could not change the token." error={mutation.error} />}
+      <ErrorNote title="Could not change the token." error={mutation.error} />
     </>
   );
 }

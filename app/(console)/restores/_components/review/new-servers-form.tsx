@@ -123,7 +123,7 @@ function Fields({
           onChange={(event) => setHttpAuth(event.currentTarget.value)}
         />
       )}
-      {move.isError && <ErrorNote title="Could not save the addresses." error={move.error} />}
+      <ErrorNote title="Could not save the addresses." error={move.error} />
       {move.data && (
         <Note tone="warn" role="alert" title={ensureFullStop(move.data.title)}>
           {ensureFullStop(move.data.detail)} The cluster hasn't changed.

@@ -45,7 +45,7 @@ export function NoteForm({ row, onClose }: { row: SnapshotDetail; onClose: () =>
       <Button size="xs" variant="ghost" onClick={onClose}>
         Cancel
       </Button>
-      {save.isError && <ErrorNote title="Could not save the note." error={save.error} />}
+      <ErrorNote title="Could not save the note." error={save.error} />
     </form>
   );
 }

@@ -39,7 +39,7 @@ export function ProgressPanel({ row }: { row: SnapshotDetail }) {
       />
       <PanelBody className={classes.progress}>
         <Phases phases={listSnapshotPhases(row)} />
-        {cancel.isError && <ErrorNote title="Could not cancel the snapshot." error={cancel.error} />}
+        <ErrorNote title="Could not cancel the snapshot." error={cancel.error} />
         <p className="sr-only" role="status" aria-live="polite">
           {row.progress === null ? "" : describeSnapshotPhase(row.progress.phase, row.mode === "file")}
         </p>

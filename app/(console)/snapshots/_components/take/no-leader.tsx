@@ -62,7 +62,7 @@ export function NoLeaderPanel({ row }: { row: SnapshotDetail }) {
               Available servers
             </h3>
             {servers.isPending && <SkeletonList rows={3} height={28} />}
-            {servers.isError && <ErrorNote title="Could not query the servers." error={servers.error} />}
+            <ErrorNote title="Could not query the servers." error={servers.error} />
             {servers.data && (
               <ServersTable
                 servers={servers.data.servers}
@@ -73,7 +73,7 @@ export function NoLeaderPanel({ row }: { row: SnapshotDetail }) {
           </section>
           {server && <StaleSnapshotBenefit server={server} lastGood={lastGood} />}
           {servers.data && !server && <NoSource servers={servers.data.servers} />}
-          {take.isError && <ErrorNote title="Could not start the snapshot." error={take.error} />}
+          <ErrorNote title="Could not start the snapshot." error={take.error} />
         </div>
         <Footer
           row={row}

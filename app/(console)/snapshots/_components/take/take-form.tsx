@@ -66,7 +66,7 @@ export function TakeForm({ seed }: { seed: TakeDialogDefaults }) {
           <StalenessField options={options} onChange={updateOptions} />
           {target !== null && <TakeCommands target={target} stale={options.mode === "stale"} />}
         </Fold>
-        {take.isError && <ErrorNote title="Could not start the snapshot." error={take.error} />}
+        <ErrorNote title="Could not start the snapshot." error={take.error} />
       </div>
       <ModalFooter
         hint={

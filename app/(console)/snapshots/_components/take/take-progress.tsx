@@ -67,9 +67,7 @@ export function TakeProgress({ id, row, error }: { id: string; row: Row; error: 
     <>
       <div className={`stack ${classes.content}`}>
         {row === undefined && error === null && <SkeletonList rows={4} height={44} />}
-        {error !== null && (
-          <ErrorNote title="Could not load the progress. The snapshot is still running." error={error} />
-        )}
+        <ErrorNote title="Could not load the progress. The snapshot is still running." error={error} />
         {row !== undefined && <Body row={row} />}
       </div>
       {running ? <RunningFooter id={id} row={row} /> : <EndFooter row={row} />}
@@ -111,7 +109,7 @@ function RunningFooter({ id, row }: { id: string; row: Row }) {
   const cancellable = row?.progress?.cancellable ?? false;
   return (
     <>
-      {cancel.isError && <ErrorNote title="Could not cancel the snapshot." error={cancel.error} />}
+      <ErrorNote title="Could not cancel the snapshot." error={cancel.error} />
       <ModalFooter hint={<span className="mono">{id}</span>}>
         <Button
           variant="danger-outline"
