@@ -24,7 +24,7 @@ export function ListFrame<Page>({ list, failed, goesOn, shape = aList, children 
   return (
     <>
       {list.isError && page === undefined && (
-        <ErrorPanel title={failed} error={list.error} onRetry={() => void list.refetch()}>
+        <ErrorPanel title={failed} error={list.error} onRetry={list.refetch}>
           {goesOn}
         </ErrorPanel>
       )}

@@ -49,7 +49,7 @@ export function ErrorPanel({ title, error, onRetry, children, actions }: Props) 
             variant="default"
             size="xs"
             leftSection={<IconRefresh size={14} aria-hidden />}
-            onClick={onRetry}
+            onClick={() => onRetry()}
           >
             Try again
           </Button>

@@ -59,11 +59,7 @@ export function TokensView({ grantable }: { grantable: GrantableScopesByRole }) 
         </Panel>
       )}
       {can.allowed && tokens.error !== null && allTokens === undefined && (
-        <ErrorPanel
-          title="Could not load API tokens"
-          error={tokens.error}
-          onRetry={() => void tokens.refetch()}
-        />
+        <ErrorPanel title="Could not load API tokens" error={tokens.error} onRetry={tokens.refetch} />
       )}
       {inactiveCount > 0 && (
         <div className={`row ${css.chips}`}>

@@ -53,7 +53,7 @@ export function UsersView() {
     >
       {!can.allowed && <NotShown />}
       {can.allowed && users.error !== null && list === undefined && (
-        <ErrorPanel title="Could not load users" error={users.error} onRetry={() => void users.refetch()} />
+        <ErrorPanel title="Could not load users" error={users.error} onRetry={users.refetch} />
       )}
       {list !== undefined && <BreakGlassNote list={list} />}
       {can.allowed && (list !== undefined || users.error === null) && (

@@ -21,11 +21,7 @@ export function AccountPageView() {
       <Crumbs items={[{ label: "Your account" }]} />
       <PageHead title="Your account" sub={account.data?.name} />
       {account.data === undefined && account.error !== null && (
-        <ErrorPanel
-          title="Could not load your account"
-          error={account.error}
-          onRetry={() => void account.refetch()}
-        />
+        <ErrorPanel title="Could not load your account" error={account.error} onRetry={account.refetch} />
       )}
       {account.data === undefined && account.error === null && (
         <Panel aria-busy="true">

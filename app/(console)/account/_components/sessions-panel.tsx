@@ -32,11 +32,7 @@ export function SessionsPanel() {
   const others = rows?.filter((session) => !session.current).length ?? 0;
   if (rows === undefined && sessions.error !== null) {
     return (
-      <ErrorPanel
-        title="Could not load your sessions"
-        error={sessions.error}
-        onRetry={() => void sessions.refetch()}
-      />
+      <ErrorPanel title="Could not load your sessions" error={sessions.error} onRetry={sessions.refetch} />
     );
   }
   const row = { onEnd: end.mutate, ending: end.isPending ? end.variables : null };

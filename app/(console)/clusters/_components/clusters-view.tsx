@@ -66,11 +66,7 @@ export function ClustersView() {
         <WatchedFolderNotes key={id} clusterId={id} clusterName={name} folders={watchedFolders.join("\n")} />
       ))}
       {clusters.error !== null && rows === undefined && (
-        <ErrorPanel
-          title="Could not load clusters"
-          error={clusters.error}
-          onRetry={() => void clusters.refetch()}
-        />
+        <ErrorPanel title="Could not load clusters" error={clusters.error} onRetry={clusters.refetch} />
       )}
       {(rows !== undefined || clusters.error === null) && (
         <Panel aria-busy={clusters.isPending}>

@@ -30,7 +30,7 @@ export function DatacenterView({ dc, demo }: { dc: Datacenter; demo: string | nu
   const [url] = useUrlState(datacenterParams);
   useFrequentDeletionChecks(dc, page !== undefined);
   if (page === undefined || isNotFoundError(error))
-    return <DatacenterPagePlaceholder title={dc.datacenter} error={error} onRetry={() => void refetch()} />;
+    return <DatacenterPagePlaceholder title={dc.datacenter} error={error} onRetry={refetch} />;
   const { verdict: status } = page;
   return (
     <WrittenAtContext value={dataUpdatedAt}>

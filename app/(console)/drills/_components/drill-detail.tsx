@@ -49,7 +49,7 @@ export function DrillDetail({ id }: { id: string }) {
           what="drill"
           id={id}
           error={query.error}
-          onRetry={() => void query.refetch()}
+          onRetry={query.refetch}
           list={{ href: "/drills", words: "All drills" }}
           gone="Check the link."
           goesOn="This doesn't affect the drill if it is running."

@@ -53,11 +53,7 @@ export function FoldersView() {
   const isRefused = useRefusal(`${clusterId}/${datacenter}/${folder}`);
   if (clusterId === null || datacenter === null || folder === null)
     return account.isError ? (
-      <ErrorPanel
-        title="Could not load your folders"
-        error={account.error}
-        onRetry={() => void account.refetch()}
-      />
+      <ErrorPanel title="Could not load your folders" error={account.error} onRetry={account.refetch} />
     ) : (
       <Panel>
         <h1 className="sr-only">Your folders</h1>

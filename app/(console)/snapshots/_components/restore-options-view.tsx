@@ -28,7 +28,7 @@ export function RestoreOptionsView({ id }: { id: string }) {
       what="snapshot"
       id={id}
       error={error}
-      onRetry={() => void refetch()}
+      onRetry={refetch}
       list={{ href: "/snapshots", words: "All snapshots" }}
       gone="It may have been deleted."
       goesOn="The archive is not affected."

@@ -70,7 +70,7 @@ function Content({ query, onOpen }: { query: Answer; onOpen: (entry: number) => 
   if (query.data !== undefined) return <EntryBody detail={query.data} onOpen={onOpen} />;
   if (query.error === null) return <SkeletonList rows={8} />;
   return (
-    <ErrorPanel title="Could not load the entry" error={query.error} onRetry={() => void query.refetch()}>
+    <ErrorPanel title="Could not load the entry" error={query.error} onRetry={query.refetch}>
       It may have been moved to an archive file.
     </ErrorPanel>
   );

@@ -54,7 +54,7 @@ export function RestoreDetailView({ id }: { id: string }) {
           what="restore"
           id={id}
           error={query.error}
-          onRetry={() => void query.refetch()}
+          onRetry={query.refetch}
           list={{ href: "/restores", words: "All restores" }}
           gone="Check the link. Restores are never deleted."
           goesOn="This doesn't affect the restore if it is running."
