@@ -16,7 +16,7 @@ export default function NotFound() {
             The URL is wrong, or the item was deleted. Deleted snapshots still have entries in the audit log.
           </p>
         </div>
-        <div className="row" style={{ gap: 16 }}>
+        <div className="row gap16">
           <a href="/" className="link">
             Overview
           </a>

@@ -24,7 +24,7 @@ export function NewPasswordStep({ given, onStep, onBack }: Props) {
     void attempt.submitStep(String(new FormData(event.currentTarget).get("newPassword") ?? ""));
   };
   return (
-    <form method="post" onSubmit={submit} className="stack" style={{ gap: 16 }} noValidate>
+    <form method="post" onSubmit={submit} className="stack gap16" noValidate>
       <p className="t2">This is a one-time password. Choose a new one.</p>
       <input type="hidden" name="username" autoComplete="username" value={given.username} />
       <PlainPasswordField

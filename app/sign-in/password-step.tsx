@@ -21,7 +21,7 @@ export function PasswordStep({ first, onStep }: Props) {
     void attempt.submitStep({ username: getFormText("username"), password: getFormText("password") });
   };
   return (
-    <form method="post" onSubmit={submit} className="stack" style={{ gap: 16 }}>
+    <form method="post" onSubmit={submit} className="stack gap16">
       <PlainField
         label="Username"
         name="username"

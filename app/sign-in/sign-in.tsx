@@ -134,7 +134,7 @@ function CodeStep({ newPassword, onStep, onBack }: Props) {
     setRecovery(!recovery);
   };
   return (
-    <form method="post" onSubmit={submit} className="stack" style={{ gap: 16 }} noValidate>
+    <form method="post" onSubmit={submit} className="stack gap16" noValidate>
       <PlainField
         key={recovery ? "recovery" : "code"}
         ref={field}

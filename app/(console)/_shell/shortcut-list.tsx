@@ -41,7 +41,7 @@ const groups: { title: string; shortcuts: readonly Shortcut[] }[] = [
 export function ShortcutList({ opened, onClose }: DialogProps) {
   return (
     <Modal opened={opened} onClose={onClose} title="Keyboard shortcuts" size={480}>
-      <div className="stack" style={{ gap: 16 }}>
+      <div className="stack gap16">
         {groups.map((group) => (
           <section key={group.title}>
             <h3 className="fs12 med t2" style={{ marginBottom: 4 }}>
@@ -66,7 +66,7 @@ function Keys({ shortcut }: { shortcut: Shortcut }) {
   return (
     <span className="row" style={{ justifyContent: "flex-end", gap: 4 }}>
       {shortcut.keys.map((key, index) => (
-        <span key={key} className="row" style={{ gap: 4 }}>
+        <span key={key} className="row gap4">
           {index > 0 && shortcut.join !== undefined && <span className="t3 fs12">{shortcut.join}</span>}
           <kbd>{key}</kbd>
         </span>

@@ -64,7 +64,7 @@ export function ActionForm(props: ActionFormProps) {
         if (!danger && blocked === null) actIfComplete(event.currentTarget);
       }}
     >
-      <div className="stack" style={{ gap: 16 }} ref={danger ? undefined : markFirstFieldForAutofocus}>
+      <div className="stack gap16" ref={danger ? undefined : markFirstFieldForAutofocus}>
         {children}
         {error !== null && (
           <div ref={scrollIntoView}>

@@ -20,7 +20,7 @@ export function BrokenPage({ title, untouched, error, reset }: Props) {
         {untouched} If you have just started an action, check its result before you repeat it.
       </p>
       <code>{error.digest === undefined ? error.message : `Internal error (${error.digest})`}</code>
-      <div className="row" style={{ gap: 16 }}>
+      <div className="row gap16">
         <PlainButton size="sm" onClick={reset}>
           Try again
         </PlainButton>

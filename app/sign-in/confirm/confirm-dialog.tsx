@@ -27,7 +27,7 @@ export function ConfirmDialog({ onClose }: { onClose: () => void }) {
       zIndex={350}
       closeOnClickOutside={false}
     >
-      <div className="stack" style={{ gap: 16 }}>
+      <div className="stack gap16">
         <p className="t2">
           This action requires a recent sign-in. It continues after you confirm your identity.
         </p>

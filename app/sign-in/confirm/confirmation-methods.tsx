@@ -100,7 +100,7 @@ function WithText({ ways, onConfirmed }: Props) {
   const Field = kind === "password" ? PasswordInput : TextInput;
   const error = pickFormError(confirm.error, ["proof"]);
   return (
-    <form method="post" onSubmit={submit} className="stack" style={{ gap: 12 }} noValidate>
+    <form method="post" onSubmit={submit} className="stack gap12" noValidate>
       <Field
         key={kind}
         {...fields[kind]}

@@ -116,7 +116,7 @@ function TokenShown({ made: { token, text }, onClose }: { made: Made; onClose: (
       : `snapkeep log ${quoteForShell(folder)} --address ${origin}`;
   return (
     <>
-      <div className="stack" style={{ gap: 16 }}>
+      <div className="stack gap16">
         <OneTimeSecret label="Token" text={text}>
           Store it in your secret manager. Snapkeep stores only a hash.
         </OneTimeSecret>

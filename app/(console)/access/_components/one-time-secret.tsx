@@ -9,7 +9,7 @@ type Props = { label: string; text: string; children: string };
 /** A secret that is shown once. It only exists in the state of the dialog. */
 export function OneTimeSecret({ label, text, children }: Props) {
   return (
-    <div className="stack" style={{ gap: 12 }}>
+    <div className="stack gap12">
       <div>
         <span className={css.label}>{label}</span>
         <div className={css.secret}>

@@ -13,7 +13,7 @@ export function SignInFacts({ offer, callbackUrl }: { offer: SignInOffer; callba
   return (
     <AccessFrame tab="sign-in">
       <div className={css.columns}>
-        <div className="stack" style={{ gap: 16 }}>
+        <div className="stack gap16">
           <PolicyPanel provider={offer.provider} />
           <Panel>
             <PanelHeader title="Current settings" sub="from environment variables" />

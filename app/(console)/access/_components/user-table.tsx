@@ -79,7 +79,7 @@ export function UserTable({ users, onAct }: Props) {
 
 function UserName({ user }: { user: UserView }) {
   return (
-    <span className="row" style={{ gap: 6 }}>
+    <span className="row gap6">
       <span className="med trunc">{user.name}</span>
       {user.you && <Tag>you</Tag>}
       {user.breakGlass && <Tag>break-glass</Tag>}

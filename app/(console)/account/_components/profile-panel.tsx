@@ -33,7 +33,7 @@ export function ProfilePanel({ account }: { account: OwnAccountView }) {
             {
               label: "Username",
               value: (
-                <span className="row" style={{ gap: 6 }}>
+                <span className="row gap6">
                   <span className="med">{account.name}</span>
                   {account.breakGlass && <Tag>break-glass</Tag>}
                 </span>

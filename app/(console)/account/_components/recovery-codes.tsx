@@ -15,7 +15,7 @@ export function RecoveryCodes({ codes, name, onClose }: Props) {
   const formatCodesFile = () => formatRecoveryCodesFile(codes, name, window.location.host);
   return (
     <div>
-      <div className="stack" style={{ gap: 12 }}>
+      <div className="stack gap12">
         <ul className={css.codes} aria-label="Recovery codes">
           {codes.map((code) => (
             <li key={code}>

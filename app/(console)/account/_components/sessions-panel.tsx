@@ -109,7 +109,7 @@ function Sessions({ rows, ...acts }: Acts & { rows: readonly SessionView[] }) {
 
 function BrowserName({ session }: { session: SessionView }) {
   return (
-    <span className="row" style={{ gap: 6 }} title={session.userAgent ?? undefined}>
+    <span className="row gap6" title={session.userAgent ?? undefined}>
       <span className="med trunc">{describeUserAgent(session.userAgent)}</span>
       {session.current && <Tag>this session</Tag>}
     </span>

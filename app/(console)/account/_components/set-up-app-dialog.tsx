@@ -28,7 +28,7 @@ export function SetUpAppDialog({ name, opened, onClose }: Props) {
       size={560}
       closeOnEscape={step.at !== "codes"}
     >
-      <div className="stack" style={{ gap: 16 }}>
+      <div className="stack gap16">
         <Stepper steps={["Password", "Scan and confirm", "Recovery codes"]} active={steps[step.at]} />
         {step.at === "password" && (
           <BeginStep onBegun={(begun) => setStep({ at: "scan", begun })} onClose={onClose} />
@@ -80,7 +80,7 @@ function ScanStep({ begun, onConfirmed, onClose }: ScanProps) {
     >
       <div className={css.setUp}>
         <Qr qr={begun.qr} />
-        <div className="stack" style={{ gap: 16 }}>
+        <div className="stack gap16">
           <div>
             <p>Scan the QR code with the app, or enter this key:</p>
             <p className={css.key}>

@@ -22,7 +22,7 @@ export function EndpointSearch({ sections }: Props) {
   const count = matchingSections.reduce((sum, { endpoints }) => sum + endpoints.length, 0);
   return (
     <>
-      <div className="row" style={{ flexWrap: "wrap" }}>
+      <div className="row wrap">
         <SearchField label="Search endpoints" value={text} onChange={setText} />
         <span className="t3 fs12" role="status">
           {count === 0 ? "No matching endpoints" : formatCountWithNoun(count, "endpoint")}

@@ -30,7 +30,7 @@ export function RemovedClusterField({ name, continuesHistory, onChange }: Props)
       value={String(continuesHistory)}
       onChange={(chosen) => onChange(choices.find(({ value }) => String(value) === chosen)?.value)}
     >
-      <div className="stack" style={{ gap: 8 }}>
+      <div className="stack gap8">
         {choices.map(({ value, label }) => (
           <Radio key={label} value={String(value)} label={label} />
         ))}

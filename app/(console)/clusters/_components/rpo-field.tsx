@@ -59,7 +59,7 @@ function RpoMinutesField({ draft, onChange, error }: Props) {
       error={error}
       description={`A datacenter${which} is overdue when its latest good snapshot is older than ${formatRpo(value)}, plus a short grace period.`}
     >
-      <fieldset className="row" style={{ flexWrap: "wrap" }} aria-labelledby={id}>
+      <fieldset className="row wrap" aria-labelledby={id}>
         <SegmentedControl
           aria-label="Recovery point objective"
           value={preset === undefined ? "" : String(preset)}

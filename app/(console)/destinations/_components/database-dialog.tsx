@@ -56,7 +56,7 @@ export function DatabaseDialog({ destination, ...common }: Props) {
           : "The destination isn't encrypted, so anyone with access to it can read the backups. The backups don't contain the instance key."}
       </p>
       <Radio.Group aria-label="Backups of the database" value={answer} onChange={setAnswer}>
-        <div className="stack" style={{ gap: 8 }}>
+        <div className="stack gap8">
           <Radio value="yes" label={`Back it up to ${name}`} />
           <Radio
             value="no"

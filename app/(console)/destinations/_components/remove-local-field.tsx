@@ -27,7 +27,7 @@ export function RemoveLocalField({ destinationId, days, onChange }: Props) {
       ? ` Snapkeep removes local archives for ${formatAndList(removers)}. While this is off, it downloads such an archive again from this destination once its other copies have expired.`
       : "";
   return (
-    <div className="stack" style={{ gap: 8 }}>
+    <div className="stack gap8">
       <Switch
         label="Remove older local archives"
         description={`Frees up disk space on the Snapkeep host. Older archives are stored only at this destination and downloaded when needed. Pinned snapshots and each datacenter's latest snapshot stay on the host.${downloadText}`}

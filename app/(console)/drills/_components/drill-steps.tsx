@@ -14,7 +14,7 @@ import { cancelDrill } from "../actions.ts";
 export function DrillSteps({ row }: { row: DrillRow }) {
   const cancel = useActionAndRefresh(() => cancelDrill({ id: row.id }));
   return (
-    <div className="stack" style={{ gap: 12 }}>
+    <div className="stack gap12">
       <Phases phases={listDrillPhases(row.phase)} />
       <div className="row between">
         <span className="t3 fs12">

@@ -52,7 +52,7 @@ export function RevertDialog({ id, onPlan, onClose }: Props) {
         <RevertForm {...{ id, firstPlan, revert, onPlan, onClose }} />
       ) : (
         <>
-          <div className="stack" style={{ gap: 16 }}>
+          <div className="stack gap16">
             <ErrorNote title="Could not load the revert." error={error} />
             {revert === undefined ? (
               error === null && <Note tone="run">Loading…</Note>

@@ -112,7 +112,7 @@ function buildStreamPhase(row: SnapshotDetail, state: PhaseState): Phase {
         <div style={{ padding: "8px 0 6px" }}>
           <ProgressBar percent={share === null ? null : share * 100} label={verb} />
         </div>
-        <div className="row between tn" style={{ flexWrap: "wrap" }}>
+        <div className="row between tn wrap">
           <span>{pace.filter((part) => part !== "").join(", ")}</span>
           {!isUpload && <span>{explainSizeEstimate(progress.bytesExpected)}</span>}
         </div>

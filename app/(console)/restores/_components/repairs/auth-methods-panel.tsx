@@ -33,7 +33,7 @@ export function AuthMethodsPanel({ row }: { row: RestoreDetail }) {
           These auth methods existed before the restore. Older Consul versions save only the first auth method
           in a snapshot, so the others may be missing now.
         </p>
-        <ul className="stack" style={{ gap: 4 }} aria-label="Saved auth methods">
+        <ul className="stack gap4" aria-label="Saved auth methods">
           {authMethods.methods.map(({ name, type }) => (
             <li key={name} className="row">
               <span className="mono trunc">{name}</span>

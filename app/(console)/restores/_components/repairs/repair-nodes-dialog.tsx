@@ -114,7 +114,7 @@ type SessionsProps = {
 
 function Sessions({ sessions, checked, onChange }: SessionsProps) {
   return (
-    <div className="stack" style={{ gap: 8 }}>
+    <div className="stack gap8">
       <Checkbox
         label={`End ${formatCountWithNoun(sessions.length, "session")} of the old hosts`}
         description="They have no TTL, so they keep their locks until someone ends them. Their locks are released 15 seconds after that."

@@ -23,7 +23,7 @@ export function SourceTokenField({ preflight, whyNot, isOn, onChange }: Props) {
       </div>
     );
   return (
-    <div className="stack" style={{ gap: 4 }}>
+    <div className="stack gap4">
       <PlainCheckbox checked={isOn} onToggle={(event) => onChange(event.currentTarget.checked)}>
         <b className="med">Keep backing up {clusterName}</b>
       </PlainCheckbox>

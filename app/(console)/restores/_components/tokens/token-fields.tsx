@@ -8,7 +8,7 @@ type Props = RestoreTokenDraft & { takesFocus: boolean; onChange: (tokens: Resto
 
 export function TokenFields({ token, tokenAfter, takesFocus, onChange }: Props) {
   return (
-    <div className="stack" style={{ gap: 12 }}>
+    <div className="stack gap12">
       <SecretInput
         label="Token for this restore"
         description="Used instead of the cluster's saved token. Never stored."

@@ -19,14 +19,14 @@ export function FailurePanel({ row }: { row: SnapshotDetail }) {
   return (
     <Panel className={classes.failure} aria-label="Error">
       <Glyph tone={tone} icon={getStateSpec(toSnapshotStateName(row)).icon} />
-      <div className="grow stack" style={{ gap: 12 }}>
+      <div className="grow stack gap12">
         <div>
           <h2 className={classes.failureTitle}>{formatFailureTitle(row)}</h2>
           <p className="t2">{explainArchiveState(row)}</p>
         </div>
         {row.state !== "corrupt" && <FailureLines row={row} />}
         {row.mode !== "file" && row.state !== "corrupt" && (
-          <div className="row" style={{ flexWrap: "wrap" }}>
+          <div className="row wrap">
             <Again row={row} />
           </div>
         )}

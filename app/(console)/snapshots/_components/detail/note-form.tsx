@@ -29,7 +29,7 @@ export function NoteForm({ row, onClose }: { row: SnapshotDetail; onClose: () =>
     save.mutate();
   }
   return (
-    <form onSubmit={submit} className="row" style={{ gap: 8 }}>
+    <form onSubmit={submit} className="row">
       <TextInput
         aria-label="Note"
         size="xs"

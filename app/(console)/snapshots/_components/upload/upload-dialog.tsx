@@ -54,7 +54,7 @@ export function UploadDialog({ opened, onClose }: DialogProps) {
 
   return (
     <FormDialog opened={opened} onClose={clearFieldsAndClose} title="Upload archives" size={600}>
-      <div className="stack" style={{ gap: 16 }}>
+      <div className="stack gap16">
         {choosing && <DropTarget hasFiles={items.length > 0} />}
         {items.length > 0 && (
           <ul className={classes.list} aria-label="Files">
