@@ -11,7 +11,7 @@ export function RestoreSkeleton() {
       <div style={{ height: 32 }} aria-hidden />
       <div className={layout.grid} aria-hidden>
         <Panel>
-          <SkeletonList rows={6} height={44} />
+          <SkeletonList height={44} />
         </Panel>
         <Panel>
           <SkeletonList rows={4} height={44} />

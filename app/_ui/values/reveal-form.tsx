@@ -56,12 +56,7 @@ export function RevealForm({ title, what, scopes, pending, error, onReveal }: Pr
             onChange={(event) => setReason(event.currentTarget.value)}
           />
           {verdict.allowed ? (
-            <Button
-              type="submit"
-              disabled={!ready}
-              loading={pending}
-              leftSection={<IconEye size={16} aria-hidden />}
-            >
+            <Button type="submit" disabled={!ready} loading={pending} leftSection={<IconEye aria-hidden />}>
               Reveal
             </Button>
           ) : (
@@ -70,7 +65,7 @@ export function RevealForm({ title, what, scopes, pending, error, onReveal }: Pr
                 data-disabled
                 aria-disabled
                 aria-description={verdict.reason}
-                leftSection={<IconEye size={16} aria-hidden />}
+                leftSection={<IconEye aria-hidden />}
               >
                 Reveal
               </Button>

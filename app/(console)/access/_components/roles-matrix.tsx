@@ -72,5 +72,5 @@ function Holds({ role, permission }: { role: Role; permission: Permission }) {
       </span>
     );
   }
-  return <IconCheck size={16} role="img" aria-label="yes" />;
+  return <IconCheck role="img" aria-label="yes" />;
 }

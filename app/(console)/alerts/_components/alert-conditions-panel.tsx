@@ -73,7 +73,7 @@ const buildColumns = (channels: readonly ChannelView[]): TableColumn<Watched>[] 
 ];
 
 function Notified({ isOn }: { isOn: boolean }) {
-  if (isOn) return <IconCheck size={16} className="c-good" role="img" aria-label="notified" />;
+  if (isOn) return <IconCheck className="c-good" role="img" aria-label="notified" />;
   return (
     <span className="t3">
       <span aria-hidden>{unknownText}</span>

@@ -35,7 +35,7 @@ export function AlertsView() {
             {mayManage && (
               <Button
                 variant="primary"
-                leftSection={<IconPlus size={16} aria-hidden />}
+                leftSection={<IconPlus aria-hidden />}
                 onClick={() => dialog.open({ act: "add" })}
               >
                 Add notification channel…

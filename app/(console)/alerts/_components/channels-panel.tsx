@@ -108,7 +108,7 @@ function Line({ channel, isTesting, onTest, onAsk }: LineProps) {
   const Picture = icons[kind];
   return (
     <li>
-      <Picture size={16} aria-hidden />
+      <Picture aria-hidden />
       <div>
         <b className="med">{name}</b> <span className="t3">{host}</span>
         {!enabled && <b className="c-warn med"> Disabled</b>}

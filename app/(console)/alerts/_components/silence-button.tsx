@@ -12,7 +12,7 @@ export function SilenceButton(subject: Pick<SilenceSubject, "alerts">) {
   const { alerts } = subject;
   const dialog = useDialog<SilenceSubject>();
   if (!useCanInAllScopes("alert.silence", alerts).allowed) return null;
-  const buttonProps = alerts ? { size: "xs" } : { leftSection: <IconBellOff size={16} aria-hidden /> };
+  const buttonProps = alerts ? { size: "xs" } : { leftSection: <IconBellOff aria-hidden /> };
   return (
     <>
       <Button variant="ghost" {...buttonProps} onClick={() => dialog.open(subject)}>

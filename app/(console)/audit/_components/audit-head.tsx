@@ -41,7 +41,7 @@ export function AuditHead({ url }: { url: AuditUrl }) {
           actions={
             <>
               <Button
-                leftSection={<IconRefresh size={16} aria-hidden />}
+                leftSection={<IconRefresh aria-hidden />}
                 loading={verify.isPending}
                 onClick={() => verify.mutate()}
               >
@@ -86,7 +86,7 @@ function EvidenceButton({ url }: { url: AuditUrl }) {
   );
   return (
     <>
-      <Button leftSection={<IconFileCertificate size={16} aria-hidden />} onClick={() => dialog.open(null)}>
+      <Button leftSection={<IconFileCertificate aria-hidden />} onClick={() => dialog.open(null)}>
         Evidence report…
       </Button>
       <DialogSlot dialog={dialog}>

@@ -42,7 +42,7 @@ export function ChainBadge({ report, unchecked, checking }: Props) {
     case "broken":
       return (
         <span className={css.chain} data-tone="bad" role="status">
-          <IconLinkOff size={16} aria-hidden />
+          <IconLinkOff aria-hidden />
           Hash chain broken at entry {formatNumber(report.broken?.entry)}
         </span>
       );

@@ -23,8 +23,8 @@ export function ExportMenu({ url }: { url: AuditUrl }) {
   const download = useDownloadAuditExport(url);
   const button = (
     <Button
-      leftSection={<IconDownload size={16} aria-hidden />}
-      rightSection={<IconChevronDown size={16} aria-hidden />}
+      leftSection={<IconDownload aria-hidden />}
+      rightSection={<IconChevronDown aria-hidden />}
       loading={download.isPending}
     >
       Export

@@ -57,7 +57,7 @@ export function OtherSideSuggestions({ a, b, selectedSide, onPick }: Props) {
           a !== null && <LiveButton selectedSide={selectedSide} onClick={() => onPick(a, liveSideParam)} />
         }
       />
-      {list.data === undefined && <SkeletonList rows={6} />}
+      {list.data === undefined && <SkeletonList />}
       {list.data !== undefined && rows.length === 0 && (
         <Empty title="No other snapshots of this datacenter">
           {a === null

@@ -29,7 +29,7 @@ export function DestinationsView() {
   const add = (
     <Button
       variant="primary"
-      leftSection={<IconPlus size={16} aria-hidden />}
+      leftSection={<IconPlus aria-hidden />}
       onClick={() => dialog.open({ act: "add" })}
     >
       Add destination…

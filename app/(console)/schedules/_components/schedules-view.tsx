@@ -37,7 +37,7 @@ export function SchedulesView() {
             <GuardedButton
               permission="schedule.manage"
               variant="primary"
-              leftSection={<IconPlus size={16} aria-hidden />}
+              leftSection={<IconPlus aria-hidden />}
               href={buildScheduleSettingsHref("add", "schedule")}
             >
               Add schedule

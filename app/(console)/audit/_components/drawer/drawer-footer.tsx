@@ -50,9 +50,7 @@ function CopyAction({ label, icon: Picture, text }: CopyProps) {
   const [copied, copy] = useCopyToClipboard();
   return (
     <Button
-      leftSection={
-        copied ? <IconCheck size={16} className="c-good" aria-hidden /> : <Picture size={16} aria-hidden />
-      }
+      leftSection={copied ? <IconCheck className="c-good" aria-hidden /> : <Picture aria-hidden />}
       onClick={() => copy(text())}
     >
       {label}

@@ -112,7 +112,7 @@ export function FolderHistoryPanel({
       {pages.length > 0 && pages.every(({ rows }) => rows.length === 0) && (
         <p className={split.note}>No snapshot of this period has a change. {presence}</p>
       )}
-      {pages.length === 0 && !log.isError && <SkeletonList rows={6} height={48} />}
+      {pages.length === 0 && !log.isError && <SkeletonList height={48} />}
       {isEmpty && (
         <p className={split.note}>This folder has no keys yet. Its history starts with the first one.</p>
       )}

@@ -129,7 +129,7 @@ function NowStep({ view, now }: { view: FolderView; now: FolderNowStep }) {
   return (
     <>
       <b>Now</b>
-      <IconActivity size={16} className={css.pulse} aria-hidden />
+      <IconActivity className={css.pulse} aria-hidden />
       {isCompared && countChangedKeys(now) > 0 ? (
         <StepChanges
           view={view}

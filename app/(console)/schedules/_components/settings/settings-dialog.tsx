@@ -30,11 +30,7 @@ export function SettingsDialog({ start, canChoose = false, opened, ...request }:
   const drills = useQuery(drillSchedulesQuery);
   const error = schedules.error ?? rules.error ?? drills.error;
   const fallback =
-    error === null ? (
-      <SkeletonList rows={6} />
-    ) : (
-      <ErrorNote title="Could not load the settings." error={error} />
-    );
+    error === null ? <SkeletonList /> : <ErrorNote title="Could not load the settings." error={error} />;
   const title = (
     <div className={css.title}>
       Schedule, retention and drills

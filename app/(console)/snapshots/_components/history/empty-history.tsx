@@ -29,7 +29,7 @@ export function EmptyHistory() {
   if (data === undefined) {
     return (
       <Panel aria-busy="true">
-        <SkeletonList rows={6} height={42} />
+        <SkeletonList height={42} />
       </Panel>
     );
   }
