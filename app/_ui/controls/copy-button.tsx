@@ -7,14 +7,13 @@ type Props = {
   text: string;
   /** For the accessible name: "Copy request ID". */
   label: string;
-  size?: "xs" | "sm";
 };
 
 /** Copies `text` and confirms it for two seconds, visibly and for screen readers. */
-export function CopyButton({ text, label, size = "xs" }: Props) {
+export function CopyButton({ text, label }: Props) {
   const [copied, copy] = useCopyToClipboard();
   return (
-    <ActionIcon variant="ghost" size={size} aria-label={label} title={label} onClick={() => copy(text)}>
+    <ActionIcon size="xs" aria-label={label} title={label} onClick={() => copy(text)}>
       {copied ? <IconCheck size={14} className="c-good" aria-hidden /> : <IconCopy size={14} aria-hidden />}
       <span className="sr-only" role="status">
         {copied ? "Copied" : ""}

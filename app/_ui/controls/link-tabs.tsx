@@ -9,8 +9,6 @@ type Props<Name extends string> = {
   label: string;
   tabs: readonly Tab<Name>[];
   current: Name;
-  /** Renders plain links while the page loads. Others would prefetch their pages with all code. */
-  still?: boolean;
   /** Switches within the page, without a request. The links still work in a new tab and without scripts. */
   onSelect?: (name: Name) => void;
   className?: string;
@@ -21,11 +19,10 @@ export function LinkTabs<Name extends string>({
   label,
   tabs,
   current,
-  still = false,
   onSelect,
   className,
 }: Props<Name>) {
-  const Way = still || onSelect !== undefined ? "a" : Link;
+  const Way = onSelect === undefined ? Link : "a";
   const createTabClickHandler = (name: Name) => (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();

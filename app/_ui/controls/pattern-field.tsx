@@ -10,7 +10,6 @@ type Props = {
   onChange: (value: string) => void;
   label: string;
   placeholder?: string;
-  className?: string;
 };
 
 /** Pasted text has spaces around it, and people begin a path with a slash, which keys don't have. */
@@ -22,7 +21,6 @@ export function PatternField({
   onChange,
   label,
   placeholder = "Prefix or pattern, e.g. checkout/*_key",
-  className,
 }: Props) {
   const { text, handleChange, sendNow } = usePausedText(value, onChange, tidyPattern);
   const field = useRef<HTMLInputElement>(null);
@@ -33,7 +31,7 @@ export function PatternField({
   }
 
   return (
-    <span className={className === undefined ? css.field : `${css.field} ${className}`}>
+    <span className={css.field}>
       <IconFilter size={14} aria-hidden />
       <SearchInput
         ref={field}

@@ -7,6 +7,6 @@ const tabs = [
 type RestoreTab = (typeof tabs)[number]["name"];
 
 /** Restores into a datacenter, and drills in a temporary Consul. */
-export function RestoreTabs({ tab, still = false }: { tab: RestoreTab; still?: boolean }) {
-  return <LinkTabs label="Restore pages" tabs={tabs} current={tab} still={still} />;
+export function RestoreTabs({ tab }: { tab: RestoreTab }) {
+  return <LinkTabs label="Restore pages" tabs={tabs} current={tab} />;
 }

@@ -12,10 +12,10 @@ const icons: Record<AnswerTone, Icon> = {
   idle: IconClock,
 };
 
-type Props = { tone: AnswerTone; title: ReactNode; action?: ReactNode; children: ReactNode };
+type Props = { tone: AnswerTone; title: ReactNode; children: ReactNode };
 
-/** The first sentence of a monitoring page, with the most useful action. */
-export function AnswerPanel({ tone, title, action, children }: Props) {
+/** The first sentence of a monitoring page. */
+export function AnswerPanel({ tone, title, children }: Props) {
   return (
     <Panel className={css.answer} aria-label="Summary">
       <Glyph tone={tone} icon={icons[tone]} size="lg" />
@@ -23,7 +23,6 @@ export function AnswerPanel({ tone, title, action, children }: Props) {
         <h2>{title}</h2>
         <p>{children}</p>
       </div>
-      {action !== undefined && <div className={css.action}>{action}</div>}
     </Panel>
   );
 }

@@ -1,10 +1,9 @@
 import css from "./phases.module.css";
-import type { UiTone } from "./states.ts";
 
-type BarProps = { percent: number | null; label: string; tone?: UiTone };
+type BarProps = { percent: number | null; label: string };
 
 /** A progress bar; `percent: null` means that the progress is unknown. */
-export function ProgressBar({ percent, label, tone = "run" }: BarProps) {
+export function ProgressBar({ percent, label }: BarProps) {
   const value = percent === null ? {} : { "aria-valuenow": Math.round(percent) };
   return (
     <div
@@ -17,7 +16,6 @@ export function ProgressBar({ percent, label, tone = "run" }: BarProps) {
     >
       <div
         className={percent === null ? `${css.fill} ${css.unknown}` : css.fill}
-        data-tone={tone}
         style={percent === null ? undefined : { width: `${Math.min(100, Math.max(0, percent))}%` }}
       />
     </div>

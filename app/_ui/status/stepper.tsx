@@ -5,13 +5,12 @@ type Props = {
   steps: readonly string[];
   /** The index of the current step, from 0; `steps.length` if all are completed. */
   active: number;
-  label?: string;
 };
 
 /** The current step of a form with several pages. It isn't clickable. */
-export function Stepper({ steps, active, label = "Steps" }: Props) {
+export function Stepper({ steps, active }: Props) {
   return (
-    <ol className={css.stepper} aria-label={label}>
+    <ol className={css.stepper} aria-label="Steps">
       {steps.map((name, index) => {
         const state = index < active ? "done" : index === active ? "on" : "wait";
         return (

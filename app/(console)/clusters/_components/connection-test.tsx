@@ -16,15 +16,14 @@ type Props = {
   onTest: () => void;
   /** Something was changed since the report. */
   outdated?: boolean;
-  as?: "h2" | "h3";
 };
 
 /** The result of a connection test, with one line for a passed check and two for all others. */
-export function ConnectionTest({ report, pending, error, onTest, outdated = false, as = "h3" }: Props) {
+export function ConnectionTest({ report, pending, error, onTest, outdated = false }: Props) {
   return (
     <Panel aria-live="polite" aria-busy={pending}>
       <PanelHeader
-        as={as}
+        as="h3"
         title="Connection test"
         flush={report === undefined && !pending}
         actions={
