@@ -1,3 +1,4 @@
+import { joinClassNames } from "../theme/join-class-names.ts";
 import type { MouseEvent, ReactNode } from "react";
 import { Link } from "./link.tsx";
 import css from "./link-tabs.module.css";
@@ -29,7 +30,7 @@ export function LinkTabs<Name extends string>({
     onSelect?.(name);
   };
   return (
-    <nav className={[css.tabs, className].filter(Boolean).join(" ")} aria-label={label}>
+    <nav className={joinClassNames(css.tabs, className)} aria-label={label}>
       {tabs.map(({ name, href, words }) => (
         <Way
           key={name}

@@ -1,3 +1,4 @@
+import { joinClassNames } from "../theme/join-class-names.ts";
 import { Fragment, type ReactNode } from "react";
 import css from "./facts.module.css";
 
@@ -14,7 +15,7 @@ type Props = {
 export function FactList({ facts, align = "right", columns = 1, className }: Props) {
   return (
     <dl
-      className={[css.facts, className].filter(Boolean).join(" ")}
+      className={joinClassNames(css.facts, className)}
       data-align={align}
       data-columns={columns}
     >

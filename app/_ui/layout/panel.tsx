@@ -1,13 +1,10 @@
+import { joinClassNames } from "../theme/join-class-names.ts";
 import type { ComponentProps, ReactNode } from "react";
 import css from "./panel.module.css";
 
-function joinClasses(baseClass: string | undefined, extraClass: string | undefined): string {
-  return [baseClass, extraClass].filter(Boolean).join(" ");
-}
-
 /** A section with a border. Give it an `aria-labelledby` or a PanelHeader. */
 export function Panel({ className, ...rest }: ComponentProps<"section">) {
-  return <section {...rest} className={joinClasses(css.panel, className)} />;
+  return <section {...rest} className={joinClassNames(css.panel, className)} />;
 }
 
 type HeaderProps = {
@@ -45,9 +42,9 @@ export function PanelHeader({
 }
 
 export function PanelBody({ className, ...rest }: ComponentProps<"div">) {
-  return <div {...rest} className={joinClasses(css.body, className)} />;
+  return <div {...rest} className={joinClassNames(css.body, className)} />;
 }
 
 export function PanelFooter({ className, ...rest }: ComponentProps<"footer">) {
-  return <footer {...rest} className={joinClasses(css.footer, className)} />;
+  return <footer {...rest} className={joinClassNames(css.footer, className)} />;
 }

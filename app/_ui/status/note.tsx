@@ -1,3 +1,4 @@
+import { joinClassNames } from "../theme/join-class-names.ts";
 import {
   type Icon,
   IconAlertTriangle,
@@ -40,7 +41,7 @@ type Props = {
 export function Note({ tone = "idle", title, children, action, icon, role, className }: Props) {
   const Picture = icon ?? icons[tone];
   return (
-    <div className={[css.note, className].filter(Boolean).join(" ")} data-tone={tone} role={role}>
+    <div className={joinClassNames(css.note, className)} data-tone={tone} role={role}>
       <Picture aria-hidden className={tone === "run" ? "spin" : undefined} />
       <div className={css.body}>
         {title !== undefined && <b>{title}</b>}

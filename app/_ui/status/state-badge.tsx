@@ -1,3 +1,4 @@
+import { joinClassNames } from "../theme/join-class-names.ts";
 import type { ReactNode } from "react";
 import css from "./state.module.css";
 import { getStateSpec, isRunningState, type StateName } from "./states.ts";
@@ -9,7 +10,7 @@ export function StateBadge({ state, word, size = "md", className }: Props) {
   const spec = getStateSpec(state);
   return (
     <span
-      className={className === undefined ? css.badge : `${css.badge} ${className}`}
+      className={joinClassNames(css.badge, className)}
       data-tone={spec.tone}
       data-size={size}
     >

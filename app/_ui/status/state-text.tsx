@@ -1,3 +1,4 @@
+import { joinClassNames } from "../theme/join-class-names.ts";
 import type { ReactNode } from "react";
 import css from "./state.module.css";
 import { getStateSpec, isRunningState, type StateName } from "./states.ts";
@@ -17,7 +18,7 @@ export function StateText({ state, word, detail, small = false, className }: Pro
   const spec = getStateSpec(state);
   return (
     <span
-      className={className === undefined ? css.text : `${css.text} ${className}`}
+      className={joinClassNames(css.text, className)}
       data-tone={spec.tone}
       data-small={small || undefined}
     >
@@ -31,7 +32,7 @@ export function StateText({ state, word, detail, small = false, className }: Pro
 /** Only the icon of a state. Set `label` unless the text is beside it. */
 export function StateIcon({ state, size = 16, label }: { state: StateName; size?: number; label?: string }) {
   const spec = getStateSpec(state);
-  const tone = spec.tone === "run" ? "c-run" : `c-${spec.tone}`;
+  const tone = `c-${spec.tone}`;
   const ariaProps = label === undefined ? { "aria-hidden": true } : { role: "img", "aria-label": label };
   return <spec.icon {...ariaProps} size={size} className={isRunningState(state) ? `${tone} spin` : tone} />;
 }

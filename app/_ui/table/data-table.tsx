@@ -1,8 +1,9 @@
+import { joinClassNames } from "../theme/join-class-names.ts";
 import type { ReactNode } from "react";
 import type { TableColumn } from "./column.ts";
 import css from "./table.module.css";
 import { TableFrame } from "./table-frame.tsx";
-import { getPhoneSlot, joinClassNames, type RowLook, TableRow } from "./table-row.tsx";
+import { getPhoneSlot, type RowLook, TableRow } from "./table-row.tsx";
 
 export type TableProps<Row> = {
   /** The accessible name: "API tokens". */

@@ -1,3 +1,4 @@
+import { joinClassNames } from "../theme/join-class-names.ts";
 import { memo, type ReactNode } from "react";
 import { unknownText } from "../text/format.ts";
 import type { TableColumn } from "./column.ts";
@@ -9,9 +10,6 @@ export type RowLook = {
   tone?: "muted" | undefined;
   className?: string | undefined;
 };
-
-export const joinClassNames = (...names: (string | false | undefined)[]): string | undefined =>
-  names.filter(Boolean).join(" ") || undefined;
 
 export const getPhoneSlot = <Row,>({ phone }: TableColumn<Row>, at: number) =>
   phone ?? (at === 0 ? "title" : "fact");
