@@ -3,6 +3,7 @@ import type { z } from "zod";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { type PublicError, toPublicError } from "#core/kernel/errors.ts";
 import { toFieldLabel } from "#core/kernel/operations/field-edits.ts";
+import type { RequestContext } from "#core/kernel/operations/operation.ts";
 import type { Operations } from "#core/runtime/index.ts";
 import { readRequestContext } from "./request.ts";
 import { getRuntime } from "./runtime.ts";
@@ -13,21 +14,20 @@ type Output<Name extends keyof Operations> = z.output<Operations[Name]["output"]
 
 /** Creates a server action from an operation. It returns errors and never throws. */
 export function createServerAction<Name extends keyof Operations>(name: Name) {
-  return async (input: Input<Name>): Promise<ActionResult<Output<Name>>> => {
-    const context = await readRequestContext("action");
-    return runAsActionResult(context.requestId, async () => {
+  return async (input: Input<Name>): Promise<ActionResult<Output<Name>>> =>
+    runAsActionResult(async (context) => {
       const output = await getRuntime().execute(name, await getCurrentCaller(), input, context);
       return output as Output<Name>;
     });
-  };
 }
 
 export async function runAsActionResult<T>(
-  requestId: string,
-  work: () => Promise<T>,
+  work: (context: RequestContext) => Promise<T>,
 ): Promise<ActionResult<T>> {
+  const context = await readRequestContext("action");
+  const { requestId } = context;
   try {
-    return { ok: true, data: await work() };
+    return { ok: true, data: await work(context) };
   } catch (error) {
     const failure = getRuntime().logFailure(error, { requestId }, "request rejected or failed");
     const publicError = toPublicError(failure, requestId);

@@ -3,7 +3,6 @@
 import { headers } from "next/headers";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { runAsActionResult } from "#app/_server/action.ts";
-import { readRequestContext } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { forwardSetCookies, toViewer } from "#app/_server/session.ts";
 import { recommendedPolicy, type SetupInput, type Viewer } from "#core/platform/access/contract.ts";
@@ -13,8 +12,7 @@ export async function createFirstAdmin(
   input: SetupInput,
   withPolicy: boolean,
 ): Promise<ActionResult<Viewer>> {
-  const context = await readRequestContext("action");
-  return runAsActionResult(context.requestId, async () => {
+  return runAsActionResult(async (context) => {
     const { caller, setCookies } = await getRuntime().sessions.createFirstAdmin(
       input,
       new Headers(await headers()),

@@ -3,7 +3,6 @@
 import { headers } from "next/headers";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { runAsActionResult } from "#app/_server/action.ts";
-import { readRequestContext } from "#app/_server/request.ts";
 import { getRuntime } from "#app/_server/runtime.ts";
 import { forwardSetCookies } from "#app/_server/session.ts";
 import type {
@@ -21,8 +20,7 @@ type Answer = { next: SignInStep; setCookies: string[] };
 async function runSignInStep(
   work: (sessions: Sessions, received: Headers, context: RequestContext) => Promise<Answer>,
 ): Promise<ActionResult<SignInStep>> {
-  const context = await readRequestContext("action");
-  return runAsActionResult(context.requestId, async () => {
+  return runAsActionResult(async (context) => {
     const { next, setCookies } = await work(getRuntime().sessions, new Headers(await headers()), context);
     await forwardSetCookies(setCookies);
     return next;
@@ -40,8 +38,7 @@ export async function secondFactor(input: SecondFactorInput): Promise<ActionResu
 }
 
 export async function beginPasskey(): Promise<ActionResult<Awaited<ReturnType<Sessions["beginPasskey"]>>>> {
-  const context = await readRequestContext("action");
-  return runAsActionResult(context.requestId, () => getRuntime().sessions.beginPasskey());
+  return runAsActionResult(() => getRuntime().sessions.beginPasskey());
 }
 
 export async function passkey(input: PasskeySignInInput): Promise<ActionResult<SignInStep>> {
@@ -50,8 +47,7 @@ export async function passkey(input: PasskeySignInInput): Promise<ActionResult<S
 
 /** @returns the address of the identity provider's page */
 async function beginProviderSignIn(next: string, isReauthentication: boolean): Promise<ActionResult<string>> {
-  const context = await readRequestContext("action");
-  return runAsActionResult(context.requestId, async () => {
+  return runAsActionResult(async () => {
     const providerStart = await getRuntime().sessions.beginProvider(
       next,
       new Headers(await headers()),
@@ -72,8 +68,7 @@ export async function beginProviderAgain(): Promise<ActionResult<string>> {
 }
 
 export async function signOut(): Promise<ActionResult<null>> {
-  const context = await readRequestContext("action");
-  return runAsActionResult(context.requestId, async () => {
+  return runAsActionResult(async (context) => {
     await forwardSetCookies(await getRuntime().sessions.signOut(new Headers(await headers()), context));
     return null;
   });

@@ -1,7 +1,7 @@
 import { ApiError } from "../requests/api.ts";
 
 /** `grants.0.role` is about the field `grants`. */
-function getErrorField(error: unknown): string | null {
+export function getErrorField(error: unknown): string | null {
   return error instanceof ApiError && error.field !== undefined ? (error.field.split(".")[0] ?? null) : null;
 }
 

@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
 import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
-import { ApiError } from "#app/_client/requests/api.ts";
+import { getErrorField } from "#app/_client/forms/field-errors.ts";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";
@@ -74,11 +74,6 @@ const canSaveWithoutReview = (report: ConnectionReport | null | undefined): bool
   report.checks.every(
     ({ name, result }) => result === "pass" || (name !== "address" && name !== "datacenters"),
   );
-
-function getErrorField(error: unknown): string | null {
-  // `addresses.0` is about the field `addresses`.
-  return error instanceof ApiError && error.field !== undefined ? (error.field.split(".")[0] ?? null) : null;
-}
 
 function toFieldErrors(error: unknown): FieldErrors {
   const field = getErrorField(error);
