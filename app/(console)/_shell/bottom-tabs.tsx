@@ -27,7 +27,7 @@ export function BottomTabs() {
           key={area.href}
           href={area.href}
           className={css.tab}
-          {...(isInArea(path, area) ? { "aria-current": "page" } : {})}
+          aria-current={isInArea(path, area) ? "page" : undefined}
         >
           <area.icon size={20} aria-hidden />
           {area.name}

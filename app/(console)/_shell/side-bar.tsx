@@ -54,7 +54,7 @@ function AreaLink({ area, count }: { area: NavigationArea; count?: number | unde
       href={area.href}
       className={css.item}
       title={area.name}
-      {...(isInArea(path, area) ? { "aria-current": "page" } : {})}
+      aria-current={isInArea(path, area) ? "page" : undefined}
     >
       <area.icon aria-hidden />
       <span>{area.name}</span>

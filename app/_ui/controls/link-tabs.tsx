@@ -37,7 +37,7 @@ export function LinkTabs<Name extends string>({
           href={href}
           className={`focus-inside ${css.tab}`}
           {...(onSelect && { onClick: createTabClickHandler(name) })}
-          {...(name === current ? { "aria-current": "page" } : {})}
+          aria-current={name === current ? "page" : undefined}
         >
           {words}
         </Way>

@@ -46,7 +46,6 @@ export function ErrorPanel({ title, error, onRetry, children, actions }: Props) 
       <div className={css.actions}>
         {onRetry !== undefined && (
           <Button
-            variant="default"
             size="xs"
             leftSection={<IconRefresh size={14} aria-hidden />}
             onClick={() => onRetry()}

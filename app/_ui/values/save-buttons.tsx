@@ -57,7 +57,7 @@ function IconButton({
   children: ReactNode;
 }) {
   return (
-    <ActionIcon variant="ghost" size="xs" aria-label={label} title={label} onClick={onClick}>
+    <ActionIcon size="xs" aria-label={label} title={label} onClick={onClick}>
       {children}
     </ActionIcon>
   );

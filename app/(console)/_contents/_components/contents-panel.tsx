@@ -30,7 +30,7 @@ const largeShare = 0.25;
 export function ContentsPanel({ row, onOpen }: Props) {
   // Without the summary, the counts are from when the archive was stored, and no table can be opened.
   const summary = useQuery({ ...contentsSummaryQuery(row.id), enabled: explainNoArchive(row) === null }).data;
-  const records = [...(summary?.types ?? row.records)].sort((a, b) => b.bytes - a.bytes || b.count - a.count);
+  const records = (summary?.types ?? row.records).toSorted((a, b) => b.bytes - a.bytes || b.count - a.count);
   if (records.length === 0) return null;
   const count = records.reduce((sum, record) => sum + record.count, 0);
   const bytes = records.reduce((sum, record) => sum + record.bytes, 0);

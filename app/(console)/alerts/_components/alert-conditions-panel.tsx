@@ -23,7 +23,7 @@ export function AlertConditionsPanel() {
   const { data } = useQuery(channelsQuery);
   if (data === undefined) return null;
   const channels = data.channels.filter(({ enabled, kind }) => enabled && !isHeartbeatKind(kind));
-  const conditions = [...data.conditions].sort(compareBySeverity);
+  const conditions = data.conditions.toSorted(compareBySeverity);
   const isLimited = channels.some(({ clusterId }) => clusterId !== null);
   return (
     <Fold title="What is monitored" sub={formatCountWithNoun(conditions.length, "alert type")}>

@@ -111,7 +111,7 @@ function Datacenters({ health, isInDoubt }: { health: readonly DatacenterHealth[
   if (health.length === 0) return <span className="t3">{unknownText}</span>;
   const hiddenCount = health.length - datacentersShown;
   const orderedHealth =
-    hiddenCount > 0 ? [...health].sort((a, b) => Number(isHealthy(a)) - Number(isHealthy(b))) : health;
+    hiddenCount > 0 ? health.toSorted((a, b) => Number(isHealthy(a)) - Number(isHealthy(b))) : health;
   return (
     <span className="row" style={{ gap: "0 12px", flexWrap: "wrap" }}>
       {orderedHealth.slice(0, datacentersShown).map((dcHealth) => (

@@ -79,7 +79,7 @@ export function FolderHistoryPanel({
           }}
         />
         {onClear && (
-          <ActionIcon variant="ghost" aria-label="Back to the timeline" onClick={onClear}>
+          <ActionIcon aria-label="Back to the timeline" onClick={onClear}>
             <IconX size={14} aria-hidden />
           </ActionIcon>
         )}
