@@ -1,5 +1,5 @@
 import type { RestoreRow, RestoreState } from "#core/restore/full/contract.ts";
-import { type BadgeSpec, type StateName, states } from "../status/states.ts";
+import { type BadgeSpec, type StateAndWord, toBadgeSpec } from "../status/states.ts";
 import type { Times } from "../text/times.ts";
 
 export const restoreStages = ["Snapshot and target", "Review impact", "Restore", "Check result"] as const;
@@ -32,12 +32,11 @@ const stateNames = {
   cancelled: ["cancelled", "Cancelled"],
   declined: ["declined", "Declined"],
   expired: ["expired", "Expired"],
-} as const satisfies Record<RestoreState, readonly [StateName, string]>;
+} as const satisfies Record<RestoreState, StateAndWord>;
 
 /** The state of a restore as shown in a row. "Refused" means that Consul rejected it before changing anything. */
 export function toRestoreBadge(state: RestoreState): BadgeSpec {
-  const [name, word] = stateNames[state];
-  return { name, word, tone: states[name].tone };
+  return toBadgeSpec(stateNames[state]);
 }
 
 /** A restore whose rollback has succeeded shows this badge, whatever its own result was. */

@@ -1,5 +1,5 @@
 import type { ListedCopyState } from "#core/backup/destinations/names.ts";
-import { type BadgeSpec, type StateName, states } from "./states.ts";
+import { type BadgeSpec, type StateAndWord, toBadgeSpec } from "./states.ts";
 
 /** Three states share this label, because the copy's own text gives the reason. */
 const unusable = ["corrupt", "Can't be used"] as const;
@@ -10,9 +10,8 @@ const stateNames = {
   damaged: unusable,
   gone: unusable,
   unreadable: unusable,
-} as const satisfies Record<ListedCopyState, readonly [StateName, string]>;
+} as const satisfies Record<ListedCopyState, StateAndWord>;
 
 export function toCopyBadge(state: ListedCopyState): BadgeSpec {
-  const [name, word] = stateNames[state];
-  return { name, word, tone: states[name].tone };
+  return toBadgeSpec(stateNames[state]);
 }

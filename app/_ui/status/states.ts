@@ -82,3 +82,9 @@ export function isRunningState(state: StateName): boolean {
 
 /** A state for a row. */
 export type BadgeSpec = { name: StateName; word: string; tone: UiTone };
+
+export type StateAndWord = readonly [StateName, string];
+
+export function toBadgeSpec([name, word]: StateAndWord): BadgeSpec {
+  return { name, word, tone: states[name].tone };
+}

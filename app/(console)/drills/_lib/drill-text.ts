@@ -1,6 +1,5 @@
 import type { Phase } from "#app/_ui/status/phases.tsx";
-import type { BadgeSpec } from "#app/_ui/status/states.ts";
-import { type StateName, states } from "#app/_ui/status/states.ts";
+import { type BadgeSpec, type StateAndWord, toBadgeSpec } from "#app/_ui/status/states.ts";
 import { formatDuration, formatNumber } from "#app/_ui/text/format.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { DrillPhase, DrillReport, DrillRow, DrillState } from "#core/restore/drills/contract.ts";
@@ -11,12 +10,11 @@ const stateNames = {
   differs: ["warning", "Differences found"],
   failed: ["failed", "Failed"],
   cancelled: ["cancelled", "Cancelled"],
-} as const satisfies Record<DrillState, readonly [StateName, string]>;
+} as const satisfies Record<DrillState, StateAndWord>;
 
 /** The state of a drill as shown in a row. */
 export function toDrillBadge(state: DrillState): BadgeSpec {
-  const [name, word] = stateNames[state];
-  return { name, word, tone: states[name].tone };
+  return toBadgeSpec(stateNames[state]);
 }
 
 const verdicts = {

@@ -1,7 +1,6 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
 import type { DayOutcome, StripCell } from "#app/_ui/status/outcome-strip.tsx";
-import type { BadgeSpec, StateName } from "#app/_ui/status/states.ts";
-import { states } from "#app/_ui/status/states.ts";
+import { type BadgeSpec, type StateAndWord, toBadgeSpec } from "#app/_ui/status/states.ts";
 import type { RunMark, Schedule } from "#core/backup/schedules/contract.ts";
 import type { RunState } from "#core/backup/schedules/names.ts";
 
@@ -13,12 +12,11 @@ const stateNames = {
   failed: ["failed", "Failed"],
   missed: ["overdue", "Missed"],
   skipped: ["cancelled", "Skipped"],
-} as const satisfies Record<RunState, readonly [StateName, string]>;
+} as const satisfies Record<RunState, StateAndWord>;
 
 /** The state of a run as shown in a row. */
 export function toRunBadge(state: RunState): BadgeSpec {
-  const [name, word] = stateNames[state];
-  return { name, word, tone: states[name].tone };
+  return toBadgeSpec(stateNames[state]);
 }
 
 const outcomes: Record<RunState, DayOutcome> = {
