@@ -7,9 +7,7 @@ import { ActionForm, type ActionFormProps } from "./action-form.tsx";
 /** What a `DialogSlot` passes to its dialog. */
 export type DialogProps = { opened: boolean; onClose: () => void };
 
-type FrameProps = {
-  opened: boolean;
-  onClose: () => void;
+type FrameProps = DialogProps & {
   title: string;
   size?: number | undefined;
   children: ReactNode;

@@ -1,6 +1,5 @@
 import { formatDatacenterLabel } from "#app/_client/shared-data/datacenter-label.ts";
-import type { BadgeSpec, StateName } from "#app/_ui/status/states.ts";
-import { states } from "#app/_ui/status/states.ts";
+import { type BadgeSpec, type StateName, states } from "#app/_ui/status/states.ts";
 import { formatCountWithNoun, formatShortList } from "#core/kernel/text/format-text.ts";
 import type { ChannelList, ChannelView, DeliveryPage } from "#core/monitoring/alerts/contract.ts";
 import { isConditionChosen } from "#core/monitoring/alerts/names.ts";

@@ -6,8 +6,7 @@ import { datacentersQuery } from "#app/_client/shared-data/cluster-queries.ts";
 import { WholeNumberInput } from "#app/_ui/controls/whole-number.tsx";
 import { Note } from "#app/_ui/status/note.tsx";
 import { formatRpo } from "#app/_ui/text/format.ts";
-import type { ClusterDraft } from "#app/(console)/_cluster-settings/index.ts";
-import { describeUnmetRpo } from "#app/(console)/_cluster-settings/index.ts";
+import { type ClusterDraft, describeUnmetRpo } from "#app/(console)/_cluster-settings/index.ts";
 
 const presets = [60, 6 * 60, 24 * 60, 7 * 24 * 60] as const;
 const minutesMin = 5;
