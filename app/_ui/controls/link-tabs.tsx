@@ -1,5 +1,5 @@
-import { joinClassNames } from "../theme/join-class-names.ts";
 import type { MouseEvent, ReactNode } from "react";
+import { joinClassNames } from "../theme/join-class-names.ts";
 import { Link } from "./link.tsx";
 import css from "./link-tabs.module.css";
 
@@ -16,13 +16,7 @@ type Props<Name extends string> = {
 };
 
 /** Tabs for related pages. They are links, because each tab is a separate page. */
-export function LinkTabs<Name extends string>({
-  label,
-  tabs,
-  current,
-  onSelect,
-  className,
-}: Props<Name>) {
+export function LinkTabs<Name extends string>({ label, tabs, current, onSelect, className }: Props<Name>) {
   const Way = onSelect === undefined ? Link : "a";
   const createTabClickHandler = (name: Name) => (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;

@@ -1,5 +1,5 @@
-import { joinClassNames } from "../theme/join-class-names.ts";
 import type { ComponentProps, ReactNode } from "react";
+import { joinClassNames } from "../theme/join-class-names.ts";
 import css from "./panel.module.css";
 
 /** A section with a border. Give it an `aria-labelledby` or a PanelHeader. */

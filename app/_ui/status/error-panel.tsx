@@ -45,11 +45,7 @@ export function ErrorPanel({ title, error, onRetry, children, actions }: Props) 
       </div>
       <div className={css.actions}>
         {onRetry !== undefined && (
-          <Button
-            size="xs"
-            leftSection={<IconRefresh size={14} aria-hidden />}
-            onClick={() => onRetry()}
-          >
+          <Button size="xs" leftSection={<IconRefresh size={14} aria-hidden />} onClick={() => onRetry()}>
             Try again
           </Button>
         )}

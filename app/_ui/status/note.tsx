@@ -1,4 +1,3 @@
-import { joinClassNames } from "../theme/join-class-names.ts";
 import {
   type Icon,
   IconAlertTriangle,
@@ -9,6 +8,7 @@ import {
   IconLoader2,
 } from "@tabler/icons-react";
 import type { ReactNode } from "react";
+import { joinClassNames } from "../theme/join-class-names.ts";
 import css from "./note.module.css";
 import type { UiTone } from "./states.ts";
 

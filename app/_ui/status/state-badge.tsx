@@ -1,5 +1,5 @@
-import { joinClassNames } from "../theme/join-class-names.ts";
 import type { ReactNode } from "react";
+import { joinClassNames } from "../theme/join-class-names.ts";
 import css from "./state.module.css";
 import { getStateSpec, isRunningState, type StateName } from "./states.ts";
 
@@ -9,11 +9,7 @@ type Props = { state: StateName; word?: ReactNode; size?: "md" | "lg"; className
 export function StateBadge({ state, word, size = "md", className }: Props) {
   const spec = getStateSpec(state);
   return (
-    <span
-      className={joinClassNames(css.badge, className)}
-      data-tone={spec.tone}
-      data-size={size}
-    >
+    <span className={joinClassNames(css.badge, className)} data-tone={spec.tone} data-size={size}>
       <spec.icon aria-hidden className={isRunningState(state) ? "spin" : undefined} />
       {word ?? spec.word}
     </span>

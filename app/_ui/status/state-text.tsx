@@ -1,5 +1,5 @@
-import { joinClassNames } from "../theme/join-class-names.ts";
 import type { ReactNode } from "react";
+import { joinClassNames } from "../theme/join-class-names.ts";
 import css from "./state.module.css";
 import { getStateSpec, isRunningState, type StateName } from "./states.ts";
 

@@ -1,5 +1,5 @@
-import { joinClassNames } from "../theme/join-class-names.ts";
 import type { ReactNode } from "react";
+import { joinClassNames } from "../theme/join-class-names.ts";
 import type { TableColumn } from "./column.ts";
 import css from "./table.module.css";
 import { TableFrame } from "./table-frame.tsx";

@@ -1,6 +1,6 @@
-import { joinClassNames } from "../theme/join-class-names.ts";
 import { memo, type ReactNode } from "react";
 import { unknownText } from "../text/format.ts";
+import { joinClassNames } from "../theme/join-class-names.ts";
 import type { TableColumn } from "./column.ts";
 import css from "./table.module.css";
 

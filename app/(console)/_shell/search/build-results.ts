@@ -5,7 +5,7 @@ import { normalizeForSearch } from "#app/_ui/table/arrange.ts";
 import { formatNumber } from "#app/_ui/text/format.ts";
 import type { ManualSection } from "#app/_ui/text/manual-sections.ts";
 import { formatUrlTimeRange, type TimeRange } from "#app/_ui/text/time-range.ts";
-import { type Times, createTimeFormatters } from "#app/_ui/text/times.ts";
+import { createTimeFormatters, type Times } from "#app/_ui/text/times.ts";
 import { parseTypedTime } from "#app/_ui/text/typed-time.ts";
 import { formatKeyName } from "#app/_ui/values/key-name.tsx";
 import type { FoundKey } from "#core/inspect/changes/contract.ts";

@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
-import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import { getErrorField } from "#app/_client/forms/field-errors.ts";
+import { useConflictCheck } from "#app/_client/forms/use-conflict-check.ts";
 import type { ActionResult } from "#app/_client/server-actions/action-result.ts";
 import { useActionAndRefresh } from "#app/_client/server-actions/use-action.ts";
 import { toastIfAwaitingApproval } from "#app/_ui/dialogs/approval-toast.ts";

@@ -48,11 +48,7 @@ export function usePinSnapshot() {
 
 function UndoButton({ onClick }: { onClick: () => void }) {
   return (
-    <button
-      type="button"
-      className="link"
-      onClick={onClick}
-    >
+    <button type="button" className="link" onClick={onClick}>
       Undo
     </button>
   );
