@@ -10,10 +10,10 @@ type LazyDialogProps = { opened?: boolean; onClose: () => void };
 
 /** A dialog whose code is loaded when it is first opened. If that fails, a small dialog says so in its place. */
 export function lazyDialog<Name extends string, Props extends LazyDialogProps>(
-  load: () => Promise<Record<NoInfer<Name>, ComponentType<Props>>>,
+  load: () => Promise<Record<Name, ComponentType<Props>>>,
   exportName: Name,
 ) {
-  const dialog = defineOnDemand(async () => (await load())[exportName]);
+  const dialog = defineOnDemand<ComponentType<Props>>(async () => (await load())[exportName]);
   // biome-ignore lint/correctness/noComponentHookFactories: like `lazy`, it is called once, at the top of a module
   return function LazyDialog(props: Props) {
     const { code: Dialog, hasFailed, ...attempt } = useOnDemand(dialog, props.opened);
