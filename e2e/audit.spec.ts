@@ -72,6 +72,9 @@ test("searching for an action's text and a cluster finds entries, which show the
   await page.getByRole("button", { name: /^Action/ }).click();
   await page.getByRole("menuitemradio", { name: /^All restores/ }).click();
   await expect(page.getByRole("heading", { name: "No matching entries" })).toBeVisible();
+  await page.goto(`/audit?q=fortnightly+took+${first}&cluster=c-environment`);
+  await expect(page.getByText(`Showing the entries for “took ${first}”.`)).toBeVisible();
+  await expect(rows(page).getByRole("cell", { name, exact: true })).toHaveCount(1);
 });
 
 test("entries can be filtered by day and by period", async ({ page }) => {

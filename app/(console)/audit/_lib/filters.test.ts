@@ -1,13 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { auditListInput, auditOutcomes, exportInput } from "#core/platform/audit/contract.ts";
-import {
-  type AuditFilters,
-  emptyAuditFilters,
-  filterOutcomes,
-  hasAuditFilter,
-  toAuditFilterInput,
-  toAuditListInput,
-} from "./filters.ts";
+import { type AuditFilters, emptyAuditFilters, filterOutcomes, hasAuditFilter, toAuditFilterInput, toAuditListInput, dropUnmatchedWords } from "./filters.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
 const fullFilters: AuditFilters = {
@@ -64,4 +57,12 @@ describe("the filter in the URL", () => {
   it("offers every outcome that there is", () => {
     expect([...filterOutcomes].sort()).toEqual([...auditOutcomes].sort());
   });
+});
+
+it.each([
+  ["who downloaded production today?", ["today"], "who downloaded production"],
+  ["ada restored last  week", ["last week"], "ada restored"],
+  ["today", ["today"], "today"],
+])("without a match, %j drops %j", (q, unmatchedWords, rest) => {
+  expect(dropUnmatchedWords(q, unmatchedWords)).toBe(rest);
 });

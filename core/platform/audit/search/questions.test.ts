@@ -64,3 +64,10 @@ it.each(["deleted by otto", "downloaded by rita"])("%j needs only its verb and i
 it("a user who was added counts as created", () => {
   expect(findActions("who created a user?")).toEqual(["person.add"]);
 });
+
+it.each([
+  ["who downloaded a backup?", "snapshot.download"],
+  ["deletions", "snapshot.delete"],
+])("%j finds %s", (text, action) => {
+  expect(findActions(text)).toContain(action);
+});

@@ -52,8 +52,8 @@ export const actionSynonyms = new Map([
   ["session.sign_in", signIn],
   ["session.sign_out", "logout logoff signout log logged"],
   // An archive has all secrets of its datacenter.
-  ["snapshot.download", "secret has a copy of file come from"],
-  ["snapshot.delete", "remove removed"],
+  ["snapshot.download", "secret has a copy of file come from backup"],
+  ["snapshot.delete", "remove removed deletion"],
   ["snapshot.drill", "restore last tested"],
   ["snapshot.take", "file come from"],
   ["snapshot.upload", "file come from"],
