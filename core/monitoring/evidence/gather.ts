@@ -12,7 +12,7 @@ import {
 import {
   type ApprovalLookup,
   formatAuditSentence,
-  listFieldEdits,
+  listAuditEdits,
   parseChanges,
 } from "#core/platform/audit/index.ts";
 import { listAccounts } from "./accounts.ts";
@@ -194,8 +194,7 @@ function toChange(
 ): EvidenceReport["changes"][number] {
   const { entry, at, actorName: byName, action, target } = row;
   const actorKind = actorKinds.find((kind) => kind === row.actorKind) ?? "unknown";
-  const replaceClusterIds = (text: string): string =>
-    text.replace(/\bc-[a-z0-9]+/g, (id) => clusterNames.get(id) ?? id);
+  
   const auditEntry: SentenceFacts = {
     ...row,
     actorKind,
@@ -213,11 +212,7 @@ function toChange(
       formatDatacenter: formatReportLabel,
       approval: findApproval(row),
     }),
-    edits: listFieldEdits(auditEntry).map((edit) => ({
-      ...edit,
-      before: edit.before && replaceClusterIds(edit.before),
-      after: replaceClusterIds(edit.after),
-    })),
+    edits: listAuditEdits(auditEntry, clusterNames),
     reason: row.reason ?? "",
     silenced: action.startsWith("silence.") ? extractSilencePeriod(auditEntry) : null,
   };

@@ -1,4 +1,4 @@
-export { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
+export { listAuditEdits } from "./sentences/edits.ts";
 export { type ApprovalLookup, createApprovalReader } from "./approvals/approvals.ts";
 export { createAuditOperations } from "./operations.ts";
 export { readAnchors } from "./outside/anchors.ts";

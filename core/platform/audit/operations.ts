@@ -1,3 +1,4 @@
+import { listAuditEdits } from "./sentences/edits.ts";
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
@@ -64,7 +65,8 @@ async function createEntryDescriber(audit: AuditService, entries: readonly Audit
   const formatDatacenter = createDatacenterLabeler(
     clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })),
   );
-  const tokens = await audit.listTokens();
+  const clusterNames = new Map(clusters.map(({ id, name }) => [id, name]));
+const tokens = await audit.listTokens();
   return <Entry extends SentenceEntry & AuditEntry>(entry: Entry) => {
     const cluster = entry.cluster ?? clusters.find(({ id }) => id === entry.clusterId) ?? null;
     const approval = findApproval(entry);
@@ -72,7 +74,7 @@ async function createEntryDescriber(audit: AuditService, entries: readonly Audit
       ...entry,
       approval,
       sentence: buildAuditSentence({ ...entry, cluster, formatDatacenter, approval }),
-      edits: listFieldEdits(entry),
+      edits: listAuditEdits(entry, clusterNames),
       mentions: getMentions(entry),
       token: tokens.find(({ id }) => id === entry.actorId) ?? null,
       deletedSnapshot:

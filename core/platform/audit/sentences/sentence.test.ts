@@ -1,3 +1,4 @@
+import { listAuditEdits } from "./edits.ts";
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
@@ -114,4 +115,18 @@ it("calls an approval required, although the edit keeps the value of the API", (
   const edits = listFieldEdits({ changes });
   expect(edits).toMatchObject([{ before: "second-person" }]);
   expect(edits.map(formatAuditEdit)).toEqual(["approval for restores: required → none"]);
+});
+
+it("a sign-in that needs another step names its user", () => {
+  const entry = { actorKind: "unknown", detail: "sam: The sign-in needs another step." } as const;
+  expect(said("session.password_accepted", "password", entry)).toBe("sam entered a valid password");
+});
+
+it("a change of folder roles names the cluster", () => {
+  const grants = [{ role: "folder", clusterId: "c-1", datacenter: "dc1", folder: "shop/" }];
+  const changes = { before: { grants: [] }, after: { grants } };
+  const entry = { ...usual, action: "person.grants", target: "sam", detail: null, changes };
+  expect(listAuditEdits(entry, new Map([["c-1", "production"]])).map(formatAuditEdit)).toEqual([
+    "roles: none → folder / production / dc1 / shop/",
+  ]);
 });

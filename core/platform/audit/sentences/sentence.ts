@@ -106,9 +106,10 @@ function buildTargetParts(kind: string, entry: SentenceEntry): SentencePart[] {
   return isMissing ? [toPlainPart(reader.unknown)] : reader.read(target, entry);
 }
 
-function buildActorPart({ actorKind, actorName, action }: SentenceFacts): SentencePart {
-  if (actorKind === "unknown")
-    return toPlainPart(action === "session.password_accepted" ? "A user" : "An unauthenticated client");
+function buildActorPart({ actorKind, actorName, action, detail }: SentenceFacts): SentencePart {
+  // The user isn't signed in yet, so only the detail has the name.
+  if (action === "session.password_accepted") return toNamePart(detail?.match(/^(.+): /)?.[1] ?? "A user");
+  if (actorKind === "unknown") return toPlainPart("An unauthenticated client");
   if (actorKind !== "system") return toNamePart(actorName);
   return toNamePart(systemActors.get(actorName) ?? actorName.replace(/^command line/, "The command line"));
 }
