@@ -1,3 +1,4 @@
+import { clusterDefaults } from "#core/platform/clusters/names.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import type { EvidenceReport } from "../contract.ts";
 import { formatShortLabel } from "./answer-text.ts";
@@ -37,7 +38,11 @@ function describeRpoChanges({ datacenters }: EvidenceReport): string | null {
         minutes,
         before: dc.objectives[at - 1]?.minutes ?? minutes,
       }))
-      .filter(({ minutes, before }) => minutes !== before),
+      .filter(({ minutes, before }, at) => {
+        // A new cluster has the default RPO until its first schedule, and nobody chose that.
+        const leavesDefault = at === 1 && dc.addedAt !== null && before === clusterDefaults.objectiveMinutes;
+        return leavesDefault ? minutes > before : minutes !== before;
+      }),
   );
   const [first] = changes;
   if (first === undefined) return null;
