@@ -241,6 +241,19 @@ describe("the alerts for a datacenter", () => {
       ["warning copies: 1 snapshot of dc1 in prod can't be restored."],
     ],
     [
+      "whose latest snapshot has lost its only archive",
+      { lastAttempt: attempt("corrupt"), copies: { bad: 1, text: null, lostSnapshotIds: ["s-2"] } },
+      ["warning failing: The latest snapshot of dc1 in prod is corrupt."],
+    ],
+    [
+      "whose latest snapshot and an earlier one have lost theirs",
+      { lastAttempt: attempt("corrupt"), copies: { bad: 2, text: null, lostSnapshotIds: ["s-1", "s-2"] } },
+      [
+        "warning failing: The latest snapshot of dc1 in prod is corrupt.",
+        "warning copies: 2 snapshots of dc1 in prod can't be restored.",
+      ],
+    ],
+    [
       "whose last successful restore or drill is old",
       { lastProven: { at: ago(24 * 40), ms: null } },
       ["warning proof: No restore or drill of dc1 in prod has succeeded since 2026-11-09 12:00 UTC."],

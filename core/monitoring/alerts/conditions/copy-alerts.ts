@@ -9,8 +9,11 @@ const createWarning = (key: string, words: { title: string; detail: string }): A
 });
 
 const createBadCopiesFinder = (openKeys: ReadonlySet<string>) =>
-  createPerDatacenterFinder(({ copies: { bad, text, lostSnapshotIds = [] }, awaitedDestinations }, name) => {
+  createPerDatacenterFinder(({ copies, awaitedDestinations, lastAttempt }, name) => {
+    const { bad, text, lostSnapshotIds = [] } = copies;
     if (bad === 0) return null;
+    // The latest snapshot has its own alert. This one takes over with the next snapshot.
+    if (bad === 1 && lastAttempt !== null && lostSnapshotIds.includes(lastAttempt.id)) return "as before";
     if (lostSnapshotIds.length > 0)
       return {
         severity: "warning",
