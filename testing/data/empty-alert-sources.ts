@@ -11,7 +11,7 @@ export const emptyAlertSources: ConditionContext["sources"] = {
   },
   copyStore: { listDestinations: async () => [] },
   listingTimes: { hasSucceeded: () => true },
-  approvals: { listOpenChanges: async () => [] },
+  approvals: { listOpenChanges: async () => [], findRequestState: async () => null },
   audit: { listChainBreaks: async () => [], feeds: { listFailures: () => [], has: () => true } },
   clusters: { list: async () => [] },
   drillStore: {

@@ -58,7 +58,7 @@ export type ConditionContext = SystemStatus & {
     };
     copyStore: { listDestinations: () => Promise<readonly DestinationRecord[]> };
     listingTimes: Pick<ReturnType<typeof createListingTimes>, "hasSucceeded">;
-    approvals: Pick<ApprovalService, "listOpenChanges">;
+    approvals: Pick<ApprovalService, "listOpenChanges" | "findRequestState">;
     audit: Pick<AuditService, "listChainBreaks"> & {
       feeds: Pick<AuditService["feeds"], "listFailures" | "has">;
     };

@@ -278,7 +278,8 @@ const table: Record<ConditionName, Row[]> = {
           },
         ]),
       }),
-      ends: { "it is approved": [{}, "ada approved"] },
+      ends: {
+"it is approved": [{}, "ada approved"], "its team is removed": [asked("approvals", { findRequestState: gives("outdated") }), "is outdated"] },
     },
   ],
   copies: [

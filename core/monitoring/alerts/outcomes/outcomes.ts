@@ -33,15 +33,17 @@ const resolveWithGoodSnapshot = createResolveWhenRule(
 );
 
 const judgeRequestOutcome: AlertOutcomeRule = async (alert, { sources }) => {
+  const targetId = getLastKeySegment(alert);
+  // The audit log has such an end as a decline.
+  if ((await sources.approvals.findRequestState(targetId)) === "outdated")
+    return endBecause("The request is outdated.");
   const decisions = {
     approved: ["approval.agree", "restore.approve"],
     declined: ["approval.decline", "restore.decline"],
     cancelled: ["restore.cancel"],
   };
   for (const [verb, actions] of Object.entries(decisions)) {
-    const who = await sources.alertStore.findLastActor(actions, alert.since, {
-      targetId: getLastKeySegment(alert),
-    });
+    const who = await sources.alertStore.findLastActor(actions, alert.since, { targetId });
     if (who !== null) return endBecause(`${who} ${verb} the request.`);
   }
   return endBecause("The request is no longer pending. The audit log has its outcome.");

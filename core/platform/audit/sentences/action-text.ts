@@ -62,7 +62,8 @@ export const auditActionTexts: Readonly<Record<string, WordingSource>> = {
   "account.set_up_code": "set up an authenticator app",
   "alert.list": "list the alerts",
   "approval.agree": "approve {request}",
-  "approval.decline": "decline {request}",
+  "approval.decline": ({ actorKind, actorName }) =>
+    actorKind === "system" && actorName === "Snapkeep" ? "end {request}" : "decline {request}",
   "approval.list": "list the changes waiting for approval",
   "audit.archive": "archive old audit log entries",
   "audit.chain": ({ outcome }) =>

@@ -130,3 +130,10 @@ it("a change of folder roles names the cluster", () => {
     "roles: none → folder / production / dc1 / shop/",
   ]);
 });
+
+it("nobody has declined a request that is outdated", () => {
+  expect(said("approval.decline", "restore 1 key", system("Snapkeep"))).toBe(
+    "Snapkeep ended the request to restore 1 key",
+  );
+  expect(said("approval.decline", "restore 1 key")).toBe("ada declined the request to restore 1 key");
+});
