@@ -40,6 +40,7 @@ export const emptyAlertSources: ConditionContext["sources"] = {
       isInDoubt: false,
       mayHaveDropped: false,
       hasClosedOffer: false,
+wereWritesRestored: false,
     }),
   },
   restoreStore: {

@@ -36,6 +36,8 @@ export type OutageAftermath = {
   isInDoubt: boolean;
   mayHaveDropped: boolean;
   hasClosedOffer: boolean;
+  /** Each closed offer had a successful partial restore from its snapshot. */
+  wereWritesRestored: boolean;
 };
 
 /** The data for the entries of `conditions.ts`. */

@@ -16,6 +16,7 @@ import type { MonitoredDatacenter } from "../conditions/system-status.ts";
 
 /** A deletion check that fails for another reason must not keep an outage open for ever. */
 const deletionCheckWaitMs = 30 * minuteMs;
+const restoredOfferText = "The selected writes were restored from the offered snapshot.";
 const closedOfferText =
   "The offer of its snapshot was dismissed or has expired. Writes may still be missing.";
 
@@ -95,9 +96,11 @@ export const createOutageRule = (past: string): AlertOutcomeRule =>
 
 function describeOutageEnd({
   hasClosedOffer,
-  mayHaveDropped,
+wereWritesRestored,
+mayHaveDropped,
 }: Omit<OutageAftermath, "offers" | "isInDoubt">): AlertOutcome {
-  if (hasClosedOffer) return endBecause(`It has a leader again. ${closedOfferText}`);
+  if (hasClosedOffer)
+    return endBecause(`It has a leader again. ${wereWritesRestored ? restoredOfferText : closedOfferText}`);
   if (!mayHaveDropped) return { type: "works" };
   return {
     type: "ends",

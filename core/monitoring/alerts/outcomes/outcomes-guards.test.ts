@@ -93,6 +93,7 @@ const outageEnds: Row["ends"] = {
   "all servers are new, and a snapshot is verified": [{ health: { newServersSince: ago(0.1) } }, "works"],
   "the leader's index looks too low": [aftermath({ isInDoubt: true }), "stays"],
   "its offer was dismissed": [aftermath({ hasClosedOffer: true }), "Writes may still be missing"],
+  "its lost writes were restored": [aftermath({ hasClosedOffer: true, wereWritesRestored: true }), "writes were restored"],
   "peers.json may have been used": [
     aftermath({ mayHaveDropped: true }),
     "config entries may have been dropped",

@@ -131,6 +131,11 @@ export function createOutageHistoryStore({ prisma }: Database) {
         },
       );
     },
+    /** Whether a partial restore from the offered snapshot has written all that was selected, and wasn't undone. */
+    wereOfferedWritesRestored: async (outage: OutageKey & { snapshotId: string | null }): Promise<boolean> =>
+      (await prisma.recovery.count({
+        where: { ...pickScope(outage), snapshotId: outage.snapshotId ?? "", state: "applied", appliedAt: { gte: outage.since } },
+      })) > 0,
     findRestorableSnapshot,
     findGoodSnapshotAfter: (outage: OutageKey) => findLatestGoodSnapshot(outage, ">"),
     async readOutageSnapshots(

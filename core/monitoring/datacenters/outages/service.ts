@@ -164,9 +164,11 @@ export function createOutageService(deps: Deps) {
         new Date(since.getTime() - minuteMs),
         new Date(clock.nowMs()),
       );
+      const closed = recent.filter(({ isClosed }) => isClosed);
       return {
         offers: await listAlertOffers(await store.listOpenOrOffered(dc)),
-        hasClosedOffer: recent.some(({ isClosed }) => isClosed),
+        hasClosedOffer: closed.length > 0,
+        wereWritesRestored: (await Promise.all(closed.map(store.wereOfferedWritesRestored))).every(Boolean),
         isInDoubt: tracker.isInDoubt(dc),
         mayHaveDropped: recent.some(({ mayHaveDropped, offer }) => mayHaveDropped && offer === null),
       };
