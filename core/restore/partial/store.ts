@@ -1,3 +1,5 @@
+import { dayMs } from "#core/kernel/time/durations.ts";
+import { planKeptDays } from "./names.ts";
 import type { Prisma, Recovery as Row } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
@@ -61,6 +63,11 @@ export function createPartialRestoreStore(db: Database) {
           selectionJson: { contains: '"folder":' },
         },
         orderBy: [{ plannedAt: "asc" }, { id: "asc" }],
+      }),
+    listUnusedOfCaller: ({ byUserId, byName, plannedAt }: Row) =>
+      prisma.recovery.findMany({
+        where: { byUserId, byName, appliedAt: null, state: { not: "failed" }, plannedAt: { gt: new Date(plannedAt.getTime() - planKeptDays * dayMs) } },
+        select: { id: true },
       }),
     /** A user's recent or running writes to a datacenter. */
     listAppliedByUser: (by: { clusterId: string; datacenter: string; userId: string | null; since: Date }) =>

@@ -1,3 +1,4 @@
+import { dayMs } from "#core/kernel/time/durations.ts";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { readFreeArchiveBytes } from "#core/engine/storage/index.ts";
@@ -13,7 +14,7 @@ import { refusal } from "#testing/refusal.ts";
 import { planReplacedAfterMs } from "../names.ts";
 import { createPartialRestoreStore } from "../store.ts";
 import { createPartialRestoreFiles } from "./files.ts";
-import { createPlanSpaceCheck, smallPlanBytes } from "./plan-space.ts";
+import { createPlanSpaceCheck, smallPlanBytes, readUnusedPlansBytes } from "./plan-space.ts";
 import { replaceUnusedPlans } from "./replace-plans.ts";
 
 let fixture: ApprovalFixture;
@@ -99,12 +100,11 @@ describe("an unused plan", () => {
 });
 
 describe("a new plan", () => {
-  const createCheck = (nextArchivesBytes: number, archivesFolder = path.join(fixture.folder, "archives")) =>
+  const createCheck = (nextArchivesBytes: number, archivesFolder = path.join(fixture.folder, "archives"), unusedBytes = 0) =>
     createPlanSpaceCheck({
       folder: fixture.folder,
       archivesFolder,
-      snapshots: { readNextArchivesBytes: async () => nextArchivesBytes },
-    });
+      snapshots: { readNextArchivesBytes: async () => nextArchivesBytes } }, unusedBytes);
   const wholeDisk = Number.MAX_SAFE_INTEGER;
 
   it.each<[string, string, number, number, string?]>([
@@ -128,6 +128,28 @@ describe("a new plan", () => {
     expect((await refusal(writeFiles())).split(":")[0]).toBe(outcome);
     expect(await files.readFileSize(name, "plan")).toBe(outcome === "ok" ? bytes - 1 : 0);
     await files.remove(name);
+  });
+
+  it.each<[string, string, NonNullable<Parameters<typeof partialRestoreRow>[1]>]>([
+    ["is unused", "storage_full", {}],
+    ["is still being created", "storage_full", { state: "planning" }],
+    ["was applied", "ok", { state: "applied", appliedAt: at(0) }],
+    ["has expired", "ok", { plannedAt: at(-dayMs) }],
+    ["is another user's", "ok", { byUserId: "bob" }],
+    ["is from an API token", "ok", { byName: "api:ci" }],
+  ])("that is small, on a full disk, beside a megabyte that %s, gets %s", async (_, outcome, other) => {
+    const store = createPartialRestoreStore(fixture.db);
+    await store.create(partialRestoreRow("v-other", other));
+    const plan = await store.create(partialRestoreRow("v-small"));
+    const files = openFiles();
+    for (const kind of ["plan", "items"] as const) {
+      const file = await files.openAppender("v-other", kind);
+      file.add(Buffer.alloc(smallPlanBytes / 2));
+      await file.close();
+    }
+    const assertFits = createCheck(wholeDisk, undefined, await readUnusedPlansBytes({ store, files }, plan));
+    await files.remove("v-other");
+    expect((await refusal(assertFits(1))).split(":")[0]).toBe(outcome);
   });
 
   it("can't use the disk's reserve unless it is small", async () => {
