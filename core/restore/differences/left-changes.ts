@@ -60,6 +60,7 @@ export async function describeLeftChanges(
     describe,
     count: 0,
     labels: [] as string[],
+backgroundLabels: [] as string[],
   }));
   for await (const difference of sorted) {
     if ("reason" in difference || isSelected(difference.group.id, difference.id)) continue;
@@ -67,12 +68,14 @@ export async function describeLeftChanges(
     const note = notes.find(({ name }) => name === noteName);
     if (note === undefined) continue;
     note.count += 1;
-    if (note.labels.length === quotedNamesMax) continue;
+    // Otherwise, heartbeats would push out the name of a hotfix.
+    const labels = difference.isBackground ? note.backgroundLabels : note.labels;
+    if (labels.length === quotedNamesMax) continue;
     const { line } = difference;
     const label = line.kind === "kv" ? decodeDifferenceKey(line) : line.id;
-    note.labels.push(toShortPrintableLine(label, differenceLabelCharsMax));
+    labels.push(toShortPrintableLine(label, differenceLabelCharsMax));
   }
   return notes
     .filter(({ count }) => count > 0)
-    .map(({ describe, count, labels }) => `${describe(count)}: ${formatQuotedNames(labels, count)}.`);
+    .map(({ describe, count, labels, backgroundLabels }) => `${describe(count)}: ${formatQuotedNames([...labels, ...backgroundLabels], count)}.`);
 }

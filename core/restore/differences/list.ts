@@ -76,7 +76,7 @@ export function createDifferenceGrouper(survey: DifferenceSurvey, focus: Differe
       title,
     });
     id += 1;
-    return { id, line, group };
+    return { id, line, group, isBackground: focus.isBackground?.(line) };
   };
 }
 

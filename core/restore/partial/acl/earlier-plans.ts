@@ -28,8 +28,7 @@ export async function readAclHistoryFromPlans(
   const rows = await store.listApplied(dc, new Date(clock.nowMs() - valuesKeptDays * dayMs));
   for (const { id } of rows.filter((row) => hasAclSelection(parseSelections(row)))) {
     const results = await loadPlanResults(files, id);
-    for await (const { text } of files.readLines(id, "items")) {
-      const { n, kind, action, deadLinks, id: oldId } = parsePlanItem(text);
+    for await (const { n, kind, action, deadLinks, id: oldId } of files.readItems(id)) {
       const { index = 0, ref = oldId } = results.byItem.get(n) ?? {};
       if (action === "create" && ref !== oldId && (kind === "acl-policy" || kind === "acl-role"))
         earlier.oldIds.set(ref, oldId);

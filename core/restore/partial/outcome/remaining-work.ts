@@ -15,8 +15,7 @@ export async function addRemainingWork(
   const results = await loadPlanResults(files, id);
   const steps = new Set<NextStepName>();
   let { missing } = facts;
-  for await (const { text } of files.readLines(id, "items")) {
-    const item = parsePlanItem(text);
+  for await (const item of files.readItems(id)) {
     if (!needsWrite(item)) continue;
     const result = results.byItem.get(item.n)?.result;
     if (result !== "applied" && result !== "matched") {

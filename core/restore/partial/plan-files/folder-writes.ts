@@ -1,3 +1,4 @@
+import { textToLatin1 } from "../selection/selection.ts";
 import { listEnclosingFolders } from "#core/kernel/consul/key-folders.ts";
 import { countWrites } from "../names.ts";
 import { parseStoredPlanFacts } from "../rows.ts";
@@ -11,8 +12,7 @@ const writtenResults: readonly ItemResultName[] = ["applied", "unknown", "undone
 /** How many keys a partial restore has written or deleted, or may have, and how many of them were undone. */
 type FolderWrites = { written: number; undone: number };
 
-/** One character for each byte, because a key needn't be valid UTF-8. */
-const toByteText = (folder: string): string => Buffer.from(folder).toString("latin1");
+
 
 /** Reads the plan's files at most once. @returns a function that gives the counts of one of these folders. */
 export async function countWritesInFolders(
@@ -31,10 +31,9 @@ export async function countWritesInFolders(
       return (folder) =>
         path.startsWith(folder) ? { written: applied + unknown + undone + undoConflict, undone } : noWrites;
   }
-  const writesByFolder = new Map(folders.map((folder) => [toByteText(folder), { ...noWrites }]));
+  const writesByFolder = new Map(folders.map((folder) => [textToLatin1(folder), { ...noWrites }]));
   const { byItem } = await loadPlanResults(files, plan.id);
-  for await (const { text } of files.readLines(plan.id, "items")) {
-    const { n, kind, id } = parsePlanItem(text);
+  for await (const { n, kind, id } of files.readItems(plan.id)) {
     const result = byItem.get(n)?.result;
     if (kind !== "kv" || result === undefined || !writtenResults.includes(result)) continue;
     for (const folder of ["", ...listEnclosingFolders(Buffer.from(id, "base64url").toString("latin1"))]) {
@@ -44,5 +43,5 @@ export async function countWritesInFolders(
       if (result === "undone") writes.undone += 1;
     }
   }
-  return (folder) => writesByFolder.get(toByteText(folder)) ?? noWrites;
+  return (folder) => writesByFolder.get(textToLatin1(folder)) ?? noWrites;
 }

@@ -57,9 +57,8 @@ export async function findKeyItems(
   keys: ReadonlySet<string>,
 ): Promise<Map<string, PlanItem>> {
   const items = new Map<string, PlanItem>();
-  for await (const { text } of files.readLines(id, "items")) {
+  for await (const item of files.readItems(id)) {
     if (items.size === keys.size) break;
-    const item = parsePlanItem(text);
     const { key } = toRow(item, undefined);
     if (item.kind === "kv" && keys.has(key)) items.set(key, item);
   }
@@ -69,8 +68,7 @@ export async function findKeyItems(
 /** The labels of the ACL records that a plan creates, by their identity in the snapshot. */
 export async function readCreatedAcls(files: PartialRestoreFiles, id: string): Promise<Map<string, string>> {
   const labels = new Map<string, string>();
-  for await (const { text } of files.readLines(id, "items")) {
-    const item = parsePlanItem(text);
+  for await (const item of files.readItems(id)) {
     if (item.action === "create" && isAclKind(item.kind)) labels.set(item.id, item.label);
   }
   return labels;

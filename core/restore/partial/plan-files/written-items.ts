@@ -3,22 +3,14 @@ import { type PlanItem, parsePlanItem } from "./plan-item.ts";
 import { type ItemResult, loadPlanResults } from "./results.ts";
 
 export type WrittenItem = Pick<PlanItem, "id" | "kind"> &
-  Pick<ItemResult, "result" | "index" | "ref"> & { isCreated: boolean };
+  ItemResult & { isCreated: boolean };
 
 /** The keys and records that a partial restore was to write, each with what became of it. */
 export async function* readWrittenItems(files: PartialRestoreFiles, id: string): AsyncGenerator<WrittenItem> {
   const results = await loadPlanResults(files, id);
-  for await (const { text } of files.readLines(id, "items")) {
-    const item = parsePlanItem(text);
+  for await (const item of files.readItems(id)) {
     const result = results.byItem.get(item.n);
     if (item.want !== null && result !== undefined)
-      yield {
-        id: item.id,
-        kind: item.kind,
-        result: result.result,
-        index: result.index,
-        ...(result.ref !== undefined && { ref: result.ref }),
-        isCreated: item.action === "create",
-      };
+      yield { ...result, id: item.id, kind: item.kind, isCreated: item.action === "create" };
   }
 }

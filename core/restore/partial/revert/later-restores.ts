@@ -123,8 +123,7 @@ async function listFullRestores(
 
 async function readPlannedNames(files: PartialRestoreFiles, id: string): Promise<Set<string>> {
   const names = new Set<string>();
-  for await (const { text } of files.readLines(id, "items")) {
-    const item = parsePlanItem(text);
+  for await (const item of files.readItems(id)) {
     if (needsWrite(item)) names.add(keyToLatin1(Buffer.from(item.id, "base64url")));
   }
   return names;

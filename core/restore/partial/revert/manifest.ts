@@ -125,8 +125,7 @@ export async function readWrittenManifest(
   const versions = new Map<string, string>();
   const { byItem, open } = await loadPlanResults(files, id);
   await using values = await files.openValues(id).catch(nullIfNotFound);
-  for await (const { text } of files.readLines(id, "items")) {
-    const { n, kind, id: keyId, want } = parsePlanItem(text);
+  for await (const { n, kind, id: keyId, want } of files.readItems(id)) {
     const name = keyToLatin1(Buffer.from(keyId, "base64url"));
     const result = open.includes(n) ? "unknown" : byItem.get(n)?.result;
     const isWritten = result === "applied" || result === "matched" || result === "unknown";

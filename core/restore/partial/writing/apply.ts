@@ -33,9 +33,8 @@ export async function applyPlan(
   const chunks = createKeyChunker();
   const records: PlanItem[] = [];
   const skippedResults: (ItemResult & { n: number })[] = [];
-  for await (const { text } of files.readLines(id, "items")) {
+  for await (const item of files.readItems(id)) {
     if (isStopping()) return { stoppedBy: null };
-    const item = parsePlanItem(text);
     if (!needsWrite(item)) continue;
     if (item.kind !== "kv") {
       records.push(item);

@@ -74,8 +74,7 @@ async function checkAndJournalItemResults(
   { all, undone }: { all: ReadonlySet<number>; undone: ReadonlySet<number> },
 ): Promise<void> {
   const keys: { apply: PlanItem[]; undo: PlanItem[] } = { apply: [], undo: [] };
-  for await (const { text } of files.readLines(id, "items")) {
-    const item = parsePlanItem(text);
+  for await (const item of files.readItems(id)) {
     if (!all.has(item.n)) continue;
     const before = undone.has(item.n) ? journal.results.byItem.get(item.n) : undefined;
     if (item.kind === "kv") (before === undefined ? keys.apply : keys.undo).push(item);

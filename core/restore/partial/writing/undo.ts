@@ -30,9 +30,8 @@ export async function undoPlan(
   const writer = createPlanWriter(deps, journal, onResults, toResult);
   const chunks = createKeyChunker();
   await settleUnknownResults(deps, journal, values);
-  for await (const { text } of files.readLines(id, "items")) {
+  for await (const item of files.readItems(id)) {
     if (isStopping()) return { stoppedBy: null };
-    const item = parsePlanItem(text);
     const applied = journal.results.byItem.get(item.n);
     if (applied?.result !== "applied") continue;
     // After a deletion, the index 0 means that the item must still be absent.
