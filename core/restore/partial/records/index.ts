@@ -1,8 +1,7 @@
 import type { RestorableKind } from "../contract.ts";
 import { aclAuthMethod } from "./acl-auth-method.ts";
 import { aclBindingRule } from "./acl-binding-rule.ts";
-import { aclPolicy } from "./acl-policy.ts";
-import { aclRole } from "./acl-role.ts";
+import { aclPolicy, aclRole } from "./acl-policy-and-role.ts";
 import { aclToken } from "./acl-token.ts";
 import { configEntry } from "./config-entry.ts";
 import { entryItem } from "./entry-item.ts";

@@ -7,14 +7,7 @@ import {
   getModifyIndex,
   sendRecordRequest,
 } from "./consul-requests.ts";
-import {
-  getPlainList,
-  getPlainText,
-  hashRecordAsVersion,
-  type KindEndpoint,
-  type PlainFields,
-  pickSetFields,
-} from "./kind.ts";
+import { getPlainList, getPlainText, hashRecordAsVersion, type KindEndpoint, type PlainFields, pickSetFields, type LiveRecord } from "./kind.ts";
 
 const endpointFields = [
   "SourceNS",
@@ -24,21 +17,22 @@ const endpointFields = [
   "SourceType",
   "SourcePeer",
 ];
-const toBody = (fields: PlainFields): PlainFields => ({
-  ...pickSetFields(fields, [
+const toBody = (fields: PlainFields): PlainFields => pickSetFields(fields, [
     ...endpointFields,
     "Description",
     "Action",
     "Permissions",
     "Meta",
     "DefaultAddr",
-    "DefaultPort",
-  ]),
-});
+    "DefaultPort", ]);
 const toSourceAndDestinationKey = (fields: PlainFields): string =>
   endpointFields
     .map((name) => getPlainText(fields, name) || (name.endsWith("NS") ? "default" : ""))
     .join("\n");
+
+/** An intention without an ID has its path as `ref`. */
+const buildLivePath = ({ ref }: LiveRecord): string =>
+  ref.startsWith("/") ? ref : `/v1/connect/intentions/${encodeURIComponent(ref)}`;
 
 /** @param body an intention, or a config entry with one source. */
 export function describeIntentionEffect(body: PlainFields): string {
@@ -68,12 +62,8 @@ export const intention: KindEndpoint = {
       return null;
     }
     // From 1.9 on the index is that of all intentions with this destination.
-    const common = {
-      body: toBody(match),
-      index: getModifyIndex(match),
-      mark: hashRecordAsVersion(toBody(match)),
-    };
-    return { ...common, ref: getPlainText(match, "ID") || buildExactIntentionPath(body) };
+    return {
+ body: toBody(match), index: getModifyIndex(match), mark: hashRecordAsVersion(toBody(match)), ref: getPlainText(match, "ID") || buildExactIntentionPath(body) };
   },
   testWrite: (reading, body) =>
     sendRecordRequest(reading, "PUT", `/v1/connect/intentions/${generateUnusedId()}`, body),
@@ -85,15 +75,13 @@ export const intention: KindEndpoint = {
         response.status !== 200 && hasConsulErrorText("legacyIntentionRefused", response.text);
       return mayHaveNoId ? sendRecordRequest(reading, "PUT", buildExactIntentionPath(body), body) : response;
     }
-    const isExact = live.ref.startsWith("/");
-    const path = isExact ? live.ref : `/v1/connect/intentions/${encodeURIComponent(live.ref)}`;
-    return sendRecordRequest(reading, "PUT", path, body);
+    return sendRecordRequest(reading, "PUT", buildLivePath(live), body);
   },
   remove: (reading, live) =>
     sendRecordRequest(
       reading,
       "DELETE",
-      live.ref.startsWith("/") ? live.ref : `/v1/connect/intentions/${encodeURIComponent(live.ref)}`,
+      buildLivePath(live),
     ),
   newIdText: "Update clients that use the old ID.",
 };
