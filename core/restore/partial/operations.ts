@@ -67,6 +67,7 @@ export function createPartialRestoreOperations(deps: {
     target: (_: OperationRunContext, input: { id: string }) => loadTargetWithSource(input.id),
   };
 
+  const jobDefaults = { uses: "restore", output: partialRestoreRef, permission: "restore.run", audit: "long-act" } as const;
   return {
     "recoveries.list": defineOperation({
       api: ["GET /recoveries", "List partial restores, newest first"],
@@ -122,11 +123,8 @@ export function createPartialRestoreOperations(deps: {
     ...createValueOperations(deps),
     "recoveries.plan": defineOperation({
       api: ["POST /recoveries", "Plan a partial restore; nothing is written", { status: 202 }],
-      uses: "restore",
+      ...jobDefaults,
       input: planInput,
-      output: partialRestoreRef,
-      permission: "restore.run",
-      audit: "long-act",
       auditAction: "recovery.plan",
       seenWith: "cluster.read",
       target: (context, input) =>
@@ -148,11 +146,8 @@ export function createPartialRestoreOperations(deps: {
         "Plan again, with the missing keys of the warning keys_below",
         { status: 202 },
       ],
-      uses: "restore",
+      ...jobDefaults,
       input: addFoldersInput,
-      output: partialRestoreRef,
-      permission: "restore.run",
-      audit: "long-act",
       auditAction: "recovery.plan",
       seenWith: "restore.read",
       target: (_, input) => loadTargetWithSource(input.id),
@@ -169,11 +164,8 @@ export function createPartialRestoreOperations(deps: {
     }),
     "recoveries.apply": defineOperation({
       api: ["POST /recoveries/{id}/apply", "Apply a partial restore", { status: 202 }],
-      uses: "restore",
+      ...jobDefaults,
       input: applyInput,
-      output: partialRestoreRef,
-      permission: "restore.run",
-      audit: "long-act",
       signIn: "recent",
       auditAction: "recovery.apply",
       seenWith: "restore.read",
@@ -210,11 +202,8 @@ export function createPartialRestoreOperations(deps: {
     }),
     "recoveries.undo": defineOperation({
       api: ["POST /recoveries/{id}/undo", "Undo a partial restore", { status: 202 }],
-      uses: "restore",
+      ...jobDefaults,
       input: undoInput,
-      output: partialRestoreRef,
-      permission: "restore.run",
-      audit: "long-act",
       auditAction: "recovery.undo",
       seenWith: "restore.read",
       target: (_, input) => loadTarget(input.id),

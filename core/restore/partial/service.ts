@@ -35,21 +35,14 @@ import {
   createRestoreRunningError,
   type FullRestoreQueries,
 } from "./guard.ts";
-import { createPartialRestoreJobs } from "./jobs.ts";
+import { createPartialRestoreJobs, type PartialRestoreJobDeps } from "./jobs.ts";
 import { listRevertedFolders } from "./names.ts";
 import { noUnrestoredItems } from "./outcome/missing.ts";
 import { createPartialRestoreFiles } from "./plan-files/files.ts";
 import { countWritesInFolders } from "./plan-files/folder-writes.ts";
 import { readCreatedAcls, readPlanItemsPage } from "./plan-files/items.ts";
 import { createPlanCleanup } from "./plan-files/plan-cleanup.ts";
-import {
-  assertPlanReadable,
-  parseStoredPlanFacts,
-  type StoredPlanFacts,
-  toFactsJson,
-  toPartialRestore,
-  undoableStates,
-} from "./rows.ts";
+import { assertPlanReadable, parseStoredPlanFacts, type StoredPlanFacts, toFactsJson, toPartialRestore, undoableStates, createEmptyPlanFacts } from "./rows.ts";
 import { buildAddFoldersRequest, type ResolvePlanChoice } from "./selection/add-folders.ts";
 import type { PlanChoice } from "./selection/selection.ts";
 import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
@@ -57,23 +50,10 @@ import { listUndos } from "./undos.ts";
 import { createPlanValues } from "./values/service.ts";
 import { noCounts } from "./writing/run.ts";
 
-export type PartialRestoreServiceDeps = OriginDeps & {
-  db: Database;
-  store: PartialRestoreStore;
-  clusters: ClusterService;
-  audit: AuditService;
+export type PartialRestoreServiceDeps = PartialRestoreJobDeps & {
   approvals: Pick<ApprovalService, "addKind">;
-  clock: Clock;
-  log: Logger;
   box: SecretBox;
-  timeouts: SnapshotTimeouts;
   runner: string;
-  fingerprintKey: string;
-  /** The folder for plans. */
-  folder: string;
-  archivesFolder: string;
-  restoreStore: FullRestoreQueries;
-  findLostAcl: FindLostAclInCluster;
 };
 type PlanRequest = Omit<z.output<typeof planInput>, "selections"> & {
   /** For pages, approvals and the audit log. */
@@ -84,13 +64,13 @@ type PlanRequest = Omit<z.output<typeof planInput>, "selections"> & {
 export type PartialRestoreService = ReturnType<typeof createPartialRestoreService>;
 /** Partial restores of snapshots: plan, apply, undo. Only one at a time writes to a datacenter. */
 export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
-  const { store, snapshots, clusters, clock, log, db, health, fingerprintKey } = deps;
+  const { store, snapshots, clusters, clock } = deps;
   const files = createPartialRestoreFiles(deps.folder, deps.box);
-  const planCleanup = createPlanCleanup({ db, store, files, clock, log });
+  const planCleanup = createPlanCleanup({ ...deps, files });
   const guard = createPartialRestoreGuard(deps);
   const approval = createApprovalCheck(deps);
-  const planSpace = { folder: deps.folder, archivesFolder: deps.archivesFolder, snapshots };
-  const jobs = createPartialRestoreJobs({ ...deps, files, planCleanup, planSpace });
+  
+  const jobs = createPartialRestoreJobs({ ...deps, files, planCleanup });
   // Each edit of a cluster closes its client, which would stop the writes halfway.
   clusters.addChangeGuard(async (clusterId) =>
     (await store.countWritingInCluster(clusterId)) > 0
@@ -140,12 +120,12 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
 
   return {
     async listPage(input: z.output<typeof partialRestoreListInput>, reach: Reach = null) {
-      const { snapshotId, withoutUnused, limit } = input;
+      
       const storedRows = await store.listPage(
-        { snapshotId, withoutUnused, before: parseTimeCursor(input.cursor), limit },
+        { ...input, before: parseTimeCursor(input.cursor) },
         reach,
       );
-      const { rows, nextCursor } = toTimePage(storedRows, limit, ({ plannedAt }) => plannedAt);
+      const { rows, nextCursor } = toTimePage(storedRows, input.limit, ({ plannedAt }) => plannedAt);
       const findApproval = await store.loadApprovals(rows.map(({ id }) => id));
       return {
         rows: rows.map((stored) => ({
@@ -187,7 +167,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
     explainRequest: approval.explainRequest,
     countWritesInFolders: (plan: PartialRestoreRecord, folders: readonly string[]) =>
       countWritesInFolders(files, plan, folders),
-    values: createPlanValues({ snapshots, clusters, health, fingerprintKey, clock, db, files, guard }),
+    values: createPlanValues({ ...deps, files, guard }),
     buildAddFoldersRequest: async (id: string, choose: ResolvePlanChoice) =>
       buildAddFoldersRequest(files, await loadRecord(id), choose),
     readCreatedAcls: (id: string) => readCreatedAcls(files, id),
@@ -198,24 +178,9 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const cluster = await clusters.get(input.clusterId);
       const archive = await snapshots.openArchive(input.snapshotId);
       const facts: StoredPlanFacts = {
-        counts: noCounts,
-        notes: [],
-        missing: noUnrestoredItems,
-        steps: [],
-        warnings: [],
-        unacceptedText: "",
-        created: null,
-        keys: null,
-        changes: null,
-        origin: null,
-        servers: [],
-        listedAt: null,
-        revert: null,
-        endedAtMs: null,
-        folderCaller: by.folderCaller ?? null,
-        fixedFailureText: "",
-        isOutage: false,
-        snapshotTakenAt: archive.takenAt.toISOString(),
+        ...createEmptyPlanFacts(),
+folderCaller: by.folderCaller ?? null,
+snapshotTakenAt: archive.takenAt.toISOString(),
         snapshotDatacenter: archive.datacenter,
         snapshotScope: pickScope(await snapshots.readScope(input.snapshotId)),
       };

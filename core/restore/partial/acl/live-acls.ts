@@ -3,7 +3,7 @@ import { createSnapshotTransfer } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import { isAclKind } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
-import { toWantedRecord, type WantedRecord } from "../planning/plan-archive.ts";
+import { toWantedRecord, type WantedRecord, createAclCollector } from "../planning/plan-archive.ts";
 import { getAclLinkIds } from "../records/acl.ts";
 import { getModifyIndex } from "../records/consul-requests.ts";
 import { getPlainText } from "../records/kind.ts";
@@ -67,13 +67,10 @@ async function fetchLiveAclRecords(
 ): Promise<WantedRecord[]> {
   const { client, datacenter, token, signal } = reading;
   const records: WantedRecord[] = [];
-  const collectAcl = (record: OtherRecord): void => {
-    const acl = isAclKind(record.kind) ? toWantedRecord(record) : null;
-    if (acl !== null) records.push(acl);
-  };
+  
   const times = { firstByteTimeoutMs: timeouts.firstByteMs, idleTimeoutMs: timeouts.idleMs };
   const answer = await client.getSnapshot({ datacenter, stale: false, token, signal, ...times });
-  using verifier = createArchiveVerifier({ visitor: { other: collectAcl } });
+  using verifier = createArchiveVerifier({ visitor: { other: createAclCollector(records) } });
   for await (const chunk of createSnapshotTransfer(client, answer, token).streamBytes())
     await verifier.write(chunk);
   const { ok, findings } = await verifier.end();

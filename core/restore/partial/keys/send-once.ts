@@ -71,10 +71,11 @@ async function sendByPath(reading: PlanConnection, change: KeyChange): Promise<K
   const { client, datacenter, token } = reading;
   const { key, index, to } = change;
   const query = `dc=${encodeURIComponent(datacenter)}&cas=${index}`;
+const staleAnswer: KeyWriteAnswer = { kind: "answered", outcomes: [toKeyChangeOutcome(change, "stale", "")] };
   try {
     // Consul would respond with true.
     if (to === null && (await readLiveKeys(reading, [key]))[0] === "absent")
-      return { kind: "answered", outcomes: [{ change, kind: "stale", index: 0, text: "" }] };
+      return staleAnswer;
     const response =
       to === null
         ? await client.change(`${toKeyPath(key)}?${query}`, { method: "DELETE", token })
@@ -90,7 +91,7 @@ async function sendByPath(reading: PlanConnection, change: KeyChange): Promise<K
     if (response.status !== 200 || (responseText !== "true" && responseText !== "false"))
       return toErrorStatusAnswer(response);
     if (responseText === "false")
-      return { kind: "answered", outcomes: [{ change, kind: "stale", index: 0, text: "" }] };
+      return staleAnswer;
     const writeIndex = await fetchIndexAfterWrite(reading, change);
     return { kind: "answered", outcomes: [{ change, kind: "done", index: writeIndex, text: "" }] };
   } catch (error) {

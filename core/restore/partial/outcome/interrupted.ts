@@ -8,7 +8,7 @@ import type { PartialRestoreState } from "../names.ts";
 import type { PlanCleanup } from "../plan-files/plan-cleanup.ts";
 import { toUncomparedOutcome } from "../revert/compare.ts";
 import { markOutageIfUnwritten } from "../revert/unwritten.ts";
-import { type PartialRestoreProgress, parseSelections, parseStoredPlanFacts } from "../rows.ts";
+import { type PartialRestoreProgress, parseSelections, parseStoredPlanFacts, toPlanAuditTarget } from "../rows.ts";
 import { formatPartialRestoreLabel } from "../selection/selection-names.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import { settleUnansweredWrites } from "../writing/settle-open.ts";
@@ -39,7 +39,8 @@ type Deps = PartialRestoreEndDeps & {
   openConnection: OpenPlanConnection;
   log: Logger;
 };
-type InterruptedAction = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
+/** A running operation with its typed token, which stays in memory. */
+export type PlanAction =  { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
 
 /**
  * The outcome of an interrupted partial restore. Its results have the known part. For requests without a response, it
@@ -47,7 +48,7 @@ type InterruptedAction = { row: PartialRestoreRecord; token: string | undefined;
  */
 export async function resolveInterruptedPartialRestore(
   deps: Deps,
-  { row, token, subject }: InterruptedAction,
+  { row, token, subject }: PlanAction,
   { isStop, stopping }: { isStop: boolean; stopping: AbortSignal },
 ): Promise<JobEnd> {
   const { files } = deps;
@@ -97,7 +98,7 @@ const internalErrorText = "Snapkeep had an internal error";
 /** Changes that can't be read or saved stay open and count as unknown. */
 export async function tryResolveUnansweredWrites(
   { files, openConnection, log }: Pick<Deps, "files" | "openConnection" | "log">,
-  { row, token }: Pick<InterruptedAction, "row" | "token">,
+  { row, token }: Pick<PlanAction, "row" | "token">,
   stopping: AbortSignal,
 ): Promise<void> {
   try {
@@ -115,13 +116,8 @@ const actions: Partial<Record<PartialRestoreState, string>> = {
 };
 
 export function createInterruptedPlanSubject(row: PartialRestoreRecord): AuditSubject {
-  const { id, snapshotId, clusterId, datacenter, correlationId } = row;
-  const label = formatPartialRestoreLabel({
-    ...row,
-    selections: parseSelections(row),
-    writes: parseStoredPlanFacts(row),
-  });
-  const target = { id, label, snapshotId, scopes: [{ clusterId, datacenter }] };
+  const { correlationId } = row;
+const target = toPlanAuditTarget(row);
   const action = actions[row.state] ?? "recovery.apply";
   const reason = row.reason === "" ? null : row.reason;
   return createSystemSubject({ action, by: "restart", target, reason, correlationId });

@@ -1,3 +1,5 @@
+import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+
 export type PlanNotes = {
   /** Names of locks that are left out. */
   locks: readonly string[];
@@ -25,7 +27,7 @@ export type PlanNotes = {
 };
 
 const formatKeyCount = (count: number, singular: string, plural: string): string =>
-  count === 1 ? `1 key ${singular}` : `${count.toLocaleString("en-US")} keys ${plural}`;
+  formatCountWithNoun(count, `key ${singular}`, `keys ${plural}`);
 
 export const quotedNamesMax = 10;
 

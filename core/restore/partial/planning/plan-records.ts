@@ -32,7 +32,7 @@ import {
 } from "./plan-record.ts";
 import { withoutWarnedItems } from "./unattended.ts";
 
-export type RecordSources = AclSources;
+
 export type PlannedRecords = Awaited<ReturnType<typeof planRecords>>;
 type Planning = {
   reading: PlanConnection;
@@ -46,7 +46,7 @@ type Remark = { label: string; why: string };
 
 /** Compares the selected records other than keys with the current ones, and adds what they need to work. */
 export async function planRecords(
-  sources: RecordSources & Pick<Planning, "listCheck">,
+  sources: AclSources & Pick<Planning, "listCheck">,
   choice: PlanChoice,
   wanted: SelectedSnapshotData,
   plan: PlanFileAppender,
@@ -59,8 +59,7 @@ export async function planRecords(
     compared,
     remarks,
     leftOut,
-    withheld,
-    existing: existingCount,
+    withheld, existingCount,
   } = await compareRecordsAndDependencies({ reading, choice, acls, forwarding, listCheck }, wanted);
   const { links, losing, unlinked, notes } = await acls.planLinks(records, compared, forwarding !== null);
   const linked = new Set(links.map(({ kind, identity }) => toKindAndIdentity(kind, identity)));
@@ -178,8 +177,7 @@ async function compareRecordsAndDependencies(planning: Planning, wanted: Selecte
     compared: sortInWriteOrder(compared),
     remarks,
     leftOut,
-    withheld,
-    existing: existingCount,
+    withheld, existingCount,
   };
 }
 

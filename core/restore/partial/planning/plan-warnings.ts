@@ -43,12 +43,7 @@ const mountTables = [
 ] as const;
 
 /** The warning of a plan that writes into the storage of one or more Vaults. */
-async function checkVaultWrites(facts: {
-  reading: PlanConnection;
-  wanted: SelectedSnapshotData;
-  keys: PlannedKeys;
-}): Promise<PlanWarningTexts> {
-  const { reading, wanted, keys } = facts;
+async function checkVaultWrites({ reading, wanted, keys }: PlanFacts): Promise<PlanWarningTexts> {
   const paths = wanted.vaults.filter((path) => hasWritesInFolder(path, keys));
   const warnings: ReturnType<typeof createVaultWarning>[] = [];
   for (const path of paths)
@@ -90,10 +85,7 @@ type PlanFacts = {
   snapshotVersion: string | null;
   choice: PlanChoice;
   wanted: SelectedSnapshotData;
-  keys: {
-    written: readonly string[];
-    unchanged: readonly string[];
-    writtenLocks: readonly string[];
+  keys: PlannedKeys & { writtenLocks: readonly string[];
     below: KeysBelow;
   };
   records: PlannedRecords;

@@ -102,7 +102,7 @@ export async function applyRecordItem(
     const { live, response } = attempt;
     const liveRecord = await find(parseResponseId(response)).catch(nullIfExpected);
     const isThere = isWritten(liveRecord, wanted, item.index);
-    if (response.status !== 200 && !isThere) return toFailedResult(response, "unknown");
+    if (response.status !== 200 && !isThere) return toFailedResult(response);
     const hasId = endpoint.newIdText !== "" && liveRecord !== null && !liveRecord.ref.startsWith("/");
     const isNew = live === null && hasId && liveRecord.ref !== wanted.ref;
     // Without a response, the current record may be from someone else and must not be undone.
@@ -142,7 +142,7 @@ async function deleteIfUnchanged(
     live === null ? acceptedResponse : remove(live),
   );
   if (attempt === null) return (await find()) === null ? matchedResult : skippedResult;
-  return attempt.response.status === 200 ? deletedResult : toFailedResult(attempt.response, "unknown");
+  return attempt.response.status === 200 ? deletedResult : toFailedResult(attempt.response);
 }
 
 /** Undoes a record: deletes a new one, and restores the previous contents of a changed one. */
@@ -167,7 +167,7 @@ export async function undoRecord(
     if (written === null) return { result: "undo_conflict", index: 0, text: changedSinceRestoreText };
     // With the index of the original write, so that an unknown result can be checked again.
     if (written.response.status !== 200)
-      return { ...applied, ...toFailedResult(written.response, "unknown"), index: applied.index };
+      return { ...applied, ...toFailedResult(written.response), index: applied.index };
     const liveRecord = item.deadLinks === undefined ? null : await findOurs().catch(nullIfExpected);
     return toUndoneResult(
       applied,
@@ -249,9 +249,9 @@ function toLostResponse(error: unknown): ConsulResponse {
 }
 
 /** Consul also responds with 500 to invalid records. Without a response from the leader, the result is unknown. */
-function toFailedResult({ status, text }: ConsulResponse, otherwise: "unknown"): ItemResult {
+function toFailedResult({ status, text }: ConsulResponse): ItemResult {
   if (status === 0 || hasConsulErrorText("serverLost", text))
-    return { result: otherwise, index: 0, text: toShortPrintableLine(text) };
+    return { result: "unknown", index: 0, text: toShortPrintableLine(text) };
   const message =
     toShortPrintableLine(stripForwardingPrefix(text)) || `Consul responded with ${status} and no message`;
   return { result: "refused", index: 0, text: message };

@@ -176,15 +176,11 @@ async function readUndoneResults(
 async function readKeyChangeResults(
   reading: PlanConnection,
   changes: readonly KeyChange[],
-): Promise<Map<number, SettledKeyState>> {
+): Promise<Map<number, SettledKeyState | undefined>> {
   const liveKeys = await readLiveKeys(
     reading,
     changes.map(({ key }) => key),
   );
   const settled = inferTransactionResults(changes, liveKeys);
-  return new Map(
-    changes
-      .map(({ n }, at) => (settled[at] ? ([n, settled[at]] as const) : null))
-      .filter((entry) => entry !== null),
-  );
+  return new Map(changes.map(({ n }, at) => [n, settled[at]]));
 }
