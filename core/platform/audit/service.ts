@@ -73,24 +73,17 @@ export function createAuditService(deps: AuditDeps) {
   const { db, clock, log, folder, entriesPerSegment } = deps;
   const seals = createChainSigners(deps.chainKey, deps.earlierKeys);
   const store = createAuditStore(db, seals, deps.assertKey);
-  const { list, get, readFacets, readActivity, ...reads } = createAuditReads(store);
+  const reads = createAuditReads(store);
   const filing = createUploadScopeResolver(store);
   const folderFiles = createFolderFiles({ store, folder, host: deps.host });
   const settings = deps.anchors ?? noAnchors;
-  const anchors = createAnchors({ store, seals, clock, log, settings, folder, folderFiles });
+  
   const feeds = createFeeds({ store, clock, log, receivers: deps.receivers ?? [] });
   const stopping = new AbortController();
   const { signal } = stopping;
-  const segments = createSegments({
-    folder,
-    entriesPerSegment,
-    clock,
-    signal,
-    store,
-    seals,
-    folderFiles,
-    readLastSentEntry: feeds.readLastSentEntry,
-  });
+  const chainDeps = { store, seals, clock, log, folder, folderFiles, signal };
+  const anchors = createAnchors({ ...chainDeps, settings });
+  const segments = createSegments({ ...chainDeps, entriesPerSegment, readLastSentEntry: feeds.readLastSentEntry });
   let verifying: Promise<ChainReport> | null = null;
   let lastReport: ChainReport | null = null;
   let nextCheckMs = 0;
@@ -120,20 +113,15 @@ export function createAuditService(deps: AuditDeps) {
   }
 
   const service = {
-    write,
-    list,
-    get,
-    readFacets,
-    readActivity,
+    ...reads,
+write,
     listClusters: () => listAuditClusters(store),
     listChainBreaks: () => listChainBreaks(store),
     listTokens: () => listAuditTokens(store),
     readMentions: (entries: readonly AuditEntry[]) => readMentions(store, entries),
     approvals: createApprovalReader(db),
     setWriterLookup: filing.setWriterLookup,
-    listCorrelated: reads.listCorrelated,
-    findSnapshotDeletion: reads.findSnapshotDeletion,
-    readFirstEntryTime: reads.readFirstEntryTime,
+    
     anchors,
     feeds,
 
@@ -187,16 +175,7 @@ export function createAuditService(deps: AuditDeps) {
     /** A call during a running check gets its result. */
     verify(): Promise<ChainReport> {
       verifying ??= inTurn(async () => {
-        lastReport = await verifyAuditChain({
-          store,
-          seals,
-          clock,
-          log,
-          folder,
-          folderFiles,
-          readAnchors: anchors.read,
-          signal,
-        });
+        lastReport = await verifyAuditChain({ ...chainDeps, readAnchors: anchors.read });
         nextCheckMs = clock.monotonicMs() + restPerCheck * lastReport.durationMs;
         if (lastReport.broken !== null)
           await noteChainBreak(store, lastReport.broken, lastReport.checkedAt).catch((error: unknown) =>
@@ -225,7 +204,7 @@ export function createAuditService(deps: AuditDeps) {
       return { report: lastReport, unchecked, isChecking: verifying !== null };
     },
     export: (filter: z.output<typeof auditFilter>, format: ExportFormat) =>
-      exportRows({ list, get, readFacets, readActivity, ...reads }, filter, format),
+      exportRows(reads, filter, format),
     listSegments: segments.list,
     archive: (keepDays: number) => inTurn(() => segments.archiveAndDeleteOldEntries(keepDays)),
     /** Abandons checking and archiving, whether a round, a page or a user has started it. Entries can still be written. */

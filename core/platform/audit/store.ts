@@ -19,12 +19,12 @@ import {
   toCanonicalText,
   toStorableText,
 } from "./chain/canonical.ts";
-import { firstPreviousHash } from "./contract.ts";
+import { firstPreviousHash, type AuditSegment } from "./contract.ts";
 import type { AuditDialect, ChainedAuditRow } from "./dialects/dialect.ts";
 import { postgresqlAuditDialect } from "./dialects/postgresql.ts";
 import { sqliteAuditDialect } from "./dialects/sqlite.ts";
 import { type AuditSql, auditSql, entryParameterSql } from "./reading/filter-sql.ts";
-import { buildChainLineSql, buildStoredRowJsonSql } from "./reading/row-sql.ts";
+import { buildChainLineSql, buildStoredRowJsonSql, buildInsertSql } from "./reading/row-sql.ts";
 import { parseStoredRow, parseStoredRows } from "./reading/rows.ts";
 
 /** The data of a new entry. The store adds the entry number, the hash and the seal. */
@@ -32,19 +32,7 @@ export type NewAuditEntry = Omit<AuditColumns, "entry"> & ColumnTypes["AuditEntr
 /** The number and hash of the latest entry, with their signature. */
 export type ChainHead = ChainLink & { seal: string };
 /** A segment's row in the database, with times as stored. */
-export type SegmentRow = {
-  firstEntry: number;
-  lastEntry: number;
-  firstAt: string;
-  lastAt: string;
-  previousHash: string;
-  lastHash: string;
-  seal: string;
-  file: string;
-  fileSha256: string;
-  fileBytes: number;
-  archivedAt: string | null;
-};
+export type SegmentRow = AuditSegment & { previousHash: string; seal: string };
 /** `first` and `last` are the entry numbers in the database, without archived entries. */
 export type AuditBounds = {
   head: ChainHead | null;
@@ -54,9 +42,7 @@ export type AuditBounds = {
 };
 export type AuditStore = ReturnType<typeof createAuditStore>;
 
-const columns = [...hashedColumns, "hash", "seal"];
-const insertSql = `INSERT INTO "AuditEntry" (${columns.map((name) => `"${name}"`).join(", ")})
-  VALUES (${columns.map(() => "?").join(", ")})`;
+const insertSql = buildInsertSql("AuditEntry", [...hashedColumns, "hash", "seal"]);
 const putHeadSql = `INSERT INTO "AuditHead" ("id", "entry", "hash", "seal") VALUES (1, ?, ?, ?)
   ON CONFLICT ("id") DO UPDATE SET "entry" = excluded."entry", "hash" = excluded."hash", "seal" = excluded."seal"`;
 const segmentColumns = [
@@ -72,8 +58,7 @@ const segmentColumns = [
   "fileBytes",
   "archivedAt",
 ] as const;
-const putSegmentSql = `INSERT INTO "AuditSegment" (${segmentColumns.map((name) => `"${name}"`).join(", ")})
-  VALUES (${segmentColumns.map(() => "?").join(", ")})
+const putSegmentSql = `${buildInsertSql("AuditSegment", segmentColumns)}
   ON CONFLICT ("firstEntry") DO UPDATE SET ${segmentColumns.map((name) => `"${name}" = excluded."${name}"`).join(", ")}`;
 
 /** SQL that reads heads and segments. */

@@ -1,3 +1,4 @@
+import { type Clock } from "#core/kernel/time/clock.ts";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
@@ -5,24 +6,19 @@ import type { BrokenEntry } from "../contract.ts";
 import { formatSegmentFileName, hashSegmentBytes, readAuditArchive } from "../outside/archive-file.ts";
 import type { FolderFiles } from "../outside/folder-files.ts";
 import type { AuditBounds, AuditStore, SegmentRow } from "../store.ts";
-import {
-  computeChainHash,
-  getEntryNumber,
-  type Seals,
-  type StoredRow,
-  toCanonicalText,
-} from "./canonical.ts";
+import { computeChainHash, getEntryNumber, type Seals, type StoredRow, toCanonicalText, type ChainLink } from "./canonical.ts";
 
 /** The archive files in this folder, by their first entry, and how many only other hosts have. */
 export type ArchiveFileCounts = { here: number[]; elsewhere: number };
-/** The current position in the chain. */
-export type ChainWalk = { entry: number; hash: string };
+
 /** Records a failed read. The check goes on, so that it still finds a break elsewhere. */
 export type NoteUnread = (what: string, error: unknown) => null;
 
-type Deps = { store: AuditStore; seals: Seals; folder: string; folderFiles: FolderFiles };
+export type ChainDeps = { store: AuditStore; seals: Seals; clock: Clock;
+/** The folder of the archive files and of Snapkeep's own anchors. */
+folder: string; folderFiles: FolderFiles };
 type Context = {
-  walk: ChainWalk;
+  walk: ChainLink;
   bounds: AuditBounds;
   anchored: Map<number, string>;
   archives: ArchiveFileCounts;
@@ -31,7 +27,7 @@ type Context = {
 
 /** The seal covers the hash of the file, so the rows of an unchanged file needn't be checked. */
 export async function checkSegment(
-  { store, seals, folder, folderFiles }: Deps,
+  { store, seals, folder, folderFiles }: ChainDeps,
   segment: SegmentRow,
   { walk, bounds, anchored, archives, noteUnread }: Context,
 ): Promise<BrokenEntry | null> {
@@ -91,7 +87,7 @@ function findFirstUnlinkedRow(
   segment: SegmentRow,
   seals: Seals,
 ): StoredRow | undefined {
-  let before: ChainWalk = { entry: segment.firstEntry - 1, hash: segment.previousHash };
+  let before: ChainLink = { entry: segment.firstEntry - 1, hash: segment.previousHash };
   return rows.find((row) => {
     const [fields, hash, seal] = row;
     const entry = getEntryNumber(row);

@@ -5,12 +5,12 @@ import { type BrokenEntry, type ChainReport, firstPreviousHash } from "../contra
 import type { Anchor, KnownAnchors } from "../outside/anchors.ts";
 import type { FolderFiles } from "../outside/folder-files.ts";
 import type { AuditBounds, AuditStore, SegmentRow } from "../store.ts";
-import { getAuditColumn, getEntryNumber, type Seals, type StoredRow } from "./canonical.ts";
+import { getAuditColumn, getEntryNumber, type Seals, type StoredRow, type ChainLink } from "./canonical.ts";
 import { diagnoseBrokenEntry, isIntact, type RowBatchReader, verifyChainLines } from "./chain-check.ts";
 import { describeAuditReadError, isUndecodable } from "./read-error.ts";
 import {
   type ArchiveFileCounts,
-  type ChainWalk,
+  type ChainDeps,
   checkSegment,
   createAnchorMismatchFinding,
   type NoteUnread,
@@ -19,13 +19,8 @@ import {
 /** About 15 ms of work on a slow processor, so that other requests aren't delayed. */
 const batchRows = 250;
 
-type Deps = {
-  store: AuditStore;
-  seals: Seals;
-  clock: Clock;
-  log: Logger;
-  folder: string;
-  folderFiles: FolderFiles;
+type Deps = ChainDeps & {
+log: Logger;
   readAnchors: () => Promise<KnownAnchors>;
   /** Ends the check without a report. */
   signal: AbortSignal;
@@ -126,7 +121,7 @@ async function findFirstBrokenEntry(
     if ((anchored.get(entry) ?? hash) !== hash) return createAnchorMismatchFinding(entry);
     anchored.set(entry, hash);
   }
-  const walk: ChainWalk = { entry: 0, hash: firstPreviousHash };
+  const walk: ChainLink = { entry: 0, hash: firstPreviousHash };
   for (const segment of bounds.segments.filter(isArchived)) {
     deps.signal.throwIfAborted();
     const fault = await checkSegment(deps, segment, { walk, bounds, anchored, ...findings });
@@ -143,15 +138,12 @@ async function findFirstBrokenEntry(
 async function findBrokenDatabaseRow(
   { store, seals, signal }: Deps,
   bounds: AuditBounds,
-  walk: ChainWalk,
+  walk: ChainLink,
   anchored: Map<number, string>,
 ): Promise<BrokenEntry | null> {
   if (bounds.last === null) return null;
-  const entryBeforeStart =
-    bounds.first !== null && walk.entry === 0 && bounds.first < 1 ? bounds.first : null;
-  if (entryBeforeStart !== null)
-    return {
-      entry: entryBeforeStart,
+  if (bounds.first !== null && walk.entry === 0 && bounds.first < 1)
+ return { entry: bounds.first,
       kind: "inserted",
       words: "This entry is older than the start of the log.",
     };
@@ -228,7 +220,7 @@ const hasGenuineHead = ({ head }: AuditBounds, seals: Seals) =>
 async function findBrokenChainEnd(
   { store, seals }: Deps,
   bounds: AuditBounds,
-  walk: ChainWalk,
+  walk: ChainLink,
   anchored: Map<number, string>,
 ): Promise<BrokenEntry | null> {
   const { head } = bounds;

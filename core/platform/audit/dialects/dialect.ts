@@ -40,8 +40,8 @@ export type AuditDialect = {
     direction: AuditPageDirection,
     limit: number,
   ) => Promise<number[]>;
-  /** The entries of a rare driver that match a phrase, newest first. */
-  buildRareMatchesSql: (phrase: string, plan: AuditQueryPlan) => AuditSql;
+  /** The entries of a subquery that match a phrase, newest first. The phrase is its last parameter. */
+  buildMatchesAmongSql: (wantedSql: string) => string;
 };
 
 /** The columns that a text is looked for in. */

@@ -91,17 +91,9 @@ export const postgresqlAuditDialect: AuditDialect = {
     return matchingEntries;
   },
 
-  buildRareMatchesSql(phrase, plan) {
-    const subqueries = buildWhereClauses(postgresqlDialect, plan, []).map((where) =>
-      auditSql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
-    );
-    if (subqueries.length === 0) return auditSql(`SELECT '[]' AS "json"`);
-    return auditSql(
-      `SELECT ${entriesSql} FROM (SELECT "entry" FROM "AuditSearch" JOIN (${subqueries.map((subquery) => subquery.text).join(" UNION ALL ")}) AS "wanted" USING ("entry")
+  buildMatchesAmongSql: (wantedSql) =>
+`SELECT ${entriesSql} FROM (SELECT "entry" FROM "AuditSearch" JOIN (${wantedSql}) AS "wanted" USING ("entry")
         WHERE "words" @@ ?::tsquery ORDER BY "entry" DESC) AS "found"`,
-      [...subqueries.flatMap((subquery) => subquery.params), phrase],
-    );
-  },
 };
 
 /** The number of entries that show how frequent a text is. */

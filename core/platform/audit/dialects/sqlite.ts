@@ -1,3 +1,4 @@
+import { buildInsertSql } from "../reading/row-sql.ts";
 import { sqliteDialect } from "#core/engine/db/index.ts";
 import { hashedColumns } from "../chain/canonical.ts";
 import { auditSql, parseSearchTerms } from "../reading/filter-sql.ts";
@@ -6,8 +7,7 @@ import { type AuditDialect, searchedColumns } from "./dialect.ts";
 
 const appendedColumns = [...hashedColumns, "hash", "seal", "previousHash", "headSeal"];
 /** A view whose trigger adds the row and moves the head. It is defined in the migration. */
-const appendSql = `INSERT INTO "AuditAppend" (${appendedColumns.map((name) => `"${name}"`).join(", ")})
-  VALUES (${appendedColumns.map(() => "?").join(", ")})`;
+const appendSql = buildInsertSql("AuditAppend", appendedColumns);
 const positionTakenErrors = [
   "the head of the audit log has moved",
   "UNIQUE constraint failed: AuditEntry.entry",
@@ -54,19 +54,11 @@ export const sqliteAuditDialect: AuditDialect = {
     ),
 
   /** Reads the matches of the search only once. */
-  buildRareMatchesSql(phrase, plan) {
-    const subqueries = buildWhereClauses(sqliteDialect, plan, []).map((where) =>
-      auditSql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
-    );
-    if (subqueries.length === 0) return auditSql(`SELECT '[]' AS "json"`);
-    return auditSql(
-      `WITH "wanted" AS MATERIALIZED (${subqueries.map((subquery) => subquery.text).join(" UNION ALL ")})
+  buildMatchesAmongSql: (wantedSql) =>
+`WITH "wanted" AS MATERIALIZED (${wantedSql})
         SELECT json_group_array("rowid") AS "json" FROM (SELECT "rowid" FROM "AuditSearch" WHERE "AuditSearch" MATCH ?
           AND "rowid" BETWEEN (SELECT min("entry") FROM "wanted") AND (SELECT max("entry") FROM "wanted")
           AND +"rowid" IN (SELECT "entry" FROM "wanted") ORDER BY "rowid" DESC)`,
-      [...subqueries.flatMap((subquery) => subquery.params), phrase],
-    );
-  },
 };
 
 /** Converts the user's text to a phrase without any FTS5 syntax. Empty if the text has no words. */

@@ -1,3 +1,4 @@
+import { type ChainDeps } from "../chain/segment-check.ts";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
@@ -24,12 +25,8 @@ import { mapWithEventLoopBreaks } from "./with-breaks.ts";
 /** Small enough not to delay other writes. */
 const removeBatch = 200;
 
-type Deps = {
-  store: AuditStore;
-  seals: Seals;
-  clock: Clock;
-  folder: string;
-  folderFiles: FolderFiles;
+type Deps = ChainDeps & {
+
   /** The last entry that every receiver has. Later ones must stay in the database. */
   readLastSentEntry: () => Promise<number>;
   signal: AbortSignal;
@@ -149,12 +146,9 @@ async function verifyWrittenFile(
     });
 }
 
-function toSegment(row: SegmentRow): AuditSegment {
-  const { firstEntry, lastEntry, file, fileBytes, fileSha256, lastHash, archivedAt } = row;
-  const times = {
-    firstAt: storedTimeToIso(row.firstAt),
-    lastAt: storedTimeToIso(row.lastAt),
-    archivedAt: archivedAt === null ? null : storedTimeToIso(archivedAt),
-  };
-  return { firstEntry, lastEntry, file, fileBytes, fileSha256, lastHash, ...times };
-}
+const toSegment = ({ previousHash: _, seal: _seal, ...row }: SegmentRow): AuditSegment => ({
+  ...row,
+  firstAt: storedTimeToIso(row.firstAt),
+  lastAt: storedTimeToIso(row.lastAt),
+  archivedAt: row.archivedAt && storedTimeToIso(row.archivedAt),
+});

@@ -52,13 +52,13 @@ export const entryParameterSql = "CAST(? AS BIGINT)";
 /** A piece of SQL with its values. */
 export const auditSql = (text: string, params: AuditSql["params"] = []): AuditSql => ({ text, params });
 
-export const joinConditionsWithAnd = (parts: readonly AuditSql[]): AuditSql =>
-  parts.length === 0
-    ? auditSql("true")
-    : auditSql(
-        parts.map((part) => `(${part.text})`).join(" AND "),
-        parts.flatMap((part) => part.params),
-      );
+export const joinSql = (parts: readonly AuditSql[], separator = " UNION ALL "): AuditSql =>
+  auditSql(parts.map((part) => part.text).join(separator), parts.flatMap((part) => part.params));
+
+export function joinConditionsWithAnd(parts: readonly AuditSql[]): AuditSql {
+  const { text, params } = joinSql(parts, ") AND (");
+  return auditSql(parts.length === 0 ? "true" : `(${text})`, params);
+}
 
 /** The time filter. `at` is the last column of every index, so this is an index range. */
 export function buildTimeConditions(filter: AuditQueryFilter): AuditSql[] {

@@ -1,19 +1,6 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import { countMax } from "../contract.ts";
-import {
-  type AuditCondition,
-  type AuditCursor,
-  type AuditPageDirection,
-  type AuditQueryFilter,
-  type AuditSql,
-  auditSql,
-  buildBeyondCursorSql,
-  buildTimeConditions,
-  buildUnindexedCondition,
-  buildUpToCursorSql,
-  joinConditionsWithAnd,
-  toUnindexedConditions,
-} from "./filter-sql.ts";
+import { type AuditCondition, type AuditCursor, type AuditPageDirection, type AuditQueryFilter, type AuditSql, auditSql, buildBeyondCursorSql, buildTimeConditions, buildUnindexedCondition, buildUpToCursorSql, joinConditionsWithAnd, toUnindexedConditions, joinSql } from "./filter-sql.ts";
 import { buildStoredRowSql } from "./row-sql.ts";
 
 /** `driver`: the condition whose index is read. `residual`: the conditions checked for each of its rows. */
@@ -39,12 +26,8 @@ export function buildMatchCountsSql(
         where.params,
       );
     });
-  const sizes = conditions.map(buildCountQueries);
-  const sums = sizes.map((parts) => parts.map((part) => part.text).join(" + ") || "0");
-  return auditSql(
-    `SELECT ${jsonText(jsonArray(...sums))} AS "json"`,
-    sizes.flat().flatMap((part) => part.params),
-  );
+  const sums = conditions.map((condition) => joinSql(buildCountQueries(condition), " + "));
+  return auditSql(`SELECT ${jsonText(jsonArray(...sums.map(({ text }) => text || "0")))} AS "json"`, joinSql(sums).params);
 }
 
 /** @param sizes the result of `buildMatchCountsSql`. The rarest condition becomes the driver. */
@@ -99,10 +82,11 @@ export function buildBatchEndCursorSql(
     buildBeyondCursorSql(cursor, direction),
   ).map((where) => buildFirstRowsSql(`"at", "entry"`, where, order, batchRows));
   if (parts.length === 0) return auditSql(`SELECT 'null' AS "json"`);
+const union = joinSql(parts);
   return auditSql(
     `SELECT ${dialect.jsonText(dialect.jsonObject({ at: `"at"`, entry: `"entry"` }))} AS "json"
-      FROM (${parts.map((part) => part.text).join(" UNION ALL ")}) AS "walks" ${order} LIMIT 1 OFFSET ${batchRows - 1}`,
-    parts.flatMap((part) => part.params),
+      FROM (${union.text}) AS "walks" ${order} LIMIT 1 OFFSET ${batchRows - 1}`,
+    union.params,
   );
 }
 
@@ -127,13 +111,13 @@ export function buildEntryPageSql(
     buildFirstRowsSql(`"at", "entry"`, where, order, limit),
   );
   if (hits.length === 0) return auditSql(`SELECT '' AS "json" WHERE false`);
-  const union = hits.map((hit) => hit.text).join(" UNION ALL ");
+  const union = joinSql(hits);
   return auditSql(
     // Every match has its row. With any other join, SQLite might read the whole log.
     `SELECT ${buildStoredRowSql(dialect)} AS "json" FROM
-      (SELECT "entry" AS "hit" FROM (${union}) AS "walks" ${order} LIMIT ${limit}) AS "hits"
+      (SELECT "entry" AS "hit" FROM (${union.text}) AS "walks" ${order} LIMIT ${limit}) AS "hits"
       LEFT JOIN "AuditEntry" ON "entry" = "hit" ${order}`,
-    hits.flatMap((hit) => hit.params),
+    union.params,
   );
 }
 
@@ -160,10 +144,11 @@ export function buildMatchTotalSql(
       ),
   );
   if (sources.length === 0) return auditSql(`SELECT '[0,0]' AS "json"`);
+const union = joinSql(sources);
   return auditSql(
     `SELECT ${dialect.jsonText(dialect.jsonArray(`count(*) FILTER (WHERE "good")`, "count(*)"))} AS "json" FROM
-      (SELECT "good" FROM (${sources.map((source) => source.text).join(" UNION ALL ")}) AS "walks" LIMIT ${countMax + 1}) AS "some"`,
-    sources.flatMap((source) => source.params),
+      (SELECT "good" FROM (${union.text}) AS "walks" LIMIT ${countMax + 1}) AS "some"`,
+    union.params,
   );
 }
 
@@ -219,3 +204,4 @@ export const buildRowsByEntrySql = (dialect: SqlDialect, entries: readonly numbe
       ORDER BY "entry" DESC`,
     [JSON.stringify(entries)],
   );
+

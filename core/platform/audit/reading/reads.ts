@@ -200,22 +200,19 @@ export function createAuditReads(store: AuditStore) {
       const backwards = cursorText?.startsWith(newerMark) === true;
       const cursor = parseCursorOrThrow(backwards ? cursorText.slice(newerMark.length) : cursorText);
       const clusters = await listAuditClusters(store);
-      const rowPage = await readPage(
+      const { rows, more, ...counts } = await readPage(
         filter,
         { cursor, direction: backwards ? "newer" : "older", limit },
         clusters,
       );
-      const first = rowPage.rows[0];
-      const last = rowPage.rows.at(-1);
-      const hasOlder = backwards || rowPage.more;
-      const hasNewer = backwards ? rowPage.more : cursor !== null;
+      const first = rows[0];
+      const last = rows.at(-1);
+      const hasOlder = backwards || more;
+      const hasNewer = backwards ? more : cursor !== null;
       const [logSize] = await queryJson<[number]>(buildLogSizeSql(dialect));
       return {
-        rows: await loadClustersAndOutcomes(rowPage.rows.map(toAuditEntry), clusters),
-        total: rowPage.total,
-        totalIsExact: rowPage.totalIsExact,
-        offset: rowPage.offset,
-        unmatchedWords: rowPage.unmatchedWords,
+        rows: await loadClustersAndOutcomes(rows.map(toAuditEntry), clusters),
+        ...counts,
         all: logSize,
         nextCursor: last !== undefined && hasOlder ? toCursorText(toAuditCursor(last)) : null,
         previousCursor:
@@ -229,18 +226,10 @@ export function createAuditReads(store: AuditStore) {
       cursor: AuditCursor | null,
       limit: number,
     ): Promise<StoredRow[]> {
-      const { plan, rare, actions } = await buildQueryPlan(filter);
-      if (!needsSearch(filter)) return readRowsBeyondCursor(plan, { cursor, direction: "older", limit });
-      const bound = cursor?.entry ?? null;
-      const { entries } = await searchAuditLog(store, filter, {
-        plan,
-        rare,
-        names: { actions, clusters: await listAuditClusters(store), tokens: await listAuditTokens(store) },
-        bound,
-        direction: "older",
-        limit,
-      });
-      return store.queryRows(buildRowsByEntrySql(dialect, entries));
+      const pageRequest = { cursor, direction: "older", limit } as const;
+      return needsSearch(filter)
+        ? (await readPage(filter, pageRequest, await listAuditClusters(store))).rows
+        : readRowsBeyondCursor((await buildQueryPlan(filter)).plan, pageRequest);
     },
 
     loadClusterLookup: async (entries: readonly AuditEntry[]) =>

@@ -39,3 +39,7 @@ export const buildIntentColumnSql = (column: AuditColumn): string =>
 /** Many older outcomes lack the cluster and the datacenter that their intents have. */
 export const buildOwnOrIntentSql = (column: "clusterId" | "datacenter"): string =>
   `coalesce("row"."${column}", ${buildIntentColumnSql(column)})`;
+
+/** An INSERT with one parameter for each column. */
+export const buildInsertSql = (table: string, names: readonly string[]): string =>
+  `INSERT INTO "${table}" ("${names.join('", "')}") VALUES (${names.map(() => "?").join(", ")})`;

@@ -1,4 +1,5 @@
-import { parseTransientJson } from "#core/kernel/stored-json.ts";
+import { isRecord } from "#core/kernel/collections/is-record.ts";
+import { parseTransientJson, parseIfJson } from "#core/kernel/stored-json.ts";
 import { type AuditColumn, getAuditColumn, type StoredRow } from "../chain/canonical.ts";
 import { type AuditEntry, actorKinds, auditOutcomes } from "../contract.ts";
 
@@ -48,16 +49,8 @@ export function storedTimeToIso(stored: string): string {
 }
 
 export function parseChanges(json: string | null): AuditEntry["changes"] {
-  try {
-    const read: unknown = JSON.parse(json ?? "null");
-    if (typeof read !== "object" || read === null) return null;
-    return { before: getChangeSide(read, "before"), after: getChangeSide(read, "after") };
-  } catch {
-    return null;
-  }
-}
-
-function getChangeSide(changes: object, name: "before" | "after"): Record<string, unknown> | null {
-  const value: unknown = name in changes ? changes[name as keyof typeof changes] : null;
-  return typeof value === "object" && value !== null ? (value as Record<string, unknown>) : null;
+  const changes = parseIfJson(json ?? "null");
+  if (!isRecord(changes)) return null;
+  const { before, after } = changes;
+  return { before: isRecord(before) ? before : null, after: isRecord(after) ? after : null };
 }

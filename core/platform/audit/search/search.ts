@@ -1,13 +1,8 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { findDownloadName } from "#core/kernel/text/download-name.ts";
 import { countMax } from "../contract.ts";
-import { type AuditPageDirection, type AuditQueryFilter, parseSearchTerms } from "../reading/filter-sql.ts";
-import {
-  type AuditEntryRange,
-  type AuditQueryPlan,
-  buildEntryRangeSql,
-  buildFilterEntriesSql,
-} from "../reading/page-sql.ts";
+import { type AuditPageDirection, type AuditQueryFilter, parseSearchTerms, auditSql, joinSql, type AuditSql } from "../reading/filter-sql.ts";
+import { type AuditEntryRange, type AuditQueryPlan, buildEntryRangeSql, buildFilterEntriesSql, buildWhereClauses } from "../reading/page-sql.ts";
 import type { AuditStore } from "../store.ts";
 import { resolveFileNameTerm } from "./file-term.ts";
 import {
@@ -151,7 +146,7 @@ async function loadSearchMatches(
   const isWhole = matching.length <= matchesMax;
   if (isAll) return { phrase, matching, left: matching, looked: matching.length, whole: isWhole };
   if (rare && matching.length > countMax) {
-    const left = await queryJson<number[]>(onDatabase.buildRareMatchesSql(phrase, plan));
+    const left = await queryJson<number[]>(buildRareMatchesSql({ dialect, onDatabase }, phrase, plan));
     return { phrase, matching: left, left, looked: left.length, whole: true };
   }
   const left = await queryJson<number[]>(
@@ -224,3 +219,18 @@ async function readFurtherMatches(
     await nextTurn();
   }
 }
+
+/** The entries of a plan with a rare driver that match a phrase, newest first. */
+function buildRareMatchesSql({ dialect, onDatabase }: Omit<Store, "queryJson">,
+  phrase: string,
+  plan: AuditQueryPlan,
+): AuditSql {
+  const wanted = joinSql(
+    buildWhereClauses(dialect, plan, []).map((where) =>
+      auditSql(`SELECT "entry" FROM "AuditEntry" WHERE ${where.text}`, where.params),
+    ),
+  );
+  if (wanted.text === "") return auditSql(`SELECT '[]' AS "json"`);
+  return auditSql(onDatabase.buildMatchesAmongSql(wanted.text), [...wanted.params, phrase]);
+}
+

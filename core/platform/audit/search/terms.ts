@@ -134,7 +134,7 @@ function createSearchKeyFinder({ actions, clusters, tokens }: SearchableNames) {
     const matchesAction = (action: string) =>
       groupWordsIntoNeeds(words).every((choices) =>
         choices.some((at) =>
-          getActionVocabulary(action).some((vocabularyWord) =>
+          vocabularies.getOrInsertComputed(action, buildActionVocabulary).some((vocabularyWord) =>
             matchesWord(vocabularyWord, words[at] ?? "", at),
           ),
         ),
@@ -170,9 +170,7 @@ const samples: Omit<SentenceFacts, "action">[] = [
 const vocabularies = new Map<string, string[]>();
 
 /** The words of an action's ID and of its sentences, with the verb in both tenses, and its other words. */
-function getActionVocabulary(action: string): string[] {
-  const cachedVocabulary = vocabularies.get(action);
-  if (cachedVocabulary !== undefined) return cachedVocabulary;
+function buildActionVocabulary(action: string): string[] {
   const texts = samples.flatMap((sample) => {
     const entry = { ...sample, action };
     const parts = buildAuditSentence(entry).filter(
@@ -180,9 +178,7 @@ function getActionVocabulary(action: string): string[] {
     );
     return [getActionWording(entry).replace(/\{\w+\}/g, ""), ...parts.map(({ text }) => text)];
   });
-  const words = [
-    ...new Set(splitNormalizedText([action, ...texts, actionSynonyms.get(action) ?? ""].join(" "))),
+  return [...new Set(splitNormalizedText([action, ...texts, actionSynonyms.get(action) ?? ""].join(" "))),
   ];
-  vocabularies.set(action, words);
-  return words;
+  
 }
