@@ -20,3 +20,7 @@ export const pickScope = <Source extends Scope>({
   clusterId,
   datacenter,
 }: Source): Pick<Source, keyof Datacenter> => ({ clusterId, datacenter });
+
+/** Whether a setting, such as a channel, applies to a datacenter. One without a cluster can still name a datacenter. */
+export const coversDatacenter = ({ clusterId, datacenter }: Partial<Scope>, dc: Scope): boolean =>
+  (clusterId ?? dc.clusterId) === dc.clusterId && (datacenter ?? dc.datacenter) === dc.datacenter;

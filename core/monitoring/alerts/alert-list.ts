@@ -1,3 +1,4 @@
+import { assessMonitoredDatacenter } from "./conditions/condition-text.ts";
 import { setTimeout as after } from "node:timers/promises";
 import type { CallerRoles } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
@@ -71,16 +72,15 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
       return {
         datacenters: datacenters
           .filter((dc) => isPartlyInReach(getViewerReach(viewer, "snapshot.read"), dc))
-          .map(({ clusterId, clusterName, datacenter, health, objectiveMinutes, removal, lastGood }) => {
-            const lastGoodAt = lastGood?.takenAt ?? null;
-            const now = { state: health.state, objectiveMinutes, removal };
-            const { kind, ageMs } = assessDatacenterCondition(now, lastGoodAt, nowMs);
+          .map((dc) => {
+const { clusterId, clusterName, datacenter, objectiveMinutes, lastGood } = dc;
+const { kind, ageMs } = assessMonitoredDatacenter(dc, nowMs);
             return {
               clusterId,
               clusterName,
               datacenter,
               condition: kind,
-              lastGoodAt,
+lastGoodAt: lastGood?.takenAt ?? null,
               ageSeconds: ageMs === null ? null : Math.round(ageMs / 1_000),
               objectiveSeconds: objectiveMinutes * 60,
             };

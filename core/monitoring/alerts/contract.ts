@@ -167,7 +167,5 @@ export const delivery = z.object({
 });
 export const deliveryPage = z.object({ rows: z.array(delivery), nextCursor: z.string().nullable() });
 export type DeliveryPage = z.infer<typeof deliveryPage>;
-export const deliveryListInput = z.object({
-  ...pageInputs,
-});
+export const deliveryListInput = z.object(pageInputs);
 export type DeliveryListInput = z.input<typeof deliveryListInput>;

@@ -146,6 +146,9 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
 /** Every list of datacenters is here, because each has their statuses. */
 function createListOperations({ datacenters, health, alerts }: Deps) {
   const target = () => ({ kind: "cluster", id: null, label: "clusters" });
+  const healthDefaults = { ...readDefaults, target, auditAction: "cluster.datacenters", permission: "cluster.read" } as const;
+  const alertDefaults = { ...readDefaults, sharesRun: true, auditAction: "alert.list", target: () => ({ kind: "alert", id: null, label: "alerts" }) } as const;
+
   async function readHealthWithinReach(reach: Reach): Promise<DatacenterList> {
     const list = await health.listDatacenters();
     return {
@@ -193,11 +196,8 @@ function createListOperations({ datacenters, health, alerts }: Deps) {
       output: datacenterList.extend({
         datacenters: z.array(datacenterHealth.extend({ verdict: statusKind })),
       }),
-      ...readDefaults,
-      target,
-      auditAction: "cluster.datacenters",
-      permission: "cluster.read",
-      run: async ({ caller, reach }) => {
+      ...healthDefaults,
+run: async ({ caller, reach }) => {
         const list = await readHealthWithinReach(reach);
         return { ...list, datacenters: await addStatusKinds(caller, list.datacenters) };
       },
@@ -205,31 +205,22 @@ function createListOperations({ datacenters, health, alerts }: Deps) {
     "clusters.health": defineOperation({
       api: ["GET /datacenters/health", "List datacenters and their health, without working out their status"],
       output: datacenterList,
-      ...readDefaults,
-      target,
-      auditAction: "cluster.datacenters",
-      permission: "cluster.read",
-      run: ({ reach }) => readHealthWithinReach(reach),
+      ...healthDefaults,
+run: ({ reach }) => readHealthWithinReach(reach),
     }),
     "alerts.active": defineOperation({
       api: ["GET /alerts/active", "List active alerts with what helps, without the status of datacenters"],
       output: alertList,
-      sharesRun: true,
-      ...readDefaults,
-      auditAction: "alert.list",
-      target: () => ({ kind: "alert", id: null, label: "alerts" }),
-      run: ({ caller }) => alerts.list(toViewer(caller)),
+      ...alertDefaults,
+run: ({ caller }) => alerts.list(toViewer(caller)),
     }),
     "alerts.list": defineOperation({
       api: ["GET /alerts", "List active alerts with what helps, and whether each datacenter can be restored"],
       output: alertList.extend({
         datacenters: z.array(alertList.shape.datacenters.element.extend({ verdict: statusKind })),
       }),
-      sharesRun: true,
-      ...readDefaults,
-      auditAction: "alert.list",
-      target: () => ({ kind: "alert", id: null, label: "alerts" }),
-      run: async ({ caller }) => {
+      ...alertDefaults,
+run: async ({ caller }) => {
         const list = await alerts.list(toViewer(caller));
         return { ...list, datacenters: await addStatusKinds(caller, list.datacenters) };
       },

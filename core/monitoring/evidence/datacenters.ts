@@ -64,7 +64,7 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
         createdAt,
         addition,
         isListed:
-          cluster !== undefined && known.some((knownDatacenter) => isSameDatacenter(knownDatacenter, tally)),
+          cluster !== undefined && known.some((knownDatacenter) => toScopeKey(knownDatacenter) === toScopeKey(tally)),
         clusterRemovals: clusterRemovals.map(({ at }) => at),
         ownRemovals: filterRemovals(clusterId, datacenter).map(({ at }) => at),
       },
@@ -111,8 +111,7 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
   };
 }
 
-const isSameDatacenter = (scope: { clusterId: string; datacenter: string | null }, other: Known): boolean =>
-  scope.clusterId === other.clusterId && scope.datacenter === other.datacenter;
+
 
 const isExpectedInReport = (dc: Known, { span, scope, clusters }: ReportScope): boolean =>
   clusters.some(({ id, createdAt }) => id === dc.clusterId && new Date(createdAt) < span.until) &&

@@ -1,3 +1,4 @@
+import { coversDatacenter } from "#core/kernel/operations/scope.ts";
 import { compareNames } from "#core/kernel/text/compare-names.ts";
 import type { AuditCluster, AuditOutcome } from "#core/platform/audit/contract.ts";
 import type { EvidenceReport } from "./contract.ts";
@@ -38,18 +39,17 @@ export async function gatherDisclosures(
     // The store's own filter would miss the outcomes that have no cluster.
     for (const row of await store.listDisclosures(slice, {})) {
       const [, , clusterId, datacenter, byName, action, outcome, storedAt, target, ...ids] = row;
-      if ((scope.clusterId ?? clusterId) !== clusterId || (scope.datacenter ?? datacenter) !== datacenter)
+      if (!coversDatacenter(scope, { clusterId, datacenter }))
         continue;
       const at = new Date(storedAt).toISOString();
       const what = toAction(action, target);
       const key = JSON.stringify([clusterId, datacenter, byName, what]);
-      const disclosure: Disclosure = disclosuresByKey.get(key) ?? {
+      const disclosure: Disclosure = disclosuresByKey.getOrInsert(key, {
         byName,
         ...what,
         clusterName: clusterId === null ? null : (names.get(clusterId) ?? clusterId),
         datacenter,
-        ...createAccessCounts(at),
-      };
+        ...createAccessCounts(at), });
       countAccess(disclosure, outcome, at);
       if (what.action === "reveal") {
         const part = action === "secret.reveal" ? "revealed" : "read";
@@ -64,7 +64,7 @@ export async function gatherDisclosures(
         if (approval !== null)
           disclosure.requestedBy = [...new Set([...(disclosure.requestedBy ?? []), approval.requestedBy])];
       }
-      disclosuresByKey.set(key, disclosure);
+      
     }
   }
   return [...disclosuresByKey.values()].sort(

@@ -40,8 +40,8 @@ export function addUnrecordedRoles(
 ): RoleHistory {
   const last = history.states.at(-1);
   if (last?.holder == null) return history;
+  if (new Set(last.holder.roles).symmetricDifference(new Set(roles)).size === 0) return history;
   const both = [...new Set([...last.holder.roles, ...roles])];
-  if (both.length === new Set(last.holder.roles).size && both.length === new Set(roles).size) return history;
   const assumed = { ...last, holder: { ...last.holder, roles: both } };
   return { ...history, states: [...history.states.slice(0, -1), assumed], assumedUntilMs: knownMs };
 }

@@ -1,3 +1,4 @@
+import { toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import type { MissingHistory } from "./answers.ts";
 import { evidenceKeptDays } from "./names.ts";
@@ -13,7 +14,7 @@ type RecordedPeriods = {
   assumed: readonly string[];
 };
 
-const formatDay = (date: Date): string => date.toISOString().slice(0, 10);
+
 
 const getAlertsCutoff = (now: Date): Date => new Date(now.getTime() - evidenceKeptDays * dayMs);
 
@@ -41,16 +42,16 @@ export function listReportLimitations(
   const installed = new Date(periods.installedAt ?? from);
   const missing = findMissingHistory(periods, { from, until }, now);
   return [
-    formatDay(installed) > formatDay(from) && `Snapkeep was first used on ${formatDay(installed)}.`,
+    toUtcDayKey(installed) > toUtcDayKey(from) && `Snapkeep was first used on ${toUtcDayKey(installed)}.`,
     entry !== null &&
       missing.entries &&
-      `Audit entries from before ${formatDay(entry)} are archived. Changes, deletions and partial restores until then are not listed, and roles are shown as of that day.`,
+      `Audit entries from before ${toUtcDayKey(entry)} are archived. Changes, deletions and partial restores until then are not listed, and roles are shown as of that day.`,
     run === null && "No scheduled runs are recorded.",
     run !== null &&
       run > from &&
-      `Scheduled runs are recorded since ${formatDay(run)}. Earlier snapshots may not be counted if they were deleted.`,
+      `Scheduled runs are recorded since ${toUtcDayKey(run)}. Earlier snapshots may not be counted if they were deleted.`,
     missing.alerts &&
-      `Alerts and states of safeguards that ended before ${formatDay(getAlertsCutoff(now))} are no longer recorded.`,
+      `Alerts and states of safeguards that ended before ${toUtcDayKey(getAlertsCutoff(now))} are no longer recorded.`,
     until > now && "The period isn't over yet.",
     perhapsNew.length > 0 &&
       `Snapkeep doesn't record when a datacenter joined its cluster. These datacenters have no earlier good snapshot, so they may not have existed yet on their first days without a snapshot: ${perhapsNew.join(", ")}.`,

@@ -40,57 +40,57 @@ export type SnapkeepMetrics = {
   http: Record<string, number>;
 };
 
-type ReadMetricValue = (figures: DatacenterMetrics) => number | boolean | null;
+type MetricField = Exclude<keyof DatacenterMetrics, "cluster" | "datacenter" | "verdict">;
 
 /** Metrics per datacenter. Never rename them: alert rules and dashboards use the names. */
-export const datacenterMetrics: Record<string, { help: string; getValue: ReadMetricValue }> = {
+export const datacenterMetrics: Record<string, { help: string; field: MetricField }> = {
   snapkeep_snapshot_last_success_timestamp_seconds: {
     help: "Time of the latest good snapshot",
-    getValue: ({ lastSuccess }) => lastSuccess,
+    field: "lastSuccess",
   },
   snapkeep_snapshot_last_attempt_timestamp_seconds: {
     help: "Start time of the latest snapshot attempt",
-    getValue: ({ lastAttempt }) => lastAttempt,
+    field: "lastAttempt",
   },
   snapkeep_snapshot_last_attempt_success: {
     help: "1 if the latest attempt produced a good snapshot, else 0",
-    getValue: ({ lastAttemptGood }) => lastAttemptGood,
+    field: "lastAttemptGood",
   },
   snapkeep_schedule_expected_interval_seconds: {
     help: "Longest interval between two scheduled runs",
-    getValue: ({ expectedIntervalSeconds }) => expectedIntervalSeconds,
+    field: "expectedIntervalSeconds",
   },
   snapkeep_schedule_next_run_timestamp_seconds: {
     help: "Time of the next scheduled snapshot",
-    getValue: ({ nextRun }) => nextRun,
+    field: "nextRun",
   },
   snapkeep_snapshot_size_bytes: {
     help: "Size of the latest good archive",
-    getValue: ({ sizeBytes }) => sizeBytes,
+    field: "sizeBytes",
   },
   snapkeep_snapshot_duration_seconds: {
     help: "Duration of the latest good snapshot",
-    getValue: ({ durationSeconds }) => durationSeconds,
+    field: "durationSeconds",
   },
   snapkeep_snapshot_last_verified_timestamp_seconds: {
     help: "Time of the last full verification of the latest good archive",
-    getValue: ({ lastVerified }) => lastVerified,
+    field: "lastVerified",
   },
   snapkeep_restore_last_proven_timestamp_seconds: {
     help: "Time of the last successful drill or restore",
-    getValue: ({ lastProven }) => lastProven,
+    field: "lastProven",
   },
   snapkeep_restore_proven_duration_seconds: {
     help: "Duration of the last successful drill",
-    getValue: ({ provenDurationSeconds }) => provenDurationSeconds,
+    field: "provenDurationSeconds",
   },
   snapkeep_objective_seconds: {
     help: "Recovery point objective: maximum age of the latest good snapshot",
-    getValue: ({ objectiveSeconds }) => objectiveSeconds,
+    field: "objectiveSeconds",
   },
   snapkeep_recoverable: {
     help: "1 if there is a leader and the latest good snapshot meets the RPO, else 0",
-    getValue: ({ isRecoverable }) => isRecoverable,
+    field: "isRecoverable",
   },
 };
 
@@ -105,10 +105,10 @@ export async function renderMetrics(
   const registry = new Registry();
   const registers = [registry];
   const datacenterLabels = ["cluster", "datacenter"] as const;
-  for (const [name, { help, getValue }] of Object.entries(datacenterMetrics)) {
+  for (const [name, { help, field }] of Object.entries(datacenterMetrics)) {
     const gauge = new Gauge({ name, help, labelNames: datacenterLabels, registers });
     for (const figures of datacenters) {
-      const value = getValue(figures);
+      const value = figures[field];
       const { cluster, datacenter } = figures;
       if (value !== null) gauge.set({ cluster, datacenter }, Number(value));
     }
@@ -161,9 +161,10 @@ export async function renderMetrics(
     condition,
     severity,
   });
-  for (const alert of snapkeepMetrics.conditions) conditions.set(toConditionLabels(alert), 1);
-  for (const alert of snapkeepMetrics.conditions)
-    if (alert.silence) silenced.set(toConditionLabels(alert), 1);
+  for (const alert of snapkeepMetrics.conditions) {
+conditions.set(toConditionLabels(alert), 1);
+if (alert.silence) silenced.set(toConditionLabels(alert), 1);
+}
   // Several alerts can have the same labels. One that isn't silenced must still reach Prometheus.
   for (const alert of snapkeepMetrics.conditions)
     if (!alert.silence) silenced.remove(toConditionLabels(alert));

@@ -1,5 +1,5 @@
 import type { RetentionRules } from "#core/backup/retention/index.ts";
-import type { Datacenter, Scope } from "#core/kernel/operations/scope.ts";
+import { type Datacenter, type Scope, coversDatacenter } from "#core/kernel/operations/scope.ts";
 import type { CronSchedule } from "#core/kernel/time/cron.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { findApplicableSetting, type MonitoringSettings } from "#core/platform/clusters/names.ts";
@@ -80,8 +80,7 @@ export type Protection = {
 export function resolveProtection(settings: ProtectionSettings, dc: Datacenter): Protection | null {
   const cluster = settings.clusters.find(({ id }) => id === dc.clusterId);
   if (cluster === undefined) return null;
-  const covers = ({ clusterId, datacenter }: Scope): boolean =>
-    (clusterId ?? dc.clusterId) === dc.clusterId && (datacenter ?? dc.datacenter) === dc.datacenter;
+  const covers = (scope: Scope): boolean => coversDatacenter(scope, dc);
   return {
     cluster,
     schedule: findApplicableSetting(settings.schedules, dc),

@@ -1,6 +1,6 @@
 import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { buildDatacenterHref, findRestoreObstacle } from "#core/platform/clusters/names.ts";
+import { buildDatacenterHref, findRestoreObstacle, assessDatacenterCondition, type DatacenterCondition } from "#core/platform/clusters/names.ts";
 import type {
   AlertFinding,
   AlertOutcome,
@@ -19,11 +19,9 @@ type Judge = (dc: MonitoredDatacenter, name: string, nowMs: number) => AlertFind
 export const createPerDatacenterFinder =
   (judge: Judge) =>
   ({ datacenters, nowMs }: ConditionContext): AlertFinding[] =>
-    datacenters
-      .map((dc) => {
-        const { clusterId, clusterName, datacenter } = dc;
+    datacenters.map((dc) => {
         const content = judge(dc, formatDatacenterInCluster(dc), nowMs);
-        return content === null ? null : { clusterId, clusterName, datacenter, content };
+        return content === null ? null : { ...dc, content };
       })
       .filter((finding) => finding !== null);
 
@@ -34,6 +32,10 @@ export const formatDatacenterInCluster = ({
   datacenter: string;
   clusterName: string;
 }): string => `${datacenter} in ${clusterName}`;
+
+/** Whether a datacenter could be restored, and the age of its latest good snapshot. */
+export const assessMonitoredDatacenter = (dc: MonitoredDatacenter, nowMs: number): DatacenterCondition =>
+  assessDatacenterCondition({ ...dc, state: dc.health.state }, dc.lastGood?.takenAt ?? null, nowMs);
 
 export const endBecause = (reason: string): AlertOutcome => ({ type: "ends", reason });
 

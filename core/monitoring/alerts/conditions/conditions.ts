@@ -1,3 +1,4 @@
+import { pickScope } from "#core/kernel/operations/scope.ts";
 import { isArchiveMissing } from "#core/backup/snapshots/names.ts";
 import { formatAndList, formatByteSize, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
@@ -17,19 +18,7 @@ import { findChainBreaks } from "./audit-chain-alerts.ts";
 import { findAuditFeedProblems } from "./audit-feed-alerts.ts";
 import { findFailingChannels } from "./channel-alerts.ts";
 import type { AlertFinding, ConditionKind } from "./condition.ts";
-import {
-  chooseSnapshotAction,
-  createLinkAction,
-  createPerDatacenterFinder,
-  describeImportedOnly,
-  destinationsLinkAction,
-  electionPatienceMs,
-  findCertificateAlerts,
-  formatDatacenterInCluster,
-  hasMoreReasons,
-  releaseLinkAction,
-  unloadableSnapshotText,
-} from "./condition-text.ts";
+import { chooseSnapshotAction, createLinkAction, createPerDatacenterFinder, describeImportedOnly, destinationsLinkAction, electionPatienceMs, findCertificateAlerts, formatDatacenterInCluster, hasMoreReasons, releaseLinkAction, unloadableSnapshotText, assessMonitoredDatacenter } from "./condition-text.ts";
 import { findCopyProblems } from "./copy-alerts.ts";
 import { findBackupProblems } from "./database-backup-alerts.ts";
 import { findDestinationExposureAlerts } from "./exposure-alerts.ts";
@@ -82,12 +71,8 @@ export const alertConditions = {
     label: "Overdue",
     worst: "critical",
     find: createPerDatacenterFinder((monitored, name, nowMs) => {
-      const { lastGood, health, objectiveMinutes, removal } = monitored;
-      const { overdueMs } = assessDatacenterCondition(
-        { ...health, objectiveMinutes, removal },
-        lastGood?.takenAt ?? null,
-        nowMs,
-      );
+      const { lastGood, objectiveMinutes } = monitored;
+const { overdueMs } = assessMonitoredDatacenter(monitored, nowMs);
       if (overdueMs === null || lastGood === null) return null;
       return {
         severity: "critical",
@@ -208,10 +193,10 @@ export const alertConditions = {
     label: "Restore drill failed",
     find: async ({ datacenters, sources }) => {
       const pendingFindings = datacenters.map(
-        async ({ clusterId, clusterName, datacenter }): Promise<AlertFinding[]> => {
-          const last = await sources.drillStore.findLatestFinished({ clusterId, datacenter });
+        async (dc): Promise<AlertFinding[]> => {
+const last = await sources.drillStore.findLatestFinished(pickScope(dc));
           if (last === null || last.state === "passed") return [];
-          const name = formatDatacenterInCluster({ clusterName, datacenter });
+          const name = formatDatacenterInCluster(dc);
           const failed = isMemoryRefusal(last.outcomeText) ? "could not start for lack of memory" : "failed";
           const content = {
             severity: "warning",
@@ -220,7 +205,7 @@ export const alertConditions = {
             detail: "Open the drill for details.",
             action: createLinkAction("Open", `/drills/${last.id}`),
           } as const;
-          return [{ clusterId, clusterName, datacenter, content }];
+          return [{ ...dc, content }];
         },
       );
       return (await Promise.all(pendingFindings)).flat();
@@ -236,15 +221,15 @@ export const alertConditions = {
     seenWith: "restore.read",
     find: async ({ sources, nowMs }) =>
       (await sources.restoreStore.listUnsettled(new Date(nowMs - restoreDays * dayMs))).map(
-        ({ id, clusterId, clusterName, datacenter, returnOf }): AlertFinding => {
-          const what = `a ${returnOf === null ? "restore" : "rollback"} of ${formatDatacenterInCluster({ clusterName, datacenter })}`;
+        (restore): AlertFinding => {
+          const what = `a ${restore.returnOf === null ? "restore" : "rollback"} of ${formatDatacenterInCluster(restore)}`;
           const content = {
             severity: "critical",
             title: `The outcome of ${what} is unknown.`,
             detail: "Its data may have been replaced.",
-            action: createLinkAction("View", `/restores/${id}`),
+            action: createLinkAction("View", `/restores/${restore.id}`),
           } as const;
-          return { id, clusterId, clusterName, datacenter, content };
+          return { ...restore, content };
         },
       ),
   },

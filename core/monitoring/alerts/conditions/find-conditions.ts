@@ -1,5 +1,5 @@
 import type { Severity } from "#core/monitoring/channels/names.ts";
-import type { AlertLocation, ConditionAction, ConditionContext, ConditionKind } from "./condition.ts";
+import { type AlertLocation, type ConditionAction, type ConditionContext, type ConditionKind, type AlertContent } from "./condition.ts";
 import { alertConditions } from "./conditions.ts";
 
 export type ConditionName = keyof typeof alertConditions;
@@ -7,19 +7,8 @@ export const conditionNames = Object.keys(alertConditions) as [ConditionName, ..
 export const getConditionKind = (name: ConditionName): ConditionKind => alertConditions[name];
 
 /** A problem that currently exists. */
-export type ActiveCondition = {
-  key: string;
-  clusterId: string | null;
-  clusterName: string;
-  datacenter: string | null;
-  condition: ConditionName;
-  severity: Severity;
-  title: string;
-  detail: string;
-  reasons?: string | null;
-  action: ConditionAction;
-  isDeferrable?: true;
-};
+export type ActiveCondition = AlertContent & {
+key: string; clusterId: string | null; clusterName: string; datacenter: string | null; condition: ConditionName };
 
 export type FoundConditions = {
   conditions: ActiveCondition[];
@@ -57,15 +46,8 @@ export async function findConditions(
   return {
     isAsBefore: ({ key, condition }) => asBefore.has(key) || unjudged.has(condition),
     conditions: findings
-      .map(({ content, key, condition, clusterId, clusterName, datacenter }) => {
-        if (content === "as before") return null;
-        const scope = {
-          clusterId: clusterId ?? null,
-          clusterName: clusterName ?? "",
-          datacenter: datacenter ?? null,
-        };
-        return { key, condition, ...scope, ...content };
-      })
+      .map(({ content, key, condition, clusterId = null, clusterName = "", datacenter = null }) =>
+ content === "as before" ? null : { key, condition, clusterId, clusterName, datacenter, ...content })
       .filter((finding) => finding !== null),
   };
 }

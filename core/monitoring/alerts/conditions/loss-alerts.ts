@@ -40,9 +40,9 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
       .map((loss): AlertFinding | null => {
         const dc = datacenters.get(toScopeKey(loss));
         if (dc === undefined || isLargeLoss(loss) !== (condition === "removal")) return null;
-        const { clusterId, clusterName, datacenter } = dc;
+        
         // The key stays the same if the loss becomes large.
-        const key = loss.alertKey ?? `${clusterId}/${datacenter}/loss/${loss.id}`;
+        const key = loss.alertKey ?? `${toScopeKey(dc)}/loss/${loss.id}`;
         const state = getLossState(loss);
         if (state === "waiting") return { key, content: "as before" };
         // An alert that was raised ends once its loss is only a notice or no longer recent. Other notices stay listed.
@@ -56,7 +56,7 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
           detail: existing === "" ? describeDeletion(loss) : `${existing}. ${describeDeletion(loss)}`,
           action: createLinkAction("Open", buildDatacenterHref(dc)),
         };
-        return { key, clusterId, clusterName, datacenter, content };
+        return { ...dc, key, content };
       })
       .filter((finding) => finding !== null);
   },

@@ -23,8 +23,8 @@ type OpenAlerts = readonly { key: string; since: Date }[];
 
 const usualKeys: Record<RestoreObstacle, string> = { no_leader: "no-leader", unreachable: "unreachable" };
 
-function filterOutageAlerts({ clusterId, datacenter }: Datacenter, open: OpenAlerts): OpenAlerts {
-  const starts = [...Object.values(usualKeys), "outage/"].map((end) => `${clusterId}/${datacenter}/${end}`);
+function filterOutageAlerts(dc: Datacenter, open: OpenAlerts): OpenAlerts {
+  const starts = [...Object.values(usualKeys), "outage/"].map((end) => `${toScopeKey(dc)}/${end}`);
   return open.filter(({ key }) => starts.some((start) => key.startsWith(start)));
 }
 
@@ -63,9 +63,9 @@ export async function findOutageAlerts(
   return datacenters.flatMap((monitored): AlertFinding[] => {
     if (isOutageStateUnknown(monitored))
       return filterOutageAlerts(monitored, open).map(({ key }) => ({ key, content: "as before" }));
-    const { clusterId, clusterName, datacenter } = monitored;
+    
     const key = chooseOutageAlertKey(monitored, form, open);
-    return [{ clusterId, clusterName, datacenter, key, content: describeOutage(monitored, context.nowMs) }];
+    return [{ ...monitored, key, content: describeOutage(monitored, context.nowMs) }];
   });
 }
 
@@ -137,13 +137,7 @@ export async function findLostWritesAlerts({
         detail: `${offer.proofText} Old values and deleted tokens may be back. The snapshot from ${formatUtcTimestamp(offer.takenAt)} was taken before that${offer.showsAccident ? ", but lacks deleted records, so don't restore all of it" : ""}.`,
         action: createLinkAction("Open", buildDatacenterHref(dc)),
       };
-      return {
-        key,
-        clusterId: dc.clusterId,
-        clusterName: dc.clusterName,
-        datacenter: dc.datacenter,
-        content,
-      };
+      return { ...dc, key, content };
     })
     .filter((finding) => finding !== null);
 }

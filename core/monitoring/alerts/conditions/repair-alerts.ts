@@ -34,8 +34,5 @@ function describeRepairAlert(row: RestoreRecord): AlertContent {
 }
 
 export async function findRepairAlerts({ sources }: ConditionContext): Promise<AlertFinding[]> {
-  return (await sources.restoreStore.listWithOpenRepairs()).map((row) => {
-    const { id, clusterId, clusterName, datacenter } = row;
-    return { id, clusterId, clusterName, datacenter, content: describeRepairAlert(row) };
-  });
+  return (await sources.restoreStore.listWithOpenRepairs()).map((row) => ({ ...row, content: describeRepairAlert(row) }));
 }

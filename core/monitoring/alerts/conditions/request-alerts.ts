@@ -25,36 +25,36 @@ export async function findWaitingRequests(context: ConditionContext): Promise<Al
   const { changes = [] } = await readRequestsOnce(context);
   const restores = await context.sources.restoreStore.listWaiting();
   return [
-    ...restores.map(({ id, clusterId, clusterName, datacenter, byName }): AlertFinding => {
+    ...restores.map((request): AlertFinding => {
       const content = {
         severity: "notice",
-        title: `A restore of ${formatDatacenterInCluster({ clusterName, datacenter })} is waiting for approval.`,
-        detail: `Requested by ${byName}. Nothing is sent to Consul until someone else approves.`,
-        action: createLinkAction("View", `/restores/${id}`),
+        title: `A restore of ${formatDatacenterInCluster(request)} is waiting for approval.`,
+        detail: `Requested by ${request.byName}. Nothing is sent to Consul until someone else approves.`,
+        action: createLinkAction("View", `/restores/${request.id}`),
       } as const;
-      return { id, clusterId, clusterName, datacenter, content };
+      return { ...request, content };
     }),
-    ...changes.map(({ id, clusterId, clusterName, datacenter, byName, ...request }): AlertFinding => {
+    ...changes.map((request): AlertFinding => {
       const content = {
         severity: "notice",
         title: "A change is waiting for approval.",
-        detail: `Requested by ${byName}: ${ensureFullStop(describeRequestPublicly(request))}`,
-        action: createLinkAction("View", buildPendingChangeHref(id)),
+        detail: `Requested by ${request.byName}: ${ensureFullStop(describeRequestPublicly(request))}`,
+        action: createLinkAction("View", buildPendingChangeHref(request.id)),
       } as const;
-      return { id, clusterId, clusterName, datacenter, content };
+      return { ...request, content };
     }),
   ];
 }
 
 export async function findWaitingReverts(context: ConditionContext): Promise<AlertFinding[]> {
   const { reverts = [] } = await readRequestsOnce(context);
-  return reverts.map(({ id, clusterId, clusterName, datacenter, byName, basis, text }) => {
+  return reverts.map((request) => {
     const content = {
       severity: "warning",
       title: "A revert is waiting for approval.",
-      detail: `Requested by ${byName}: ${ensureFullStop(text)}`,
-      action: createLinkAction("View", `/recoveries/${basis}`),
+      detail: `Requested by ${request.byName}: ${ensureFullStop(request.text)}`,
+      action: createLinkAction("View", `/recoveries/${request.basis}`),
     } as const;
-    return { id, clusterId, clusterName, datacenter, content };
+    return { ...request, content };
   });
 }

@@ -11,11 +11,11 @@ export async function findSizeProblems({
   sources: { growth },
 }: ConditionContext): Promise<AlertFinding[]> {
   const findings: AlertFinding[] = [];
-  for (const { clusterId, clusterName, datacenter, lastGood, unloadable, sizes } of datacenters) {
-    const snapshot = unloadable ?? lastGood;
+  for (const dc of datacenters) {
+const snapshot = dc.unloadable ?? dc.lastGood;
     if (snapshot === null) continue;
-    const latest = { clusterId, datacenter, ...snapshot };
-    const change = (await growth.findSteadyGrowth(latest)) ?? detectSizeJump(sizes);
+    const latest = { clusterId: dc.clusterId, datacenter: dc.datacenter, ...snapshot };
+    const change = (await growth.findSteadyGrowth(latest)) ?? detectSizeJump(dc.sizes);
     if (change === null) continue;
     const largest = await growth.findLargestRecordType(latest);
     const cause =
@@ -25,7 +25,7 @@ export async function findSizeProblems({
     const folder = largest?.folder ?? null;
     const content = {
       severity: "warning",
-      title: describeSizeChange(change, formatDatacenterInCluster({ clusterName, datacenter })),
+      title: describeSizeChange(change, formatDatacenterInCluster(dc)),
       detail: `${cause}Check whether an application is writing too much.`,
       // Only pages show the action, so only it can name a folder.
       action:
@@ -36,7 +36,7 @@ export async function findSizeProblems({
               `/snapshots/${latest.id}?prefix=${folder.keyId}`,
             ),
     } as const;
-    findings.push({ clusterId, clusterName, datacenter, content });
+    findings.push({ ...dc, content });
   }
   return findings;
 }

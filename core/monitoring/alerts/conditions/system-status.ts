@@ -218,21 +218,7 @@ export function createSystemStatusReader(deps: {
     ]);
     const datacenters = seen.datacenters.map(async (datacenterHealth): Promise<MonitoredDatacenter> => {
       const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = datacenterHealth;
-      const {
-        state,
-        since,
-        problem,
-        serversHealthy,
-        serversTotal,
-        serversVoting,
-        tokenProblem,
-        unclearAnswer,
-        newServersSince,
-        recoveredAt,
-        unhealthySince,
-        misroutedAddress,
-        movedAddress,
-      } = datacenterHealth;
+      
       const dc = { clusterId, datacenter };
       const key = toScopeKey(dc);
       const good = latest.good.get(key) ?? null;
@@ -249,21 +235,7 @@ export function createSystemStatusReader(deps: {
       return {
         ...dc,
         clusterName,
-        health: {
-          state,
-          since,
-          problem,
-          serversHealthy,
-          serversTotal,
-          serversVoting,
-          tokenProblem,
-          unclearAnswer,
-          newServersSince,
-          recoveredAt,
-          unhealthySince,
-          misroutedAddress,
-          movedAddress,
-        },
+        health: datacenterHealth,
         objectiveMinutes,
         removal,
         lastGood: good,

@@ -1,3 +1,5 @@
+import { coversDatacenter } from "#core/kernel/operations/scope.ts";
+import { assessMonitoredDatacenter } from "../conditions/condition-text.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { createConflictError, formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
@@ -71,10 +73,7 @@ export function createHeartbeats(deps: {
     channel: ChannelRecord,
     datacenters: readonly MonitoredDatacenter[],
   ): Promise<Ping | null> {
-    const monitoredDatacenters = datacenters.filter(
-      ({ clusterId, datacenter }) =>
-        (channel.clusterId ?? clusterId) === clusterId && (channel.datacenter ?? datacenter) === datacenter,
-    );
+    const monitoredDatacenters = datacenters.filter((dc) => coversDatacenter(channel, dc));
     await lanes.startUnlessBusy(channel.id, async () => {
       const outcome = await sendPing(
         channel,
@@ -109,9 +108,8 @@ function describeHeartbeatFault(
   formatLabel: DatacenterLabeler,
   nowMs: number,
 ): string | null {
-  const late = datacenters.filter(({ health, objectiveMinutes, removal, lastGood }) => {
-    const now = { state: health.state, objectiveMinutes, removal };
-    const { ageMs, overdueMs } = assessDatacenterCondition(now, lastGood?.takenAt ?? null, nowMs);
+  const late = datacenters.filter((dc) => {
+const { ageMs, overdueMs } = assessMonitoredDatacenter(dc, nowMs);
     return ageMs === null || overdueMs !== null;
   });
   const faults = late.length === 0 ? [] : [`RPO missed: ${late.map(formatLabel).join(", ")}.`];

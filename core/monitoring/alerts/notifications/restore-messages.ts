@@ -1,3 +1,4 @@
+import { coversDatacenter } from "#core/kernel/operations/scope.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
@@ -26,7 +27,7 @@ const getsRestoreMessages: Record<ChannelKind, boolean> = {
 
 /** A channel for critical or chosen alerts only can be a pager. */
 const isRestoreRecipient = (
-  { clusterId, datacenter }: RestoreAnnouncement,
+  restore: RestoreAnnouncement,
   channel: ChannelRecord,
 ): boolean =>
   channel.enabled &&
@@ -34,8 +35,7 @@ const isRestoreRecipient = (
   getsRestoreMessages[channel.kind] &&
   channel.leastSeverity !== "critical" &&
   parseChosenAlerts(channel.onlyJson).length === 0 &&
-  (channel.clusterId ?? clusterId) === clusterId &&
-  (channel.datacenter ?? datacenter) === datacenter;
+  coversDatacenter(channel, restore);
 
 /** Tells chat and mail channels about a full restore, because it also removes what other teams have written. */
 export function createRestoreNotifier(deps: {

@@ -1,3 +1,4 @@
+import { coversDatacenter } from "#core/kernel/operations/scope.ts";
 import type { SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
 import { formatChangeCounts } from "#core/kernel/text/change-text.ts";
@@ -37,8 +38,7 @@ export function createSnapshotSummaryNotifier(deps: {
     const title = `Snapshot of ${createDatacenterLabeler(clusters)(change)}: ${formatChangeCounts(counts)}`;
     const channels = (await store.listChannels()).filter(
       (channel) =>
-        (channel.clusterId === null || channel.clusterId === clusterId) &&
-        (channel.datacenter === null || channel.datacenter === datacenter) &&
+        coversDatacenter(channel, change) &&
         wantsSnapshotSummaries(channel),
     );
     for (const channel of channels) {

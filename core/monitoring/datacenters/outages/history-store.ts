@@ -81,9 +81,7 @@ export function createOutageHistoryStore({ prisma }: Database) {
       select: { id: true, takenAt: true, seenAt: true, durationMs: true, raftIndex: true, metaJson: true },
     });
     return rows.map(({ id, takenAt, seenAt, durationMs, raftIndex, metaJson }) => ({
-      id,
-      takenAt,
-      seenMs: (seenAt ?? takenAt).getTime(),
+id, takenAt, seenMs: (seenAt ?? takenAt).getTime(),
       durationMs: durationMs ?? 0,
       raftIndex: Number(raftIndex),
       serverIds: parseRaftServerIds(metaJson),
