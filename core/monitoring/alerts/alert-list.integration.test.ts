@@ -1,3 +1,4 @@
+import { createAuthority } from "#testing/servers/certificates.ts";
 import { randomBytes } from "node:crypto";
 import { copyFileSync, readdirSync, rmSync } from "node:fs";
 import { createServer, type Server } from "node:http";
@@ -210,6 +211,23 @@ describe("of restores and drills", () => {
     await expect.poll(titles, { interval: 1_000 }).toContain("rejects Snapkeep's ACL token");
     await snapkeep.execute("clusters.remove", { id });
     removeTempFolder(folder);
+  });
+
+  it.each([
+    ["http", false],
+    ["https", true],
+  ])("an expired certificate of a cluster with an %s:// address is alerted: %s", async (scheme, isAlerted) => {
+    const snapkeep = fixture.snapkeep();
+    const authority = await createAuthority();
+    const { id } = await snapkeep.execute("clusters.create", {
+      name: "expired",
+      addresses: [fixture.consul.primary.target().httpAddress.replace("http", scheme)],
+      clientCertPem: await authority.expiredPem(),
+      clientKeyPem: authority.keyPem,
+    });
+    await snapkeep.runtime.watch();
+    expect((await shown(snapkeep)).includes("warning certificate")).toBe(isAlerted);
+    await snapkeep.execute("clusters.remove", { id });
   });
 
   it("every user sees problems that concern all archives, and only administrators an untrusted proxy", async () => {

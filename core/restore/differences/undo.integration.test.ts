@@ -95,7 +95,7 @@ it("tells a change's own keys from hotfixes, heartbeats and later writes, and pr
 
 it("heartbeats hide no overwritten key of their folder, and only its usual additions fold", async () => {
   const heartbeats = Array.from({ length: 25 }, (_, at) => `fleet/heartbeat-${at}`);
-  const settings = ["fleet/a", "fleet/b", "fleet/c"];
+  const settings = ["fleet/a", "fleet/ttl", "fleet/c"];
   async function workAndTake(): Promise<string> {
     await write([`fleet/job-${beat}`], "new");
     return beatAndTake(heartbeats);
@@ -114,17 +114,17 @@ it("heartbeats hide no overwritten key of their folder, and only its usual addit
   const job = `fleet/job-${beat}`;
   const after = await workAndTake();
   expect(await listLineCounts(after)).toEqual(["3 changed"]);
-  await write(["fleet/b", ...heartbeats], "newer");
+  await write(["fleet/ttl", ...heartbeats], "newer");
 
   const { listNames, plan } = await openUndo(before, { changedIn: after });
   expect(listNames(isAsLeft)).toEqual(["fleet/a", "fleet/c"]);
   expect(listNames(({ relation, fate }) => relation === "own" && fate === "rewritten")).toEqual(
-    ["fleet/b", ...heartbeats].sort(),
+    ["fleet/ttl", ...heartbeats].sort(),
   );
   expect(listNames(({ relation }) => relation === "background")).toEqual([job]);
   expect((await plan(isAsLeft)).notes).toEqual([
     `1 key that the change added stays in Consul: "${job}".`,
-    expect.stringMatching(/^In the selected folders, 26 keys that were written again .*: "fleet\/b", /),
+    expect.stringMatching(/^In the selected folders, 26 keys that were written again .*: "fleet\/ttl", /),
   ]);
 });
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { restoreRow } from "#testing/fixtures/approval-fixture.ts";
+import { restoreRow, partialRestoreRow } from "#testing/fixtures/approval-fixture.ts";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { addOutageRetentionHolds } from "./offers.ts";
 import { createOutageStore } from "./store.ts";
@@ -105,3 +105,19 @@ it.each<[string, Story, string[]]>([
     expect(Object.keys(rows).filter((id) => getHold(dc1, { id, takenAt: 0 }) === "outage")).toEqual(heldIds);
   },
 );
+
+it.each<[string, NonNullable<Parameters<typeof partialRestoreRow>[1]>, boolean]>([
+  ["was applied", {}, true],
+  ["has skipped some keys", { state: "partial" }, false],
+  ["was undone", { state: "undone" }, false],
+  ["is from another snapshot", { snapshotId: "other" }, false],
+  ["was before the outage", { appliedAt: daysAgo(6) }, false],
+  ["went to another datacenter", { datacenter: "dc2" }, false],
+])("an offer with a partial restore that %s", async (_, change, isRestored) => {
+  const { db } = await openFixture();
+  await db.prisma.recovery.deleteMany();
+  const restore = { ...dc1, state: "applied", snapshotId: "stale", appliedAt: daysAgo(1), ...change } as const;
+  await db.prisma.recovery.create({ data: partialRestoreRow("v-1", restore) });
+  const store = createOutageStore(db);
+  expect(await store.wereOfferedWritesRestored({ ...outage, snapshotId: "stale" })).toBe(isRestored);
+});
