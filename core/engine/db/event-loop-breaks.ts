@@ -30,3 +30,17 @@ export function createEventLoopBreaks(): () => Promise<void> | undefined {
 
   return () => (performance.now() - getOrStartTurn().beganMs < workMs ? undefined : takeBreak());
 }
+
+/** Maps many items, and lets other requests run in between. */
+export async function mapWithEventLoopBreaks<Item, Result>(
+  items: readonly Item[],
+  map: (item: Item, index: number) => Result,
+): Promise<Result[]> {
+  const breakIfDue = createEventLoopBreaks();
+  const results: Result[] = [];
+  for (const item of items) {
+    await breakIfDue();
+    results.push(map(item, results.length));
+  }
+  return results;
+}

@@ -15,7 +15,7 @@ export {
   type Tx,
 } from "./database.ts";
 export { postgresqlMarkName, readDatabaseUrl, saveDatabaseUrl } from "./database-url.ts";
-export { createEventLoopBreaks } from "./event-loop-breaks.ts";
+export { createEventLoopBreaks, mapWithEventLoopBreaks } from "./event-loop-breaks.ts";
 export { toDatabaseFullError, toFileOpenError } from "./file-errors.ts";
 export type { ColumnTypes } from "./generated/columns.ts";
 export { createDatabaseImages, type DatabaseImage, type DatabaseImages } from "./image.ts";

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { createEventLoopBreaks } from "#core/engine/db/index.ts";
+import { createEventLoopBreaks, mapWithEventLoopBreaks } from "#core/engine/db/index.ts";
 import type { Loss } from "#core/inspect/changes/contract.ts";
 import { type LossService, parseSince } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
@@ -55,19 +55,7 @@ const isFoldableSnapshot = ({ state, source, note, pinned }: SnapshotEntry): boo
   state === "failed" ||
   (state === "verified" && source !== "manual" && source !== "safety" && note === "" && !pinned);
 
-/** The row of a summary with thousands of folders takes milliseconds, so other requests are served in between. */
-async function mapWithBreaks<Item, Result>(
-  items: readonly Item[],
-  map: (item: Item) => Result,
-): Promise<Result[]> {
-  const breakIfDue = createEventLoopBreaks();
-  const results: Result[] = [];
-  for (const item of items) {
-    await breakIfDue();
-    results.push(map(item));
-  }
-  return results;
-}
+
 
 /** The history of a datacenter, newest first. A request reads a bounded part of it. */
 export function createTimelineReader(
@@ -150,7 +138,7 @@ export function createTimelineReader(
       limit,
     );
     const summariesById = new Map(summaries.map((summary) => [summary.id, summary]));
-    const snapshotRows = await mapWithBreaks(snapshots, (snapshot) => {
+    const snapshotRows = await mapWithEventLoopBreaks(snapshots, (snapshot) => {
       const summary = summariesById.get(snapshot.id);
       const contents =
         summary === undefined
@@ -175,7 +163,8 @@ export function createTimelineReader(
     const oldestBeforeMs = Math.min(...summaries.map(({ beforeAt }) => beforeAt?.getTime() ?? Infinity));
     const restoreTimes =
       oldestBeforeMs === Infinity ? [] : await store.listRestoreTimes(dc, new Date(oldestBeforeMs));
-    const changeRows = await mapWithBreaks(summaries, (summary) => {
+    // The row of a summary with thousands of folders takes milliseconds.
+const changeRows = await mapWithEventLoopBreaks(summaries, (summary) => {
       const digest = digests.get(summary.id);
       const hasOpenLoss = now.losses.some(({ missingIn }) => missingIn?.snapshotId === summary.id);
       return digest === undefined

@@ -1,4 +1,5 @@
 // An approved action runs as its approver, so its own entries don't name who wanted it. The README has the links.
+import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import type { Database } from "#core/engine/db/index.ts";
 import type { AuditApproval, AuditEntry } from "../contract.ts";
 import { type ApprovalEntryStore, createApprovalEntryStore, type LinkedEntry } from "./approval-store.ts";
@@ -36,8 +37,7 @@ export function createApprovalReader(db: Database) {
   return {
     async loadForEntries(entries: readonly EntryIds[]): Promise<ApprovalLookup> {
       const byCorrelation = new Map<string, ApprovedAction>();
-      for (let from = 0; from < entries.length; from += entriesAtOnce) {
-        const batch = entries.slice(from, from + entriesAtOnce);
+      for (const batch of splitIntoBatches(entries, entriesAtOnce)) {
         for (const action of await findApprovedActions(
           batch.map(({ targetId }) => targetId).filter(isRestoreId),
           batch,

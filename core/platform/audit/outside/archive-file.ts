@@ -1,3 +1,4 @@
+import { mapWithEventLoopBreaks } from "#core/engine/db/index.ts";
 import { hash } from "node:crypto";
 import { open, readFile, rename } from "node:fs/promises";
 import path from "node:path";
@@ -8,7 +9,7 @@ import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 import { syncFolder } from "#core/kernel/files/sync-folder.ts";
 import { createChainSigners, type EarlierKey, type Seals, type StoredRow } from "../chain/canonical.ts";
 import { isIntact } from "../chain/chain-check.ts";
-import { mapWithEventLoopBreaks } from "./with-breaks.ts";
+
 
 const gzipAsync = promisify(gzip);
 const gunzipAsync = promisify(gunzip);

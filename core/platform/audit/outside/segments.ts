@@ -1,3 +1,4 @@
+import { mapWithEventLoopBreaks } from "#core/engine/db/index.ts";
 import { type ChainDeps } from "../chain/segment-check.ts";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
@@ -20,7 +21,7 @@ import {
   writeAuditArchive,
 } from "./archive-file.ts";
 import type { FolderFiles } from "./folder-files.ts";
-import { mapWithEventLoopBreaks } from "./with-breaks.ts";
+
 
 /** Small enough not to delay other writes. */
 const removeBatch = 200;

@@ -1,3 +1,4 @@
+import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import {
   type ConsulClient,
   hasConsulErrorText,
@@ -30,9 +31,8 @@ export async function readLiveKeys(
   keys: readonly Buffer[],
 ): Promise<LiveKeyResult[]> {
   const readings = new Map<string, LiveKeyResult>();
-  const inTransactions = keys.filter(isKeyUsableInTransaction);
-  for (let from = 0; from < inTransactions.length; from += transactionOpsMax)
-    await readBatch(reading, inTransactions.slice(from, from + transactionOpsMax), readings);
+  for (const batch of splitIntoBatches(keys.filter(isKeyUsableInTransaction), transactionOpsMax))
+await readBatch(reading, batch, readings);
   for (const key of keys) {
     const name = key.toString("latin1");
     if (!readings.has(name))

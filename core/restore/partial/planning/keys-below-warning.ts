@@ -1,4 +1,5 @@
 // A large Terraform state is a key that names its chunks, which are below that key. Without them, it is unreadable.
+import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import { isUtf8 } from "node:buffer";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { prefixCharsMax, selectionsMax, transactionOpsMax } from "../contract.ts";
@@ -57,9 +58,8 @@ async function findMissingKeysBelow(reading: PlanConnection, below: KeysBelow) {
         unlistedNames.delete(name);
   const missing = new Set<string>();
   const unreadable = new Set<string>();
-  const names = [...unlistedNames];
-  for (let from = 0; from < names.length; from += transactionOpsMax) {
-    const batch = names.slice(from, from + transactionOpsMax);
+  
+  for (const batch of splitIntoBatches([...unlistedNames], transactionOpsMax)) {
     const answers = await readLiveKeys(reading, batch.map(latin1ToKey));
     for (const [at, name] of batch.entries())
       if (typeof answers[at] !== "object") (answers[at] === "absent" ? missing : unreadable).add(name);

@@ -1,3 +1,4 @@
+import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
@@ -72,8 +73,7 @@ async function* planKeyDeletions(
   keys: readonly Buffer[],
   plan: PlanFileAppender,
 ): AsyncGenerator<NewPlanItem | KeptItem> {
-  for (let from = 0; from < keys.length; from += transactionOpsMax) {
-    const batch = keys.slice(from, from + transactionOpsMax);
+  for (const batch of splitIntoBatches(keys, transactionOpsMax)) {
     const answers = await readLiveKeys(reading, batch);
     for (const [at, key] of batch.entries()) {
       const live = answers[at] ?? "hidden";

@@ -1,3 +1,4 @@
+import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import { plannedBytesMax, plannedKeysMax, transactionOpsMax } from "../contract.ts";
 import type { LiveKvEntry } from "../keys/kv-json.ts";
 import { streamLiveKeys } from "../keys/list-keys.ts";
@@ -112,8 +113,7 @@ export async function readSelectedLiveKeys(
   const unlistedNames = [...wanted.keys.keys()].filter(
     (name) => !liveKeys.matches.has(name) && !liveKeys.left.has(name),
   );
-  for (let from = 0; from < unlistedNames.length; from += transactionOpsMax) {
-    const names = unlistedNames.slice(from, from + transactionOpsMax);
+  for (const names of splitIntoBatches(unlistedNames, transactionOpsMax)) {
     const answers = await readLiveKeys(reading, names.map(latin1ToKey));
     for (const [at, name] of names.entries()) {
       const live = answers[at] ?? "hidden";

@@ -1,5 +1,6 @@
 // The manifest of a revert says what each of its keys is in the snapshot, so that the comparison afterwards needs
 // no second pass over the archive. Other restores get one when a revert is compared with them.
+import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import { z } from "zod";
 import { isInFolders } from "#core/kernel/consul/key-folders.ts";
 import { nullIfNotFound } from "#core/kernel/errors.ts";
@@ -56,9 +57,8 @@ export async function saveManifest(
 ): Promise<PlanFileRange[]> {
   const names = [...reverted, ...held, ...locks.filter((name) => keys.has(name))];
   const ranges: PlanFileRange[] = [];
-  for (let from = 0; from < names.length; from += keysPerPart) {
-    const part = names
-      .slice(from, from + keysPerPart)
+  for (const batch of splitIntoBatches(names, keysPerPart)) {
+const part = batch
       .map((name) => [name, toSnapshotVersion(keys.get(name))]);
     ranges.push(plan.add(Buffer.from(JSON.stringify(part))));
     await plan.flush();
