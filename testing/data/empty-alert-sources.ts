@@ -40,7 +40,7 @@ export const emptyAlertSources: ConditionContext["sources"] = {
       isInDoubt: false,
       mayHaveDropped: false,
       hasClosedOffer: false,
-wereWritesRestored: false,
+      wereWritesRestored: false,
     }),
   },
   restoreStore: {

@@ -1,4 +1,3 @@
-import { createAuthority } from "#testing/servers/certificates.ts";
 import { randomBytes } from "node:crypto";
 import { copyFileSync, readdirSync, rmSync } from "node:fs";
 import { createServer, type Server } from "node:http";
@@ -15,6 +14,7 @@ import { openRestoreFixture, quickRestores, type RestoreFixture } from "#testing
 import { makeTempFolder, removeTempFolder } from "#testing/leftovers.ts";
 import { runPeriodically } from "#testing/periodic-rounds.ts";
 import { administrator, clusterId, startRuntime, type TestRuntime, userWith } from "#testing/runtime.ts";
+import { createAuthority } from "#testing/servers/certificates.ts";
 import { uploadArchive } from "#testing/upload-archive.ts";
 import { waitFor } from "#testing/wait-for.ts";
 
@@ -216,19 +216,22 @@ describe("of restores and drills", () => {
   it.each([
     ["http", false],
     ["https", true],
-  ])("an expired certificate of a cluster with an %s:// address is alerted: %s", async (scheme, isAlerted) => {
-    const snapkeep = fixture.snapkeep();
-    const authority = await createAuthority();
-    const { id } = await snapkeep.execute("clusters.create", {
-      name: "expired",
-      addresses: [fixture.consul.primary.target().httpAddress.replace("http", scheme)],
-      clientCertPem: await authority.expiredPem(),
-      clientKeyPem: authority.keyPem,
-    });
-    await snapkeep.runtime.watch();
-    expect((await shown(snapkeep)).includes("warning certificate")).toBe(isAlerted);
-    await snapkeep.execute("clusters.remove", { id });
-  });
+  ])(
+    "an expired certificate of a cluster with an %s:// address is alerted: %s",
+    async (scheme, isAlerted) => {
+      const snapkeep = fixture.snapkeep();
+      const authority = await createAuthority();
+      const { id } = await snapkeep.execute("clusters.create", {
+        name: "expired",
+        addresses: [fixture.consul.primary.target().httpAddress.replace("http", scheme)],
+        clientCertPem: await authority.expiredPem(),
+        clientKeyPem: authority.keyPem,
+      });
+      await snapkeep.runtime.watch();
+      expect((await shown(snapkeep)).includes("warning certificate")).toBe(isAlerted);
+      await snapkeep.execute("clusters.remove", { id });
+    },
+  );
 
   it("every user sees problems that concern all archives, and only administrators an untrusted proxy", async () => {
     const snapkeep = fixture.snapkeep();

@@ -1,4 +1,3 @@
-import { assessMonitoredDatacenter } from "./conditions/condition-text.ts";
 import { setTimeout as after } from "node:timers/promises";
 import type { CallerRoles } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
@@ -6,7 +5,7 @@ import type { SeenClock } from "#core/kernel/time/clock.ts";
 import type { Supervisor } from "#core/kernel/workers/supervisor.ts";
 import { compareBySeverity } from "#core/monitoring/channels/names.ts";
 import { evaluateAccess, isPartlyInReach } from "#core/platform/access/contract.ts";
-import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
+import { assessMonitoredDatacenter } from "./conditions/condition-text.ts";
 import { findStalledAlertCheck } from "./conditions/stalled-work.ts";
 import type { MonitoredDatacenter, SystemStatus } from "./conditions/system-status.ts";
 import type { AlertList, AlertView } from "./contract.ts";
@@ -73,14 +72,14 @@ export function createAlertList({ store, facts, supervisor, clock }: AlertListDe
         datacenters: datacenters
           .filter((dc) => isPartlyInReach(getViewerReach(viewer, "snapshot.read"), dc))
           .map((dc) => {
-const { clusterId, clusterName, datacenter, objectiveMinutes, lastGood } = dc;
-const { kind, ageMs } = assessMonitoredDatacenter(dc, nowMs);
+            const { clusterId, clusterName, datacenter, objectiveMinutes, lastGood } = dc;
+            const { kind, ageMs } = assessMonitoredDatacenter(dc, nowMs);
             return {
               clusterId,
               clusterName,
               datacenter,
               condition: kind,
-lastGoodAt: lastGood?.takenAt ?? null,
+              lastGoodAt: lastGood?.takenAt ?? null,
               ageSeconds: ageMs === null ? null : Math.round(ageMs / 1_000),
               objectiveSeconds: objectiveMinutes * 60,
             };

@@ -32,7 +32,7 @@ export const channelConfig = z.discriminatedUnion("kind", [
     host: createRequiredTextSchema("A server"),
     port: z.coerce.number().int().min(1).max(65_535).default(587),
     /** tls: from the first byte; starttls: required; none: no encryption, for a relay on the Snapkeep host. */
-encryption: z.enum(["tls", "starttls", "none"]).default("starttls"),
+    encryption: z.enum(["tls", "starttls", "none"]).default("starttls"),
     username: z.string().trim().max(500).optional(),
     password: z.string().max(500).optional(),
     from: addresses,

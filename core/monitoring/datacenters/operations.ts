@@ -146,8 +146,18 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
 /** Every list of datacenters is here, because each has their statuses. */
 function createListOperations({ datacenters, health, alerts }: Deps) {
   const target = () => ({ kind: "cluster", id: null, label: "clusters" });
-  const healthDefaults = { ...readDefaults, target, auditAction: "cluster.datacenters", permission: "cluster.read" } as const;
-  const alertDefaults = { ...readDefaults, sharesRun: true, auditAction: "alert.list", target: () => ({ kind: "alert", id: null, label: "alerts" }) } as const;
+  const healthDefaults = {
+    ...readDefaults,
+    target,
+    auditAction: "cluster.datacenters",
+    permission: "cluster.read",
+  } as const;
+  const alertDefaults = {
+    ...readDefaults,
+    sharesRun: true,
+    auditAction: "alert.list",
+    target: () => ({ kind: "alert", id: null, label: "alerts" }),
+  } as const;
 
   async function readHealthWithinReach(reach: Reach): Promise<DatacenterList> {
     const list = await health.listDatacenters();
@@ -197,7 +207,7 @@ function createListOperations({ datacenters, health, alerts }: Deps) {
         datacenters: z.array(datacenterHealth.extend({ verdict: statusKind })),
       }),
       ...healthDefaults,
-run: async ({ caller, reach }) => {
+      run: async ({ caller, reach }) => {
         const list = await readHealthWithinReach(reach);
         return { ...list, datacenters: await addStatusKinds(caller, list.datacenters) };
       },
@@ -206,13 +216,13 @@ run: async ({ caller, reach }) => {
       api: ["GET /datacenters/health", "List datacenters and their health, without working out their status"],
       output: datacenterList,
       ...healthDefaults,
-run: ({ reach }) => readHealthWithinReach(reach),
+      run: ({ reach }) => readHealthWithinReach(reach),
     }),
     "alerts.active": defineOperation({
       api: ["GET /alerts/active", "List active alerts with what helps, without the status of datacenters"],
       output: alertList,
       ...alertDefaults,
-run: ({ caller }) => alerts.list(toViewer(caller)),
+      run: ({ caller }) => alerts.list(toViewer(caller)),
     }),
     "alerts.list": defineOperation({
       api: ["GET /alerts", "List active alerts with what helps, and whether each datacenter can be restored"],
@@ -220,7 +230,7 @@ run: ({ caller }) => alerts.list(toViewer(caller)),
         datacenters: z.array(alertList.shape.datacenters.element.extend({ verdict: statusKind })),
       }),
       ...alertDefaults,
-run: async ({ caller }) => {
+      run: async ({ caller }) => {
         const list = await alerts.list(toViewer(caller));
         return { ...list, datacenters: await addStatusKinds(caller, list.datacenters) };
       },

@@ -64,7 +64,8 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
         createdAt,
         addition,
         isListed:
-          cluster !== undefined && known.some((knownDatacenter) => toScopeKey(knownDatacenter) === toScopeKey(tally)),
+          cluster !== undefined &&
+          known.some((knownDatacenter) => toScopeKey(knownDatacenter) === toScopeKey(tally)),
         clusterRemovals: clusterRemovals.map(({ at }) => at),
         ownRemovals: filterRemovals(clusterId, datacenter).map(({ at }) => at),
       },
@@ -110,8 +111,6 @@ export async function gatherDatacenters(store: EvidenceStore, reportScope: Repor
     ...deletions,
   };
 }
-
-
 
 const isExpectedInReport = (dc: Known, { span, scope, clusters }: ReportScope): boolean =>
   clusters.some(({ id, createdAt }) => id === dc.clusterId && new Date(createdAt) < span.until) &&

@@ -39,8 +39,7 @@ export async function gatherDisclosures(
     // The store's own filter would miss the outcomes that have no cluster.
     for (const row of await store.listDisclosures(slice, {})) {
       const [, , clusterId, datacenter, byName, action, outcome, storedAt, target, ...ids] = row;
-      if (!coversDatacenter(scope, { clusterId, datacenter }))
-        continue;
+      if (!coversDatacenter(scope, { clusterId, datacenter })) continue;
       const at = new Date(storedAt).toISOString();
       const what = toAction(action, target);
       const key = JSON.stringify([clusterId, datacenter, byName, what]);
@@ -49,7 +48,8 @@ export async function gatherDisclosures(
         ...what,
         clusterName: clusterId === null ? null : (names.get(clusterId) ?? clusterId),
         datacenter,
-        ...createAccessCounts(at), });
+        ...createAccessCounts(at),
+      });
       countAccess(disclosure, outcome, at);
       if (what.action === "reveal") {
         const part = action === "secret.reveal" ? "revealed" : "read";
@@ -64,7 +64,6 @@ export async function gatherDisclosures(
         if (approval !== null)
           disclosure.requestedBy = [...new Set([...(disclosure.requestedBy ?? []), approval.requestedBy])];
       }
-      
     }
   }
   return [...disclosuresByKey.values()].sort(

@@ -194,7 +194,7 @@ function toChange(
 ): EvidenceReport["changes"][number] {
   const { entry, at, actorName: byName, action, target } = row;
   const actorKind = actorKinds.find((kind) => kind === row.actorKind) ?? "unknown";
-  
+
   const auditEntry: SentenceFacts = {
     ...row,
     actorKind,

@@ -14,8 +14,6 @@ type RecordedPeriods = {
   assumed: readonly string[];
 };
 
-
-
 const getAlertsCutoff = (now: Date): Date => new Date(now.getTime() - evidenceKeptDays * dayMs);
 
 /** Which history of a period the database no longer has. */

@@ -162,9 +162,9 @@ export async function renderMetrics(
     severity,
   });
   for (const alert of snapkeepMetrics.conditions) {
-conditions.set(toConditionLabels(alert), 1);
-if (alert.silence) silenced.set(toConditionLabels(alert), 1);
-}
+    conditions.set(toConditionLabels(alert), 1);
+    if (alert.silence) silenced.set(toConditionLabels(alert), 1);
+  }
   // Several alerts can have the same labels. One that isn't silenced must still reach Prometheus.
   for (const alert of snapkeepMetrics.conditions)
     if (!alert.silence) silenced.remove(toConditionLabels(alert));

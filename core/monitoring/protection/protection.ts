@@ -1,5 +1,5 @@
 import type { RetentionRules } from "#core/backup/retention/index.ts";
-import { type Datacenter, type Scope, coversDatacenter } from "#core/kernel/operations/scope.ts";
+import { coversDatacenter, type Datacenter, type Scope } from "#core/kernel/operations/scope.ts";
 import type { CronSchedule } from "#core/kernel/time/cron.ts";
 import type { ChannelKind } from "#core/monitoring/channels/names.ts";
 import { findApplicableSetting, type MonitoringSettings } from "#core/platform/clusters/names.ts";

@@ -57,7 +57,8 @@ export const auditEdit = z.object({
   label: z.string(),
   /** null for a secret. `after` is "changed" then. */
   before: z.string().nullable(),
-after: z.string() });
+  after: z.string(),
+});
 export type AuditEdit = z.infer<typeof auditEdit>;
 /** `creator` is null for a token from the command line. */
 const auditToken = z.object({ id: z.string(), name: z.string(), creator: z.string().nullable() });

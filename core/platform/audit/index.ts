@@ -1,4 +1,3 @@
-export { listAuditEdits } from "./sentences/edits.ts";
 export { type ApprovalLookup, createApprovalReader } from "./approvals/approvals.ts";
 export { createAuditOperations } from "./operations.ts";
 export { readAnchors } from "./outside/anchors.ts";
@@ -7,6 +6,7 @@ export { auditExportTypes, formatAuditExportName } from "./outside/export.ts";
 export type { AuditReceiver } from "./outside/feeds.ts";
 export { buildIntentColumnSql, buildOwnOrIntentSql } from "./reading/row-sql.ts";
 export { parseChanges, toStoredTime } from "./reading/rows.ts";
+export { listAuditEdits } from "./sentences/edits.ts";
 export { formatAuditSentence } from "./sentences/sentence.ts";
 export { type AuditDeps, type AuditService, type AuditSubject, createAuditService } from "./service.ts";
 export { createSystemRequest, createSystemSubject } from "./system-subject.ts";

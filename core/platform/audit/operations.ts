@@ -1,9 +1,7 @@
-import { listAuditEdits } from "./sentences/edits.ts";
 import type { z } from "zod";
 import type { Tx } from "#core/engine/db/index.ts";
 import { defineOperation } from "#core/engine/db/index.ts";
 import { isAppError } from "#core/kernel/errors.ts";
-import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
 import { type OperationTarget, requireTicketOwnerId } from "#core/kernel/operations/operation.ts";
 import { everywhere } from "#core/kernel/operations/scope.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
@@ -28,6 +26,7 @@ import {
 } from "./contract.ts";
 import { findActuallyRestoredSnapshot, type Rollbacks, readSnapshotActivity } from "./reading/activity.ts";
 import { buildActionFilters } from "./sentences/action-filters.ts";
+import { listAuditEdits } from "./sentences/edits.ts";
 import { buildAuditSentence } from "./sentences/sentence.ts";
 import type { SentenceEntry } from "./sentences/target-text.ts";
 import type { AuditService } from "./service.ts";
@@ -66,7 +65,7 @@ async function createEntryDescriber(audit: AuditService, entries: readonly Audit
     clusters.map(({ id, name }) => ({ clusterId: id, clusterName: name })),
   );
   const clusterNames = new Map(clusters.map(({ id, name }) => [id, name]));
-const tokens = await audit.listTokens();
+  const tokens = await audit.listTokens();
   return <Entry extends SentenceEntry & AuditEntry>(entry: Entry) => {
     const cluster = entry.cluster ?? clusters.find(({ id }) => id === entry.clusterId) ?? null;
     const approval = findApproval(entry);

@@ -77,13 +77,17 @@ export function createAuditService(deps: AuditDeps) {
   const filing = createUploadScopeResolver(store);
   const folderFiles = createFolderFiles({ store, folder, host: deps.host });
   const settings = deps.anchors ?? noAnchors;
-  
+
   const feeds = createFeeds({ store, clock, log, receivers: deps.receivers ?? [] });
   const stopping = new AbortController();
   const { signal } = stopping;
   const chainDeps = { store, seals, clock, log, folder, folderFiles, signal };
   const anchors = createAnchors({ ...chainDeps, settings });
-  const segments = createSegments({ ...chainDeps, entriesPerSegment, readLastSentEntry: feeds.readLastSentEntry });
+  const segments = createSegments({
+    ...chainDeps,
+    entriesPerSegment,
+    readLastSentEntry: feeds.readLastSentEntry,
+  });
   let verifying: Promise<ChainReport> | null = null;
   let lastReport: ChainReport | null = null;
   let nextCheckMs = 0;
@@ -114,14 +118,14 @@ export function createAuditService(deps: AuditDeps) {
 
   const service = {
     ...reads,
-write,
+    write,
     listClusters: () => listAuditClusters(store),
     listChainBreaks: () => listChainBreaks(store),
     listTokens: () => listAuditTokens(store),
     readMentions: (entries: readonly AuditEntry[]) => readMentions(store, entries),
     approvals: createApprovalReader(db),
     setWriterLookup: filing.setWriterLookup,
-    
+
     anchors,
     feeds,
 
@@ -203,8 +207,7 @@ write,
         });
       return { report: lastReport, unchecked, isChecking: verifying !== null };
     },
-    export: (filter: z.output<typeof auditFilter>, format: ExportFormat) =>
-      exportRows(reads, filter, format),
+    export: (filter: z.output<typeof auditFilter>, format: ExportFormat) => exportRows(reads, filter, format),
     listSegments: segments.list,
     archive: (keepDays: number) => inTurn(() => segments.archiveAndDeleteOldEntries(keepDays)),
     /** Abandons checking and archiving, whether a round, a page or a user has started it. Entries can still be written. */

@@ -19,12 +19,12 @@ import {
   toCanonicalText,
   toStorableText,
 } from "./chain/canonical.ts";
-import { firstPreviousHash, type AuditSegment } from "./contract.ts";
+import { type AuditSegment, firstPreviousHash } from "./contract.ts";
 import type { AuditDialect, ChainedAuditRow } from "./dialects/dialect.ts";
 import { postgresqlAuditDialect } from "./dialects/postgresql.ts";
 import { sqliteAuditDialect } from "./dialects/sqlite.ts";
 import { type AuditSql, auditSql, entryParameterSql } from "./reading/filter-sql.ts";
-import { buildChainLineSql, buildStoredRowJsonSql, buildInsertSql } from "./reading/row-sql.ts";
+import { buildChainLineSql, buildInsertSql, buildStoredRowJsonSql } from "./reading/row-sql.ts";
 import { parseStoredRow, parseStoredRows } from "./reading/rows.ts";
 
 /** The data of a new entry. The store adds the entry number, the hash and the seal. */

@@ -60,7 +60,7 @@ export async function describeLeftChanges(
     describe,
     count: 0,
     labels: [] as string[],
-backgroundLabels: [] as string[],
+    backgroundLabels: [] as string[],
   }));
   for await (const difference of sorted) {
     if ("reason" in difference || isSelected(difference.group.id, difference.id)) continue;
@@ -77,5 +77,8 @@ backgroundLabels: [] as string[],
   }
   return notes
     .filter(({ count }) => count > 0)
-    .map(({ describe, count, labels, backgroundLabels }) => `${describe(count)}: ${formatQuotedNames([...labels, ...backgroundLabels], count)}.`);
+    .map(
+      ({ describe, count, labels, backgroundLabels }) =>
+        `${describe(count)}: ${formatQuotedNames([...labels, ...backgroundLabels], count)}.`,
+    );
 }

@@ -14,7 +14,9 @@ type GroupHead = Pick<
   DifferenceGroup,
   "id" | "action" | "kind" | "title" | "isPreselected" | "fate" | "relation"
 >;
-export type SortedDifference = LeftOutDifference | { id: number; line: DifferenceLine; group: GroupHead; isBackground?: boolean | undefined };
+export type SortedDifference =
+  | LeftOutDifference
+  | { id: number; line: DifferenceLine; group: GroupHead; isBackground?: boolean | undefined };
 
 export const differenceLabelCharsMax = 200;
 const itemsPerGroupMax = 100;

@@ -67,7 +67,12 @@ export function createPartialRestoreOperations(deps: {
     target: (_: OperationRunContext, input: { id: string }) => loadTargetWithSource(input.id),
   };
 
-  const jobDefaults = { uses: "restore", output: partialRestoreRef, permission: "restore.run", audit: "long-act" } as const;
+  const jobDefaults = {
+    uses: "restore",
+    output: partialRestoreRef,
+    permission: "restore.run",
+    audit: "long-act",
+  } as const;
   return {
     "recoveries.list": defineOperation({
       api: ["GET /recoveries", "List partial restores, newest first"],

@@ -1,21 +1,15 @@
 import type { z } from "zod";
-import type { Database, Tx } from "#core/engine/db/index.ts";
-import type { OriginDeps } from "#core/inspect/origin/index.ts";
+import type { Tx } from "#core/engine/db/index.ts";
 import type { SecretBox } from "#core/kernel/encryption/secret-box.ts";
 import { type AppError, createConflictError, createNotFoundError } from "#core/kernel/errors.ts";
 import { newPartialRestoreId } from "#core/kernel/ids.ts";
-import type { Logger } from "#core/kernel/logger.ts";
 import { pickScope } from "#core/kernel/operations/scope.ts";
 import { parseTimeCursor, toTimePage } from "#core/kernel/operations/time-pages.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import type { Reach } from "#core/platform/access/contract.ts";
 import type { ApprovalService } from "#core/platform/approvals/index.ts";
-import type { AuditService, AuditSubject } from "#core/platform/audit/index.ts";
-import type { ClusterService } from "#core/platform/clusters/index.ts";
+import type { AuditSubject } from "#core/platform/audit/index.ts";
 import type { PreparedJob, StartedBy } from "#core/platform/jobs/index.ts";
 import { checkWarningsAccepted } from "./accepted.ts";
-import type { FindLostAclInCluster } from "./acl/dead-links.ts";
-import type { SnapshotTimeouts } from "./acl/live-acls.ts";
 import { createApprovalCheck, type PlanApplier } from "./approval.ts";
 import type {
   applyInput,
@@ -29,26 +23,27 @@ import type {
   planInput,
   undoInput,
 } from "./contract.ts";
-import {
-  assertPlanNotStarted,
-  createPartialRestoreGuard,
-  createRestoreRunningError,
-  type FullRestoreQueries,
-} from "./guard.ts";
+import { assertPlanNotStarted, createPartialRestoreGuard, createRestoreRunningError } from "./guard.ts";
 import { createPartialRestoreJobs, type PartialRestoreJobDeps } from "./jobs.ts";
 import { listRevertedFolders } from "./names.ts";
-import { noUnrestoredItems } from "./outcome/missing.ts";
 import { createPartialRestoreFiles } from "./plan-files/files.ts";
 import { countWritesInFolders } from "./plan-files/folder-writes.ts";
 import { readCreatedAcls, readPlanItemsPage } from "./plan-files/items.ts";
 import { createPlanCleanup } from "./plan-files/plan-cleanup.ts";
-import { assertPlanReadable, parseStoredPlanFacts, type StoredPlanFacts, toFactsJson, toPartialRestore, undoableStates, createEmptyPlanFacts } from "./rows.ts";
+import {
+  assertPlanReadable,
+  createEmptyPlanFacts,
+  parseStoredPlanFacts,
+  type StoredPlanFacts,
+  toFactsJson,
+  toPartialRestore,
+  undoableStates,
+} from "./rows.ts";
 import { buildAddFoldersRequest, type ResolvePlanChoice } from "./selection/add-folders.ts";
 import type { PlanChoice } from "./selection/selection.ts";
-import type { PartialRestoreRecord, PartialRestoreStore } from "./store.ts";
+import type { PartialRestoreRecord } from "./store.ts";
 import { listUndos } from "./undos.ts";
 import { createPlanValues } from "./values/service.ts";
-import { noCounts } from "./writing/run.ts";
 
 export type PartialRestoreServiceDeps = PartialRestoreJobDeps & {
   approvals: Pick<ApprovalService, "addKind">;
@@ -69,7 +64,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
   const planCleanup = createPlanCleanup({ ...deps, files });
   const guard = createPartialRestoreGuard(deps);
   const approval = createApprovalCheck(deps);
-  
+
   const jobs = createPartialRestoreJobs({ ...deps, files, planCleanup });
   // Each edit of a cluster closes its client, which would stop the writes halfway.
   clusters.addChangeGuard(async (clusterId) =>
@@ -120,11 +115,7 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
 
   return {
     async listPage(input: z.output<typeof partialRestoreListInput>, reach: Reach = null) {
-      
-      const storedRows = await store.listPage(
-        { ...input, before: parseTimeCursor(input.cursor) },
-        reach,
-      );
+      const storedRows = await store.listPage({ ...input, before: parseTimeCursor(input.cursor) }, reach);
       const { rows, nextCursor } = toTimePage(storedRows, input.limit, ({ plannedAt }) => plannedAt);
       const findApproval = await store.loadApprovals(rows.map(({ id }) => id));
       return {
@@ -179,8 +170,8 @@ export function createPartialRestoreService(deps: PartialRestoreServiceDeps) {
       const archive = await snapshots.openArchive(input.snapshotId);
       const facts: StoredPlanFacts = {
         ...createEmptyPlanFacts(),
-folderCaller: by.folderCaller ?? null,
-snapshotTakenAt: archive.takenAt.toISOString(),
+        folderCaller: by.folderCaller ?? null,
+        snapshotTakenAt: archive.takenAt.toISOString(),
         snapshotDatacenter: archive.datacenter,
         snapshotScope: pickScope(await snapshots.readScope(input.snapshotId)),
       };

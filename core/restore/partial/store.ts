@@ -1,12 +1,12 @@
-import { dayMs } from "#core/kernel/time/durations.ts";
-import { planKeptDays } from "./names.ts";
 import type { Prisma, Recovery as Row } from "#core/engine/db/generated/client.ts";
 import type { Database, Tx } from "#core/engine/db/index.ts";
 import { type Datacenter, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { type TimeCursor, toCursorFilter } from "#core/kernel/operations/time-pages.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import { type Reach, toReachFilter } from "#core/platform/access/contract.ts";
 import { createApprovalStore } from "#core/platform/approvals/index.ts";
 import type { PartialRestoreState } from "./contract.ts";
+import { planKeptDays } from "./names.ts";
 
 export type PartialRestoreRecord = Row;
 export type PartialRestoreStore = ReturnType<typeof createPartialRestoreStore>;
@@ -66,7 +66,13 @@ export function createPartialRestoreStore(db: Database) {
       }),
     listUnusedOfCaller: ({ byUserId, byName, plannedAt }: Row) =>
       prisma.recovery.findMany({
-        where: { byUserId, byName, appliedAt: null, state: { not: "failed" }, plannedAt: { gt: new Date(plannedAt.getTime() - planKeptDays * dayMs) } },
+        where: {
+          byUserId,
+          byName,
+          appliedAt: null,
+          state: { not: "failed" },
+          plannedAt: { gt: new Date(plannedAt.getTime() - planKeptDays * dayMs) },
+        },
         select: { id: true },
       }),
     /** A user's recent or running writes to a datacenter. */

@@ -1,6 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { auditListInput, auditOutcomes, exportInput } from "#core/platform/audit/contract.ts";
-import { type AuditFilters, emptyAuditFilters, filterOutcomes, hasAuditFilter, toAuditFilterInput, toAuditListInput, dropUnmatchedWords } from "./filters.ts";
+import {
+  type AuditFilters,
+  dropUnmatchedWords,
+  emptyAuditFilters,
+  filterOutcomes,
+  hasAuditFilter,
+  toAuditFilterInput,
+  toAuditListInput,
+} from "./filters.ts";
 
 const now = Date.parse("2026-07-23T03:14:22Z");
 const fullFilters: AuditFilters = {

@@ -1,6 +1,11 @@
 import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
-import { buildDatacenterHref, findRestoreObstacle, assessDatacenterCondition, type DatacenterCondition } from "#core/platform/clusters/names.ts";
+import {
+  assessDatacenterCondition,
+  buildDatacenterHref,
+  type DatacenterCondition,
+  findRestoreObstacle,
+} from "#core/platform/clusters/names.ts";
 import type {
   AlertFinding,
   AlertOutcome,
@@ -19,7 +24,8 @@ type Judge = (dc: MonitoredDatacenter, name: string, nowMs: number) => AlertFind
 export const createPerDatacenterFinder =
   (judge: Judge) =>
   ({ datacenters, nowMs }: ConditionContext): AlertFinding[] =>
-    datacenters.map((dc) => {
+    datacenters
+      .map((dc) => {
         const content = judge(dc, formatDatacenterInCluster(dc), nowMs);
         return content === null ? null : { ...dc, content };
       })

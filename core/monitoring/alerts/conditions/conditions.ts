@@ -1,11 +1,10 @@
-import { pickScope } from "#core/kernel/operations/scope.ts";
 import { isArchiveMissing } from "#core/backup/snapshots/names.ts";
+import { pickScope } from "#core/kernel/operations/scope.ts";
 import { formatAndList, formatByteSize, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatRpo, formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 import {
-  assessDatacenterCondition,
   buildDatacenterHref,
   findRestoreObstacle,
   hasOnlyTwoVoters,
@@ -18,7 +17,20 @@ import { findChainBreaks } from "./audit-chain-alerts.ts";
 import { findAuditFeedProblems } from "./audit-feed-alerts.ts";
 import { findFailingChannels } from "./channel-alerts.ts";
 import type { AlertFinding, ConditionKind } from "./condition.ts";
-import { chooseSnapshotAction, createLinkAction, createPerDatacenterFinder, describeImportedOnly, destinationsLinkAction, electionPatienceMs, findCertificateAlerts, formatDatacenterInCluster, hasMoreReasons, releaseLinkAction, unloadableSnapshotText, assessMonitoredDatacenter } from "./condition-text.ts";
+import {
+  assessMonitoredDatacenter,
+  chooseSnapshotAction,
+  createLinkAction,
+  createPerDatacenterFinder,
+  describeImportedOnly,
+  destinationsLinkAction,
+  electionPatienceMs,
+  findCertificateAlerts,
+  formatDatacenterInCluster,
+  hasMoreReasons,
+  releaseLinkAction,
+  unloadableSnapshotText,
+} from "./condition-text.ts";
 import { findCopyProblems } from "./copy-alerts.ts";
 import { findBackupProblems } from "./database-backup-alerts.ts";
 import { findDestinationExposureAlerts } from "./exposure-alerts.ts";
@@ -72,7 +84,7 @@ export const alertConditions = {
     worst: "critical",
     find: createPerDatacenterFinder((monitored, name, nowMs) => {
       const { lastGood, objectiveMinutes } = monitored;
-const { overdueMs } = assessMonitoredDatacenter(monitored, nowMs);
+      const { overdueMs } = assessMonitoredDatacenter(monitored, nowMs);
       if (overdueMs === null || lastGood === null) return null;
       return {
         severity: "critical",
@@ -192,22 +204,20 @@ const { overdueMs } = assessMonitoredDatacenter(monitored, nowMs);
   drill: {
     label: "Restore drill failed",
     find: async ({ datacenters, sources }) => {
-      const pendingFindings = datacenters.map(
-        async (dc): Promise<AlertFinding[]> => {
-const last = await sources.drillStore.findLatestFinished(pickScope(dc));
-          if (last === null || last.state === "passed") return [];
-          const name = formatDatacenterInCluster(dc);
-          const failed = isMemoryRefusal(last.outcomeText) ? "could not start for lack of memory" : "failed";
-          const content = {
-            severity: "warning",
-            title: `The latest restore drill of ${name} ${last.state === "differs" ? "found differences" : failed}.`,
-            // Only the drill's page shows Consul's own words.
-            detail: "Open the drill for details.",
-            action: createLinkAction("Open", `/drills/${last.id}`),
-          } as const;
-          return [{ ...dc, content }];
-        },
-      );
+      const pendingFindings = datacenters.map(async (dc): Promise<AlertFinding[]> => {
+        const last = await sources.drillStore.findLatestFinished(pickScope(dc));
+        if (last === null || last.state === "passed") return [];
+        const name = formatDatacenterInCluster(dc);
+        const failed = isMemoryRefusal(last.outcomeText) ? "could not start for lack of memory" : "failed";
+        const content = {
+          severity: "warning",
+          title: `The latest restore drill of ${name} ${last.state === "differs" ? "found differences" : failed}.`,
+          // Only the drill's page shows Consul's own words.
+          detail: "Open the drill for details.",
+          action: createLinkAction("Open", `/drills/${last.id}`),
+        } as const;
+        return [{ ...dc, content }];
+      });
       return (await Promise.all(pendingFindings)).flat();
     },
   },

@@ -1,5 +1,4 @@
-import type { Severity } from "#core/monitoring/channels/names.ts";
-import { type AlertLocation, type ConditionAction, type ConditionContext, type ConditionKind, type AlertContent } from "./condition.ts";
+import type { AlertContent, AlertLocation, ConditionContext, ConditionKind } from "./condition.ts";
 import { alertConditions } from "./conditions.ts";
 
 export type ConditionName = keyof typeof alertConditions;
@@ -8,7 +7,12 @@ export const getConditionKind = (name: ConditionName): ConditionKind => alertCon
 
 /** A problem that currently exists. */
 export type ActiveCondition = AlertContent & {
-key: string; clusterId: string | null; clusterName: string; datacenter: string | null; condition: ConditionName };
+  key: string;
+  clusterId: string | null;
+  clusterName: string;
+  datacenter: string | null;
+  condition: ConditionName;
+};
 
 export type FoundConditions = {
   conditions: ActiveCondition[];
@@ -47,7 +51,8 @@ export async function findConditions(
     isAsBefore: ({ key, condition }) => asBefore.has(key) || unjudged.has(condition),
     conditions: findings
       .map(({ content, key, condition, clusterId = null, clusterName = "", datacenter = null }) =>
- content === "as before" ? null : { key, condition, clusterId, clusterName, datacenter, ...content })
+        content === "as before" ? null : { key, condition, clusterId, clusterName, datacenter, ...content },
+      )
       .filter((finding) => finding !== null),
   };
 }

@@ -40,7 +40,7 @@ export const createLossCondition = (condition: "removal" | "loss"): Omit<Conditi
       .map((loss): AlertFinding | null => {
         const dc = datacenters.get(toScopeKey(loss));
         if (dc === undefined || isLargeLoss(loss) !== (condition === "removal")) return null;
-        
+
         // The key stays the same if the loss becomes large.
         const key = loss.alertKey ?? `${toScopeKey(dc)}/loss/${loss.id}`;
         const state = getLossState(loss);

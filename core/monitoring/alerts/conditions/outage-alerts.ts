@@ -63,7 +63,7 @@ export async function findOutageAlerts(
   return datacenters.flatMap((monitored): AlertFinding[] => {
     if (isOutageStateUnknown(monitored))
       return filterOutageAlerts(monitored, open).map(({ key }) => ({ key, content: "as before" }));
-    
+
     const key = chooseOutageAlertKey(monitored, form, open);
     return [{ ...monitored, key, content: describeOutage(monitored, context.nowMs) }];
   });

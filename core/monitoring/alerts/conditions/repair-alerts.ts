@@ -34,5 +34,8 @@ function describeRepairAlert(row: RestoreRecord): AlertContent {
 }
 
 export async function findRepairAlerts({ sources }: ConditionContext): Promise<AlertFinding[]> {
-  return (await sources.restoreStore.listWithOpenRepairs()).map((row) => ({ ...row, content: describeRepairAlert(row) }));
+  return (await sources.restoreStore.listWithOpenRepairs()).map((row) => ({
+    ...row,
+    content: describeRepairAlert(row),
+  }));
 }

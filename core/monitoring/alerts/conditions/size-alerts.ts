@@ -12,7 +12,7 @@ export async function findSizeProblems({
 }: ConditionContext): Promise<AlertFinding[]> {
   const findings: AlertFinding[] = [];
   for (const dc of datacenters) {
-const snapshot = dc.unloadable ?? dc.lastGood;
+    const snapshot = dc.unloadable ?? dc.lastGood;
     if (snapshot === null) continue;
     const latest = { clusterId: dc.clusterId, datacenter: dc.datacenter, ...snapshot };
     const change = (await growth.findSteadyGrowth(latest)) ?? detectSizeJump(dc.sizes);

@@ -218,7 +218,7 @@ export function createSystemStatusReader(deps: {
     ]);
     const datacenters = seen.datacenters.map(async (datacenterHealth): Promise<MonitoredDatacenter> => {
       const { clusterId, clusterName, datacenter, objectiveMinutes, removal } = datacenterHealth;
-      
+
       const dc = { clusterId, datacenter };
       const key = toScopeKey(dc);
       const good = latest.good.get(key) ?? null;

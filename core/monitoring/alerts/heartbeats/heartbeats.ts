@@ -1,15 +1,14 @@
-import { coversDatacenter } from "#core/kernel/operations/scope.ts";
-import { assessMonitoredDatacenter } from "../conditions/condition-text.ts";
 import { createOneJobPerKey } from "#core/kernel/concurrency/one-job-per-key.ts";
 import { createConflictError, formatFullMessage, toAppError } from "#core/kernel/errors.ts";
 import type { TargetPolicy } from "#core/kernel/network/target-policy.ts";
+import { coversDatacenter } from "#core/kernel/operations/scope.ts";
 import { createRehearsalError } from "#core/kernel/settings/rehearsal.ts";
 import { createDatacenterLabeler, type DatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
 import { sendToChannel } from "#core/monitoring/channels/index.ts";
 import { isHeartbeatKind } from "#core/monitoring/channels/names.ts";
 import type { ClusterService } from "#core/platform/clusters/index.ts";
-import { assessDatacenterCondition } from "#core/platform/clusters/names.ts";
+import { assessMonitoredDatacenter } from "../conditions/condition-text.ts";
 import { lossUrgentMs } from "../conditions/loss-alerts.ts";
 import type { MonitoredDatacenter } from "../conditions/system-status.ts";
 import type { DeliveryQueue } from "../notifications/deliveries.ts";
@@ -109,7 +108,7 @@ function describeHeartbeatFault(
   nowMs: number,
 ): string | null {
   const late = datacenters.filter((dc) => {
-const { ageMs, overdueMs } = assessMonitoredDatacenter(dc, nowMs);
+    const { ageMs, overdueMs } = assessMonitoredDatacenter(dc, nowMs);
     return ageMs === null || overdueMs !== null;
   });
   const faults = late.length === 0 ? [] : [`RPO missed: ${late.map(formatLabel).join(", ")}.`];

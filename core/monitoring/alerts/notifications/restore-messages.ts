@@ -1,5 +1,5 @@
-import { coversDatacenter } from "#core/kernel/operations/scope.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
+import { coversDatacenter } from "#core/kernel/operations/scope.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { formatUtcShort } from "#core/kernel/text/time-text.ts";
@@ -26,10 +26,7 @@ const getsRestoreMessages: Record<ChannelKind, boolean> = {
 };
 
 /** A channel for critical or chosen alerts only can be a pager. */
-const isRestoreRecipient = (
-  restore: RestoreAnnouncement,
-  channel: ChannelRecord,
-): boolean =>
+const isRestoreRecipient = (restore: RestoreAnnouncement, channel: ChannelRecord): boolean =>
   channel.enabled &&
   !hasFolders(channel) &&
   getsRestoreMessages[channel.kind] &&

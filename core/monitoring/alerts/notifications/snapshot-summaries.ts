@@ -1,6 +1,6 @@
-import { coversDatacenter } from "#core/kernel/operations/scope.ts";
 import type { SnapshotChange } from "#core/inspect/changes/contract.ts";
 import { newDeliveryId } from "#core/kernel/ids.ts";
+import { coversDatacenter } from "#core/kernel/operations/scope.ts";
 import { formatChangeCounts } from "#core/kernel/text/change-text.ts";
 import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
@@ -37,9 +37,7 @@ export function createSnapshotSummaryNotifier(deps: {
     }));
     const title = `Snapshot of ${createDatacenterLabeler(clusters)(change)}: ${formatChangeCounts(counts)}`;
     const channels = (await store.listChannels()).filter(
-      (channel) =>
-        coversDatacenter(channel, change) &&
-        wantsSnapshotSummaries(channel),
+      (channel) => coversDatacenter(channel, change) && wantsSnapshotSummaries(channel),
     );
     for (const channel of channels) {
       const message = {

@@ -96,8 +96,8 @@ export const createOutageRule = (past: string): AlertOutcomeRule =>
 
 function describeOutageEnd({
   hasClosedOffer,
-wereWritesRestored,
-mayHaveDropped,
+  wereWritesRestored,
+  mayHaveDropped,
 }: Omit<OutageAftermath, "offers" | "isInDoubt">): AlertOutcome {
   if (hasClosedOffer)
     return endBecause(`It has a leader again. ${wereWritesRestored ? restoredOfferText : closedOfferText}`);

@@ -93,7 +93,10 @@ const outageEnds: Row["ends"] = {
   "all servers are new, and a snapshot is verified": [{ health: { newServersSince: ago(0.1) } }, "works"],
   "the leader's index looks too low": [aftermath({ isInDoubt: true }), "stays"],
   "its offer was dismissed": [aftermath({ hasClosedOffer: true }), "Writes may still be missing"],
-  "its lost writes were restored": [aftermath({ hasClosedOffer: true, wereWritesRestored: true }), "writes were restored"],
+  "its lost writes were restored": [
+    aftermath({ hasClosedOffer: true, wereWritesRestored: true }),
+    "writes were restored",
+  ],
   "peers.json may have been used": [
     aftermath({ mayHaveDropped: true }),
     "config entries may have been dropped",
@@ -280,7 +283,9 @@ const table: Record<ConditionName, Row[]> = {
         ]),
       }),
       ends: {
-"it is approved": [{}, "ada approved"], "its team is removed": [asked("approvals", { findRequestState: gives("outdated") }), "is outdated"] },
+        "it is approved": [{}, "ada approved"],
+        "its team is removed": [asked("approvals", { findRequestState: gives("outdated") }), "is outdated"],
+      },
     },
   ],
   copies: [

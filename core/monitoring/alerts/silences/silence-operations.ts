@@ -1,7 +1,7 @@
 import { defineOperation, type OperationRunContext } from "#core/engine/db/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
 import type { Caller, CallerRoles } from "#core/kernel/operations/operation.ts";
-import { everywhere, toScopeKey, pickScope } from "#core/kernel/operations/scope.ts";
+import { everywhere, pickScope, toScopeKey } from "#core/kernel/operations/scope.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { formatDurationInUnits, formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { minuteMs } from "#core/kernel/time/durations.ts";
@@ -24,9 +24,7 @@ type Deps = {
 const toViewer = (caller: Caller): CallerRoles | null => (caller.kind === "system" ? null : caller);
 
 function toSilenceTarget(id: string | null, scopes: readonly SilenceScope[]) {
-  const byKey = new Map(
-    scopes.map((scope) => [toScopeKey(scope), pickScope(scope)]),
-  );
+  const byKey = new Map(scopes.map((scope) => [toScopeKey(scope), pickScope(scope)]));
   return { kind: "silence", id, label: describeSilenceScopes(scopes), scopes: [...byKey.values()] };
 }
 

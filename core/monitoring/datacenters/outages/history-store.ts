@@ -81,7 +81,9 @@ export function createOutageHistoryStore({ prisma }: Database) {
       select: { id: true, takenAt: true, seenAt: true, durationMs: true, raftIndex: true, metaJson: true },
     });
     return rows.map(({ id, takenAt, seenAt, durationMs, raftIndex, metaJson }) => ({
-id, takenAt, seenMs: (seenAt ?? takenAt).getTime(),
+      id,
+      takenAt,
+      seenMs: (seenAt ?? takenAt).getTime(),
       durationMs: durationMs ?? 0,
       raftIndex: Number(raftIndex),
       serverIds: parseRaftServerIds(metaJson),
@@ -132,7 +134,12 @@ id, takenAt, seenMs: (seenAt ?? takenAt).getTime(),
     /** Whether a partial restore from the offered snapshot has written all that was selected, and wasn't undone. */
     wereOfferedWritesRestored: async (outage: OutageKey & { snapshotId: string | null }): Promise<boolean> =>
       (await prisma.recovery.count({
-        where: { ...pickScope(outage), snapshotId: outage.snapshotId ?? "", state: "applied", appliedAt: { gte: outage.since } },
+        where: {
+          ...pickScope(outage),
+          snapshotId: outage.snapshotId ?? "",
+          state: "applied",
+          appliedAt: { gte: outage.since },
+        },
       })) > 0,
     findRestorableSnapshot,
     findGoodSnapshotAfter: (outage: OutageKey) => findLatestGoodSnapshot(outage, ">"),

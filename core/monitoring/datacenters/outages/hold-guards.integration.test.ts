@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { restoreRow, partialRestoreRow } from "#testing/fixtures/approval-fixture.ts";
+import { partialRestoreRow, restoreRow } from "#testing/fixtures/approval-fixture.ts";
 import { daysAgo, dc1, prepareDeletionFixtures } from "#testing/fixtures/deletion-fixture.ts";
 import { addOutageRetentionHolds } from "./offers.ts";
 import { createOutageStore } from "./store.ts";
@@ -116,7 +116,13 @@ it.each<[string, NonNullable<Parameters<typeof partialRestoreRow>[1]>, boolean]>
 ])("an offer with a partial restore that %s", async (_, change, isRestored) => {
   const { db } = await openFixture();
   await db.prisma.recovery.deleteMany();
-  const restore = { ...dc1, state: "applied", snapshotId: "stale", appliedAt: daysAgo(1), ...change } as const;
+  const restore = {
+    ...dc1,
+    state: "applied",
+    snapshotId: "stale",
+    appliedAt: daysAgo(1),
+    ...change,
+  } as const;
   await db.prisma.recovery.create({ data: partialRestoreRow("v-1", restore) });
   const store = createOutageStore(db);
   expect(await store.wereOfferedWritesRestored({ ...outage, snapshotId: "stale" })).toBe(isRestored);

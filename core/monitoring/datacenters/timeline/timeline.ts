@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { createEventLoopBreaks, mapWithEventLoopBreaks } from "#core/engine/db/index.ts";
+import { mapWithEventLoopBreaks } from "#core/engine/db/index.ts";
 import type { Loss } from "#core/inspect/changes/contract.ts";
 import { type LossService, parseSince } from "#core/inspect/changes/index.ts";
 import type { Datacenter } from "#core/kernel/operations/scope.ts";
@@ -54,8 +54,6 @@ const compareNewestFirst = (a: TimelineRow, b: TimelineRow): number =>
 const isFoldableSnapshot = ({ state, source, note, pinned }: SnapshotEntry): boolean =>
   state === "failed" ||
   (state === "verified" && source !== "manual" && source !== "safety" && note === "" && !pinned);
-
-
 
 /** The history of a datacenter, newest first. A request reads a bounded part of it. */
 export function createTimelineReader(
@@ -164,7 +162,7 @@ export function createTimelineReader(
     const restoreTimes =
       oldestBeforeMs === Infinity ? [] : await store.listRestoreTimes(dc, new Date(oldestBeforeMs));
     // The row of a summary with thousands of folders takes milliseconds.
-const changeRows = await mapWithEventLoopBreaks(summaries, (summary) => {
+    const changeRows = await mapWithEventLoopBreaks(summaries, (summary) => {
       const digest = digests.get(summary.id);
       const hasOpenLoss = now.losses.some(({ missingIn }) => missingIn?.snapshotId === summary.id);
       return digest === undefined

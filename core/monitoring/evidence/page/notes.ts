@@ -1,5 +1,5 @@
-import { clusterDefaults } from "#core/platform/clusters/names.ts";
 import { formatCount, formatCountWithNoun } from "#core/kernel/text/format-text.ts";
+import { clusterDefaults } from "#core/platform/clusters/names.ts";
 import type { EvidenceReport } from "../contract.ts";
 import { formatShortLabel } from "./answer-text.ts";
 import { formatReportDay, formatReportMinutes, shortenName } from "./parts.ts";

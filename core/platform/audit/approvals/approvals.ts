@@ -1,6 +1,7 @@
 // An approved action runs as its approver, so its own entries don't name who wanted it. The README has the links.
-import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
+
 import type { Database } from "#core/engine/db/index.ts";
+import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import type { AuditApproval, AuditEntry } from "../contract.ts";
 import { type ApprovalEntryStore, createApprovalEntryStore, type LinkedEntry } from "./approval-store.ts";
 

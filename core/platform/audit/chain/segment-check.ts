@@ -1,12 +1,19 @@
-import { type Clock } from "#core/kernel/time/clock.ts";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
+import type { Clock } from "#core/kernel/time/clock.ts";
 import type { BrokenEntry } from "../contract.ts";
 import { formatSegmentFileName, hashSegmentBytes, readAuditArchive } from "../outside/archive-file.ts";
 import type { FolderFiles } from "../outside/folder-files.ts";
 import type { AuditBounds, AuditStore, SegmentRow } from "../store.ts";
-import { computeChainHash, getEntryNumber, type Seals, type StoredRow, toCanonicalText, type ChainLink } from "./canonical.ts";
+import {
+  type ChainLink,
+  computeChainHash,
+  getEntryNumber,
+  type Seals,
+  type StoredRow,
+  toCanonicalText,
+} from "./canonical.ts";
 
 /** The archive files in this folder, by their first entry, and how many only other hosts have. */
 export type ArchiveFileCounts = { here: number[]; elsewhere: number };
@@ -14,9 +21,14 @@ export type ArchiveFileCounts = { here: number[]; elsewhere: number };
 /** Records a failed read. The check goes on, so that it still finds a break elsewhere. */
 export type NoteUnread = (what: string, error: unknown) => null;
 
-export type ChainDeps = { store: AuditStore; seals: Seals; clock: Clock;
-/** The folder of the archive files and of Snapkeep's own anchors. */
-folder: string; folderFiles: FolderFiles };
+export type ChainDeps = {
+  store: AuditStore;
+  seals: Seals;
+  clock: Clock;
+  /** The folder of the archive files and of Snapkeep's own anchors. */
+  folder: string;
+  folderFiles: FolderFiles;
+};
 type Context = {
   walk: ChainLink;
   bounds: AuditBounds;

@@ -1,11 +1,9 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Logger } from "#core/kernel/logger.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { type BrokenEntry, type ChainReport, firstPreviousHash } from "../contract.ts";
 import type { Anchor, KnownAnchors } from "../outside/anchors.ts";
-import type { FolderFiles } from "../outside/folder-files.ts";
 import type { AuditBounds, AuditStore, SegmentRow } from "../store.ts";
-import { getAuditColumn, getEntryNumber, type Seals, type StoredRow, type ChainLink } from "./canonical.ts";
+import { type ChainLink, getAuditColumn, getEntryNumber, type Seals, type StoredRow } from "./canonical.ts";
 import { diagnoseBrokenEntry, isIntact, type RowBatchReader, verifyChainLines } from "./chain-check.ts";
 import { describeAuditReadError, isUndecodable } from "./read-error.ts";
 import {
@@ -20,7 +18,7 @@ import {
 const batchRows = 250;
 
 type Deps = ChainDeps & {
-log: Logger;
+  log: Logger;
   readAnchors: () => Promise<KnownAnchors>;
   /** Ends the check without a report. */
   signal: AbortSignal;
@@ -143,10 +141,7 @@ async function findBrokenDatabaseRow(
 ): Promise<BrokenEntry | null> {
   if (bounds.last === null) return null;
   if (bounds.first !== null && walk.entry === 0 && bounds.first < 1)
- return { entry: bounds.first,
-      kind: "inserted",
-      words: "This entry is older than the start of the log.",
-    };
+    return { entry: bounds.first, kind: "inserted", words: "This entry is older than the start of the log." };
   const through = hasGenuineHead(bounds, seals)
     ? Math.min(bounds.head?.entry ?? 0, bounds.last)
     : bounds.last;

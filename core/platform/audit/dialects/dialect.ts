@@ -1,7 +1,7 @@
 import type { Tx } from "#core/engine/db/index.ts";
 import type { CanonicalFields } from "../chain/canonical.ts";
 import type { AuditPageDirection, AuditQueryFilter, AuditSql } from "../reading/filter-sql.ts";
-import type { AuditEntryRange, AuditQueryPlan } from "../reading/page-sql.ts";
+import type { AuditEntryRange } from "../reading/page-sql.ts";
 import type { AuditSearchTerm } from "../search/terms.ts";
 
 /** A row with the values that are written with it. */

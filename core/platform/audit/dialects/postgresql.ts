@@ -1,7 +1,7 @@
 import { postgresqlDialect } from "#core/engine/db/index.ts";
 import { type CanonicalFields, getAuditColumn, getEntryNumber, hashedColumns } from "../chain/canonical.ts";
 import { type AuditPageDirection, auditSql, normalizeSearchText } from "../reading/filter-sql.ts";
-import { type AuditEntryRange, buildWhereClauses } from "../reading/page-sql.ts";
+import type { AuditEntryRange } from "../reading/page-sql.ts";
 import { buildOwnOrIntentSql, buildStoredRowSql } from "../reading/row-sql.ts";
 import { parseStoredRow } from "../reading/rows.ts";
 import { type AuditDialect, searchedColumns } from "./dialect.ts";
@@ -92,7 +92,7 @@ export const postgresqlAuditDialect: AuditDialect = {
   },
 
   buildMatchesAmongSql: (wantedSql) =>
-`SELECT ${entriesSql} FROM (SELECT "entry" FROM "AuditSearch" JOIN (${wantedSql}) AS "wanted" USING ("entry")
+    `SELECT ${entriesSql} FROM (SELECT "entry" FROM "AuditSearch" JOIN (${wantedSql}) AS "wanted" USING ("entry")
         WHERE "words" @@ ?::tsquery ORDER BY "entry" DESC) AS "found"`,
 };
 

@@ -1,8 +1,6 @@
-import { buildInsertSql } from "../reading/row-sql.ts";
-import { sqliteDialect } from "#core/engine/db/index.ts";
 import { hashedColumns } from "../chain/canonical.ts";
 import { auditSql, parseSearchTerms } from "../reading/filter-sql.ts";
-import { buildWhereClauses } from "../reading/page-sql.ts";
+import { buildInsertSql } from "../reading/row-sql.ts";
 import { type AuditDialect, searchedColumns } from "./dialect.ts";
 
 const appendedColumns = [...hashedColumns, "hash", "seal", "previousHash", "headSeal"];
@@ -55,7 +53,7 @@ export const sqliteAuditDialect: AuditDialect = {
 
   /** Reads the matches of the search only once. */
   buildMatchesAmongSql: (wantedSql) =>
-`WITH "wanted" AS MATERIALIZED (${wantedSql})
+    `WITH "wanted" AS MATERIALIZED (${wantedSql})
         SELECT json_group_array("rowid") AS "json" FROM (SELECT "rowid" FROM "AuditSearch" WHERE "AuditSearch" MATCH ?
           AND "rowid" BETWEEN (SELECT min("entry") FROM "wanted") AND (SELECT max("entry") FROM "wanted")
           AND +"rowid" IN (SELECT "entry" FROM "wanted") ORDER BY "rowid" DESC)`,

@@ -1,15 +1,14 @@
-import { mapWithEventLoopBreaks } from "#core/engine/db/index.ts";
 import { hash } from "node:crypto";
 import { open, readFile, rename } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
 import { z } from "zod";
+import { mapWithEventLoopBreaks } from "#core/engine/db/index.ts";
 import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 import { syncFolder } from "#core/kernel/files/sync-folder.ts";
 import { createChainSigners, type EarlierKey, type Seals, type StoredRow } from "../chain/canonical.ts";
 import { isIntact } from "../chain/chain-check.ts";
-
 
 const gzipAsync = promisify(gzip);
 const gunzipAsync = promisify(gunzip);

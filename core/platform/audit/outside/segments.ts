@@ -1,17 +1,16 @@
-import { mapWithEventLoopBreaks } from "#core/engine/db/index.ts";
-import { type ChainDeps } from "../chain/segment-check.ts";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { mapWithEventLoopBreaks } from "#core/engine/db/index.ts";
 import { AppError, createConflictError } from "#core/kernel/errors.ts";
 import { makePrivateFolder } from "#core/kernel/files/owner.ts";
-import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { getAuditColumn, type Seals, type StoredRow, toCanonicalText } from "../chain/canonical.ts";
+import type { ChainDeps } from "../chain/segment-check.ts";
 import { createRowBatchReader } from "../chain/verify.ts";
 import { type ArchiveReport, type AuditSegment, firstPreviousHash, segmentEntries } from "../contract.ts";
 import { storedTimeToIso, toStoredTime } from "../reading/rows.ts";
-import type { AuditStore, SegmentRow } from "../store.ts";
+import type { SegmentRow } from "../store.ts";
 import {
   checkAuditArchive,
   findFirstChangedEntry,
@@ -20,14 +19,11 @@ import {
   readAuditArchive,
   writeAuditArchive,
 } from "./archive-file.ts";
-import type { FolderFiles } from "./folder-files.ts";
-
 
 /** Small enough not to delay other writes. */
 const removeBatch = 200;
 
 type Deps = ChainDeps & {
-
   /** The last entry that every receiver has. Later ones must stay in the database. */
   readLastSentEntry: () => Promise<number>;
   signal: AbortSignal;

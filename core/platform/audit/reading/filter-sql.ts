@@ -53,7 +53,10 @@ export const entryParameterSql = "CAST(? AS BIGINT)";
 export const auditSql = (text: string, params: AuditSql["params"] = []): AuditSql => ({ text, params });
 
 export const joinSql = (parts: readonly AuditSql[], separator = " UNION ALL "): AuditSql =>
-  auditSql(parts.map((part) => part.text).join(separator), parts.flatMap((part) => part.params));
+  auditSql(
+    parts.map((part) => part.text).join(separator),
+    parts.flatMap((part) => part.params),
+  );
 
 export function joinConditionsWithAnd(parts: readonly AuditSql[]): AuditSql {
   const { text, params } = joinSql(parts, ") AND (");

@@ -1,6 +1,20 @@
 import type { SqlDialect } from "#core/engine/db/index.ts";
 import { countMax } from "../contract.ts";
-import { type AuditCondition, type AuditCursor, type AuditPageDirection, type AuditQueryFilter, type AuditSql, auditSql, buildBeyondCursorSql, buildTimeConditions, buildUnindexedCondition, buildUpToCursorSql, joinConditionsWithAnd, toUnindexedConditions, joinSql } from "./filter-sql.ts";
+import {
+  type AuditCondition,
+  type AuditCursor,
+  type AuditPageDirection,
+  type AuditQueryFilter,
+  type AuditSql,
+  auditSql,
+  buildBeyondCursorSql,
+  buildTimeConditions,
+  buildUnindexedCondition,
+  buildUpToCursorSql,
+  joinConditionsWithAnd,
+  joinSql,
+  toUnindexedConditions,
+} from "./filter-sql.ts";
 import { buildStoredRowSql } from "./row-sql.ts";
 
 /** `driver`: the condition whose index is read. `residual`: the conditions checked for each of its rows. */
@@ -27,7 +41,10 @@ export function buildMatchCountsSql(
       );
     });
   const sums = conditions.map((condition) => joinSql(buildCountQueries(condition), " + "));
-  return auditSql(`SELECT ${jsonText(jsonArray(...sums.map(({ text }) => text || "0")))} AS "json"`, joinSql(sums).params);
+  return auditSql(
+    `SELECT ${jsonText(jsonArray(...sums.map(({ text }) => text || "0")))} AS "json"`,
+    joinSql(sums).params,
+  );
 }
 
 /** @param sizes the result of `buildMatchCountsSql`. The rarest condition becomes the driver. */
@@ -82,7 +99,7 @@ export function buildBatchEndCursorSql(
     buildBeyondCursorSql(cursor, direction),
   ).map((where) => buildFirstRowsSql(`"at", "entry"`, where, order, batchRows));
   if (parts.length === 0) return auditSql(`SELECT 'null' AS "json"`);
-const union = joinSql(parts);
+  const union = joinSql(parts);
   return auditSql(
     `SELECT ${dialect.jsonText(dialect.jsonObject({ at: `"at"`, entry: `"entry"` }))} AS "json"
       FROM (${union.text}) AS "walks" ${order} LIMIT 1 OFFSET ${batchRows - 1}`,
@@ -144,7 +161,7 @@ export function buildMatchTotalSql(
       ),
   );
   if (sources.length === 0) return auditSql(`SELECT '[0,0]' AS "json"`);
-const union = joinSql(sources);
+  const union = joinSql(sources);
   return auditSql(
     `SELECT ${dialect.jsonText(dialect.jsonArray(`count(*) FILTER (WHERE "good")`, "count(*)"))} AS "json" FROM
       (SELECT "good" FROM (${union.text}) AS "walks" LIMIT ${countMax + 1}) AS "some"`,
@@ -204,4 +221,3 @@ export const buildRowsByEntrySql = (dialect: SqlDialect, entries: readonly numbe
       ORDER BY "entry" DESC`,
     [JSON.stringify(entries)],
   );
-

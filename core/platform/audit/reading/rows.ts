@@ -1,5 +1,5 @@
 import { isRecord } from "#core/kernel/collections/is-record.ts";
-import { parseTransientJson, parseIfJson } from "#core/kernel/stored-json.ts";
+import { parseIfJson, parseTransientJson } from "#core/kernel/stored-json.ts";
 import { type AuditColumn, getAuditColumn, type StoredRow } from "../chain/canonical.ts";
 import { type AuditEntry, actorKinds, auditOutcomes } from "../contract.ts";
 

@@ -1,8 +1,21 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { findDownloadName } from "#core/kernel/text/download-name.ts";
 import { countMax } from "../contract.ts";
-import { type AuditPageDirection, type AuditQueryFilter, parseSearchTerms, auditSql, joinSql, type AuditSql } from "../reading/filter-sql.ts";
-import { type AuditEntryRange, type AuditQueryPlan, buildEntryRangeSql, buildFilterEntriesSql, buildWhereClauses } from "../reading/page-sql.ts";
+import {
+  type AuditPageDirection,
+  type AuditQueryFilter,
+  type AuditSql,
+  auditSql,
+  joinSql,
+  parseSearchTerms,
+} from "../reading/filter-sql.ts";
+import {
+  type AuditEntryRange,
+  type AuditQueryPlan,
+  buildEntryRangeSql,
+  buildFilterEntriesSql,
+  buildWhereClauses,
+} from "../reading/page-sql.ts";
 import type { AuditStore } from "../store.ts";
 import { resolveFileNameTerm } from "./file-term.ts";
 import {
@@ -221,7 +234,8 @@ async function readFurtherMatches(
 }
 
 /** The entries of a plan with a rare driver that match a phrase, newest first. */
-function buildRareMatchesSql({ dialect, onDatabase }: Omit<Store, "queryJson">,
+function buildRareMatchesSql(
+  { dialect, onDatabase }: Omit<Store, "queryJson">,
   phrase: string,
   plan: AuditQueryPlan,
 ): AuditSql {
@@ -233,4 +247,3 @@ function buildRareMatchesSql({ dialect, onDatabase }: Omit<Store, "queryJson">,
   if (wanted.text === "") return auditSql(`SELECT '[]' AS "json"`);
   return auditSql(onDatabase.buildMatchesAmongSql(wanted.text), [...wanted.params, phrase]);
 }
-

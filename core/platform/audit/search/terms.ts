@@ -134,9 +134,9 @@ function createSearchKeyFinder({ actions, clusters, tokens }: SearchableNames) {
     const matchesAction = (action: string) =>
       groupWordsIntoNeeds(words).every((choices) =>
         choices.some((at) =>
-          vocabularies.getOrInsertComputed(action, buildActionVocabulary).some((vocabularyWord) =>
-            matchesWord(vocabularyWord, words[at] ?? "", at),
-          ),
+          vocabularies
+            .getOrInsertComputed(action, buildActionVocabulary)
+            .some((vocabularyWord) => matchesWord(vocabularyWord, words[at] ?? "", at)),
         ),
       );
     // A filler at either end belongs to no name. At the end of the text, it can be the beginning of a word.
@@ -178,7 +178,5 @@ function buildActionVocabulary(action: string): string[] {
     );
     return [getActionWording(entry).replace(/\{\w+\}/g, ""), ...parts.map(({ text }) => text)];
   });
-  return [...new Set(splitNormalizedText([action, ...texts, actionSynonyms.get(action) ?? ""].join(" "))),
-  ];
-  
+  return [...new Set(splitNormalizedText([action, ...texts, actionSynonyms.get(action) ?? ""].join(" ")))];
 }

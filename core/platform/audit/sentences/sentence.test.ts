@@ -1,4 +1,3 @@
-import { listAuditEdits } from "./edits.ts";
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { listFieldEdits } from "#core/kernel/operations/field-edits.ts";
@@ -6,6 +5,7 @@ import { createDatacenterLabeler } from "#core/kernel/text/datacenter-label.ts";
 import { operationTable } from "#testing/data/operation-table.ts";
 import { auditOutcomes, formatAuditEdit } from "../contract.ts";
 import { auditActionTexts } from "./action-text.ts";
+import { listAuditEdits } from "./edits.ts";
 import { formatAuditSentence } from "./sentence.ts";
 import type { SentenceEntry } from "./target-text.ts";
 

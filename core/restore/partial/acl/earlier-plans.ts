@@ -2,7 +2,6 @@ import type { Clock } from "#core/kernel/time/clock.ts";
 import { dayMs } from "#core/kernel/time/durations.ts";
 import { valuesKeptDays } from "../contract.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
-import { parsePlanItem } from "../plan-files/plan-item.ts";
 import { loadPlanResults } from "../plan-files/results.ts";
 import { parseSelections } from "../rows.ts";
 import { hasAclSelection } from "../selection/selection.ts";

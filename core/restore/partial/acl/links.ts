@@ -89,7 +89,8 @@ export function describeUnlinkedHolders(
   snapshot: AclSet,
   linking: Linking,
 ): string[] {
-  const unlinked = holders.flatMap((holder) => getAclLinkIds(snapshot.findSame(holder)?.fields ?? {})
+  const unlinked = holders.flatMap((holder) =>
+    getAclLinkIds(snapshot.findSame(holder)?.fields ?? {})
       .map((id) => linking.targets.get(id))
       .filter((target) => target !== undefined)
       .filter(
@@ -97,7 +98,8 @@ export function describeUnlinkedHolders(
           !hasLink(toRequestBody(holder, linking.live), target) &&
           !findLostTargets(holder, linking).includes(target),
       )
-      .map((target) => ({ target, holder })));
+      .map((target) => ({ target, holder })),
+  );
   return [...Map.groupBy(unlinked, ({ target }) => target)].map(([target, pairs]) => {
     const names = formatShortList(
       pairs.map(({ holder }) => formatHolderLabel(holder)),

@@ -1,9 +1,8 @@
-import { createArchiveVerifier, type OtherRecord } from "#core/engine/archive/index.ts";
+import { createArchiveVerifier } from "#core/engine/archive/index.ts";
 import { createSnapshotTransfer } from "#core/engine/consul/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { isAclKind } from "../contract.ts";
 import type { PlanConnection } from "../keys/read-keys.ts";
-import { toWantedRecord, type WantedRecord, createAclCollector } from "../planning/plan-archive.ts";
+import { createAclCollector, type WantedRecord } from "../planning/plan-archive.ts";
 import { getAclLinkIds } from "../records/acl.ts";
 import { getModifyIndex } from "../records/consul-requests.ts";
 import { getPlainText } from "../records/kind.ts";
@@ -67,7 +66,7 @@ async function fetchLiveAclRecords(
 ): Promise<WantedRecord[]> {
   const { client, datacenter, token, signal } = reading;
   const records: WantedRecord[] = [];
-  
+
   const times = { firstByteTimeoutMs: timeouts.firstByteMs, idleTimeoutMs: timeouts.idleMs };
   const answer = await client.getSnapshot({ datacenter, stale: false, token, signal, ...times });
   using verifier = createArchiveVerifier({ visitor: { other: createAclCollector(records) } });

@@ -1,10 +1,10 @@
-import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import {
   type ConsulClient,
   hasConsulErrorText,
   isBareStatus,
   toConsulResponseError,
 } from "#core/engine/consul/index.ts";
+import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import { AppError, isAppError } from "#core/kernel/errors.ts";
 import { transactionOpsMax } from "../contract.ts";
 import { isKeyUsableInTransaction, isKeyUsableInUrlPath, isNameRefused, toKeyPath } from "./keys.ts";
@@ -32,7 +32,7 @@ export async function readLiveKeys(
 ): Promise<LiveKeyResult[]> {
   const readings = new Map<string, LiveKeyResult>();
   for (const batch of splitIntoBatches(keys.filter(isKeyUsableInTransaction), transactionOpsMax))
-await readBatch(reading, batch, readings);
+    await readBatch(reading, batch, readings);
   for (const key of keys) {
     const name = key.toString("latin1");
     if (!readings.has(name))

@@ -71,11 +71,13 @@ async function sendByPath(reading: PlanConnection, change: KeyChange): Promise<K
   const { client, datacenter, token } = reading;
   const { key, index, to } = change;
   const query = `dc=${encodeURIComponent(datacenter)}&cas=${index}`;
-const staleAnswer: KeyWriteAnswer = { kind: "answered", outcomes: [toKeyChangeOutcome(change, "stale", "")] };
+  const staleAnswer: KeyWriteAnswer = {
+    kind: "answered",
+    outcomes: [toKeyChangeOutcome(change, "stale", "")],
+  };
   try {
     // Consul would respond with true.
-    if (to === null && (await readLiveKeys(reading, [key]))[0] === "absent")
-      return staleAnswer;
+    if (to === null && (await readLiveKeys(reading, [key]))[0] === "absent") return staleAnswer;
     const response =
       to === null
         ? await client.change(`${toKeyPath(key)}?${query}`, { method: "DELETE", token })
@@ -90,8 +92,7 @@ const staleAnswer: KeyWriteAnswer = { kind: "answered", outcomes: [toKeyChangeOu
       return { kind: "apart", text: toShortPrintableLine(stripForwardingPrefix(response.text)) || pathText };
     if (response.status !== 200 || (responseText !== "true" && responseText !== "false"))
       return toErrorStatusAnswer(response);
-    if (responseText === "false")
-      return staleAnswer;
+    if (responseText === "false") return staleAnswer;
     const writeIndex = await fetchIndexAfterWrite(reading, change);
     return { kind: "answered", outcomes: [{ change, kind: "done", index: writeIndex, text: "" }] };
   } catch (error) {

@@ -8,8 +8,12 @@ import type { PartialRestoreState } from "../names.ts";
 import type { PlanCleanup } from "../plan-files/plan-cleanup.ts";
 import { toUncomparedOutcome } from "../revert/compare.ts";
 import { markOutageIfUnwritten } from "../revert/unwritten.ts";
-import { type PartialRestoreProgress, parseSelections, parseStoredPlanFacts, toPlanAuditTarget } from "../rows.ts";
-import { formatPartialRestoreLabel } from "../selection/selection-names.ts";
+import {
+  type PartialRestoreProgress,
+  parseSelections,
+  parseStoredPlanFacts,
+  toPlanAuditTarget,
+} from "../rows.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import { settleUnansweredWrites } from "../writing/settle-open.ts";
 import { buildPartialRestoreEnd, type PartialRestoreEndDeps } from "./end.ts";
@@ -40,7 +44,7 @@ type Deps = PartialRestoreEndDeps & {
   log: Logger;
 };
 /** A running operation with its typed token, which stays in memory. */
-export type PlanAction =  { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
+export type PlanAction = { row: PartialRestoreRecord; token: string | undefined; subject: AuditSubject };
 
 /**
  * The outcome of an interrupted partial restore. Its results have the known part. For requests without a response, it
@@ -117,7 +121,7 @@ const actions: Partial<Record<PartialRestoreState, string>> = {
 
 export function createInterruptedPlanSubject(row: PartialRestoreRecord): AuditSubject {
   const { correlationId } = row;
-const target = toPlanAuditTarget(row);
+  const target = toPlanAuditTarget(row);
   const action = actions[row.state] ?? "recovery.apply";
   const reason = row.reason === "" ? null : row.reason;
   return createSystemSubject({ action, by: "restart", target, reason, correlationId });

@@ -1,7 +1,7 @@
 import type { NextStepName } from "#core/restore/verdict/index.ts";
 import { isAclKind } from "../contract.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
-import { needsWrite, type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
+import { needsWrite, type PlanItem } from "../plan-files/plan-item.ts";
 import { loadPlanResults } from "../plan-files/results.ts";
 import type { StoredPlanFacts } from "../rows.ts";
 import { addUnrestoredItems } from "./missing.ts";

@@ -1,5 +1,5 @@
 import type { PartialRestoreFiles } from "./files.ts";
-import { type PlanItem, parsePlanItem } from "./plan-item.ts";
+import type { PlanItem } from "./plan-item.ts";
 import { loadPlanResults } from "./results.ts";
 
 /** What a partial restore has deleted or is deleting right now, without what it has skipped or undone. */

@@ -1,18 +1,15 @@
-import { textToLatin1 } from "../selection/selection.ts";
 import { listEnclosingFolders } from "#core/kernel/consul/key-folders.ts";
 import { countWrites } from "../names.ts";
 import { parseStoredPlanFacts } from "../rows.ts";
+import { textToLatin1 } from "../selection/selection.ts";
 import type { PartialRestoreRecord } from "../store.ts";
 import type { PartialRestoreFiles } from "./files.ts";
-import { parsePlanItem } from "./plan-item.ts";
 import { type ItemResultName, loadPlanResults } from "./results.ts";
 
 const writtenResults: readonly ItemResultName[] = ["applied", "unknown", "undone", "undo_conflict"];
 
 /** How many keys a partial restore has written or deleted, or may have, and how many of them were undone. */
 type FolderWrites = { written: number; undone: number };
-
-
 
 /** Reads the plan's files at most once. @returns a function that gives the counts of one of these folders. */
 export async function countWritesInFolders(

@@ -1,9 +1,9 @@
-import { type PartialRestoreStore, type PartialRestoreRecord } from "../store.ts";
 import { stat } from "node:fs/promises";
 import type { SnapshotService } from "#core/backup/snapshots/index.ts";
 import { readFreeArchiveBytes } from "#core/engine/storage/index.ts";
 import { AppError } from "#core/kernel/errors.ts";
-import { type AssertFits, type PartialRestoreFiles } from "./files.ts";
+import type { PartialRestoreRecord, PartialRestoreStore } from "../store.ts";
+import type { AssertFits, PartialRestoreFiles } from "./files.ts";
 
 export type PlanSpaceDeps = {
   /** The folder for plans. */
@@ -23,7 +23,8 @@ export function createPlanSpaceCheck(deps: PlanSpaceDeps, unusedPlansBytes: numb
     if (planBytes < smallPlanBytes || bytes <= (await readFreePlanBytes(deps))) return;
     throw new AppError({
       code: "storage_full",
-      userMessage: "Snapkeep's disk is too full for 1 MB or more of your unused plans. Free up space, or select less.",
+      userMessage:
+        "Snapkeep's disk is too full for 1 MB or more of your unused plans. Free up space, or select less.",
     });
   };
 }

@@ -1,8 +1,8 @@
-import { dayMs } from "#core/kernel/time/durations.ts";
 import path from "node:path";
 import { describe, expect, it } from "vitest";
 import { readFreeArchiveBytes } from "#core/engine/storage/index.ts";
 import { readDiskSize } from "#core/kernel/files/disk-size.ts";
+import { dayMs } from "#core/kernel/time/durations.ts";
 import {
   type ApprovalFixture,
   at,
@@ -14,7 +14,7 @@ import { refusal } from "#testing/refusal.ts";
 import { planReplacedAfterMs } from "../names.ts";
 import { createPartialRestoreStore } from "../store.ts";
 import { createPartialRestoreFiles } from "./files.ts";
-import { createPlanSpaceCheck, smallPlanBytes, readUnusedPlansBytes } from "./plan-space.ts";
+import { createPlanSpaceCheck, readUnusedPlansBytes, smallPlanBytes } from "./plan-space.ts";
 import { replaceUnusedPlans } from "./replace-plans.ts";
 
 let fixture: ApprovalFixture;
@@ -100,11 +100,19 @@ describe("an unused plan", () => {
 });
 
 describe("a new plan", () => {
-  const createCheck = (nextArchivesBytes: number, archivesFolder = path.join(fixture.folder, "archives"), unusedBytes = 0) =>
-    createPlanSpaceCheck({
-      folder: fixture.folder,
-      archivesFolder,
-      snapshots: { readNextArchivesBytes: async () => nextArchivesBytes } }, unusedBytes);
+  const createCheck = (
+    nextArchivesBytes: number,
+    archivesFolder = path.join(fixture.folder, "archives"),
+    unusedBytes = 0,
+  ) =>
+    createPlanSpaceCheck(
+      {
+        folder: fixture.folder,
+        archivesFolder,
+        snapshots: { readNextArchivesBytes: async () => nextArchivesBytes },
+      },
+      unusedBytes,
+    );
   const wholeDisk = Number.MAX_SAFE_INTEGER;
 
   it.each<[string, string, number, number, string?]>([

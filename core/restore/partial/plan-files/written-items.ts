@@ -1,9 +1,8 @@
 import type { PartialRestoreFiles } from "./files.ts";
-import { type PlanItem, parsePlanItem } from "./plan-item.ts";
+import type { PlanItem } from "./plan-item.ts";
 import { type ItemResult, loadPlanResults } from "./results.ts";
 
-export type WrittenItem = Pick<PlanItem, "id" | "kind"> &
-  ItemResult & { isCreated: boolean };
+export type WrittenItem = Pick<PlanItem, "id" | "kind"> & ItemResult & { isCreated: boolean };
 
 /** The keys and records that a partial restore was to write, each with what became of it. */
 export async function* readWrittenItems(files: PartialRestoreFiles, id: string): AsyncGenerator<WrittenItem> {

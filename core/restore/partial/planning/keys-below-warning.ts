@@ -1,6 +1,7 @@
 // A large Terraform state is a key that names its chunks, which are below that key. Without them, it is unreadable.
-import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
+
 import { isUtf8 } from "node:buffer";
+import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
 import { prefixCharsMax, selectionsMax, transactionOpsMax } from "../contract.ts";
 import { ensureTrailingSlash } from "../keys/keys.ts";
@@ -58,7 +59,7 @@ async function findMissingKeysBelow(reading: PlanConnection, below: KeysBelow) {
         unlistedNames.delete(name);
   const missing = new Set<string>();
   const unreadable = new Set<string>();
-  
+
   for (const batch of splitIntoBatches([...unlistedNames], transactionOpsMax)) {
     const answers = await readLiveKeys(reading, batch.map(latin1ToKey));
     for (const [at, name] of batch.entries())

@@ -1,6 +1,6 @@
-import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import { toShortName } from "#core/engine/archive/contents-index/index.ts";
 import { findCredentialRule } from "#core/engine/archive/redaction/index.ts";
+import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import { formatShortList } from "#core/kernel/text/format-text.ts";
 import { plannedBytesMax, transactionOpsMax } from "../contract.ts";
 import { isKeyUsableInUrlPath, transactionValueBytesMax } from "../keys/keys.ts";

@@ -32,7 +32,6 @@ import {
 } from "./plan-record.ts";
 import { withoutWarnedItems } from "./unattended.ts";
 
-
 export type PlannedRecords = Awaited<ReturnType<typeof planRecords>>;
 type Planning = {
   reading: PlanConnection;
@@ -54,13 +53,8 @@ export async function planRecords(
   const { reading, listCheck } = sources;
   const acls = await createAclPlanner(sources, choice, wanted);
   const forwarding = wanted.records.length === 0 ? null : await findForwardedWriteTarget(reading);
-  const {
-    records,
-    compared,
-    remarks,
-    leftOut,
-    withheld, existingCount,
-  } = await compareRecordsAndDependencies({ reading, choice, acls, forwarding, listCheck }, wanted);
+  const { records, compared, remarks, leftOut, withheld, existingCount } =
+    await compareRecordsAndDependencies({ reading, choice, acls, forwarding, listCheck }, wanted);
   const { links, losing, unlinked, notes } = await acls.planLinks(records, compared, forwarding !== null);
   const linked = new Set(links.map(({ kind, identity }) => toKindAndIdentity(kind, identity)));
   const withoutLinked = compared.filter(
@@ -177,7 +171,8 @@ async function compareRecordsAndDependencies(planning: Planning, wanted: Selecte
     compared: sortInWriteOrder(compared),
     remarks,
     leftOut,
-    withheld, existingCount,
+    withheld,
+    existingCount,
   };
 }
 

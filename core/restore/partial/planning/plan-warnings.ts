@@ -85,9 +85,7 @@ type PlanFacts = {
   snapshotVersion: string | null;
   choice: PlanChoice;
   wanted: SelectedSnapshotData;
-  keys: PlannedKeys & { writtenLocks: readonly string[];
-    below: KeysBelow;
-  };
+  keys: PlannedKeys & { writtenLocks: readonly string[]; below: KeysBelow };
   records: PlannedRecords;
 };
 

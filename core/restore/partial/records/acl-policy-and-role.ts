@@ -37,7 +37,11 @@ function createEndpoint(
     put: (reading, body, live) =>
       live === null
         ? sendRecordRequest(reading, "PUT", path, body)
-        : sendRecordRequest(reading, "PUT", buildRecordPath(live.ref), { ...live.unknown, ...body, ID: live.ref }),
+        : sendRecordRequest(reading, "PUT", buildRecordPath(live.ref), {
+            ...live.unknown,
+            ...body,
+            ID: live.ref,
+          }),
     remove: (reading, live) => sendRecordRequest(reading, "DELETE", buildRecordPath(live.ref)),
     newIdText: "Update programs that store the old ID.",
   };
@@ -47,7 +51,12 @@ export const aclPolicy = createEndpoint("policy", "/v1/acl/policies", policyFiel
   pickSetFields(fields, policyFields),
 );
 
-export const aclRole = createEndpoint("role", "/v1/acl/roles", [...roleFields, ...permissionFields], (fields, names) => ({
-  ...pickSetFields(fields, roleFields),
-  ...toPermissions(fields, names),
-}));
+export const aclRole = createEndpoint(
+  "role",
+  "/v1/acl/roles",
+  [...roleFields, ...permissionFields],
+  (fields, names) => ({
+    ...pickSetFields(fields, roleFields),
+    ...toPermissions(fields, names),
+  }),
+);

@@ -7,7 +7,15 @@ import {
   getModifyIndex,
   sendRecordRequest,
 } from "./consul-requests.ts";
-import { getPlainList, getPlainText, hashRecordAsVersion, type KindEndpoint, type PlainFields, pickSetFields, type LiveRecord } from "./kind.ts";
+import {
+  getPlainList,
+  getPlainText,
+  hashRecordAsVersion,
+  type KindEndpoint,
+  type LiveRecord,
+  type PlainFields,
+  pickSetFields,
+} from "./kind.ts";
 
 const endpointFields = [
   "SourceNS",
@@ -17,14 +25,16 @@ const endpointFields = [
   "SourceType",
   "SourcePeer",
 ];
-const toBody = (fields: PlainFields): PlainFields => pickSetFields(fields, [
+const toBody = (fields: PlainFields): PlainFields =>
+  pickSetFields(fields, [
     ...endpointFields,
     "Description",
     "Action",
     "Permissions",
     "Meta",
     "DefaultAddr",
-    "DefaultPort", ]);
+    "DefaultPort",
+  ]);
 const toSourceAndDestinationKey = (fields: PlainFields): string =>
   endpointFields
     .map((name) => getPlainText(fields, name) || (name.endsWith("NS") ? "default" : ""))
@@ -63,7 +73,11 @@ export const intention: KindEndpoint = {
     }
     // From 1.9 on the index is that of all intentions with this destination.
     return {
- body: toBody(match), index: getModifyIndex(match), mark: hashRecordAsVersion(toBody(match)), ref: getPlainText(match, "ID") || buildExactIntentionPath(body) };
+      body: toBody(match),
+      index: getModifyIndex(match),
+      mark: hashRecordAsVersion(toBody(match)),
+      ref: getPlainText(match, "ID") || buildExactIntentionPath(body),
+    };
   },
   testWrite: (reading, body) =>
     sendRecordRequest(reading, "PUT", `/v1/connect/intentions/${generateUnusedId()}`, body),
@@ -77,12 +91,7 @@ export const intention: KindEndpoint = {
     }
     return sendRecordRequest(reading, "PUT", buildLivePath(live), body);
   },
-  remove: (reading, live) =>
-    sendRecordRequest(
-      reading,
-      "DELETE",
-      buildLivePath(live),
-    ),
+  remove: (reading, live) => sendRecordRequest(reading, "DELETE", buildLivePath(live)),
   newIdText: "Update clients that use the old ID.",
 };
 

@@ -12,7 +12,7 @@ import type { PlanWarning } from "../contract.ts";
 import type { FullRestoreQueries } from "../guard.ts";
 import { differingNamesMax, listRevertedFolders } from "../names.ts";
 import type { PartialRestoreFiles } from "../plan-files/files.ts";
-import { needsWrite, parsePlanItem } from "../plan-files/plan-item.ts";
+import { needsWrite } from "../plan-files/plan-item.ts";
 import { formatQuotedNames } from "../planning/plan-notes.ts";
 import { parseSelections, parseStoredPlanFacts, type StoredPlanFacts, toFactsJson } from "../rows.ts";
 import { formatLatin1KeyLabel, keyToLatin1 } from "../selection/selection.ts";

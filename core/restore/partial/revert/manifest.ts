@@ -1,13 +1,14 @@
 // The manifest of a revert says what each of its keys is in the snapshot, so that the comparison afterwards needs
 // no second pass over the archive. Other restores get one when a revert is compared with them.
-import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
+
 import { z } from "zod";
+import { splitIntoBatches } from "#core/kernel/collections/split-into-batches.ts";
 import { isInFolders } from "#core/kernel/consul/key-folders.ts";
 import { nullIfNotFound } from "#core/kernel/errors.ts";
 import { defineStoredJson } from "#core/kernel/stored-json.ts";
 import { listWhollyRevertedFolders } from "../names.ts";
 import type { PartialRestoreFiles, PlanValueSink } from "../plan-files/files.ts";
-import { type PlanFileRange, parsePlanItem } from "../plan-files/plan-item.ts";
+import type { PlanFileRange } from "../plan-files/plan-item.ts";
 import { loadPlanResults } from "../plan-files/results.ts";
 import type { PlanArchive } from "../planning/indexed-keys.ts";
 import {
@@ -58,8 +59,7 @@ export async function saveManifest(
   const names = [...reverted, ...held, ...locks.filter((name) => keys.has(name))];
   const ranges: PlanFileRange[] = [];
   for (const batch of splitIntoBatches(names, keysPerPart)) {
-const part = batch
-      .map((name) => [name, toSnapshotVersion(keys.get(name))]);
+    const part = batch.map((name) => [name, toSnapshotVersion(keys.get(name))]);
     ranges.push(plan.add(Buffer.from(JSON.stringify(part))));
     await plan.flush();
   }

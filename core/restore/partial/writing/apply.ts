@@ -1,7 +1,7 @@
 import type { KeyChangeOutcome } from "../keys/answers.ts";
 import { createKeyChunker } from "../keys/chunks.ts";
 import { toApplyChange } from "../keys/key-changes.ts";
-import { needsWrite, type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
+import { needsWrite, type PlanItem } from "../plan-files/plan-item.ts";
 import { type ItemResult, openPlanJournal, type PlanJournal } from "../plan-files/results.ts";
 import { keyToLatin1 } from "../selection/selection.ts";
 import { createPlanWriter } from "./plan-writer.ts";

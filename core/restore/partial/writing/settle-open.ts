@@ -10,7 +10,7 @@ import {
 } from "../keys/key-changes.ts";
 import { type PlanConnection, readLiveKeys } from "../keys/read-keys.ts";
 import type { PlanValueReader } from "../plan-files/files.ts";
-import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
+import type { PlanItem } from "../plan-files/plan-item.ts";
 import { type ItemResult, openPlanJournal, type PlanJournal } from "../plan-files/results.ts";
 import { inferRecordWriteResult } from "./put-record.ts";
 import {

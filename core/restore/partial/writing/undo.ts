@@ -1,7 +1,7 @@
 import type { KeyChangeOutcome } from "../keys/answers.ts";
 import { createKeyChunker } from "../keys/chunks.ts";
 import { toUndoChange } from "../keys/key-changes.ts";
-import { type PlanItem, parsePlanItem } from "../plan-files/plan-item.ts";
+import type { PlanItem } from "../plan-files/plan-item.ts";
 import { type ItemResult, openPlanJournal, type PlanJournal } from "../plan-files/results.ts";
 import { createPlanWriter } from "./plan-writer.ts";
 import { undoRecord } from "./put-record.ts";
