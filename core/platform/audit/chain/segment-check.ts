@@ -39,7 +39,7 @@ type Context = {
 
 /** The seal covers the hash of the file, so the rows of an unchanged file needn't be checked. */
 export async function checkSegment(
-  { store, seals, folder, folderFiles }: ChainDeps,
+  { store, seals, folder, folderFiles }: Omit<ChainDeps, "clock">,
   segment: SegmentRow,
   { walk, bounds, anchored, archives, noteUnread }: Context,
 ): Promise<BrokenEntry | null> {

@@ -108,7 +108,8 @@ function buildTargetParts(kind: string, entry: SentenceEntry): SentencePart[] {
 
 function buildActorPart({ actorKind, actorName, action, detail }: SentenceFacts): SentencePart {
   // The user isn't signed in yet, so only the detail has the name.
-  if (action === "session.password_accepted") return toNamePart(detail?.match(/^(.+): /)?.[1] ?? "A user");
+  if (actorKind === "unknown" && action === "session.password_accepted")
+    return toNamePart(detail?.match(/^(.+): /)?.[1] ?? "A user");
   if (actorKind === "unknown") return toPlainPart("An unauthenticated client");
   if (actorKind !== "system") return toNamePart(actorName);
   return toNamePart(systemActors.get(actorName) ?? actorName.replace(/^command line/, "The command line"));
