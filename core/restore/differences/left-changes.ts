@@ -1,3 +1,4 @@
+import type { DifferenceLine } from "#core/engine/archive/thread/index.ts";
 import { getDeepestFolder } from "#core/kernel/consul/key-folders.ts";
 import { toShortPrintableLine } from "#core/kernel/text/clean-text.ts";
 import { formatCountWithNoun } from "#core/kernel/text/format-text.ts";
@@ -59,8 +60,7 @@ export async function describeLeftChanges(
     name,
     describe,
     count: 0,
-    labels: [] as string[],
-    backgroundLabels: [] as string[],
+    named: [] as { line: DifferenceLine; rank: number }[],
   }));
   for await (const difference of sorted) {
     if ("reason" in difference || isSelected(difference.group.id, difference.id)) continue;
@@ -68,17 +68,16 @@ export async function describeLeftChanges(
     const note = notes.find(({ name }) => name === noteName);
     if (note === undefined) continue;
     note.count += 1;
-    // Otherwise, heartbeats would push out the name of a hotfix.
-    const labels = difference.isBackground ? note.backgroundLabels : note.labels;
-    if (labels.length === quotedNamesMax) continue;
-    const { line } = difference;
-    const label = line.kind === "kv" ? decodeDifferenceKey(line) : line.id;
-    labels.push(toShortPrintableLine(label, differenceLabelCharsMax));
+    const { line, group } = difference;
+    // Heartbeats must not push out the name of a hotfix. They are the keys that were written just before the change, too.
+    const rank = group.relation === "background" ? Number.MAX_SAFE_INTEGER : (line.before?.modifyIndex ?? 0);
+    if (note.named.push({ line, rank }) > quotedNamesMax) note.named.sort((a, b) => a.rank - b.rank).pop();
   }
+  const toLabel = ({ line }: { line: DifferenceLine }): string =>
+    toShortPrintableLine(line.kind === "kv" ? decodeDifferenceKey(line) : line.id, differenceLabelCharsMax);
   return notes
     .filter(({ count }) => count > 0)
     .map(
-      ({ describe, count, labels, backgroundLabels }) =>
-        `${describe(count)}: ${formatQuotedNames([...labels, ...backgroundLabels], count)}.`,
+      ({ describe, count, named }) => `${describe(count)}: ${formatQuotedNames(named.map(toLabel), count)}.`,
     );
 }

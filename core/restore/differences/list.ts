@@ -14,9 +14,7 @@ type GroupHead = Pick<
   DifferenceGroup,
   "id" | "action" | "kind" | "title" | "isPreselected" | "fate" | "relation"
 >;
-export type SortedDifference =
-  | LeftOutDifference
-  | { id: number; line: DifferenceLine; group: GroupHead; isBackground?: boolean | undefined };
+export type SortedDifference = LeftOutDifference | { id: number; line: DifferenceLine; group: GroupHead };
 
 export const differenceLabelCharsMax = 200;
 const itemsPerGroupMax = 100;
@@ -78,7 +76,7 @@ export function createDifferenceGrouper(survey: DifferenceSurvey, focus: Differe
       title,
     });
     id += 1;
-    return { id, line, group, isBackground: focus.isBackground?.(line) };
+    return { id, line, group };
   };
 }
 
