@@ -1,3 +1,4 @@
+import { toUtcDayKey } from "#core/kernel/text/time-text.ts";
 import { dayMs, minuteMs } from "#core/kernel/time/durations.ts";
 
 /** The time with one RPO. `gapMs`: the highest age that the latest good snapshot reached in it. */
@@ -28,7 +29,7 @@ export const createEmptyGoodTimes = (changesMs: readonly number[] = []): GoodTim
 });
 
 const toDayNumber = (ms: number): number => Math.floor(ms / dayMs);
-const formatDayNumber = (day: number): string => new Date(day * dayMs).toISOString().slice(0, 10);
+const formatDayNumber = (day: number): string => toUtcDayKey(day * dayMs);
 
 /** A gap that spans a change counts on both sides: up to the change, and in full after it. */
 function updateLongestGaps(stretches: readonly Stretch[], startMs: number, endMs: number): void {

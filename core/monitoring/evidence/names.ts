@@ -1,3 +1,5 @@
+import { toUtcDayKey } from "#core/kernel/text/time-text.ts";
+
 // Lists and rules, without zod: the browser imports these.
 
 /** How long Snapkeep keeps what only reports need: a year's report, and a month to create it. */
@@ -39,7 +41,7 @@ export const answerResults = ["exception", "review", "unknown", "not-needed", "m
 export type AnswerResult = (typeof answerResults)[number];
 
 type Period = { from: string; to: string };
-const formatDay = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
+
 const pickLaterDay = (day: string, other: string): string => (day > other ? day : other);
 
 /**
@@ -52,11 +54,11 @@ export function resolveReportPeriod(
   nowMs: number,
 ): Period {
   const now = new Date(nowMs);
-  const today = formatDay(nowMs);
+  const today = toUtcDayKey(nowMs);
   if (from !== undefined) return { from, to: to ?? pickLaterDay(from, today) };
   const installed =
     installedAt === null || installedAt > now.toISOString() ? today : installedAt.slice(0, 10);
-  const lastOfQuarter = formatDay(
+  const lastOfQuarter = toUtcDayKey(
     Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - (now.getUTCMonth() % 3), 0),
   );
   const last = to ?? (installed > lastOfQuarter ? today : lastOfQuarter);
