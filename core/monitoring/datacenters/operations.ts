@@ -67,7 +67,7 @@ function createPageOperations({ datacenters, outages, clusters }: Deps) {
       input: datacenterRef,
       output: datacenterPage,
       ...datacenterDefaults,
-      run: ({ caller }, dc) => datacenters.get(toViewer(caller), dc),
+      run: ({ caller }, dc) => datacenters.readPage(toViewer(caller), dc),
     }),
     "datacenters.check": defineOperation({
       api: [

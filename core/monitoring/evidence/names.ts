@@ -1,5 +1,3 @@
-import { toUtcDayKey } from "#core/kernel/text/time-text.ts";
-
 // Lists and rules, without zod: the browser imports these.
 
 /** How long Snapkeep keeps what only reports need: a year's report, and a month to create it. */
@@ -41,7 +39,7 @@ export const answerResults = ["exception", "review", "unknown", "not-needed", "m
 export type AnswerResult = (typeof answerResults)[number];
 
 type Period = { from: string; to: string };
-
+const formatDay = (ms: number): string => new Date(ms).toISOString().slice(0, 10);
 const pickLaterDay = (day: string, other: string): string => (day > other ? day : other);
 
 /**
@@ -54,11 +52,11 @@ export function resolveReportPeriod(
   nowMs: number,
 ): Period {
   const now = new Date(nowMs);
-  const today = toUtcDayKey(nowMs);
+  const today = formatDay(nowMs);
   if (from !== undefined) return { from, to: to ?? pickLaterDay(from, today) };
   const installed =
     installedAt === null || installedAt > now.toISOString() ? today : installedAt.slice(0, 10);
-  const lastOfQuarter = toUtcDayKey(
+  const lastOfQuarter = formatDay(
     Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - (now.getUTCMonth() % 3), 0),
   );
   const last = to ?? (installed > lastOfQuarter ? today : lastOfQuarter);

@@ -2,10 +2,10 @@ import { describe, expect, it } from "vitest";
 import { auditListInput, auditOutcomes, exportInput } from "#core/platform/audit/contract.ts";
 import {
   type AuditFilters,
-  dropUnmatchedWords,
   emptyAuditFilters,
   filterOutcomes,
   hasAuditFilter,
+  removeUnmatchedWords,
   toAuditFilterInput,
   toAuditListInput,
 } from "./filters.ts";
@@ -72,5 +72,5 @@ it.each([
   ["ada restored last  week", ["last week"], "ada restored"],
   ["today", ["today"], "today"],
 ])("without a match, %j drops %j", (q, unmatchedWords, rest) => {
-  expect(dropUnmatchedWords(q, unmatchedWords)).toBe(rest);
+  expect(removeUnmatchedWords(q, unmatchedWords)).toBe(rest);
 });
