@@ -15,7 +15,7 @@ export {
   type Tx,
 } from "./database.ts";
 export { postgresqlMarkName, readDatabaseUrl, saveDatabaseUrl } from "./database-url.ts";
-export { createEventLoopBreaks, mapWithEventLoopBreaks } from "./event-loop-breaks.ts";
+export { mapWithEventLoopBreaks } from "./event-loop-breaks.ts";
 export { toDatabaseFullError, toFileOpenError } from "./file-errors.ts";
 export type { ColumnTypes } from "./generated/columns.ts";
 export { createDatabaseImages, type DatabaseImage, type DatabaseImages } from "./image.ts";
@@ -48,6 +48,5 @@ export { createObservedTimeClock } from "./seen-time.ts";
 export { readSetting, writeSetting } from "./settings.ts";
 export { withSharedReads } from "./shared-reads.ts";
 export type { SqlDialect } from "./sql-dialect.ts";
-export { sqliteDialect } from "./sqlite-dialect.ts";
 export { toJson } from "./to-json.ts";
 export { toVanishedRowError } from "./vanished-row.ts";

@@ -5,7 +5,7 @@ import {
   emptyAuditFilters,
   filterOutcomes,
   hasAuditFilter,
-  removeUnmatchedWords,
+  removeUnmatchedTerms,
   toAuditFilterInput,
   toAuditListInput,
 } from "./filters.ts";
@@ -72,5 +72,5 @@ it.each([
   ["ada restored last  week", ["last week"], "ada restored"],
   ["today", ["today"], "today"],
 ])("without a match, %j drops %j", (q, unmatchedWords, rest) => {
-  expect(removeUnmatchedWords(q, unmatchedWords)).toBe(rest);
+  expect(removeUnmatchedTerms(q, unmatchedWords)).toBe(rest);
 });

@@ -100,7 +100,7 @@ export function hasAuditFilter(filters: AuditFilters): boolean {
 }
 
 /** The search without the words that no entry has. It stays as it is if nothing would be left. */
-export function removeUnmatchedWords(q: string, unmatchedWords: readonly string[]): string {
+export function removeUnmatchedTerms(q: string, unmatchedWords: readonly string[]): string {
   const droppedWords = unmatchedWords.flatMap((phrase) => phrase.split(" "));
   const words = q.split(/\s+/).filter((word) => !droppedWords.includes(word.replace(/[?!.,]+$/, "")));
   return words.join(" ") || q;
