@@ -9,7 +9,7 @@ import {
   listUnknownVariables,
   readEnv,
 } from "#core/kernel/env.ts";
-import { isAppError } from "#core/kernel/errors.ts";
+import { isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { createLogger, getSharedStdout } from "#core/kernel/logger.ts";
 import { commit } from "#core/kernel/release.ts";
 import {
@@ -165,9 +165,7 @@ function stopOnSignal(next: () => Promise<void>): void {
       stop?.().then(
         () => process.exit(0),
         (error: unknown) => {
-          printLine(
-            `Snapkeep did not shut down cleanly: ${error instanceof Error ? error.message : String(error)}`,
-          );
+          printLine(`Snapkeep did not shut down cleanly: ${toErrorMessage(error)}`);
           process.exit(1);
         },
       );
@@ -182,6 +180,6 @@ process.on("exit", (exitCode) => {
 main().catch((error: unknown) => {
   // It was stopped while waiting for another instance, which is no error.
   if (stoppingSinceMs !== null) return;
-  printLine(isAppError(error) ? error.userMessage : error instanceof Error ? error.message : String(error));
+  printLine(isAppError(error) ? error.userMessage : toErrorMessage(error));
   process.exit(1);
 });

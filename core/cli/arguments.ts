@@ -1,4 +1,5 @@
 import { type ParseArgsConfig, parseArgs } from "node:util";
+import { toErrorCode } from "#core/kernel/errors.ts";
 import { UsageError } from "./exit.ts";
 
 // Node's own parser supports everything that the commands need: `--a=b`, `--`, repeated and unknown flags.
@@ -21,8 +22,7 @@ export function parseArguments<const Options extends Flags>(args: readonly strin
     assertSingleTargetValues(tokens, options);
     return parsed;
   } catch (error) {
-    const isParseError =
-      error instanceof Error && "code" in error && String(error.code).startsWith("ERR_PARSE_ARGS");
+    const isParseError = toErrorCode(error).startsWith("ERR_PARSE_ARGS");
     if (!isParseError) throw error;
     // Removes Node's advice about names that start with a dash, which is in our help.
     throw new UsageError(`${error.message.split(". ")[0]?.replace(/\.$/, "")}.`);

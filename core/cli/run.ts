@@ -1,5 +1,5 @@
 import { findWorkError } from "#core/kernel/disposal.ts";
-import { formatFullMessage, isAppError } from "#core/kernel/errors.ts";
+import { formatFullMessage, isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { fullVersion } from "#core/kernel/release.ts";
 import { ensureFullStop } from "#core/kernel/text/sentence.ts";
 import { type ExitCode, exitCodes, OutputFailed, PipeClosed, RequestFailed, UsageError } from "./exit.ts";
@@ -102,7 +102,7 @@ async function reportError(thrown: unknown, command: string, io: CommandIo): Pro
     );
   } else {
     // For bugs, the stack trace helps with a report.
-    await printToStderr(io, escapeForTerminal(error instanceof Error ? error.message : String(error)));
+    await printToStderr(io, escapeForTerminal(toErrorMessage(error)));
     if (error instanceof Error && error.stack !== undefined) await io.errors.write(`${error.stack}\n`);
   }
   await io.errors.flush();

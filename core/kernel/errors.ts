@@ -1,3 +1,4 @@
+import { isRecord } from "./collections/is-record.ts";
 import { findWorkError } from "./disposal.ts";
 import { ensureFullStop } from "./text/sentence.ts";
 
@@ -162,10 +163,22 @@ export function revealServerMessage(error: AppError): AppError {
   return Object.assign(full, { stack });
 }
 
-/** Whether a thrown value is an AppError, also one of another copy of this module. */
-export function isAppError(error: unknown): error is AppError {
-  return typeof error === "object" && error !== null && brand in error;
+/** Whether a thrown value is an AppError, also one of another copy of this module. With `code`, only one of that code. */
+export function isAppError(error: unknown): error is AppError;
+export function isAppError<Code extends ErrorCode>(
+  error: unknown,
+  code: Code,
+): error is AppError & { code: Code };
+export function isAppError(error: unknown, code?: ErrorCode): boolean {
+  return isRecord(error) && brand in error && (code === undefined || error.code === code);
 }
+
+/** The code of any thrown value, such as `ENOENT` or `SQLITE_BUSY`. Empty if it has none. */
+export const toErrorCode = (error: unknown): string =>
+  isRecord(error) && typeof error.code === "string" ? error.code : "";
+
+export const toErrorMessage = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);
 
 /** Users know these objects by another name. */
 const shownKinds: Readonly<Record<string, string>> = {
@@ -202,7 +215,7 @@ export const createPublicError = (code: ErrorCode, userMessage: string): AppErro
 
 /** For `.catch` of a lookup whose object may have been deleted. Throws every other error again. */
 export function nullIfNotFound(error: unknown): null {
-  if (isAppError(error) && error.code === "not_found") return null;
+  if (isAppError(error, "not_found")) return null;
   throw error;
 }
 
@@ -221,7 +234,7 @@ export function toAppError(thrown: unknown): AppError {
   return new AppError({
     code: "internal",
     userMessage: internalErrorText,
-    message: error instanceof Error ? error.message : String(error),
+    message: toErrorMessage(error),
     cause: error,
   });
 }

@@ -17,7 +17,7 @@ type Options = {
 export const createStoppingError = (): AppError =>
   new AppError({ code: "stopping", userMessage: "Snapkeep stopped before this finished.", retryable: true });
 
-export const isAbandoned = (error: unknown): boolean => isAppError(error) && error.code === "stopping";
+export const isAbandoned = (error: unknown): boolean => isAppError(error, "stopping");
 
 /** Only tests add names. These workers still run their round at the start, but their timers start no further one. */
 export const pausedWorkers = new Set<WorkerName>();

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { Driver } from "#core/engine/storage/index.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { createRedactedRemoteError } from "#core/kernel/text/foreign-text.ts";
 
 /**
@@ -22,8 +22,8 @@ export async function verifyStoredCopy(
     if ((await hashStream(source, driver.signal)) !== sha256) return "damaged";
   } catch (error) {
     // All other errors concern the destination, not the copy.
-    if (isAppError(error) && error.code === "archive_invalid") return "damaged";
-    if (isAppError(error) && error.code === "conflict") return "undecryptable";
+    if (isAppError(error, "archive_invalid")) return "damaged";
+    if (isAppError(error, "conflict")) return "undecryptable";
     throw error;
   }
   return version !== null && (await driver.versions?.isHidden(objectName, version)) ? "hidden" : "good";
@@ -34,7 +34,7 @@ export async function hashStream(source: Readable, signal?: AbortSignal): Promis
   const hash = createHash("sha256");
   await pipeline(source, hash, signal === undefined ? {} : { signal }).catch((cause: unknown) => {
     if (cause instanceof AppError) throw cause;
-    const said = cause instanceof Error ? cause.message : String(cause);
+    const said = toErrorMessage(cause);
     const failure = { code: "storage_failed", userMessage: "Could not read the whole copy." } as const;
     throw createRedactedRemoteError(failure, { said, secrets: [], cause });
   });

@@ -113,7 +113,7 @@ export async function prepareSeriesRestore(
         `${name} is from another installation. To restore it, add --installation ${backupInstallation}.`,
       );
     } catch (error) {
-      if (isDiskFull(error) || (isAppError(error) && error.code === "storage_failed")) throw error;
+      if (isDiskFull(error) || isAppError(error, "storage_failed")) throw error;
       if (isAppError(error) && error.reason === "no_matching_key") otherKitCount += 1;
       faults.push(
         `${name} ${error instanceof BadSignatureError ? otherKeyText : `can't be used: ${describeRestoreError(error)}`}`,

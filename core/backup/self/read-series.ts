@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { Readable } from "node:stream";
 import { examineDatabaseCopy } from "#core/engine/db/index.ts";
-import { isAppError } from "#core/kernel/errors.ts";
+import { isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
 import { formatUtcTimestamp } from "#core/kernel/text/time-text.ts";
 import { anchorsName, databaseName, isAllowedBackupName, keyFileName } from "./backup-file-names.ts";
@@ -111,7 +111,7 @@ export async function restoreSeriesFiles(
 
 /** A full disk ends the restore, because an older backup wouldn't fit either. */
 export const isDiskFull = (error: unknown): boolean =>
-  isOutOfSpace(error) || (isAppError(error) && error.code === "storage_full");
+  isOutOfSpace(error) || isAppError(error, "storage_full");
 
 export const describeRestoreError = (error: unknown): string =>
-  isAppError(error) ? error.userMessage : `${error instanceof Error ? error.message : String(error)}.`;
+  isAppError(error) ? error.userMessage : `${toErrorMessage(error)}.`;

@@ -2,7 +2,7 @@ import { createReadStream } from "node:fs";
 import path from "node:path";
 import { toFileOpenError, writeSettingToCopy } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import {
   archivesName,
   checksumsFileName,
@@ -63,7 +63,7 @@ export async function restoreBackup({ env, file, withArchives, onBytes }: Option
     // `readBackupEntries` explains the system's errors about the backup file, so this one is about the data folder.
     if (error instanceof Error && "syscall" in error)
       throw toFileOpenError(path.resolve(env.SNAPKEEP_DATA, databaseName), error);
-    throw createInvalidBackupError(file, error instanceof Error ? error.message : String(error));
+    throw createInvalidBackupError(file, toErrorMessage(error));
   }
 }
 

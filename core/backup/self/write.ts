@@ -182,7 +182,7 @@ function lockBackup(file: string): () => void {
   try {
     return lockInstance(file);
   } catch (error) {
-    if (!isAppError(error) || error.code !== "conflict") throw error;
+    if (!isAppError(error, "conflict")) throw error;
     throw createConflictError("Another backup is already running. Wait until it finishes.");
   }
 }

@@ -101,7 +101,7 @@ function toFileImport(file: string, stored: ImportResult): FileImport {
 
 /** @throws an error that isn't about this file. */
 function describeFileError(error: unknown): string {
-  if (isAppError(error) && error.code === "conflict") return error.userMessage;
+  if (isAppError(error, "conflict")) return error.userMessage;
   if (!(error instanceof Error)) throw error;
   if ("syscall" in error) return `Can't read the file: ${error.message}.`;
   if (error instanceof ArchiveFormatError || ("code" in error && String(error.code).startsWith("Z_")))

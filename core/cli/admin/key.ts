@@ -1,4 +1,4 @@
-import { isAppError } from "#core/kernel/errors.ts";
+import { isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { readCommandEnv } from "#core/kernel/settings/archives-folder.ts";
 import { rotateKeyAndEndSessions } from "#core/runtime/index.ts";
@@ -43,7 +43,7 @@ export async function run(args: readonly string[], io: CommandIo): Promise<ExitC
     return exitCodes.fine;
   } catch (error) {
     if (isAppError(error)) throw new UsageError(error.userMessage);
-    const reason = extractDatabaseMessage(error instanceof Error ? error.message : String(error));
+    const reason = extractDatabaseMessage(toErrorMessage(error));
     throw new UsageError(`The rotation was interrupted: ${reason}. Fix that, then run this command again.`);
   }
 }

@@ -6,7 +6,7 @@ import {
   extractServerIds,
   type RaftServerIds,
 } from "#core/kernel/consul/consul-servers.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { systemClock } from "#core/kernel/time/clock.ts";
 import { otherServersText } from "#core/platform/clusters/names.ts";
 import {
@@ -88,7 +88,7 @@ async function* explainReadErrors(source: AsyncIterable<Buffer>): AsyncGenerator
   try {
     yield* source;
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = toErrorMessage(error);
     throw new AppError({ code: "not_found", userMessage: `Can't read the file: ${reason}`, cause: error });
   }
 }

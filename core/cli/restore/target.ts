@@ -102,7 +102,7 @@ async function assertAcceptsWrites(client: ConsulClient, datacenter: string): Pr
 
 /** Adds what the token needs. Consul before 1.12 only says that it denies the request. */
 async function explainDenial(error: unknown, client: ConsulClient, hasToken: boolean): Promise<unknown> {
-  if (!isAppError(error) || error.code !== "consul_denied") return error;
+  if (!isAppError(error, "consul_denied")) return error;
   const help = hasToken
     ? `${tokenHelp} It also needs agent:read.`
     : `ACLs are enabled, but no token is set. Set CONSUL_HTTP_TOKEN to a management token. ${ensureFullStop(describeFirstTokenHelp(await tryReadPrimaryIfSecondary(client, "")))}`;

@@ -8,6 +8,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import path from "node:path";
+import { toErrorMessage } from "#core/kernel/errors.ts";
 import { parseArguments, parseWholeNumberFlag, requirePositionals } from "../arguments.ts";
 import { serviceCommand } from "../commands/host.ts";
 import { type ExitCode, exitCodes, UsageError } from "../exit.ts";
@@ -123,7 +124,7 @@ async function performSteps(
     try {
       performStep(step, user);
     } catch (error) {
-      return `Could not ${step.text}: ${error instanceof Error ? error.message : String(error)}`;
+      return `Could not ${step.text}: ${toErrorMessage(error)}`;
     }
     await writeLines(io, [`✓ ${step.text}`]);
   }

@@ -1,5 +1,6 @@
 import path from "node:path";
 import type { Env } from "#core/kernel/env.ts";
+import { toErrorMessage } from "#core/kernel/errors.ts";
 import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
 import { readSettingsFile } from "#core/runtime/index.ts";
 import { withDatabase } from "../admin/with-database.ts";
@@ -12,8 +13,6 @@ export type ServiceFolders = {
   readonly others: readonly string[];
   readonly faults: readonly string[];
 };
-
-const toErrorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** The folders that the service writes to. */
 export async function listServiceFolders(env: Env): Promise<ServiceFolders> {

@@ -2,6 +2,7 @@ import { createReadStream, fstatSync } from "node:fs";
 import { access, constants, stat } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { startBytes } from "#core/engine/archive/index.ts";
+import { toErrorCode, toErrorMessage } from "#core/kernel/errors.ts";
 import { UsageError } from "../exit.ts";
 import type { CommandIo } from "../io.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
@@ -64,7 +65,7 @@ function readStdin(): AsyncIterable<Uint8Array> {
 export async function isExistingPath(file: string): Promise<boolean> {
   return await stat(file).then(
     () => true,
-    (error: unknown) => !hasErrorCode(error, "ENOENT") && !hasErrorCode(error, "ENOTDIR"),
+    (error: unknown) => !["ENOENT", "ENOTDIR"].includes(toErrorCode(error)),
   );
 }
 
@@ -89,7 +90,7 @@ export function readEnvOrThrowUsage<Env>(readEnv: () => Env): Env {
   try {
     return readEnv();
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error));
+    throw new UsageError(toErrorMessage(error));
   }
 }
 
@@ -105,8 +106,4 @@ export function toUnreadableFileError(name: string, error: unknown): unknown {
   return new UsageError(
     `Can't read ${escapeForTerminal(name)}: ${reasons[code] ?? escapeForTerminal(error.message)}.`,
   );
-}
-
-function hasErrorCode(error: unknown, code: string): boolean {
-  return error instanceof Error && "code" in error && error.code === code;
 }

@@ -1,6 +1,6 @@
 import { type FileHandle, link, lstat, open, rename, rm } from "node:fs/promises";
 import path from "node:path";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, toErrorCode, toErrorMessage } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
 import { UsageError } from "../exit.ts";
 import { escapeForTerminal } from "../terminal/escape.ts";
@@ -18,10 +18,10 @@ export function describeUnwritableFile(file: string, error: unknown): string {
     EROFS: `The folder ${folder} is read-only. Choose another one.`,
     EEXIST: `${file} already exists and won't be overwritten.`,
   };
-  const code = error instanceof Error && "code" in error ? String(error.code) : "";
+  const code = toErrorCode(error);
   if (isOutOfSpace(error))
     return `There isn't enough space in ${folder}. Free up space, or choose another folder.`;
-  return texts[code] ?? `Can't write ${file}: ${error instanceof Error ? error.message : String(error)}.`;
+  return texts[code] ?? `Can't write ${file}: ${toErrorMessage(error)}.`;
 }
 
 /**

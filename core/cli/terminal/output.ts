@@ -1,4 +1,5 @@
 import type { Writable } from "node:stream";
+import { toErrorMessage } from "#core/kernel/errors.ts";
 import { OutputFailed, PipeClosed } from "../exit.ts";
 
 /** The only way to stdout and stderr. */
@@ -21,7 +22,7 @@ export function createOutput(stream: Writable, beforeWrite: () => void = () => u
   let text = "";
   let failure: Error | null = null;
   const recordFailure = (error: unknown): Error => {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = toErrorMessage(error);
     failure ??= isPipeClosedError(error)
       ? new PipeClosed()
       : new OutputFailed(`Can't write the output: ${reason}.`);

@@ -1,11 +1,11 @@
 import { closeSync, openSync, renameSync, rmSync } from "node:fs";
 import path from "node:path";
 import Sqlite from "better-sqlite3";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 import { flushToDiskSync } from "#core/kernel/files/sync-folder.ts";
 import { collapseToOneLine } from "./check.ts";
-import { isSqliteDamaged, toCauseMessage, toFileOpenError } from "./file-errors.ts";
+import { isSqliteDamaged, toFileOpenError } from "./file-errors.ts";
 import { openSqlite } from "./open-sqlite.ts";
 import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
@@ -36,7 +36,7 @@ export function copyOpenDatabase(db: Sqlite.Database, to: string): void {
     if (!isSqliteDamaged(cause)) throw toFileOpenError(to, cause);
     throw new AppError({
       code: "conflict",
-      userMessage: `${db.name} is damaged and can't be copied (${toCauseMessage(cause)}). Restore a backup.`,
+      userMessage: `${db.name} is damaged and can't be copied (${toErrorMessage(cause)}). Restore a backup.`,
       cause,
     });
   }
@@ -83,7 +83,7 @@ export function examineDatabaseCopy(copy: string): { damage: string | null; inst
   } catch (error) {
     const isNotOurs = error instanceof Sqlite.SqliteError && error.code === "SQLITE_ERROR";
     if (!isSqliteDamaged(error) && !isNotOurs) throw toFileOpenError(copy, error);
-    return { damage: toCauseMessage(error), installation: null };
+    return { damage: toErrorMessage(error), installation: null };
   }
 }
 

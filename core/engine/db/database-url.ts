@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { Env } from "#core/kernel/env.ts";
+import { toErrorCode } from "#core/kernel/errors.ts";
 import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 
 /** The file that marks a data folder as that of a PostgreSQL database. */
@@ -19,7 +20,7 @@ export function readDatabaseUrl(env: Env): string | null {
     return text === "" ? null : text;
   } catch (error) {
     // A data folder that can't be one is reported later, with its setting.
-    if (["ENOENT", "ENOTDIR"].includes((error as NodeJS.ErrnoException).code ?? "")) return null;
+    if (["ENOENT", "ENOTDIR"].includes(toErrorCode(error))) return null;
     throw error;
   }
 }

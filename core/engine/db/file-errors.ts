@@ -1,21 +1,14 @@
 import { statfsSync, statSync } from "node:fs";
 import path from "node:path";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError, toErrorCode, toErrorMessage } from "#core/kernel/errors.ts";
 import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
 import { readProcessUserName } from "#core/kernel/files/owner.ts";
 
-/** SQLite's error code from the driver: `SQLITE_BUSY`, `SQLITE_IOERR_WRITE`. */
-const getSqliteCode = (cause: unknown): string =>
-  cause instanceof Error && "code" in cause && typeof cause.code === "string" ? cause.code : "";
-
-export const isSqliteLocked = (cause: unknown): boolean => /^SQLITE_(BUSY|LOCKED)/.test(getSqliteCode(cause));
+export const isSqliteLocked = (cause: unknown): boolean => /^SQLITE_(BUSY|LOCKED)/.test(toErrorCode(cause));
 
 /** Whether the data is damaged, as opposed to a problem with the disk or permissions. */
 export const isSqliteDamaged = (cause: unknown): boolean =>
-  /^SQLITE_(CORRUPT|NOTADB)/.test(getSqliteCode(cause));
-
-export const toCauseMessage = (cause: unknown): string =>
-  cause instanceof Error ? cause.message : String(cause);
+  /^SQLITE_(CORRUPT|NOTADB)/.test(toErrorCode(cause));
 
 /** Explains why a file in the data folder can't be used, except for locks and damage. */
 export function toFileOpenError(file: string, cause: unknown): AppError {
@@ -27,21 +20,21 @@ export function toFileOpenError(file: string, cause: unknown): AppError {
     });
   return new AppError({
     code: "storage_failed",
-    userMessage: `Can't open ${file}: ${toCauseMessage(cause)}.${describeWrongOwner(file)}`,
+    userMessage: `Can't open ${file}: ${toErrorMessage(cause)}.${describeWrongOwner(file)}`,
     cause,
   });
 }
 
 /** Explains a statement that has failed on a full disk; null for other errors. Prisma only keeps SQLite's words. */
 export function toDatabaseFullError(cause: unknown): AppError | null {
-  if (isAppError(cause) || !toCauseMessage(cause).includes("database or disk is full")) return null;
+  if (isAppError(cause) || !toErrorMessage(cause).includes("database or disk is full")) return null;
   const userMessage = "The disk of Snapkeep's database is full. Free up space, then try again.";
   return new AppError({ code: "storage_full", userMessage, cause });
 }
 
 /** SQLite reports some of these as disk errors, for example if its log can't grow. */
 function isDiskFull(file: string, cause: unknown): boolean {
-  const code = getSqliteCode(cause);
+  const code = toErrorCode(cause);
   if (code === "SQLITE_FULL" || isOutOfSpace(cause)) return true;
   if (!/^SQLITE_(IOERR|CANTOPEN)/.test(code)) return false;
   try {

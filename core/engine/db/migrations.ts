@@ -2,9 +2,9 @@ import { hash, randomUUID } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import path from "node:path";
 import type Sqlite from "better-sqlite3";
-import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, toErrorMessage } from "#core/kernel/errors.ts";
 import { copyOpenDatabase } from "./copy.ts";
-import { isSqliteDamaged, toCauseMessage, toFileOpenError } from "./file-errors.ts";
+import { isSqliteDamaged, toFileOpenError } from "./file-errors.ts";
 import { openSqlite } from "./open-sqlite.ts";
 import { readSqliteKeyMark } from "./stored-key-mark.ts";
 
@@ -116,7 +116,7 @@ function prepareForMigrations(db: Sqlite.Database, file: string): void {
     if (!isSqliteDamaged(cause)) throw toFileOpenError(file, cause);
     throw new AppError({
       code: "conflict",
-      userMessage: `${file} is damaged or isn't a Snapkeep database (${toCauseMessage(cause)}). Stop Snapkeep, rename this file, and restore a backup with snapkeep backup --restore.`,
+      userMessage: `${file} is damaged or isn't a Snapkeep database (${toErrorMessage(cause)}). Stop Snapkeep, rename this file, and restore a backup with snapkeep backup --restore.`,
       cause,
     });
   }
@@ -158,7 +158,7 @@ function applyPendingMigrations(db: Sqlite.Database, pending: Migration[], copy:
     const copyNote = copy === null ? "" : ` There is a copy at ${copy}.`;
     throw new AppError({
       code: "conflict",
-      userMessage: `Migration ${current} failed: ${toCauseMessage(cause)}. The database was not changed.${copyNote}`,
+      userMessage: `Migration ${current} failed: ${toErrorMessage(cause)}. The database was not changed.${copyNote}`,
       cause,
     });
   }

@@ -2,7 +2,8 @@ import { setMaxListeners } from "node:events";
 import type { Stats } from "node:fs";
 import { lstat, readdir, rm, stat } from "node:fs/promises";
 import path from "node:path";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, toErrorCode } from "#core/kernel/errors.ts";
+import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
 import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
 import type { CanSkipFolder, ListedObject, RemovableDriver } from "./contract.ts";
 import { callsPerFolder, createFolderCallLimiter, type FolderCalls } from "./folder-calls.ts";
@@ -47,7 +48,7 @@ export function createFolderDriver(root: string, signal: AbortSignal): Removable
   async function assertFolderExists(): Promise<void> {
     const stats = await calls
       .run(() => stat(root))
-      .catch(ignoreMissingEntry)
+      .catch(nullIfMissing)
       .catch(throwFolderError);
     if (stats?.isDirectory()) return;
     throw new AppError({
@@ -73,7 +74,7 @@ export function createFolderDriver(root: string, signal: AbortSignal): Removable
     },
     async open(name) {
       await assertFolderExists();
-      return readFolderFile(calls, toFilePath(name)).catch(ignoreMissingEntry).catch(throwFolderError);
+      return readFolderFile(calls, toFilePath(name)).catch(nullIfMissing).catch(throwFolderError);
     },
     async remove(name) {
       await assertFolderExists();
@@ -105,19 +106,13 @@ export function createFolderDriver(root: string, signal: AbortSignal): Removable
   };
 }
 
-function ignoreMissingEntry(error: unknown): null {
-  if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
-  throw error;
-}
-
-const isDenied = (error: unknown): boolean =>
-  ["EACCES", "EPERM"].includes((error as NodeJS.ErrnoException).code ?? "");
+const isDenied = (error: unknown): boolean => ["EACCES", "EPERM"].includes(toErrorCode(error));
 
 /** Follows a link to a file, but not to a folder. null: there is nothing to list. */
 async function statEntry(file: string): Promise<Stats | null> {
-  const entryStats = await lstat(file).catch(ignoreMissingEntry);
+  const entryStats = await lstat(file).catch(nullIfMissing);
   if (!entryStats?.isSymbolicLink()) return entryStats;
-  const target = await stat(file).catch(ignoreMissingEntry);
+  const target = await stat(file).catch(nullIfMissing);
   return target?.isFile() ? target : null;
 }
 

@@ -122,7 +122,7 @@ export function createComparisonJob({ snapshots, clusters, log, live, results }:
       (text) => ({ outcome: "ok" as const, text, failure: null }),
       async (error: unknown) => {
         log.warn({ comparisonId: id, err: error }, "a comparison failed");
-        if (isAppError(error) && error.code === "archive_invalid")
+        if (isAppError(error, "archive_invalid"))
           for (const side of [request.input.a, request.input.b])
             if ("snapshotId" in side) await snapshots.recheckArchive(side.snapshotId);
         const failure = toAppError(error);

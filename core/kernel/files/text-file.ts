@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { AppError } from "../errors.ts";
+import { AppError, toErrorMessage } from "../errors.ts";
 
 /**
  * Decodes a small text file that users or their tools wrote. Windows marks UTF-8 with three bytes, and PowerShell's `>`
@@ -23,7 +23,7 @@ export function readTextFile(setting: string, file: string): string {
   try {
     return decodeText(readFileSync(file));
   } catch (cause) {
-    const why = cause instanceof Error ? cause.message : String(cause);
+    const why = toErrorMessage(cause);
     throw new AppError({
       code: "invalid_input",
       userMessage: `${setting}: can't read the file: ${why}.`,

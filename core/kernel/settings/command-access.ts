@@ -1,6 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { z } from "zod";
+import { toErrorCode } from "../errors.ts";
 
 const commandAccess = z.object({ address: z.string(), token: z.string() });
 
@@ -21,7 +22,7 @@ export function readCommandAccess(dataFolder: string): CommandAccess | null {
   try {
     return commandAccess.parse(JSON.parse(readFileSync(resolveAccessFile(dataFolder), "utf8")));
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "EACCES") throw error;
+    if (toErrorCode(error) === "EACCES") throw error;
     return null;
   }
 }

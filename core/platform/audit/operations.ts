@@ -195,8 +195,7 @@ async function loadDeletedSnapshotTarget(
   id: string,
   error: unknown,
 ): Promise<OperationTarget> {
-  const deletion =
-    isAppError(error) && error.code === "not_found" ? await audit.findSnapshotDeletion(id) : null;
+  const deletion = isAppError(error, "not_found") ? await audit.findSnapshotDeletion(id) : null;
   if (deletion === null) throw error;
   const { target: label, clusterId, datacenter } = deletion;
   return { kind: "snapshot", id, label, scopes: [{ clusterId, datacenter }] };

@@ -47,7 +47,7 @@ export async function buildChangeLookup(
       if (toRestorableKind(line) !== undefined) survey.add(kind, id, change);
     }
   } catch (error) {
-    if (!isAppError(error) || error.code !== "archive_invalid") throw error;
+    if (!isAppError(error, "archive_invalid")) throw error;
     const userMessage =
       "Could not read the snapshot after this change. Choose the snapshot before it, and select the keys yourself.";
     throw new AppError({ code: "archive_invalid", userMessage });

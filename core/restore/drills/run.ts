@@ -98,7 +98,7 @@ async function attemptDrill(deps: DrillDeps, row: DrillRecord, job: DrillJob): P
   } catch (error) {
     if (!signal.aborted) return createInconclusiveOutcome("failed", describeFailure(error));
     const reason: unknown = signal.reason;
-    const isCancelled = isAppError(reason) && reason.code === "cancelled";
+    const isCancelled = isAppError(reason, "cancelled");
     return createInconclusiveOutcome(
       "cancelled",
       isCancelled ? `${reason.userMessage} No cluster was touched.` : drillInterruptedText,

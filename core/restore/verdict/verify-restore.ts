@@ -140,7 +140,7 @@ async function takeWithFirstWorkingToken(
       await fresh.take(token, signal);
       return at;
     } catch (error) {
-      if (!isAppError(error) || error.code !== "consul_denied") throw error;
+      if (!isAppError(error, "consul_denied")) throw error;
       denialError = error;
     }
   }

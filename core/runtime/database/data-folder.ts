@@ -1,7 +1,7 @@
 import { accessSync, constants, mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
 import { hostname } from "node:os";
 import path from "node:path";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, toErrorCode } from "#core/kernel/errors.ts";
 import { readProcessUserName } from "#core/kernel/files/owner.ts";
 
 /** @throws AppError with the name of the variable if this user can't write there */
@@ -60,6 +60,6 @@ function isLeftByEndedProcess(name: string): boolean {
     process.kill(pid, 0);
     return false;
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "ESRCH";
+    return toErrorCode(error) === "ESRCH";
   }
 }

@@ -3,7 +3,7 @@ import path from "node:path";
 import { describeDamagedDatabase, readDatabaseUrl, startDatabaseCheck } from "#core/engine/db/index.ts";
 import { deferAsync } from "#core/kernel/disposal.ts";
 import { type Env, listExistingOddPaths, listUnknownVariables } from "#core/kernel/env.ts";
-import { isAppError } from "#core/kernel/errors.ts";
+import { isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { readDiskSize } from "#core/kernel/files/disk-size.ts";
 import { createLogger } from "#core/kernel/logger.ts";
 import { resolveArchivesFolder } from "#core/kernel/settings/archives-folder.ts";
@@ -118,7 +118,7 @@ async function runCheck(name: string, work: () => Promise<string>): Promise<Doct
   try {
     return { name, result: "pass", text: await work() };
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = toErrorMessage(error);
     return { name, result: "block", text: isAppError(error) ? error.userMessage : message };
   }
 }

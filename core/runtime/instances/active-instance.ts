@@ -90,7 +90,7 @@ function createTakeOverCheck(
   };
   return throttle(checkEveryMs, () =>
     assertCanTakeOverPostgresql(options).catch((error: unknown) => {
-      if (isAppError(error) && error.code === "conflict") onFault(error);
+      if (isAppError(error, "conflict")) onFault(error);
     }),
   );
 }

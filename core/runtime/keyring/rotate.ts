@@ -8,7 +8,7 @@ import {
   writeOldAndNextKeyFiles,
 } from "#core/engine/db/index.ts";
 import type { Env } from "#core/kernel/env.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { readProcessUserName } from "#core/kernel/files/owner.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { version } from "#core/kernel/release.ts";
@@ -122,6 +122,6 @@ async function compactDatabase(db: Database): Promise<string | null> {
     await db.prisma.$queryRawUnsafe("PRAGMA wal_checkpoint(TRUNCATE)");
     return null;
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    return toErrorMessage(error);
   }
 }

@@ -1,7 +1,7 @@
 import { noRules } from "#core/backup/retention/names.ts";
 import { readCaFromFile, readCaFromFolder, readPem } from "#core/engine/consul/index.ts";
 import { isRecord } from "#core/kernel/collections/is-record.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import {
   agentDestinations,
   convertAgentDestination,
@@ -67,7 +67,7 @@ export function readAgentFile(file: string, name: string, knownCluster?: KnownCl
   try {
     json = readJsonSettingsFile(file);
   } catch (error) {
-    throw createAgentFileError(`can't be read: ${error instanceof Error ? error.message : String(error)}.`);
+    throw createAgentFileError(`can't be read: ${toErrorMessage(error)}.`);
   }
   const { snapshot_agent: agent, ...others } = isRecord(json.value) ? json.value : {};
   if (!isRecord(agent)) throw createAgentFileError("has no snapshot_agent object.");

@@ -3,7 +3,7 @@ import { saveDestinationInput } from "#core/backup/destinations/contract.ts";
 import { saveRetentionInput } from "#core/backup/retention/contract.ts";
 import { saveScheduleInput } from "#core/backup/schedules/contract.ts";
 import { isRecord } from "#core/kernel/collections/is-record.ts";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { isBareToken, readSecretFile } from "#core/kernel/files/secret-file.ts";
 import { listInputFaults } from "#core/kernel/operations/parse-input.ts";
 import { listUnknownFields } from "#core/kernel/operations/unknown-fields.ts";
@@ -111,7 +111,7 @@ export const createInvalidSettingsError = (file: string, faults: readonly string
   });
 
 export const describeFault = (error: unknown): string =>
-  isAppError(error) ? error.userMessage : error instanceof Error ? error.message : String(error);
+  isAppError(error) ? error.userMessage : toErrorMessage(error);
 
 /**
  * Reads settings from a file. A field whose name ends in `File` contains the path of a file with the value, so that

@@ -19,7 +19,7 @@ export async function writeAndVerifyCopy(
     .put(copy.objectName, source, { bytes: Number(copy.bytes), ...options })
     .catch(async (error: unknown) => {
       // An earlier attempt wrote it without a result, and objects can't be overwritten there.
-      const isLocked = isAppError(error) && error.code === "conflict";
+      const isLocked = isAppError(error, "conflict");
       if (isLocked && (await verifyAndRememberCopy(driver, { ...copy, version: null })) === "good")
         return { version: null, lockedUntil: null };
       throw error;

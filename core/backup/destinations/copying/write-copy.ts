@@ -66,7 +66,7 @@ export function createCopyWriter(
   });
   const findSnapshot = ({ snapshotId }: CopyRecord) =>
     snapshots.get(snapshotId).catch((error: unknown) => {
-      if (isAppError(error) && error.code === "not_found") return null;
+      if (isAppError(error, "not_found")) return null;
       throw error;
     });
 

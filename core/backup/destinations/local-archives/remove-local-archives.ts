@@ -66,7 +66,7 @@ export function createLocalArchiveRemoval(deps: {
           triedMs.delete(copy.snapshotId);
           log.info({ snapshotId: copy.snapshotId, destination: name }, "local archive removed, copy kept");
         } catch (error) {
-          if (!isAppError(error) || error.code !== "conflict") throw error;
+          if (!isAppError(error, "conflict")) throw error;
         }
       }
     },

@@ -176,7 +176,7 @@ export function createIntegrityChecks(deps: IntegrityDeps) {
       (error: unknown) => {
         rounds.signal.throwIfAborted();
         // An unreadable sector is the most common kind of damage.
-        if (isAppError(error) && error.code === "storage_failed") return error.userMessage;
+        if (isAppError(error, "storage_failed")) return error.userMessage;
         if (toErrno(error) === "EIO")
           return `Can't read the archive from disk: ${toAppError(error).message}.`;
         throw error;

@@ -154,7 +154,7 @@ export function createArchiveOpener({
     async refreshArchiveState(id: string): Promise<void> {
       await checkAndRequireArchive(id).catch((error: unknown) => {
         // The operation itself reports a missing snapshot or archive.
-        if (!isAppError(error) || error.code !== "not_found")
+        if (!isAppError(error, "not_found"))
           log.warn({ err: error, snapshotId: id }, "archive could not be checked");
       });
     },

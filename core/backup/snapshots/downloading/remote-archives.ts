@@ -126,7 +126,7 @@ export function createRemoteArchives(deps: {
       try {
         return await archives.open(id, range, part);
       } catch (error) {
-        const isMissing = isAppError(error) && error.code === "not_found" && part === "archive";
+        const isMissing = isAppError(error, "not_found") && part === "archive";
         if (!isMissing || !(await downloadIfNeeded(id))) throw error;
         return archives.open(id, range, part);
       }

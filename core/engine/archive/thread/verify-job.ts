@@ -1,3 +1,4 @@
+import { toErrorMessage } from "#core/kernel/errors.ts";
 import { parseTransientJson } from "#core/kernel/stored-json.ts";
 import { createIndexFactsCollector } from "../changes/index-facts.ts";
 import { createOutlinePass } from "../changes/outline-archive.ts";
@@ -72,7 +73,7 @@ export function createIndexing(
     try {
       step();
     } catch (error) {
-      fault = error instanceof Error ? error.message : String(error);
+      fault = toErrorMessage(error);
     }
   };
   return {

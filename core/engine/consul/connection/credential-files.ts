@@ -2,7 +2,7 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import { readdirSync, statSync } from "node:fs";
 import path from "node:path";
 import type { Env } from "#core/kernel/env.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { readTextFile } from "#core/kernel/files/text-file.ts";
 
 export const isPemText = (value: string): boolean => value.includes("-----BEGIN");
@@ -31,7 +31,7 @@ export function listCredentialFiles(folder: string, variable = "CONSUL_CAPATH"):
       .filter((file) => statSync(file).isFile())
       .sort();
   } catch (cause) {
-    const why = cause instanceof Error ? cause.message : String(cause);
+    const why = toErrorMessage(cause);
     throw createUnusableFileError(`${variable}: can't read the folder: ${why}.`, cause);
   }
 }

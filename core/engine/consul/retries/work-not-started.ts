@@ -14,5 +14,5 @@ export function isRefusedBeforeWork({ status, text }: ConsulTextResponse): boole
 /** The same for a request without a response: there was no connection, or the TLS handshake failed. */
 export function isNeverSent(error: unknown): boolean {
   // A retryable TLS error is a connection that was closed without a response, possibly after the handshake.
-  return isNeverConnected(error) || (isAppError(error) && error.code === "consul_tls" && !error.retryable);
+  return isNeverConnected(error) || (isAppError(error, "consul_tls") && !error.retryable);
 }

@@ -1,4 +1,5 @@
 import { defer } from "#core/kernel/disposal.ts";
+import { toErrorCode } from "#core/kernel/errors.ts";
 import { diagnoseTlsFault } from "#core/kernel/network/tls-faults.ts";
 import {
   formatHostAndPort,
@@ -11,7 +12,6 @@ import { openConnection, type PostgresqlConnection } from "./connection.ts";
 import {
   createPostgresqlError,
   diagnosePostgresqlFault,
-  getPostgresqlErrorCode,
   noTlsMessage,
   readOnlyCode,
   toDatabaseConnectionError,
@@ -35,7 +35,7 @@ export const longStatementMs = 3_600_000;
 
 /** Whether the server may accept the same user with TLS instead of without, or the reverse. */
 const isAboutTls = (error: unknown): boolean =>
-  getPostgresqlErrorCode(error) === "28000" ||
+  toErrorCode(error) === "28000" ||
   (error instanceof Error &&
     (error.message === noTlsMessage ||
       /SSL required/.test(error.message) ||
@@ -93,7 +93,7 @@ export function createPostgresqlConnector(
       }
     }
     // A replica is no fault while the primary is unreachable, but a wrong password is.
-    const others = errors.filter((error) => getPostgresqlErrorCode(error) !== readOnlyCode);
+    const others = errors.filter((error) => toErrorCode(error) !== readOnlyCode);
     throw others.find((error) => diagnosePostgresqlFault(error).isLasting) ?? others[0] ?? errors[0];
   };
 }

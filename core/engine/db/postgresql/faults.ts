@@ -1,4 +1,4 @@
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError, toErrorCode } from "#core/kernel/errors.ts";
 import { describeNetworkFault, findInnermostFault } from "#core/kernel/network/network-faults.ts";
 import { diagnoseTlsFault } from "#core/kernel/network/tls-faults.ts";
 import { formatDatabaseAddress, parsePostgresqlUrl } from "./address.ts";
@@ -139,9 +139,6 @@ function toTlsFault(error: unknown): PostgresqlFault | null {
   return { cause: tls.what, isLasting: tls.problem !== "closed" };
 }
 
-export const getPostgresqlErrorCode = (error: unknown): string =>
-  error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : "";
-
 /** An error like those of the server, for a fault that Snapkeep finds before a statement fails. */
 export const createPostgresqlError = (code: string): Error =>
   Object.assign(new Error(byCode[code]?.cause), { code });
@@ -149,18 +146,17 @@ export const createPostgresqlError = (code: string): Error =>
 export function diagnosePostgresqlFault(error: unknown): PostgresqlFault {
   if (isAppError(error)) return { cause: "a file that its URL names can't be used", isLasting: true };
   const message = error instanceof Error ? error.message : "";
-  const explanation =
-    byText.find(([text]) => text.test(message))?.[1] ?? byCode[getPostgresqlErrorCode(error)];
+  const explanation = byText.find(([text]) => text.test(message))?.[1] ?? byCode[toErrorCode(error)];
   if (explanation !== undefined) return explanation;
   // The server's own words can contain names.
   if (error instanceof Error && "severity" in error)
-    return { cause: `the server reports error ${getPostgresqlErrorCode(error)}`, isLasting: false };
+    return { cause: `the server reports error ${toErrorCode(error)}`, isLasting: false };
   return toTlsFault(error) ?? { cause: describeNetworkFault(error), isLasting: false };
 }
 
 /** Whether waiting is useless. During a failover, a server can be read-only for a while. */
 export const needsAdministrator = (error: unknown): boolean =>
-  diagnosePostgresqlFault(error).isLasting && getPostgresqlErrorCode(error) !== readOnlyCode;
+  diagnosePostgresqlFault(error).isLasting && toErrorCode(error) !== readOnlyCode;
 
 /** For pages and `/readyz`. */
 export const describeDatabaseFaultPublicly = (error: unknown): string =>

@@ -1,8 +1,8 @@
+import { toErrorCode, toErrorMessage } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import type { Timer } from "#core/kernel/time/timer.ts";
 import {
   describeDatabaseFaultPublicly,
-  getPostgresqlErrorCode,
   needsAdministrator,
   noTableCode,
   toDatabaseConnectionError,
@@ -94,7 +94,7 @@ export function startRenewingLease(options: Options): Lease {
       renewedMs = askedMs;
       failure = null;
     } catch (error) {
-      if (getPostgresqlErrorCode(error) === noTableCode)
+      if (toErrorCode(error) === noTableCode)
         return stopAndReportLeaseLost("Snapkeep's tables were removed from the database.");
       const reason = toDatabaseConnectionError(url, error).userMessage;
       // A restart reads the settings again, for example a new password.
@@ -143,9 +143,7 @@ export function startRenewingLease(options: Options): Lease {
       if (failing?.era !== era) failing = { sinceMs: timer.monotonicMs(), era, times: 0 };
       failing.times += 1;
       if (failing.times >= uselessFailures && timer.monotonicMs() - failing.sinceMs >= uselessMs)
-        stopAndReportLeaseLost(
-          `It could not write for a minute: ${error instanceof Error ? error.message : String(error)}`,
-        );
+        stopAndReportLeaseLost(`It could not write for a minute: ${toErrorMessage(error)}`);
       throw error;
     }
   }

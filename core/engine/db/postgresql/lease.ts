@@ -1,11 +1,11 @@
 import { randomUUID } from "node:crypto";
+import { toErrorCode } from "#core/kernel/errors.ts";
 import type { Logger } from "#core/kernel/logger.ts";
 import { systemTimer, type Timer } from "#core/kernel/time/timer.ts";
 import type { PostgresqlSource } from "./connect.ts";
 import {
   describeDatabaseFaultPublicly,
   diagnosePostgresqlFault,
-  getPostgresqlErrorCode,
   needsAdministrator,
   noTableCode,
   toDatabaseConnectionError,
@@ -182,7 +182,7 @@ async function tryTakeLease(
     try {
       await connection.queryWithTimeout(moveFence, [holder, ownRow.fence]);
     } catch (error) {
-      if (getPostgresqlErrorCode(error) !== lockedCode) throw error;
+      if (toErrorCode(error) !== lockedCode) throw error;
       await connection.queryWithTimeout(endOpenTransaction);
     }
   }
@@ -196,7 +196,7 @@ async function queryOrCreateTable<Row extends Record<string, unknown>>(
   try {
     return await connection.queryWithTimeout<Row>(text, values);
   } catch (error) {
-    if (getPostgresqlErrorCode(error) !== noTableCode) throw error;
+    if (toErrorCode(error) !== noTableCode) throw error;
     await connection.queryWithTimeout(createTable);
     return [];
   }

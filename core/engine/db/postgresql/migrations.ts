@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
-import { AppError, createConflictError } from "#core/kernel/errors.ts";
+import { AppError, createConflictError, toErrorCode } from "#core/kernel/errors.ts";
 import { type AppliedRow, assertKnownMigrations, readMigrations } from "../migrations.ts";
 import { formatDatabaseAddress } from "./address.ts";
 import type { PostgresqlConnection } from "./connection.ts";
-import { deniedCode, getPostgresqlErrorCode, quoteIdentifier, readOnlyCode } from "./faults.ts";
+import { deniedCode, quoteIdentifier, readOnlyCode } from "./faults.ts";
 
 const oldestVersion = 150_000;
 
@@ -60,8 +60,7 @@ export async function migratePostgresql(
     for (const { name, sql, checksum } of pending) {
       await client.query(sql).catch((cause: Error) => {
         // `faults.ts` has better advice for these errors.
-        if (applied.length === 0 && [deniedCode, readOnlyCode].includes(getPostgresqlErrorCode(cause)))
-          throw cause;
+        if (applied.length === 0 && [deniedCode, readOnlyCode].includes(toErrorCode(cause))) throw cause;
         throw new AppError({
           code: "conflict",
           userMessage: `Migration ${name} failed: ${cause.message}. The database ${address} was not changed.`,

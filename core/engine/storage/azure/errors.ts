@@ -1,4 +1,4 @@
-import { type AppError, isAppError } from "#core/kernel/errors.ts";
+import { type AppError, isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { formatProxyHint, type Proxies } from "#core/kernel/network/proxies.ts";
 import { createRedactedRemoteError } from "#core/kernel/text/foreign-text.ts";
 import { describeConnectionError } from "../connection-text.ts";
@@ -78,7 +78,7 @@ export function toAzureError(
   const usesIdentity = accountKey === "" && sas === "";
   if (usesIdentity && isAppError(error)) return error;
   const code = getAzureErrorCode(error);
-  const [message = ""] = (error instanceof Error ? error.message : String(error)).split("\n");
+  const [message = ""] = toErrorMessage(error).split("\n");
   // The server may not be Azure, and may respond with a page.
   const errorParts = message.startsWith("<") ? [code] : [code, message];
   const explanation =

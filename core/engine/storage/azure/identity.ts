@@ -1,5 +1,5 @@
 import type { TokenCredential } from "@azure/identity";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { createRedactedRemoteError } from "#core/kernel/text/foreign-text.ts";
 
 const storageScope = "https://storage.azure.com/.default";
@@ -36,7 +36,7 @@ export function createHostIdentity(endpoint: string, signal: AbortSignal): Token
         signal.throwIfAborted();
         return await awaitWithTimeout(credential.getToken(storageScope), signal);
       } catch (cause) {
-        const message = cause instanceof Error ? cause.message : String(cause);
+        const message = toErrorMessage(cause);
         // Entra's own words come after a general text of the library.
         const details = message.split("More details:").at(-1)?.trim() ?? "";
         throw createRedactedRemoteError(

@@ -1,8 +1,9 @@
 import { createReadStream } from "node:fs";
 import { link, open, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { AppError, isAppError } from "#core/kernel/errors.ts";
+import { AppError, isAppError, toErrorMessage } from "#core/kernel/errors.ts";
 import { readDiskSize } from "#core/kernel/files/disk-size.ts";
+import { nullIfMissing } from "#core/kernel/files/missing-file.ts";
 import { isOutOfSpace } from "#core/kernel/files/out-of-space.ts";
 import {
   canMoveWithoutOwnerChange,
@@ -254,10 +255,7 @@ async function findNearestExistingFolder(folder: string): Promise<string> {
 }
 
 async function syncFolder(folder: string): Promise<void> {
-  await using handle = await open(folder, "r").catch((error: unknown) => {
-    if (hasCode(error, "ENOENT")) return null;
-    throw error;
-  });
+  await using handle = await open(folder, "r").catch(nullIfMissing);
   await handle?.sync();
 }
 
@@ -280,7 +278,7 @@ const folderParts = {
 function toStorageError(error: unknown, verb: keyof typeof folderParts): AppError {
   if (isAppError(error)) return error;
   if (isOutOfSpace(error)) return createStorageFullError(error);
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = toErrorMessage(error);
   return new AppError({
     code: "storage_failed",
     userMessage: `Can't ${verb} ${folderParts[verb]}: ${reason}.`,

@@ -38,7 +38,7 @@ export type NameListsRequest = {
 /** Its index moves with every write and deletion of a key, and Consul doesn't have to list anything for it. */
 const noSuchKey = `/v1/kv/snapkeep-live-check-${randomUUID()}?`;
 const leaderOnlyIndex = Number.POSITIVE_INFINITY;
-const isDenied = (error: unknown): boolean => isAppError(error) && error.code === "consul_denied";
+const isDenied = (error: unknown): boolean => isAppError(error, "consul_denied");
 
 /**
  * Reads the names in a datacenter. The result lacks every list that the token may not see in full, and the config entries

@@ -1,7 +1,7 @@
 import { getOAuthState } from "better-auth/api";
 import type { GenericOAuthConfig } from "better-auth/plugins/generic-oauth";
 import type { Database } from "#core/engine/db/index.ts";
-import { AppError } from "#core/kernel/errors.ts";
+import { AppError, toErrorMessage } from "#core/kernel/errors.ts";
 import type { Proxies } from "#core/kernel/network/proxies.ts";
 import type { UserCaller } from "#core/kernel/operations/operation.ts";
 import type { Clock } from "#core/kernel/time/clock.ts";
@@ -178,7 +178,7 @@ export function createProviderSignIn(deps: {
         return { url: response.url, setCookies: answer.getSetCookie() };
       } catch (cause) {
         const userMessage = describeProviderProblem("unreachable", settings.name);
-        const message = cause instanceof Error ? cause.message : String(cause);
+        const message = toErrorMessage(cause);
         throw new AppError({ code: "conflict", userMessage, message, retryable: true, cause });
       }
     },

@@ -1,6 +1,8 @@
+import { toErrorCode } from "#core/kernel/errors.ts";
+
 /** `The archive file x couldn't be read (EIO).` The error's own message can have paths and SQL, so it is only logged. */
 export function describeAuditReadError(subject: string, error: unknown): string {
-  const code = error instanceof Error && "code" in error ? String(error.code) : "";
+  const code = toErrorCode(error);
   return `${subject} couldn't be read${/^E[A-Z]+$/.test(code) ? ` (${code})` : ""}.`;
 }
 

@@ -5,6 +5,7 @@ import { promisify } from "node:util";
 import { gunzip, gzip } from "node:zlib";
 import { z } from "zod";
 import { mapWithEventLoopBreaks } from "#core/engine/db/index.ts";
+import { toErrorMessage } from "#core/kernel/errors.ts";
 import { inheritFolderOwner } from "#core/kernel/files/owner.ts";
 import { syncFolder } from "#core/kernel/files/sync-folder.ts";
 import { createChainSigners, type EarlierKey, type Seals, type StoredRow } from "../chain/canonical.ts";
@@ -95,7 +96,7 @@ export async function verifyAuditArchiveFile(
     const { header: facts, rows } = await readAuditArchive(file);
     return { header: facts, ...(await checkAuditArchive(facts, rows, seals)) };
   } catch (error) {
-    const words = `Can't read the file: ${error instanceof Error ? error.message : String(error)}`;
+    const words = `Can't read the file: ${toErrorMessage(error)}`;
     const isUnread =
       error instanceof Error && "syscall" in error && "code" in error && error.code !== "ENOENT";
     return { ok: false, header: null, broken: { entry: null, words }, ...(isUnread && { isUnread }) };

@@ -45,7 +45,7 @@ export async function checkToken(client: ConsulClient, hasToken: boolean): Promi
       "It can take and restore snapshots. Consul requires acl:write for that, so the token can also create any other token.",
     );
   } catch (error) {
-    if (isAppError(error) && error.code === "consul_denied") {
+    if (isAppError(error, "consul_denied")) {
       if (hasToken && hasConsulErrorText("aclNotFound", error))
         return createConnectionBlocker(
           "token",
@@ -104,7 +104,7 @@ async function explainSnapshotDenial(client: ConsulClient, datacenter: string): 
     await assertMayTakeSnapshots(client, datacenter);
     return null;
   } catch (error) {
-    if (!isAppError(error) || error.code !== "consul_denied") throw error;
+    if (!isAppError(error, "consul_denied")) throw error;
     // Consul can forward a request without its local token, so its words don't tell the causes apart.
     const primary = await readPrimaryIfSecondary(client, datacenter).catch(nullIfExpected);
     const replication = primary === null ? "" : `, and check the ACL replication from ${primary.datacenter}`;

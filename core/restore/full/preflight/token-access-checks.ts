@@ -64,7 +64,7 @@ export async function readTokenInUse(
     const { userMessage: problem } = toAppError(error);
     if (hasConsulErrorText("aclsDisabled", problem))
       return { acl: false, ...noToken, mayRestore: true, problem: null };
-    const isDenied = isAppError(error) && error.code === "consul_denied";
+    const isDenied = isAppError(error, "consul_denied");
     return { acl: true, ...noToken, mayRestore: isDenied ? false : null, problem };
   }
 }

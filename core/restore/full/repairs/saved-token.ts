@@ -15,7 +15,7 @@ export const isTokenRejectedByConsul = ({
 }: DatacenterAccess): Promise<boolean | null> =>
   readTokenSelf(client, token, datacenter).then(
     () => false,
-    (error: unknown) => (isAppError(error) && error.code === "consul_denied" ? true : null),
+    (error: unknown) => (isAppError(error, "consul_denied") ? true : null),
   );
 
 /** Replaces a cluster's saved token after a restore has removed it from Consul. */

@@ -59,7 +59,7 @@ async function fetchTokenAccessor(client: ConsulClient, datacenter: string, toke
   try {
     return (await readTokenSelf(client, token, datacenter))?.accessorId ?? null;
   } catch (error) {
-    return isAppError(error) && error.code === "consul_denied" ? ("denied" as const) : null;
+    return isAppError(error, "consul_denied") ? ("denied" as const) : null;
   }
 }
 

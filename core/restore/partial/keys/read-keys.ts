@@ -120,7 +120,7 @@ export const isPathRefused = (error: unknown): boolean =>
 
 /** Whether Consul knows the token but denies the permission. */
 export function isPermissionDenied(error: unknown): boolean {
-  return isAppError(error) && error.code === "consul_denied" && hasConsulErrorText("denied", error);
+  return isAppError(error, "consul_denied") && hasConsulErrorText("denied", error);
 }
 
 function createUnreadableKeysError(what: string): AppError {
